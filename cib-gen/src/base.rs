@@ -49,6 +49,7 @@ impl<'c> Base<'c> {
             let tag = source.slice(parsed.root_tag).to_owned();
             return Err(Problem::NotWhole(tag).at(Input::Base, parsed.root_tag));
         }
+
         shape::check_structure(source, &parsed.cib)?;
         schema::check_not_newer(parsed, pacemaker)?;
         let pacemaker = pacemaker.or_else(|| writing_release(&parsed.cib));

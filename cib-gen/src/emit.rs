@@ -81,6 +81,7 @@ pub fn emit(
     if format == Format::Xml {
         return Ok(generated.document.clone());
     }
+
     let nothing = SourceFile::new("nothing", EMPTY);
     let result = SourceFile::new("the result", generated.configuration.as_str());
     let before = read_base(base.unwrap_or(&nothing))?;
@@ -88,6 +89,7 @@ pub fn emit(
     if format == Format::Configuration {
         return Ok(configuration_text(&after));
     }
+
     let [old, new] = [&before, &after].map(|parsed| parsed.raw_configuration().unwrap_or_default());
     let root = ElementPair::new(Element::root(&old), Element::root(&new));
     match format {

@@ -192,6 +192,7 @@ fn verify_merged_result(
         let Some(result) = result else {
             return Ok(Vec::new());
         };
+
         base::schema::check_valid(result.parsed, before.parsed)?;
 
         // If a second merge would still edit something, the base overrides a value that the first has written.

@@ -55,11 +55,13 @@ impl Inventory {
             problem.at(None)
         })?;
         let known = self.names();
+
         for found in &mut self.found {
             found
                 .domains
                 .retain(|domain| compiled.matches(&domain.name));
         }
+
         if !known.is_empty() && self.names().is_empty() {
             let pattern = pattern.to_owned();
             return Err(InventoryProblem::NothingMatches { pattern, known }.at(None));
@@ -84,9 +86,11 @@ impl Inventory {
             if nodes.is_empty() {
                 continue;
             }
+
             let hypervisor = found.hypervisor.clone();
             let monitor = hypervisor.monitor.clone();
             let hypervisor = spec.add_hypervisor(hypervisor, naming.encryption, None)?;
+
             for node in nodes {
                 let place = node.domain.place;
                 let guest = node.guest(hypervisor, monitor.clone(), naming)?;
@@ -117,11 +121,13 @@ impl Inventory {
                 domain.is_transient = false;
             }
         }
+
         let fixed = distinct.spec(naming)?;
         let mut spec = Spec {
             notes: fixed.notes,
             ..Spec::empty()
         };
+
         for found in &self.found {
             let hypervisor =
                 spec.add_hypervisor(found.hypervisor.clone(), naming.encryption, None)?;

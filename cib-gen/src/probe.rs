@@ -159,11 +159,13 @@ pub fn details(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Qu
         let reply = find_reply(replies, Subject::Hypervisor(guest.hypervisor));
         reply.is_some_and(|reply| reply.stdout_if_successful().is_some())
     };
+
     let mut questions = Vec::new();
     for (at, guest) in spec.guests().iter().enumerate() {
         let Some((_, device, target)) = plan.first_level_device(guest) else {
             continue;
         };
+
         if answers(guest) {
             questions.push(Question {
                 subject: Subject::Domain(at),
@@ -177,6 +179,7 @@ pub fn details(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Qu
             call,
         }));
     }
+
     for (at, device) in plan.devices.iter().enumerate() {
         let mut guests = spec.guests().iter();
         let first = guests.find(|guest| device.has_target(&guest.node));

@@ -63,6 +63,7 @@ pub fn recover(source: &SourceFile, pacemaker: Option<Version>) -> Result<Recove
     }
     notes.splice(..0, spec.notes.iter().cloned());
     let secrets = Secrets::of([source]);
+
     for note in &mut notes {
         note.redact(&secrets);
     }

@@ -373,6 +373,7 @@ impl Spec {
                 second: guest.node.clone(),
             });
         }
+
         guest.delay.as_ref()?;
         let first = self.guests.iter().find(|other| other.delay.is_some())?;
         (!first.node.eq_ignore_ascii_case(&guest.node)).then(|| Problem::DelayTwice {

@@ -58,6 +58,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
             output::print_message(&format_args!("{message}; {advice}"));
             return EXIT_ERROR.into();
         }
+
         // It can be a missing file, so the other files are still checked.
         output::print_message(&format_args!(
             "{message}; `cib-lint --help` lists the commands"

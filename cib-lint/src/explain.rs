@@ -45,6 +45,7 @@ pub fn markdown(rule: &'static Rule) -> String {
     if rule.requires_profile() {
         page.push_str("\nThis rule runs only with a [profile](../profiles.md) (`--profile`).\n");
     }
+
     for section in sections(rule) {
         let _ = write!(page, "\n## {}\n", section.title);
         for part in section.parts {
@@ -64,6 +65,7 @@ pub fn markdown(rule: &'static Rule) -> String {
                 Part::Link(link) => write!(page, "\n- <{link}>"),
             };
         }
+
         if !page.ends_with('\n') {
             page.push('\n');
         }
@@ -91,6 +93,7 @@ pub fn index(rules: &[&Rule]) -> String {
         if rules.peek().is_none() {
             continue;
         }
+
         let _ = writeln!(page, "\n## {category}");
         if *category == Category::State {
             page.push_str(
@@ -101,6 +104,7 @@ pub fn index(rules: &[&Rule]) -> String {
             page,
             "\n| rule | severity | area | problem |\n| --- | --- | --- | --- |\n"
         );
+
         for rule in rules {
             let Rule {
                 id,

@@ -91,6 +91,7 @@ impl Export<'_, '_> {
                 .iter()
                 .map(|key| format!("{}.{}", section.path, key.name))
         });
+
         let mut files = Vec::new();
         for conf in &self.project.companions.corosync {
             let mut settings: BTreeMap<_, Vec<_>> = BTreeMap::new();
@@ -234,6 +235,7 @@ impl Export<'_, '_> {
             ),
             ("rule", value.rule.as_deref()),
         ];
+
         let texts = texts
             .into_iter()
             .filter_map(|(key, text)| Some((key, self.text(text?).into())));

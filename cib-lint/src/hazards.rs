@@ -182,6 +182,7 @@ impl ChangeReview {
                     new.project.secrets.hide_in_value(node);
                 }
             }
+
             Ok(Self {
                 hazards,
                 comparison: comparison.report,
@@ -349,6 +350,7 @@ fn weaker_fencing(comparison: &Comparison) -> Vec<Hazard> {
         .fencing
         .as_ref()
         .and_then(|(_, new)| survivor(new));
+
     let mut hazards = Vec::new();
     for consequence in &comparison.report.worse {
         let kind = match (consequence.kind, consequence.rule) {
@@ -364,10 +366,12 @@ fn weaker_fencing(comparison: &Comparison) -> Vec<Hazard> {
     let Some((old, new)) = &comparison.fencing else {
         return hazards;
     };
+
     // Lost fencing and a race already imply this.
     if hazards.is_empty() {
         hazards.extend(changed_survivor(old, new));
     }
+
     for message in changed_machines(old, new) {
         hazards.push(HazardKind::MachineChanges.with_message(message));
     }

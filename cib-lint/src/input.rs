@@ -99,6 +99,7 @@ pub fn read(files: Vec<(String, Vec<u8>)>) -> Inputs {
             },
         }
     }
+
     notes.extend(multiple_cibs_note(&sources).map(Note::Choice));
     Inputs {
         sources,
@@ -168,6 +169,7 @@ pub(crate) fn validate(source: SourceFile) -> Result<SourceFile, InputRejection>
     if is_cluster_file(&source) || Translation::reads(&source) {
         return Ok(source);
     }
+
     match describe_foreign_file(&source) {
         Some(reason) => Err(InputRejection::Foreign { name, reason }),
         None if !source.content().starts_with('<') && XmlRecovery::of(&source).rest().is_none() => {

@@ -93,6 +93,7 @@ impl NeedsReport {
         if !cluster.knows_resources() || !cluster.knows_constraints() {
             return None;
         }
+
         let secrets = cluster.secrets();
         let hidden = |text: &str| {
             let mut text = text.to_owned();

@@ -112,6 +112,7 @@ impl Settings {
         let file: File =
             toml::from_str(source.text()).map_err(|error| toml_error(&source, &error))?;
         let folder = path.parent().unwrap_or(Path::new("")).to_owned();
+
         let mut standard = Standard::default();
         let mut included = Vec::new();
         for name in &file.checks {
@@ -121,6 +122,7 @@ impl Settings {
             standard.read(&other, true)?;
             included.push(path);
         }
+
         let shared = standard.checks.len();
         standard.read(&source, false)?;
         let source = checks::masked(&source, &standard.checks[shared..]);
@@ -159,6 +161,7 @@ impl Settings {
         if let Some(conflict) = values::conflicting_profiles(&self.config.profiles) {
             return Err(SettingsError(conflict));
         }
+
         let selection = RuleSelection {
             select: &self.select,
             ignore: &self.ignore,
@@ -204,6 +207,7 @@ impl Reader<'_> {
                 self.value(level, severity)?,
             ));
         }
+
         // Severities of single rules go last, so that they win regardless of the alphabetical order of the keys.
         severities.sort_by_key(|(choice, _)| matches!(choice, RuleSelector::Rule(_)));
         Ok(Config {
@@ -284,6 +288,7 @@ fn read_allows(
             Err(error) => errors.push(error),
         }
     }
+
     if errors.len() > 1 {
         let lines: Vec<_> = errors.into_iter().map(|error| error.0).collect();
         return Err(SettingsError(format!(
@@ -314,6 +319,7 @@ impl AllowTable {
             let message = "this `[[allow]]` has no `subject`: add the id of the resource, constraint, node or option in the finding, or `*` for all";
             return Err(invalid_setting(&self.rule, message));
         };
+
         let subject =
             pattern(subject.get_ref()).map_err(|error| invalid_setting(subject, &error))?;
         let reason = self.reason.get_ref().trim();
@@ -321,6 +327,7 @@ impl AllowTable {
             let message = format!("add the reason for accepting `{}` for `{subject}`", rule.id);
             return Err(invalid_setting(&self.reason, &message));
         }
+
         Ok(Allow {
             rule,
             subject,

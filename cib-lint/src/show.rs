@@ -126,6 +126,7 @@ impl Overview {
                     .iter_mut()
                     .flat_map(|link| [&mut link.label, &mut link.text]),
             );
+
             for unit in &mut stack.units {
                 texts.extend(unit.notes.iter_mut().chain([&mut unit.id, &mut unit.kind]));
                 texts.extend(
@@ -135,6 +136,7 @@ impl Overview {
                 );
             }
         }
+
         for text in texts {
             project.secrets.hide_in_value(text);
             *text = line(text);

@@ -145,6 +145,7 @@ pub(crate) fn defects_with(
         };
         defects.extend(found.into_iter().map(|it| Defect { parameter, ..it }));
     }
+
     defects.extend(conflicts::check(agent, parameters));
     defects
 }
@@ -153,6 +154,7 @@ fn check_value(agent: &str, metadata: Option<&Agent>, name: &str, value: &str) -
     if let Some(defect) = metadata.and_then(|metadata| check_metadata(metadata, name, value)) {
         return Some(defect);
     }
+
     let kind = facts::connection_type(agent, name)?;
     let parameter = |name| metadata.and_then(|metadata| metadata.parameter(name));
     let text = value.trim();
@@ -160,6 +162,7 @@ fn check_value(agent: &str, metadata: Option<&Agent>, name: &str, value: &str) -
     if text.is_empty() {
         return None;
     }
+
     let defect = match kind {
         // net-snmp accepts a transport before the host: `udp6:[2001:db8::1]`.
         ConnectionType::Host if parameter("community").is_some() && host::has_snmp_prefix(text) => {

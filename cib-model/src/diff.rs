@@ -185,6 +185,7 @@ impl Diff {
         if diff.changes.is_empty() && !comparison.is_reordered && !is_stepwise {
             return Ok(diff);
         }
+
         let applied = sections::apply(old, new);
         let mut applied = changed_cluster(&old_cluster, &applied, &options.agents);
         applied.node_files = options.node_files[1].clone();

@@ -168,6 +168,7 @@ impl Planner<'_> {
         if is_pcs_output(old) || old.is_script {
             return Err(incomplete(old.source));
         }
+
         let old_tree = Tree::of(old).ok_or_else(|| incomplete(old.source))?;
         let (goal_tree, mut notes) = self.goal(&old_tree, new)?;
         let goal = goal_tree.to_source(old);
@@ -188,6 +189,7 @@ impl Planner<'_> {
                 if diff.changes.is_empty() {
                     return Ok(Plan::without_changes(text, notes, goal));
                 }
+
                 let actions =
                     prediction::describe(diff.effects.as_ref().map_err(|why| &*why.reason));
                 return Ok(Plan::from_parts(
@@ -209,6 +211,7 @@ impl Planner<'_> {
                 (with_disabled(&old_tree, &stopped).to_source(old), stopped),
             );
         }
+
         let mut result = old_tree.to_source(old);
         let mut steps = Vec::new();
         for (goal, stopped) in goals {
@@ -219,6 +222,7 @@ impl Planner<'_> {
                 stopped,
             });
         }
+
         let commands: Vec<_> = steps.iter().map(|step| step.commands.join("\n")).collect();
         notes.extend(check_secrets(&commands.join("\n"))?);
 
@@ -267,6 +271,7 @@ impl Planner<'_> {
                 schema.validate_with
             )));
         }
+
         let mut options = self.options.diff.clone();
         options.skips_failures = true;
         Diff::new(old, goal, &options).map_err(PlanError::Fragment)
@@ -285,6 +290,7 @@ impl Planner<'_> {
                 quote_value(id)
             )));
         }
+
         let before = old.raw_configuration().unwrap_or_default();
         let after = goal.to_raw();
         let release = Some(self.old.version).filter(|release| self.old.surely_runs(*release));

@@ -132,6 +132,7 @@ pub fn masked_text(source: &SourceFile) -> Cow<'_, str> {
     if secrets.is_empty() {
         return Cow::Borrowed(text);
     }
+
     let mut masked = String::with_capacity(text.len());
     let mut shown = 0;
     for secret in secrets.iter() {
@@ -143,6 +144,7 @@ pub fn masked_text(source: &SourceFile) -> Cow<'_, str> {
         }
         shown = secret.end;
     }
+
     masked.push_str(&text[shown..]);
     Cow::Owned(masked)
 }
@@ -304,10 +306,12 @@ impl<'t> Search<'t> {
         if after.starts_with("!--") {
             return self.scan_text(chunk.start + 4..chunk.end);
         }
+
         let tag = Tag::read(self.text, chunk.clone());
         for value in &tag.attributes {
             self.scan_value(value);
         }
+
         if tag.is_well_formed {
             self.scan_well_formed_tag(&tag, chunk.end);
         } else if let Some(start) = self.malformed_secret_start(&tag, words) {
@@ -325,12 +329,14 @@ impl<'t> Search<'t> {
         {
             return Some(tag.name.start);
         }
+
         let is_secret = words.starts_with("<!ENTITY")
             || NameCheck::new(self.text, tag, &self.cache).may_be_secret(words)
             || has_secret_word(words);
         if is_secret {
             return Some(tag.name.end);
         }
+
         tag.attributes.iter().find_map(|attribute| {
             let value = attribute.value.clone();
             let password = password_in_value(&self.text[value.clone()], false)?;
@@ -411,6 +417,7 @@ impl<'t> Search<'t> {
         if words.trim().is_empty() {
             return;
         }
+
         let has_value = words.contains('=');
         if (looks_like_nvpair(words) && (has_value || has_secret_word(words)))
             || (has_value && has_secret_as_value(words))
@@ -418,6 +425,7 @@ impl<'t> Search<'t> {
             self.found.push(chunk);
             return;
         }
+
         lines::push_assigned_secrets(words, chunk.start, &mut self.found);
         let mut start = chunk.start;
         for line in words.split_inclusive('\n') {

@@ -92,6 +92,7 @@ impl<'c> MalformedList<'c> {
         let Some(entries) = entries.filter(|entries| are_plausible(cluster, entries)) else {
             return finding.help(help);
         };
+
         let repaired = self.syntax.write(&entries);
         let mut edits = cluster.edits();
         edits.set(value, &repaired);
@@ -120,6 +121,7 @@ impl<'c> MalformedList<'c> {
         let Targets::Known(targets) = &self.device.targets else {
             return Vec::new();
         };
+
         // Pacemaker also accepts the plugs of a map as targets.
         let plugs = targets
             .iter()
@@ -163,6 +165,7 @@ fn entry_mistake(
     if let Some(entry) = reversed {
         return Some((Mistake::Reversed, entry.range.clone()));
     }
+
     let mut entries = entries.into_iter().filter(|_| syntax != Syntax::Map);
     let entry = entries.find(|entry| entry.host.contains(|c: char| c.is_ascii_uppercase()))?;
     Some((Mistake::UpperCase, entry.host_range))

@@ -29,6 +29,7 @@ pub(super) fn check_not_newer(parsed: &Parsed<'_>, asked: Option<Version>) -> Re
     let Some(release) = asked.filter(|asked| *asked < facts::newest_release()) else {
         return Ok(());
     };
+
     if let Some(written) = &cib.crm_feature_set {
         let known = written.get().ok().zip(facts::feature_set(release));
         if known.is_some_and(|(written, known)| written > known) {
@@ -110,6 +111,7 @@ pub(crate) fn check_valid(result: &Parsed<'_>, base: &Parsed<'_>) -> Result<(), 
     if report.schema.is_some() && report.violations.is_empty() {
         return Ok(());
     }
+
     let before = validate(base, schema);
     let is_text = |violation: &&Violation<'_>| {
         matches!(violation.problem, schema::Problem::UnexpectedText { .. })
@@ -120,6 +122,7 @@ pub(crate) fn check_valid(result: &Parsed<'_>, base: &Parsed<'_>) -> Result<(), 
     if report.schema.is_none() {
         return Ok(());
     }
+
     let stays = |violation: &&Violation<'_>| {
         let mut after = report.violations.iter();
         after.any(|after| after.problem == violation.problem)

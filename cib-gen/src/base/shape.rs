@@ -35,10 +35,12 @@ fn has_default_namespace(mut tag: &str) -> bool {
         if name.trim() == "xmlns" {
             return true;
         }
+
         let rest = rest.trim_start();
         let Some(quote) = rest.chars().next() else {
             return false;
         };
+
         let value = rest.get(1..).and_then(|value| value.split_once(quote));
         let Some((_, after)) = value else {
             return false;

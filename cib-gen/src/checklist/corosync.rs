@@ -91,6 +91,7 @@ pub(super) fn render_conf(members: &[Member]) -> String {
         "totem {\n    version: 2\n    cluster_name: cluster\n    transport: knet\n    crypto_cipher: aes256\n    \
          crypto_hash: sha256\n}\n\nnodelist {\n",
     );
+
     for member in members {
         let address = address_placeholder(&member.name);
         // Writing to a `String` cannot fail.
@@ -100,6 +101,7 @@ pub(super) fn render_conf(members: &[Member]) -> String {
             member.name, member.id
         );
     }
+
     text.push_str("}\n\nquorum {\n    provider: corosync_votequorum\n");
     if members.len() == 2 {
         text.push_str("    two_node: 1\n");

@@ -193,6 +193,7 @@ fn disruptive_tests(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Item>
         .collect();
     targets.sort_by_key(|(_, target)| Some(target.node.as_str()) == protected);
     let nodes = input.nodes();
+
     let mut items = Vec::new();
     for (host, target) in &targets {
         let node = &target.node;
@@ -209,6 +210,7 @@ fn disruptive_tests(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Item>
             ),
         );
     }
+
     for guest in input.spec.distinct_guests().filter(|guest| guest.migrates) {
         let node = &guest.node;
         let by = describe_other_nodes(&guest.node, &nodes);
@@ -220,6 +222,7 @@ fn disruptive_tests(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Item>
             "no output, exit status 0 (`echo $?`); `virsh list` shows the domain on no hypervisor",
         ));
     }
+
     items.push(crash_test());
     items.push(network_loss_test());
     items.push(split_brain_test(protected, input));

@@ -16,6 +16,7 @@ pub(super) fn hypervisor_section(host: &Host<'_>, input: &ChecklistInput<'_>) ->
         let items = direct::daemonless_host_items(host, driver);
         return Section { title, items };
     }
+
     let mut items = Vec::new();
     items.extend(daemon_item(host));
     match host.agent() {
@@ -56,6 +57,7 @@ fn default_uri_item(host: &Host<'_>) -> Option<Item> {
     if options.contains(DEFAULT_URI) {
         return None;
     }
+
     let text = format!(
         "`virsh` without a URI uses `{uri}` for `{}`. `fence_virsh` passes no URI, and its shell reads no profile.",
         if host.hypervisor.uses_sudo() {

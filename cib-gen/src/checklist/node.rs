@@ -23,6 +23,7 @@ pub(super) fn node_sections(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> V
         title: format!("Every node: {}", nodes.join(", ")),
         items: all,
     }];
+
     for host in hosts {
         for target in host.targets.iter().chain(&host.migrating) {
             let section = node_section(target, host);
@@ -41,6 +42,7 @@ fn agent_items(hosts: &[Host<'_>]) -> Vec<Item> {
         if !hosts.iter().any(|host| host.agent() == agent) {
             continue;
         }
+
         let name = agent.name();
         let text = format!(
             "`{name}` is installed: package {}.",
@@ -79,6 +81,7 @@ fn credentials_item(host: &Host<'_>) -> Option<Item> {
     if let Some(driver) = host.daemonless_driver() {
         return Some(direct::credentials_item(host, driver));
     }
+
     match host.agent() {
         Agent::Libvirt | Agent::Virsh => match host.uri.transport_name() {
             "tls" => Some(certificate_item(host)),
@@ -116,6 +119,7 @@ fn ssh_login_item(host: &Host<'_>) -> Item {
             "only a password prompt, exit status 0 (`echo $?`)",
         );
     }
+
     let key = key.map_or_else(String::new, |key| format!("-i {} ", quoted(key)));
     let text = format!(
         "root can log in to `{0}` without a prompt: the key has no passphrase, and root's ssh knows the host key{1}.",

@@ -14,6 +14,7 @@ pub(super) fn sbd_items(input: &ChecklistInput<'_>) -> Vec<Item> {
     let Some(sbd) = &input.spec.sbd else {
         return Vec::new();
     };
+
     let watchdog = "The node has a watchdog, which resets it when SBD no longer responds. A virtual machine of QEMU needs `<watchdog model='i6300esb' action='reset'/>`. A container has no watchdog: `softdog` would stop the hypervisor with all its containers.";
     let mut items = vec![
         Item::new(watchdog).verified_by("sbd query-watchdog", "a device other than `softdog`"),

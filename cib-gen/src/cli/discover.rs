@@ -56,6 +56,7 @@ pub(super) fn list_domains(
             .map(|answer| answer.unwrap_or_else(|panicked| panic::resume_unwind(panicked)))
             .collect()
     });
+
     let mut found = Vec::new();
     let mut unanswered = Vec::new();
     for (hypervisor, answer) in hypervisors.into_iter().zip(answers) {
@@ -67,6 +68,7 @@ pub(super) fn list_domains(
             Err(why) => unanswered.push(why),
         }
     }
+
     if unanswered.is_empty() {
         Ok(found)
     } else {
@@ -91,6 +93,7 @@ fn query_hypervisor(uri: &str) -> Result<Vec<FoundDomain>, DiscoveryError> {
     if !answer.status.success() {
         return Err(refused(join_error_lines(&answer.stderr)));
     }
+
     let printed = String::from_utf8_lossy(&answer.stdout);
     let domains = parse_domain_lists(&printed);
     let first = || printed.lines().next().unwrap_or_default();
@@ -117,6 +120,7 @@ fn parse_domain_lists(printed: &str) -> Option<Vec<FoundDomain>> {
             domains.last()?.uuid.as_ref()?;
         }
     }
+
     domains.sort_by(|one, other| one.name.cmp(&other.name));
     is_transient.then_some(domains)
 }
@@ -158,6 +162,7 @@ mod tests {
             parse_domain_lists(&joined.replace("---", "---\n"))
         );
         assert_eq!(parse_domain_lists("\n---\n\n"), Some(Vec::new()));
+
         for other in [
             "",
             "\n",

@@ -101,6 +101,7 @@ impl GuestArguments {
             self.reject_guest_flags()?;
             return Ok(None);
         };
+
         if self.domains.is_empty() {
             self.spec_from_names(uri, &words, context).map(Some)
         } else {
@@ -139,11 +140,13 @@ impl GuestArguments {
                 "an `.xml` file is not a guest: write `--base` before a configuration, and `--domains` before domain files",
             ));
         }
+
         self.check_uuid()?;
         if guests.is_empty() {
             return Spec::for_cluster_nodes(self.hypervisor(uri), context, self.encryption())
                 .map_err(|error| Failure::from_input_error(error, None, context));
         }
+
         Spec::on(
             self.hypervisor(uri),
             guests.iter().copied(),
@@ -165,6 +168,7 @@ impl GuestArguments {
                 "a `NODE:DOMAIN` after `--domains` is read as a file: write it before `--domains`, or after `--`",
             ));
         }
+
         let files = self
             .domains
             .iter()
@@ -185,11 +189,13 @@ impl GuestArguments {
             .iter()
             .map(|uri| self.hypervisor(uri))
             .collect();
+
         for hypervisor in &hypervisors {
             hypervisor
                 .check(self.encryption())
                 .map_err(unlocated_failure)?;
         }
+
         let mut inventory =
             Inventory::new(discover::list_domains(hypervisors).map_err(Failure::DiscoveryError)?);
         if let Some(pattern) = &self.pattern {

@@ -65,6 +65,7 @@ impl OutputArguments {
                 "`--output -` would create a file with the name `-`: remove `--output` to write to stdout",
             ));
         }
+
         let base = base.filter(|_| self.format != Format::Xml);
         if sources.chain(base).any(|file| self.is_output(file)) {
             return Err(Failure::Usage(
@@ -136,6 +137,7 @@ impl OutputArguments {
         if self.format == Format::Xml && base.is_some_and(is_piped) {
             return Ok(relabel_as_utf8(&text).into_bytes());
         }
+
         let bytes = match base.filter(|_| self.format == Format::Xml) {
             None => text.into_bytes(),
             Some(base) => {
@@ -150,6 +152,7 @@ impl OutputArguments {
         let Some(output) = &self.output else {
             return Ok(bytes);
         };
+
         let path = Path::new(output);
         atomic_write::put_bytes(path, &bytes).map_err(|reason| Failure::File {
             name: path.to_string_lossy().into_owned(),

@@ -28,6 +28,7 @@ pub(super) fn summary_lines(reviewed: &Reviewed, context: &ClusterContext<'_>) -
     if context.base.is_some() && generated.edits.is_empty() {
         return Vec::new();
     }
+
     let mut lines = vec![("changes", describe_changes(plan, context.base))];
     if let Some(report) = &reviewed.fencing {
         lines.push(("fencing", report.summary()));
@@ -173,6 +174,7 @@ fn host_risks(report: &FencingReport, plan: &Plan) -> Vec<String> {
         if !weaknesses.any(|it| it.needs_own_hypervisor() || it.is_shared_endpoint()) {
             continue;
         }
+
         if plan
             .devices
             .iter()
@@ -183,11 +185,13 @@ fn host_risks(report: &FencingReport, plan: &Plan) -> Vec<String> {
             fixed.push(node.name.clone());
         }
     }
+
     if migrating.is_empty()
         && let Some(risk) = shared_host_risk(report)
     {
         return vec![risk];
     }
+
     let mut risks = Vec::new();
     if !fixed.is_empty() {
         let their = if fixed.len() == 1 { "its" } else { "their" };

@@ -23,6 +23,7 @@ pub(crate) fn render_standalone_cib(plan: &Plan) -> String {
     for id in plan.element_ids() {
         ids.take(id);
     }
+
     if !plan.options.is_empty() {
         let id = ids.take(BOOTSTRAP_OPTIONS);
         options.push(elements::property_set(&id, &plan.options, &mut ids));

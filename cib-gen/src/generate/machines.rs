@@ -39,11 +39,13 @@ pub(super) fn verify(
             .map(|device| (&*device.id, device))
             .collect();
         let names: Vec<_> = spec.hypervisors().iter().map(names_of).collect();
+
         let mut notes = Vec::new();
         for guest in spec.distinct_guests() {
             let Some((_, _, target)) = plan.first_level_device(guest) else {
                 continue;
             };
+
             let check = GuestCheck {
                 spec,
                 planned: &planned,
@@ -56,6 +58,7 @@ pub(super) fn verify(
                 result: &result,
                 base,
             };
+
             for step in &steps(&result, &target.node) {
                 check.check_devices_without_list(step)?;
                 let omitted = omitted_device(plan, step, &target.node);
@@ -134,6 +137,7 @@ impl GuestCheck<'_> {
         if Agent::named(device.agent()).is_none() {
             return Ok(());
         }
+
         let remove = if planned.is_some() {
             format!("remove the value that `{id}` inherits from its template or through `id-ref`")
         } else if is_generated(device, self.result) {
@@ -152,6 +156,7 @@ impl GuestCheck<'_> {
             );
             return Err(self.error(device, format!("`{id}` fences it through `{host}`"), help));
         }
+
         let plug = self.result.plug(device, node).unwrap_or(node);
         let domain = &self.target.domain;
         // Only the hypervisor knows whether a name and a UUID are the same domain.
@@ -176,6 +181,7 @@ impl GuestCheck<'_> {
             .devices
             .iter()
             .filter(|entry| entry.can_fence.is_none() && !entry.is_stopped);
+
         for device in open.filter_map(|entry| entry.device) {
             if let Some(host) = self.other_host(device, self.result) {
                 let id = device.id();
@@ -233,6 +239,7 @@ impl GuestCheck<'_> {
         {
             return None;
         }
+
         let base = self.base?;
         let node = &self.target.node;
         let old_steps = steps(base, node);

@@ -49,6 +49,7 @@ pub(super) fn prune(
     if cluster.fence_devices().is_empty() && cluster.cib.fencing_levels().next().is_none() {
         return Ok(None);
     }
+
     let membership = Membership::new(Some(cluster), corosync);
     let planned = plan::plan_devices(spec, &membership, &mut base.ids.clone())?;
     let mut stale = Stale {
@@ -67,6 +68,7 @@ pub(super) fn prune(
     if removals.is_empty() {
         return Ok(None);
     }
+
     let source = SourceFile::new(
         base.source.name(),
         apply_edits(base.source.text(), &removals),
@@ -85,6 +87,7 @@ impl<'b> Stale<'b> {
         self.opt_ins.clear();
         self.levels
             .retain(|level| is_superseded(topology::level_target_or_empty(level)));
+
         for device in std::mem::take(&mut self.devices) {
             let mut nodes: Vec<_> = device
                 .known_targets()
@@ -95,6 +98,7 @@ impl<'b> Stale<'b> {
             if nodes.is_empty() || !is_surely_generated(device, cluster) {
                 continue;
             }
+
             if nodes.len() == device.known_targets().len() {
                 self.devices.push(device);
             } else {
@@ -110,6 +114,7 @@ impl<'b> Stale<'b> {
             .iter()
             .flat_map(|device| device_elements(device, base))
             .collect();
+
         for level in &self.levels {
             gone.push((level.id(), level.place));
         }
@@ -119,6 +124,7 @@ impl<'b> Stale<'b> {
         for (device, nodes) in &self.targets {
             remove_targets(device, nodes, &base.cluster, &mut edits);
         }
+
         check_unreferenced(&gone, base)?;
         for (_, place) in gone {
             edits.remove(place);
@@ -192,6 +198,7 @@ fn note_lost_additions(device: &FenceDevice<'_>) -> Option<Note> {
             changes.push(format!("`{name}` is removed with the device"));
         }
     }
+
     (!changes.is_empty()).then(|| Note::Overwritten {
         device: device.id().to_owned(),
         changes,
@@ -214,6 +221,7 @@ fn remove_targets(
             "pcmk_host_map" => (host_map_entries(list, cluster.version), ";"),
             _ => continue,
         };
+
         let mut kept = Vec::new();
         for entry in entries.iter().filter(|entry| !is_removed(entry.host)) {
             kept.push(match entry.plug {
@@ -223,6 +231,7 @@ fn remove_targets(
         }
         edits.set(setting.value, &kept.join(separator));
     }
+
     for location in cluster.cib.locations() {
         if ban::is_generated_ban_of(location, device.id())
             && is_removed(location.node.as_ref().map_or("", Attr::as_str))

@@ -26,6 +26,7 @@ pub(crate) fn check_fencing_possible(
         let Some(own) = result.fence_device(&device.id) else {
             continue;
         };
+
         let placements: Vec<_> = others
             .iter()
             .map(|node| result.placement(&own.resource, node))
@@ -49,6 +50,7 @@ fn check_guests(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result
     else {
         return Ok(());
     };
+
     let node = fencing.node.name.to_string();
     let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
     let failing =
@@ -65,6 +67,7 @@ fn check_guests(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result
             .to_owned();
         return Err(Problem::Unfenceable { node, reason, help }.at(Input::Base, Span::NONE));
     }
+
     let (reason, help) = match failing {
         Some(device) if device.runs_only_on_target() => (
             format!("no other node can use the fence device `{}`", device.name),
@@ -117,6 +120,7 @@ fn candidate_nodes<'c>(
             .collect();
         return (!others.is_empty()).then_some(others);
     }
+
     // In an opt-in cluster without location rules, only nodes named in constraints can run the device.
     let by_name = |cluster: &Cluster<'_>| {
         let mut locations = cluster.cib.locations();
@@ -125,6 +129,7 @@ fn candidate_nodes<'c>(
     if result.is_symmetric() != Some(false) || !by_name(result) {
         return None;
     }
+
     let planned = plan
         .devices
         .iter()

@@ -60,6 +60,7 @@ pub(super) fn assign_domains_to_nodes<'i>(
     for word in naming.mapping {
         matcher.apply_mapping(word)?;
     }
+
     match naming.nodes {
         Some(known) => matcher.match_by_name(known)?,
         None => matcher.match_all()?,
@@ -111,6 +112,7 @@ impl<'i> DomainMatcher<'i> {
         if self.is_assigned(node) {
             return Err(Problem::GuestTwice(node.to_owned()).in_spec(None));
         }
+
         let matches = self.candidate_indexes_where(|domain| domain.has_name_or_uuid(identifier));
         let [at] = matches[..] else {
             let problem = if matches.is_empty() {
@@ -124,6 +126,7 @@ impl<'i> DomainMatcher<'i> {
             };
             return Err(problem.at(None));
         };
+
         let candidate = &mut self.candidates[at];
         if let Some(first) = &candidate.node {
             let problem = InventoryProblem::DomainTwice {
@@ -140,6 +143,7 @@ impl<'i> DomainMatcher<'i> {
             };
             return Err(problem.at(None));
         }
+
         candidate.node = Some(node.to_owned());
         candidate.identifier = Some(identifier.to_owned());
         Ok(())
@@ -152,6 +156,7 @@ impl<'i> DomainMatcher<'i> {
             if self.is_assigned(node) {
                 continue;
             }
+
             let exact = self.candidate_indexes_where(|domain| domain.name == *node);
             let matches = if exact.is_empty() {
                 self.candidate_indexes_where(|domain| domain.name.eq_ignore_ascii_case(node))
@@ -178,6 +183,7 @@ impl<'i> DomainMatcher<'i> {
             if node.is_some() {
                 continue;
             }
+
             let twins = self.candidate_indexes_where(|other| other.is_same(domain));
             if twins.len() > 1 {
                 return Err(self.ambiguity_error(&domain.name, &twins).at(domain.place));
@@ -194,6 +200,7 @@ impl<'i> DomainMatcher<'i> {
                     place: domain.place,
                 });
             }
+
             let name = domain.name.clone();
             self.candidates[at].node = Some(name);
         }

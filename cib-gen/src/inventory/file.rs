@@ -18,6 +18,7 @@ pub(super) fn parse_domain_file(
     if FileKind::of(file) != Some(FileKind::Domain) {
         return Err(refuse(InventoryProblem::NoDomainFile, Span::new(0, 0)));
     }
+
     let domain =
         Domain::parse(file).map_err(|error| Problem::Xml(error.message).at(input, error.span))?;
     if domain.is_state {
@@ -26,6 +27,7 @@ pub(super) fn parse_domain_file(
     let Some(name) = domain.name.as_ref().filter(|name| !name.text.is_empty()) else {
         return Err(refuse(InventoryProblem::Nameless, domain.tag));
     };
+
     check_driver(uri, &domain).map_err(|(problem, span)| refuse(problem, span))?;
     Ok(FoundDomain {
         name: name.text.to_string(),

@@ -157,6 +157,7 @@ fn rejects_domain_on_two_hypervisors() {
             "the domain `web1` of the node `web1` exists on several hypervisors: `lxc+ssh://root@h1/`, `qemu+ssh://h2/system`"
         );
     }
+
     let with = |name: &str, uuid: &str| FoundDomain {
         uuid: Some(uuid.to_owned()),
         ..domain(name)
@@ -320,6 +321,7 @@ fn rejects_invalid_domain_file_with_span() {
         file_error(LXC, "<domain><name>a</name></domain>"),
         pair("the domain has no type", "domain")
     );
+
     for nameless in [
         "<domain type='lxc'/>",
         "<domain type='lxc'><name></name></domain>",
@@ -329,6 +331,7 @@ fn rejects_invalid_domain_file_with_span() {
             pair("the domain has no name", "domain")
         );
     }
+
     let state = "<domstatus state='running'><domain type='lxc'><name>a</name></domain></domstatus>";
     assert!(
         file_error(LXC, state)
@@ -371,12 +374,14 @@ fn malformed_domain_files_give_located_errors() {
         "<domain xmlns='u' type='lxc'/>",
         "<domstatus/>",
     ];
+
     for text in starts.chain(odd) {
         let file = SourceFile::new("d.xml", text);
         let hypervisor = Hypervisor::new(LXC, Agent::Libvirt, None);
         let error = Inventory::of_files(hypervisor, &[file]).unwrap_err();
         assert!(error.place.is_some(), "{text}");
     }
+
     // An invalid UUID is ignored.
     for uuid in ["", "x", "4dea"] {
         let text = format!("<domain type='lxc'><name>a</name><uuid>{uuid}</uuid></domain>");

@@ -53,10 +53,12 @@ impl DelayPlanner<'_, '_> {
         let Some(cluster) = self.membership.cluster else {
             return Ok(());
         };
+
         for device in devices {
             let Some(current) = delays::current_parameters(device, cluster) else {
                 continue;
             };
+
             let mut values = current
                 .iter()
                 .filter_map(|parameter| parameter.value.as_deref());
@@ -109,6 +111,7 @@ impl DelayPlanner<'_, '_> {
         if let (Some((node, delay)), Some(cluster)) = (&protected, self.membership.cluster) {
             self.note_competing_delays(cluster, node, delay, devices, notes);
         }
+
         let mut is_first = true;
         for device in devices.iter_mut() {
             let own = protected
@@ -124,6 +127,7 @@ impl DelayPlanner<'_, '_> {
             is_first &= own.is_none();
             device.parameters.extend(parameters);
         }
+
         let mut delays = devices.iter().filter_map(|own| own.parameter(DELAY));
         if self.version < DELAY_BASE_SINCE && delays.next().is_some() {
             for device in devices {
@@ -176,6 +180,7 @@ impl DelayPlanner<'_, '_> {
         if !is_first {
             return Ok(vec![Parameter::absent(DELAY)]);
         }
+
         let guest = self.spec.guests.iter().find(|guest| guest.delay.is_some());
         if guest.is_some() || self.spec.delay.as_ref().is_some_and(|delay| delay != USUAL) {
             let problem = Problem::DelayOfShared {
@@ -185,6 +190,7 @@ impl DelayPlanner<'_, '_> {
             };
             return Err(problem.in_spec(guest.and_then(|guest| guest.span)));
         }
+
         notes.push(Note::LeftToChance {
             device: device.id.clone(),
         });
@@ -236,6 +242,7 @@ impl DelayPlanner<'_, '_> {
             });
             return None;
         }
+
         let guest = explicit.or_else(|| spec.guests.iter().find(is_member))?;
 
         let (node, default_delay) = match &spec.cluster_delay {
@@ -379,6 +386,7 @@ pub(super) fn member_names(membership: &Membership<'_, '_>, devices: &[Device]) 
     if let Some(members) = membership.members() {
         return members;
     }
+
     let mut members: Vec<String> = Vec::new();
     let planned = devices.iter().flat_map(|device| &device.targets);
     let theirs = membership
@@ -388,6 +396,7 @@ pub(super) fn member_names(membership: &Membership<'_, '_>, devices: &[Device]) 
         // Skip planned devices, whose targets may change.
         .filter(|device| !is_planned(device, devices))
         .flat_map(FenceDevice::known_targets);
+
     let names = planned
         .map(|target| target.node.as_str())
         .chain(theirs.map(|target| target.name));
@@ -467,6 +476,7 @@ pub(super) fn plan_priority_delay(
         };
         return Err(problem.in_spec(None));
     }
+
     if base.is_some_and(|base| has_no_priorities(&base.cluster)) {
         notes.push(Note::NoPriorities);
     }

@@ -44,6 +44,7 @@ pub(crate) fn plan_option(
     let Some(base) = base else {
         return Ok(option_name(name, version).map(option).into_iter().collect());
     };
+
     let is_already_set = |setting: &Setting<'_>| {
         let known = facts::cluster_option(setting.name);
         let read = |text| known.and_then(|known| known.read(text, version));
@@ -70,11 +71,13 @@ pub(super) fn names_to_write(
     if read.is_none() {
         names.extend(option_name(name, cluster.version));
     }
+
     for setting in [read, newer].into_iter().flatten() {
         if !is_already_set(&setting) {
             names.extend(facts::cluster_option(setting.name).map(|option| option.name));
         }
     }
+
     if !names.is_empty() {
         check_unconditional(cluster)?;
     }
@@ -137,6 +140,7 @@ mod tests {
                 assert_eq!(name(asked, "2.1.5"), Some(old));
             }
         }
+
         assert_eq!(name("priority-fencing-delay", "2.0.3"), None);
         assert_eq!(
             name("priority-fencing-delay", "2.1.5"),

@@ -51,6 +51,7 @@ pub(super) fn plan_fencing_levels(
             };
             return Err(problem.at(Input::Base, level.span()));
         }
+
         if known.is_shared {
             levels.extend(known.plan_levels_with_copies(node, &wanted, ids, notes)?);
         } else if names.len() > 1 || !known.levels.is_empty() {
@@ -144,6 +145,7 @@ impl<'c> ExistingLevels<'c> {
         if levels.is_empty() {
             return Ok(levels);
         }
+
         for (index, level) in &self.levels {
             notes.push(Note::LevelCopied {
                 node: node.to_owned(),
@@ -157,6 +159,7 @@ impl<'c> ExistingLevels<'c> {
                 devices: level_devices(level).map(str::to_owned).collect(),
             });
         }
+
         levels.sort_by_key(|level| level.index);
         Ok(levels)
     }
@@ -177,6 +180,7 @@ impl<'c> ExistingLevels<'c> {
             level: level.id().to_owned(),
         }));
         let last_index = theirs.iter().map(|(index, _)| *index).max();
+
         let mut taken: Vec<_> = self.levels.iter().map(|(index, _)| *index).collect();
         let mut last = last_index.unwrap_or(0);
         let mut levels = Vec::new();
@@ -199,6 +203,7 @@ impl<'c> ExistingLevels<'c> {
                 });
                 continue;
             };
+
             last = index;
             if is_generated(level, node) {
                 levels.push(Level {
@@ -229,6 +234,7 @@ impl<'c> ExistingLevels<'c> {
             })
             .collect::<Vec<_>>()
             .into_iter();
+
         for slot in found.iter_mut().filter(|slot| slot.is_none()) {
             *slot = spare.next();
         }
@@ -362,6 +368,7 @@ impl Topology<'_, '_> {
         if levels.is_empty() {
             return !planned.iter().any(|device| device.has_target(node));
         }
+
         let lowest = |is_meant: &dyn Fn(&str) -> bool| {
             let own = levels
                 .iter()

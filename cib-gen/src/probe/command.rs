@@ -46,6 +46,7 @@ impl Call {
         if self.stdin.is_empty() {
             return program;
         }
+
         let variable = |name: &str| name.to_ascii_uppercase();
         let secrets = self
             .stdin

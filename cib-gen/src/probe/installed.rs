@@ -33,6 +33,7 @@ impl<'c> Installed<'_, 'c> {
             add_note(verdict, "the cluster does not have this device yet");
             return;
         }
+
         let tested = self.tested.iter().find(|check| {
             check.device == verdict.device && check.node.eq_ignore_ascii_case(&verdict.node)
         });
@@ -93,6 +94,7 @@ impl<'c> Installed<'_, 'c> {
                 "the cluster's device {id} uses another agent, {agent}"
             ));
         }
+
         tested.retain(|it| it.machine == own.machine);
         if tested.is_empty() {
             let domain = quote_value(&own.machine);
@@ -100,10 +102,12 @@ impl<'c> Installed<'_, 'c> {
                 "the cluster's device {id} names another domain, {domain}"
             ));
         }
+
         let mut merged = self.merge.iter().flat_map(|plan| &plan.devices);
         if let Some(planned) = merged.find(|planned| planned.exists && planned.id == device.id()) {
             return self.changed_parameters(planned, device);
         }
+
         // A merge would leave this device alone, so it must be equal already.
         let is_equal = |tested: &&Check| {
             tested
@@ -135,6 +139,7 @@ impl<'c> Installed<'_, 'c> {
             if name.starts_with("pcmk_") || name == "hostlist" {
                 continue;
             }
+
             let is_equal = match self.cluster.device_parameter(device, name) {
                 Some(setting) => {
                     setting.is_hidden()
@@ -146,6 +151,7 @@ impl<'c> Installed<'_, 'c> {
                 changed.push(name);
             }
         }
+
         let id = quote_value(device.id());
         let names = quoted_list(&changed);
         (!changed.is_empty()).then(|| format!("the cluster's device {id} differs in {names}"))

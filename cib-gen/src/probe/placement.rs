@@ -15,6 +15,7 @@ pub(super) fn join_hypervisors(verdicts: &mut Vec<Verdict>, node: &str) {
     let Some(at) = verdicts.iter().position(is_own) else {
         return;
     };
+
     let mut own: Vec<_> = verdicts.extract_if(.., |verdict| is_own(verdict)).collect();
     let has_state = |verdict: &Verdict, state| verdict.state.as_deref() == Some(state);
     let copies = own
@@ -57,6 +58,7 @@ pub fn compare_with_cluster(verdicts: &mut [Verdict], cib: Option<&Cib<'_>>) {
         {
             continue;
         }
+
         match cib.and_then(|cib| is_online(cib, &verdict.node)) {
             Some(false) => {}
             Some(true) => {

@@ -95,16 +95,19 @@ impl<'p> PlannedChecks<'p> {
         let Ok(parsed) = parse(&source) else {
             return planned;
         };
+
         let cluster = Cluster::new(&parsed, Some(plan.version));
         let mut claims = Claims::of(&cluster);
         if let Some(existing) = existing {
             claims.add(existing);
         }
         let claims = Arc::new(claims);
+
         for (guest_at, guest) in spec.guests().iter().enumerate() {
             let first = plan.first_level_device(guest);
             let first = first.map(|(at, device, target)| (at, device, Some(target)));
             let mut devices = plan.devices.iter().enumerate();
+
             let second =
                 devices.find(|(_, device)| second_level_settings(spec, guest, device).is_some());
             let second = second.map(|(at, device)| (at, device, None));
@@ -143,6 +146,7 @@ impl<'p> PlannedChecks<'p> {
                 };
             }
         }
+
         for guest in self.spec.distinct_guests().filter(|guest| guest.migrates) {
             placement::join_hypervisors(&mut verdicts, &guest.node);
         }
@@ -181,6 +185,7 @@ impl<'p> PlannedChecks<'p> {
             });
             return verdict;
         }
+
         if machine.power == Power::Missing {
             verdict.problem = Some(Obstacle::new(
                 format!("the hypervisor has no domain `{}`", target.domain),

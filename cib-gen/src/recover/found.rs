@@ -53,6 +53,7 @@ fn recover_spec(cluster: &Cluster<'_>) -> Result<(Spec, Vec<Note>), Error> {
         let Some(agent) = Agent::named(device.agent()) else {
             continue;
         };
+
         let found = ExistingDevice {
             device,
             agent,
@@ -68,9 +69,11 @@ fn recover_spec(cluster: &Cluster<'_>) -> Result<(Spec, Vec<Note>), Error> {
             }
         }
     }
+
     if spec.guests.is_empty() {
         return Err(left_out.unwrap_or_else(|| Problem::NoDevices.in_spec(None)));
     }
+
     spec.sort_guests();
     spec.check_migration()?;
     second::recover_second_levels(&mut spec, cluster, &mut notes);
@@ -92,10 +95,12 @@ impl ExistingDevice<'_, '_> {
         if settings.any(|setting| setting.conditional) {
             return Err("a rule controls its parameters".to_owned());
         }
+
         let mut targets = targets_of(self.device, self.cluster);
         if targets.is_empty() {
             return Err("its targets are unknown: add `pcmk_host_map` to the device".to_owned());
         }
+
         // A list often still names nodes that have left the cluster.
         targets.retain(|target| {
             self.cluster.nodes().is_none() || self.cluster.node(&target.node).is_some()
@@ -146,6 +151,7 @@ impl ExistingDevice<'_, '_> {
                 .add_hypervisor(hypervisor, Encryption::Optional, None)
                 .map_err(refused)?,
         };
+
         for target in &targets {
             let node = node_spelling(&target.node, self.cluster);
             let domain = target.domain.clone();
@@ -161,6 +167,7 @@ impl ExistingDevice<'_, '_> {
             };
             spec.add(guest).map_err(refused)?;
         }
+
         if has_no_list(self.device) {
             notes.push(Note::TargetsAssumed {
                 device: self.device.id().to_owned(),
@@ -223,12 +230,14 @@ impl ExistingDevice<'_, '_> {
             let (name, value) = address::CHANNEL;
             others.push((name.to_owned(), value.to_owned()));
         }
+
         for secret in &secrets {
             // The agent needs a login, so the specification must say that the device has one.
             if parameters::is_kept_password(self.agent.name(), secret.name, KEPT_PASSWORD) {
                 others.push((secret.name.to_owned(), KEPT_PASSWORD.to_owned()));
             }
         }
+
         others.sort();
         let secrets = secrets.iter().map(|own| own.name.to_owned());
         (others, secrets.collect())
@@ -305,6 +314,7 @@ fn common_random_delay(spec: &Spec, cluster: &Cluster<'_>) -> Option<String> {
         {
             continue;
         }
+
         let own = cluster.device_parameter(device, DELAY_MAX)?.value.as_str();
         let has_base = cluster.device_parameter(device, DELAY).is_some();
         if has_base || longest.is_some_and(|other| other != own) {
@@ -312,6 +322,7 @@ fn common_random_delay(spec: &Spec, cluster: &Cluster<'_>) -> Option<String> {
         }
         longest = Some(own);
     }
+
     let longest = longest?;
     accepted_duration(longest, Duration::read(longest).ok()?, check_delay_max)
 }
@@ -336,6 +347,7 @@ fn recover_delay(spec: &mut Spec, cluster: &Cluster<'_>) {
     let (Some((node, own)), None) = (delayed.next(), delayed.next()) else {
         return;
     };
+
     let is_fixed = delays.values().all(|delay| delay.range.0 == delay.range.1);
     if !is_fixed
         || delays
@@ -356,6 +368,7 @@ fn recover_delay(spec: &mut Spec, cluster: &Cluster<'_>) {
     let Some(text) = accepted_duration(&delay.to_string(), delay, check_delay) else {
         return;
     };
+
     let usual = Duration::read(USUAL);
     if at > 0 {
         spec.guests[at].delay = Some(text.clone());

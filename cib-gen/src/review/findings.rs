@@ -73,6 +73,7 @@ pub(super) fn relevant_findings(
             // A new race is a hazard.
             return !is_new;
         }
+
         finding.rule.area == Area::Quorum
             || traits.defeats_other_devices
             || ((is_new || is_ours(finding)) && !repeats_note(finding, &generated.plan.notes))
@@ -87,6 +88,7 @@ pub(super) fn relevant_findings(
                 if finding.severity == Severity::Error {
                     return Err(to_error(finding));
                 }
+
                 // The devices of one hypervisor have the same findings.
                 let wording = message
                     .message
@@ -151,6 +153,7 @@ fn repeats_note(finding: &ReportedFinding, notes: &[Note]) -> bool {
             .iter()
             .any(|note| matches!(note, Note::Uncovered { .. } | Note::OnlyNode { .. }));
     }
+
     finding.severity == Severity::Warning
         && notes.iter().any(|note| {
             matches!(

@@ -127,6 +127,7 @@ impl SpecBuilder {
         for guest in &mut spec.guests {
             guest.span = None;
         }
+
         for second in spec
             .hypervisors
             .iter_mut()
@@ -134,6 +135,7 @@ impl SpecBuilder {
         {
             second.span = None;
         }
+
         spec.no_quorum_policy = self.draft.no_quorum_policy;
         spec.agent_choice = self.draft.agent_choice;
         Ok(spec)

@@ -29,6 +29,7 @@ impl Spec {
         let Some(missing) = missing_cluster_glue(cluster) else {
             return Ok(Cow::Borrowed(self));
         };
+
         let has_default = self.agent_choice.follows_platform
             && self
                 .hypervisors
@@ -41,6 +42,7 @@ impl Spec {
         if !has_default || is_in_use {
             return Ok(Cow::Borrowed(self));
         }
+
         let distribution = missing.distribution;
         let mut spec = self.clone();
         // The other notes are about the hypervisors, which are checked again.
@@ -53,6 +55,7 @@ impl Spec {
             )
         });
         spec.notes.push(Note::DefaultAgent { distribution });
+
         for mut hypervisor in std::mem::take(&mut spec.hypervisors) {
             if hypervisor.agent == Agent::Libvirt {
                 hypervisor.agent = Agent::Virsh;

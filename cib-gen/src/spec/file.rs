@@ -153,6 +153,7 @@ fn parse_spec(text: &str, encryption: Encryption) -> Result<Spec, Error> {
         .hypervisor
         .iter()
         .all(|table| table.agent.or(file.agent) != Some(Agent::Libvirt));
+
     for table in file.hypervisor {
         let place = span_from_range(&table.uri.span());
         if let Some(list) = &table.guests {
@@ -182,9 +183,11 @@ fn parse_spec(text: &str, encryption: Encryption) -> Result<Spec, Error> {
             second_level: second_level.transpose()?,
         };
         let hypervisor = spec.add_hypervisor(hypervisor, encryption, Some(place))?;
+
         for entry in table.guests.map(Spanned::into_inner).unwrap_or_default() {
             spec.add(parse_guest(entry, hypervisor, &monitor, layout)?)?;
         }
+
         for entry in table.migrating {
             let guest = parse_guest(entry, hypervisor, &monitor, Layout::Hypervisor)?;
             spec.add(Guest {
@@ -193,6 +196,7 @@ fn parse_spec(text: &str, encryption: Encryption) -> Result<Spec, Error> {
             })?;
         }
     }
+
     check_priority_delay(file.priority_fencing_delay.as_ref(), &spec)?;
     spec.check_sbd(file.sbd.map(|sbd| span_from_range(&sbd.span())))?;
     spec.finish(Some(guests))

@@ -81,6 +81,7 @@ impl Spec {
                 "remove `use_sudo` and `ssh_options`, so that cib-gen can select the driver",
             ));
         }
+
         let (name, _) = PARAMETERS
             .iter()
             .find(|(name, _)| hypervisor.parameter(name).is_some())?;

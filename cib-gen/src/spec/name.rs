@@ -124,9 +124,11 @@ mod tests {
             "my-variable",
             "invalid",
         ];
+
         for name in bad {
             assert!(check_node(name).is_err(), "{name}");
         }
+
         assert!(check_node(&"n".repeat(256)).is_err());
         assert_eq!(check_node(&"n".repeat(255)), Ok(()));
         for name in ["a", "node-1.example.org", "_x", "1", "once"] {

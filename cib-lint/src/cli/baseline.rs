@@ -90,6 +90,7 @@ fn apply(
                 .is_some_and(|it| it.main_file == *at)
         })
         .filter_map(|at| review.report.files.get(at));
+
     for file in unpaired.filter(|file| !file.findings.is_empty()) {
         output::print_message(&format_args!(
             "the baseline {} does not have the cluster of {}: all its findings are new",
@@ -130,6 +131,7 @@ fn read(
         ));
         return from_configuration(inputs, name, scope, current);
     }
+
     let bytes = match read_bytes(path) {
         Ok(bytes) => bytes,
         Err(reason) => return Err(UnusableBaseline::Unreadable { name, reason }),
@@ -145,6 +147,7 @@ fn read(
         let baseline = Baseline::from_json(text.content());
         return baseline.map_err(|reason| UnusableBaseline::InvalidReport { name, reason });
     }
+
     let inputs = input::read_bytes(path, bytes, limit_gib);
     match text {
         Ok(_) if inputs.clusters.is_empty() => Err(UnusableBaseline::Other(name)),
@@ -176,11 +179,13 @@ fn from_configuration(
     if inputs.clusters.is_empty() {
         return Err(UnusableBaseline::Other(name));
     }
+
     let (cibs, related): (Vec<&SourceFile>, Vec<_>) =
         current.iter().partition(|it| FileKind::is_read_as_cib(it));
     let is_one_cluster = cibs.len() == 1 && inputs.clusters.len() == 1;
     let mut all = Review::default();
     let linter = scope.linter.without_previews();
+
     for mut cluster in inputs.clusters {
         let play = cluster.first_mut().and_then(|read| read.play.take());
         let mut sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();

@@ -85,6 +85,7 @@ pub(super) fn is_relevant(path: &Path) -> bool {
     if !path.is_file() {
         return false;
     }
+
     let role = Role::from_path(&path.to_string_lossy());
     let is_named_so = role
         .is_some_and(|it| !matches!(it, Role::Xml | Role::Packages | Role::Monitor))

@@ -103,6 +103,7 @@ pub(super) fn lint_all(
         [job] => vec![parallel::with_progress("checking", || review(job))],
         jobs => parallel::map(jobs, "clusters checked", review),
     };
+
     let mut checked = LintResults::default();
     let mut plays = Vec::new();
     let mut unused: Vec<Option<Vec<usize>>> = vec![None; scopes.len()];
@@ -124,6 +125,7 @@ pub(super) fn lint_all(
         checked.scopes.extend(job.files.iter().map(|_| job.scope));
         checked.sources.extend(job.files);
     }
+
     checked.plays = checked.review.split_plays(plays, &mut checked.sources);
     for play in &checked.plays {
         let scope = checked.scopes[play.owner];
@@ -131,6 +133,7 @@ pub(super) fn lint_all(
             .scopes
             .extend(std::iter::repeat_n(scope, play.added_files));
     }
+
     for (at, (scope, unused)) in scopes.iter().zip(unused).enumerate() {
         let (Some(settings), Some(unused)) = (&scope.settings, unused) else {
             continue;

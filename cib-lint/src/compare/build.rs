@@ -94,9 +94,11 @@ impl Comparison {
                 severity: None,
             }),
         );
+
         for consequence in worse.iter_mut().chain(&mut better) {
             new.secrets.hide_in_message(&mut consequence.message);
         }
+
         let report = DiffReport {
             old: old.source.name().to_owned(),
             new: new.source.name().to_owned(),

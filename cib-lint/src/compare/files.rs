@@ -18,6 +18,7 @@ pub(super) fn changed_files(old: &Side<'_, '_>, new: &Side<'_, '_>) -> Vec<Chang
     if old.is_empty() || new.is_empty() {
         return changes;
     }
+
     for name in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
         let mut properties = Vec::new();
         if let (Some(old), Some(new)) = (old.get(name), new.get(name)) {
@@ -63,6 +64,7 @@ fn changed_settings(old: &SourceFile, new: &SourceFile, secrets: &Secrets<'_>) -
         if values[0] == values[1] {
             continue;
         }
+
         values
             .iter_mut()
             .flatten()
@@ -92,6 +94,7 @@ fn settings(file: &SourceFile) -> BTreeMap<String, (&str, u32)> {
         "ringnumber",
         "subsys",
     ];
+
     let conf = CorosyncConf::parse(file);
     let mut settings = BTreeMap::new();
     for entry in conf.entries() {
@@ -100,10 +103,12 @@ fn settings(file: &SourceFile) -> BTreeMap<String, (&str, u32)> {
             .iter()
             .find_map(|key| conf.value_in(entry.section, key));
         let key = key.map(|it| format!("[{}]", it.value)).unwrap_or_default();
+
         let mut name = format!("{path}{key}.{}", entry.key);
         while settings.contains_key(&name) {
             name.push('\'');
         }
+
         settings.insert(
             name,
             (entry.value, file.position(entry.value_span.start()).line),

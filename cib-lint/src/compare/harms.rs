@@ -66,6 +66,7 @@ fn outages_between_steps(effects: &Effects, script: &Project<'_>) -> Vec<String>
         let names = groups.entry((lines, &interruption.harm)).or_default();
         names.push(interruption.resource.clone());
     }
+
     let mut messages = Vec::new();
     for ((lines, harm), names) in groups {
         let period = match lines {

@@ -16,6 +16,7 @@ pub(crate) fn changed_machines(old: &FencingReport, new: &FencingReport) -> Vec<
         let Some(old_node) = old_nodes.get(&node.name) else {
             continue;
         };
+
         let before = machines(old_node);
         let after = machines(node);
         if let Some(lost) = first_missing(&before, &after)

@@ -57,6 +57,7 @@ fn actions(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
             .step
             .map(|line| format!("(line {line}) "))
             .unwrap_or_default();
+
         for row in &group.rows {
             let kind = if step.is_empty() && row.is_side_effect {
                 "side effect: "
@@ -75,9 +76,11 @@ fn actions(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
             ));
         }
     }
+
     if lines.is_empty() {
         return writeln!(out, "- {}", inline(&rows::no_actions(report)));
     }
+
     writeln!(out, "| action | resource | why |\n|---|---|---|")?;
     let omitted = write_limited(lines.into_iter(), out)?;
     write_omitted(omitted, out)

@@ -59,6 +59,7 @@ pub(crate) fn reviewed_plan(
                 "the plan leaves out the commands that are not followed: {names}"
             ));
         }
+
         for file in changed_files(old, new) {
             plan.notes.push(format!(
                 "{} differs, but a plan changes only the CIB",
@@ -92,6 +93,7 @@ fn describe_changes(report: &DiffReport, cluster: &Identity) -> Vec<String> {
         cluster.describe().unwrap_or_else(|| name(&report.old))
     ));
     lines.push("Changes:".to_owned());
+
     for change in rows::change_lines(report) {
         lines.push(if change.is_property {
             format!("      {}", change.text)

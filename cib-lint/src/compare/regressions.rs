@@ -139,6 +139,7 @@ pub(super) fn find(
             ..Regressions::default()
         };
     }
+
     let (old_fencing, old_findings) = old.check(new, old.project.cluster, linter);
     let (new_fencing, new_findings) = new.check(old, old.project.cluster, linter);
     let removed = gone_resources(diff, old.project.cluster);
@@ -278,6 +279,7 @@ fn only_in<'f>(
             renames.get(id).copied().unwrap_or(id),
         )
     };
+
     let mut unmatched: HashMap<_, Vec<&str>> = HashMap::default();
     for other in others {
         unmatched
@@ -285,6 +287,7 @@ fn only_in<'f>(
             .or_default()
             .push(&other.message);
     }
+
     let mut only: Vec<_> = findings.iter().collect();
     // Identical findings are paired first, so that the one that is reported is the one that is new.
     for needs_same_message in [true, false] {
@@ -346,6 +349,7 @@ fn failures(events: &[EventChange], is_worse: bool) -> Vec<Consequence> {
             None => groups.push((event, vec![event.resource.clone()])),
         }
     }
+
     // Failures of single resources with the same outcome share a line too.
     let mut lines: Vec<(Vec<&Scenario>, String)> = Vec::new();
     let mut by_outcome = HashMap::default();
@@ -362,6 +366,7 @@ fn failures(events: &[EventChange], is_worse: bool) -> Vec<Consequence> {
             None => lines.push((vec![&event.scenario], outcome)),
         }
     }
+
     let lines = lines
         .iter()
         .map(|(scenarios, outcome)| format!("{}, {outcome}", describe_scenarios(scenarios)));

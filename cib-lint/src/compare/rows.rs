@@ -47,12 +47,14 @@ pub(super) fn change_lines(report: &DiffReport) -> Vec<ChangeLine> {
                 .push(action);
         }
     }
+
     let effect = |change, property| {
         actions
             .get(&(change, property))
             .map(|it| describe_effect(it))
             .unwrap_or_default()
     };
+
     let mut lines = Vec::new();
     for (index, change) in report.changes.iter().enumerate() {
         let is_whole = matches!(change.change, ChangeKind::Added | ChangeKind::Removed);
@@ -74,6 +76,7 @@ pub(super) fn change_lines(report: &DiffReport) -> Vec<ChangeLine> {
             text,
             effect: effect(index, None),
         });
+
         for (number, property) in change.properties.iter().enumerate() {
             // The summary has the definition of a new object, and a removed one needs no details.
             let is_shown = change.change != ChangeKind::Removed
@@ -379,6 +382,7 @@ fn describe_result(report: &DiffReport) -> String {
     if !report.has_effect() && report.worse.is_empty() {
         return "No changes.".to_owned();
     }
+
     let kinds = [
         ("stop", "stop"),
         ("restart", "restart"),

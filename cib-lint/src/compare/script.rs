@@ -68,6 +68,7 @@ pub(super) fn programs(project: &Project<'_>) -> (Vec<Program>, Vec<NotChecked>)
         .collect();
     commands.sort_by_key(|it| (it.span, &it.program));
     commands.dedup_by_key(|it| (it.span, &it.program));
+
     let mut lines = BTreeMap::<_, Vec<u32>>::new();
     let mut entries = Vec::new();
     for command in commands {
@@ -93,6 +94,7 @@ pub(super) fn programs(project: &Project<'_>) -> (Vec<Program>, Vec<NotChecked>)
             .or_default()
             .push(position.line);
     }
+
     let mut lines: Vec<_> = lines.into_iter().collect();
     lines.sort_by_key(|(_, numbers)| numbers[0]);
     let programs = lines.into_iter().map(|((name, reason), mut numbers)| {

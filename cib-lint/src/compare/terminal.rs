@@ -38,10 +38,12 @@ pub fn text(report: &DiffReport, color: bool, width: usize, out: &mut dyn Write)
         page.blank_line();
         page.line(0, "Hidden side effects:", Style::Bad);
     }
+
     for trap in &report.traps {
         page.item("  ", 4, &line(&trap.message), Style::Normal);
         page.item("    safe way: ", 6, &line(&trap.help), Style::Normal);
     }
+
     for (heading, style, items) in rows::lists(report) {
         page.blank_line();
         page.item("", 2, &format!("{heading}:"), style);
@@ -49,6 +51,7 @@ pub fn text(report: &DiffReport, color: bool, width: usize, out: &mut dyn Write)
             page.item("  ", 4, &line(item), Style::Normal);
         }
     }
+
     if report.has_effect() || !report.notes.is_empty() || !report.unfollowed.is_empty() {
         page.blank_line();
     }
@@ -89,6 +92,7 @@ fn add_actions(page: &mut Page, report: &DiffReport) {
     if groups.is_empty() {
         page.item("  ", 4, &rows::no_actions(report), Style::Normal);
     }
+
     for group in &groups {
         if let Some(line) = group.step {
             page.paragraph(&format!("Line {line}:"), Style::Strong);

@@ -130,6 +130,7 @@ impl DrillReport {
         let Some(mut report) = Self::empty(cluster) else {
             return Ok(None);
         };
+
         let drill = drill_at(cluster, now);
         let events = report.events(cluster, &drill);
         let service = |name| {
@@ -188,6 +189,7 @@ impl DrillReport {
         if !cluster.knows_resources() || !cluster.knows_constraints() {
             return None;
         }
+
         let members = cluster.members()?;
         let redactor = Redactor::new(cluster);
         let name = cluster.option("cluster-name");
@@ -411,6 +413,7 @@ fn services(cluster: &Cluster<'_>, redactor: &Redactor<'_>) -> Vec<Service> {
             containers.push(redactor.name(named.id()));
             named = inner;
         }
+
         let primitives = cluster.primitives_within(named);
         let replicas = cluster.replicas_of(named).unwrap_or_default().iter();
         // A bundle without a primitive is like a clone of its containers.

@@ -41,6 +41,7 @@ pub(crate) fn check(report: &DrillReport, limit: Limit, known: &[KnownCase]) -> 
         .events
         .iter()
         .filter(|it| matches!(it.event, EventKind::Start | EventKind::Now));
+
     for event in settled {
         let label = if event.event == EventKind::Start {
             "start"
@@ -49,6 +50,7 @@ pub(crate) fn check(report: &DrillReport, limit: Limit, known: &[KnownCase]) -> 
         };
         gate.add(label, "", &without_failure(report, event));
     }
+
     // A resource that is down already does not change in any event.
     let down = report
         .running
@@ -71,6 +73,7 @@ pub(crate) fn check(report: &DrillReport, limit: Limit, known: &[KnownCase]) -> 
         possible: Vec::new(),
     };
     gate.add("now", "", &now);
+
     for event in informative(report) {
         let subject = event.subject.as_deref().unwrap_or_default();
         let has_node = report.failing_service(event).is_none_or(|it| it.is_clone);

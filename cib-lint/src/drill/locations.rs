@@ -83,6 +83,7 @@ pub(super) fn split_service<'l, 'r>(
             }),
         }
     }
+
     let is_whole = parts.len() == 1;
     for part in &mut parts {
         part.names = if is_whole {

@@ -50,6 +50,7 @@ impl<'r> Outcome<'r> {
             }
             return outcome;
         }
+
         let mut results: Vec<(Vec<Effect<'r>>, &PlayedEvent)> = Vec::new();
         for result in event.outcomes().iter().filter(|it| it.known) {
             // The overview has the other effects of a variant in the row of the plain failure.
@@ -62,6 +63,7 @@ impl<'r> Outcome<'r> {
                 results.push((effects, result));
             }
         }
+
         // The default scores of this agent are known, and take precedence over the assumed ones.
         if matches!(&results[..], [_, (_, result)] if result.is_default) {
             results.remove(0);

@@ -61,6 +61,7 @@ pub(super) fn matching_events<'v>(
     else {
         return plain_events(report, events, text);
     };
+
     let failures = plain_events(report, events, &text.replace(phrase, " fails"))?;
     let variants = failures.iter().map(|event| {
         let (resource, instance, node) = event
@@ -96,10 +97,12 @@ fn plain_events<'v>(
     {
         return Ok(vec![Event::Now]);
     }
+
     let each = alternatives::expand(&words, &report.all_nodes().cloned().collect::<Vec<_>>());
     if let [_] = each[..] {
         return resolve_single(report, events, text);
     }
+
     let mut found: Vec<Event<'v>> = Vec::new();
     let mut error = None;
     for text in each {
@@ -109,6 +112,7 @@ fn plain_events<'v>(
             Err(other) => error = error.or(Some(other)),
         }
     }
+
     let mut wanted = events
         .iter()
         .filter(|it| found.contains(it))
@@ -235,6 +239,7 @@ fn resolve_without_name<'v>(
     if words.len() <= 2 && words.iter().any(is_start) {
         return Ok(events.iter().take(1).cloned().collect());
     }
+
     let is_filler = |word: &&String| {
         let word = &&*word.to_lowercase();
         event_kind(word).is_some()
@@ -261,6 +266,7 @@ fn resolve_failure<'v>(
     if let Some(reason) = report.doubt.clone() {
         return Err(UnknownEvent::Doubtful { reason });
     }
+
     let found = resource_events(report, events, service, subject, query.place);
     // If the outcome of the start is unknown, it is the only event.
     if found.is_empty() && events.len() > 1 {
@@ -279,6 +285,7 @@ fn resolve_failure<'v>(
             },
         });
     }
+
     Ok(if found.is_empty() {
         events.to_vec()
     } else {

@@ -107,6 +107,7 @@ impl Overview {
         let is_long = is_long.sum::<usize>() > MAX_LINES;
         let mut sections = current_placements(report);
         let shows_present = !sections.is_empty();
+
         for alike in rows.chunk_by(|one, other| one.severity == other.severity) {
             let severity = alike[0].severity;
             let heading = match severity {
@@ -126,6 +127,7 @@ impl Overview {
                 },
             });
         }
+
         if let Some(start) = report.start() {
             let rows = placement::after(report, start, Detail::Short);
             let is_present = report.has_status
@@ -173,6 +175,7 @@ pub(super) fn requested(report: &DrillReport) -> Vec<Section> {
         let rows = placement::after(report, event, Detail::Full);
         sections.push(Section::placement(heading, rows));
     }
+
     let rows = events::rows(report, others);
     if let Some(worst) = rows.first() {
         let is_failure = worst.kind == EventKind::ResourceFails;
@@ -219,6 +222,7 @@ fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
     if report.gaps().next().is_some() {
         return Line::new("some resources do not run after a cold start", outage);
     }
+
     let starts_with = |kind| {
         report
             .start()
@@ -227,6 +231,7 @@ fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
     if starts_with(HarmKind::NotPromoted) {
         return Line::new("some resources are not promoted after a cold start", outage);
     }
+
     let has_outage = rows
         .first()
         .is_some_and(|it| it.severity == Severity::Outage);
@@ -251,6 +256,7 @@ fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
             Severity::Harm.style(),
         );
     }
+
     let all = count(rows.iter().map(|it| it.events).sum(), "event");
     let alike: usize = rows
         .iter()

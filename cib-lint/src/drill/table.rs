@@ -31,6 +31,7 @@ pub fn table(
     if !overview.notes.is_empty() {
         page.blank_line();
     }
+
     for note in &overview.notes {
         add_paragraph(&mut page, note, Style::Faint);
     }
@@ -117,6 +118,7 @@ fn add_rows(page: &mut Page, rows: &[Row], indent: usize, labels: usize) {
         } else {
             label = format!("{:indent$}{}", "", row.label);
         }
+
         for line in &row.lines {
             let column = column + if line.is_nested { GAP } else { 0 };
             add_text(page, &label, column, &line.text, line.style);

@@ -26,6 +26,7 @@ pub(crate) fn list(rules: &[&'static Rule], color: bool, width: usize) -> String
             *width = cell.len().max(*width);
         }
     }
+
     // A longer id shifts only its own row, whose area is usually not the longest.
     let rest = widths[1..].iter().sum::<usize>() + widths.len() - 1;
     widths[0] = widths[0].min(WIDTH.saturating_sub(rest));
@@ -33,6 +34,7 @@ pub(crate) fn list(rules: &[&'static Rule], color: bool, width: usize) -> String
     let [ids, severities, categories, _] = widths.map(|it| it + if is_tight { 1 } else { 2 });
     let [id, severity, category, area] = CAPTIONS;
     let header = format!("{id:ids$}{severity:severities$}{category:categories$}{area}");
+
     let mut text = Style::Strong.paint(&header, color) + "\n";
     // Writing to a string does not fail.
     for (rule, [id, severity, category, area]) in rules.iter().zip(&rows) {
@@ -46,6 +48,7 @@ pub(crate) fn list(rules: &[&'static Rule], color: bool, width: usize) -> String
             text.extend([INDENT, &line, "\n"]);
         }
     }
+
     let _ = write!(text, "\n{}", count(rules.len(), "rule"));
     match rows
         .iter()

@@ -50,11 +50,13 @@ pub fn profiles() -> String {
             profile.name, profile.summary
         );
     }
+
     for (topic, heading) in TOPICS {
         let _ = write!(
             page,
             "\n## {heading}\n\n| profile | agent or resource | setting | recommended | required | source |\n| --- | --- | --- | --- | --- | --- |\n"
         );
+
         for advice in facts::advice().iter().filter(|it| it.topic == topic) {
             let _ = writeln!(
                 page,
@@ -68,9 +70,11 @@ pub fn profiles() -> String {
             );
         }
     }
+
     page.push_str(
         "\n## Constraints\n\n| profile | constraint | resource | with | recommended | source |\n| --- | --- | --- | --- | --- | --- |\n",
     );
+
     for constraint in facts::advised_constraints() {
         let _ = writeln!(
             page,
@@ -83,6 +87,7 @@ pub fn profiles() -> String {
             source_links(&constraint.given)
         );
     }
+
     page.push_str(
         "\n`ascs` and `ers` are the `SAPInstance` resources of the central services and of their replication. `cib-lint` \
          recognizes them by `InstanceName`.\n",

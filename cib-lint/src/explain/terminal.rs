@@ -34,6 +34,7 @@ pub fn terminal_in(rule: &'static Rule, language: Language, color: bool, width: 
         },
     );
     page.line(0, &title, Style::Normal);
+
     for section in sections_in(rule, language) {
         page.blank_line();
         page.line(0, section.title, Style::Strong);

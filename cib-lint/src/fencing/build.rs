@@ -521,6 +521,7 @@ fn split(cluster: &Cluster<'_>, tie: Option<Tie>) -> Option<Split> {
     if cluster.fencing_enabled() == Some(false) {
         return None;
     }
+
     let is_even = members.len().is_multiple_of(2);
     let policy = cluster.no_quorum_policy();
     let is_ignored = policy.is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore);

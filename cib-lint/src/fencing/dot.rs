@@ -18,6 +18,7 @@ pub fn dot(report: &FencingReport) -> String {
             labels::summary(report)
         )])
     );
+
     for (at, node) in graph.nodes.iter().enumerate() {
         let name = labels::name(&node.name);
         let _ = if node.coverage.is_gap() {
@@ -34,6 +35,7 @@ pub fn dot(report: &FencingReport) -> String {
             )
         };
     }
+
     for (at, device) in graph.devices.iter().enumerate() {
         let name = labels::name(&device.device.name);
         let style = match device.fault() {
@@ -46,10 +48,12 @@ pub fn dot(report: &FencingReport) -> String {
             label(&[&name, &device.caption()])
         );
     }
+
     for (at, endpoint) in graph.endpoints.iter().enumerate() {
         let lines = label(&[&endpoint.endpoint.describe()]);
         let _ = writeln!(text, "  e{at} [label={lines}, fillcolor=\"#eaf2fc\"];");
     }
+
     for edge in &graph.edges {
         let way = graph
             .nodes
@@ -70,11 +74,13 @@ pub fn dot(report: &FencingReport) -> String {
             edge.node, edge.device
         );
     }
+
     for (at, device) in graph.devices.iter().enumerate() {
         if let Some(endpoint) = device.endpoint {
             let _ = writeln!(text, "  d{at} -> e{endpoint};");
         }
     }
+
     text.push_str("}\n");
     text
 }

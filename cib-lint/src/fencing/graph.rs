@@ -63,6 +63,7 @@ impl<'r> Graph<'r> {
             endpoints: Vec::new(),
             edges: Vec::new(),
         };
+
         let mut devices = BTreeMap::new();
         let mut endpoints = BTreeMap::new();
         for (node, fenced) in report.nodes.iter().enumerate() {
@@ -81,6 +82,7 @@ impl<'r> Graph<'r> {
                 }
             }
         }
+
         let weaknesses = report.nodes.iter().flat_map(|node| &node.weaknesses);
         for weakness in weaknesses.filter(|weakness| weakness.is_shared_endpoint()) {
             let shared = weakness.endpoint.as_ref().and_then(|it| endpoints.get(it));

@@ -104,6 +104,7 @@ fn describe_conditions(report: &FencingReport) -> Option<String> {
             "{number} of them only if their disk or cloud agent knows them"
         ));
     }
+
     let subject = match number {
         1 => "1 of them".to_owned(),
         _ if number == report.tally().fenced => "each".to_owned(),
@@ -206,6 +207,7 @@ impl Device {
         if self.others == 0 && self.runs_on_target == Some(true) {
             return "the node itself".to_owned();
         }
+
         let may = self.runs_on.len();
         let maybe = self.may_run_on.len();
         if may == self.others && may > 1 {
@@ -217,6 +219,7 @@ impl Device {
             let names: Vec<String> = certain.chain(doubtful).collect();
             return names.join(", ");
         }
+
         let most = may + maybe;
         match maybe {
             0 => format!("{may} of {} other nodes", self.others),

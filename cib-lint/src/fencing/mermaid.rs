@@ -24,15 +24,18 @@ pub fn mermaid(report: &FencingReport) -> String {
             )
         };
     }
+
     for (at, device) in graph.devices.iter().enumerate() {
         let lines = label(&[&labels::name(&device.device.name), &device.caption()]);
         let class = device.fault().map_or("", |_| ":::fault");
         let _ = writeln!(text, "  d{at}({lines}){class}");
     }
+
     for (at, endpoint) in graph.endpoints.iter().enumerate() {
         let lines = label(&[&endpoint.endpoint.describe()]);
         let _ = writeln!(text, "  e{at}[({lines})]");
     }
+
     for edge in &graph.edges {
         let way = graph
             .nodes
@@ -49,11 +52,13 @@ pub fn mermaid(report: &FencingReport) -> String {
         };
         let _ = writeln!(text, "  n{} {line}{caption} d{}", edge.node, edge.device);
     }
+
     for (at, device) in graph.devices.iter().enumerate() {
         if let Some(endpoint) = device.endpoint {
             let _ = writeln!(text, "  d{at} --- e{endpoint}");
         }
     }
+
     text.push_str("  classDef gap fill:#c4202b,stroke:#7d0f17,stroke-width:4px,color:#ffffff\n");
     text.push_str("  classDef fault stroke:#c4202b,stroke-dasharray:5 4\n");
     text

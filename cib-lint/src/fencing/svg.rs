@@ -81,6 +81,7 @@ fn draw_header(canvas: &mut Canvas, report: &FencingReport, graph: &Graph<'_>) {
         };
         canvas.text(style.right_aligned(), [right, y + 20], 320, &text);
     }
+
     for ((x, width), caption) in [
         (NODES, "NODE"),
         (DEVICES, "FENCED BY"),
@@ -174,6 +175,7 @@ impl Picture<'_> {
         let (Some(from), Some(to), Some(node)) = ends else {
             return;
         };
+
         let start = [NODES.0 + NODES.1, from.port(edge.way, node.ways.len())];
         let end = [DEVICES.0, to.middle()];
         let class = match (edge.usable, edge.way) {
@@ -202,6 +204,7 @@ impl Picture<'_> {
             .filter_map(|at| self.layout.devices.get(*at))
             .collect();
         spans.sort_by_key(|span| span.top);
+
         for (at, device) in spans.into_iter().enumerate() {
             let y = device.middle();
             let end = if self.layout.endpoints_span_devices {
@@ -211,6 +214,7 @@ impl Picture<'_> {
             };
             canvas.path("line", curve([start, y], [ENDPOINTS.0, end]));
         }
+
         let (x, width) = ENDPOINTS;
         let host = endpoint.endpoint.host.as_deref().unwrap_or_default();
         let nodes = self.graph.count_nodes_using(endpoint);
@@ -283,6 +287,7 @@ fn draw_node(canvas: &mut Canvas, node: &FencedNode, span: Span) {
         if node.coverage.is_gap() {
             return draw_unfenceable_node(canvas, node, &name, span);
         }
+
         let (x, width) = NODES;
         canvas.rectangle("box", [x, span.top, width, span.height], 8);
         let max_width = width - 2 * PADDING - 24;
@@ -293,6 +298,7 @@ fn draw_node(canvas: &mut Canvas, node: &FencedNode, span: Span) {
         let mark = [x + width - PADDING - 12, y - 8];
         draw_status_icon(canvas, node, mark);
     });
+
     for (at, way) in node.ways.iter().enumerate() {
         let Some(label) = way.label() else { continue };
         let y = span.port(at, node.ways.len());

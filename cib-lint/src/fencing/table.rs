@@ -65,6 +65,7 @@ pub fn table_with_timeouts(
     page.line(0, &labels::title(report), Style::Strong);
     page.blank_line();
     add_lines(&mut page, widths.captions(&captions));
+
     let mut was_tall = false;
     for (at, block) in blocks.iter().enumerate() {
         let lines = widths.lines(block);
@@ -75,15 +76,18 @@ pub fn table_with_timeouts(
         add_lines(&mut page, lines);
         was_tall = is_tall;
     }
+
     page.blank_line();
     if let Some(timeouts) = timeouts {
         timeouts.add_to(&mut page);
     }
     add_findings(&mut page, report);
+
     let unused = labels::describe_unused(&report.idle).into_iter();
     for text in unused.chain(report.split.as_ref().map(Split::describe)) {
         page.paragraph(&text, Style::Normal);
     }
+
     let style = match report.tally() {
         tally if tally.not_fenced > 0 => Style::Bad,
         tally if tally.undecided > 0 || timeouts.is_some_and(Timeouts::is_broken) => {

@@ -84,6 +84,7 @@ impl Timeouts {
             secrets.hide_in_message(&mut text);
             text
         };
+
         let mut requirements: HashMap<_, Vec<_>> = HashMap::default();
         for link in &links {
             let key = (&link.longer.name, link.longer.value.milliseconds());
@@ -92,6 +93,7 @@ impl Timeouts {
                 .or_default()
                 .push(Requirement::new(link, &redacted));
         }
+
         // Nodes and devices can share a value, and `Delivery` repeats `msgwait` for each device.
         let mut seen = HashSet::default();
         let values = chain.values.iter().filter(|timeout| {
@@ -149,6 +151,7 @@ impl Timeouts {
             .iter()
             .enumerate()
             .filter(|(at, it)| *at < MAX_ROWS || it.is_too_short());
+
         for (_, timeout) in rows.clone() {
             let value = format!("{:>VALUE_WIDTH$}", time(timeout.value_ms));
             let default = if timeout.is_default { " (default)" } else { "" };
@@ -159,16 +162,19 @@ impl Timeouts {
                 row("", VALUE_WIDTH + 4, &text, style);
             }
         }
+
         let more = self.chain.len() - rows.count();
         if more > 0 {
             let text = format!("and {more} more: see --format json");
             row("", VALUE_WIDTH + 2, &text, Style::Normal);
         }
         row("", 0, "Longest failover time", Style::Strong);
+
         for (value, phase) in self.failover.phases() {
             let value = format!("{:>VALUE_WIDTH$}", value.map_or("unknown".to_owned(), time));
             row(&value, VALUE_WIDTH + 2, phase, Style::Normal);
         }
+
         if !self.missing.is_empty() {
             let missing = prose_list(&self.missing, "and");
             let text = format!("For the whole chain, also pass {missing}.");

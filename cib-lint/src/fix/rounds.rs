@@ -53,6 +53,7 @@ impl<'r> Rounds<'r> {
             applied: Vec::new(),
             refused: Vec::new(),
         };
+
         for round in 0..=MAX_ROUNDS {
             let files = self.with_related(&outcome.text);
             let review = self.linter.open_findings(&files);
@@ -92,6 +93,7 @@ impl<'r> Rounds<'r> {
             let Some(result) = result else {
                 break;
             };
+
             let attempts = accepted.iter().map(|fix| fix.attempt(None, &secrets));
             if round == MAX_ROUNDS {
                 outcome
@@ -123,11 +125,13 @@ impl<'r> Rounds<'r> {
 
         let mut verdicts = Verdicts::default();
         verifier.screen(&mut open, &mut verdicts);
+
         while verdicts.result.is_none() {
             // Corrections come before additions: they can change what has to be added, as `promotable` does for monitors.
             let Some(first) = open.iter().map(|fix| (fix.purpose, fix.only_adds())).min() else {
                 break;
             };
+
             let alike = open
                 .extract_if(.., |fix| (fix.purpose, fix.only_adds()) == first)
                 .collect();

@@ -105,6 +105,7 @@ impl FixVerifier<'_, '_> {
             if let Some(harm) = trial.immediate_harm(effect.as_ref()) {
                 return Err((FixRejection::Harmful, Some(harm.to_string())));
             }
+
             self.check_findings(trial, fixes)?;
             if !only_changes_operations(self.original.cluster, trial.copy, effect.as_ref()) {
                 self.check_hazards(trial, fixes[0].purpose)?;

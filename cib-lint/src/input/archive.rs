@@ -99,6 +99,7 @@ pub(crate) fn contents(
     if form == ArchiveKind::Packed {
         return Ok(packed::read(file, budget));
     }
+
     let mut contents = Contents::default();
     let limit = limits::TEXT as u64;
     let mut bytes = Vec::new();
@@ -135,10 +136,12 @@ pub(crate) fn clusters(contents: Contents, limit_gib: u64, name: NameFn<'_>) -> 
     notes.extend(texts.notes);
     let has_omissions = notes.len() > documents;
     let is_unrelated = !has_omissions && texts.all.iter().all(|it| it.role == Role::Host);
+
     let mut choices = choose(&texts.all, &texts.marks);
     for choice in &mut choices {
         notes.append(&mut choice.notes);
     }
+
     if choices.is_empty() && is_whole {
         let name = name("");
         let message = format!("found no CIB in {}{EXPECTED}", plain(&name));
@@ -225,6 +228,7 @@ fn group_by_cluster(
             }
         }
     }
+
     clusters.iter_mut().for_each(drop_unrelated_units);
     clusters.retain(|cluster| !cluster.files.is_empty());
     clusters
@@ -235,6 +239,7 @@ fn drop_unrelated_units(cluster: &mut Cluster) {
     let Some((cib, others)) = cluster.files.split_first() else {
         return;
     };
+
     let words: HashSet<_> = cib
         .source
         .text()

@@ -46,6 +46,7 @@ fn contains_cib(text: &str, opening: &str) -> bool {
         if !name_ends || line.is_some_and(has_timestamp) {
             return false;
         }
+
         let mut tag = rest.chars().take(NEAR).take_while(|c| !"<>".contains(*c));
         tag.any(|c| c == '=')
             || *has_configuration

@@ -196,6 +196,7 @@ mod tests {
         ] {
             assert!(is_named_like_configuration(Path::new(name)), "{name}");
         }
+
         for name in [
             "mysql.cnf",
             "recibo.xml",
@@ -236,6 +237,7 @@ mod tests {
         ] {
             assert!(is_backup(Path::new(name)), "{name}");
         }
+
         for name in [
             "cib.xml",
             "cib-1.xml",

@@ -25,11 +25,13 @@ impl Linter {
         let mut messages = HashSet::default();
         let mut known = 0;
         let related = RelatedFiles::of_alternatives(translation);
+
         for (index, alternative) in translation.alternatives().iter().enumerate() {
             for Diagnostic { finding, record } in &found[known..] {
                 spans.insert((record.rule.id, finding.primary.span));
                 messages.insert((record.rule.id, finding.message.clone()));
             }
+
             known = found.len();
             let Ok(parsed) = alternative.parse() else {
                 continue;

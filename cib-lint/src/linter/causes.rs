@@ -49,11 +49,13 @@ impl<'f> Trials<'f, '_> {
         let mut by_rule: Vec<_> = self.found.iter().filter(|it| !it.is_empty()).collect();
         // If two findings each correct the other, the first is the cause.
         by_rule.sort_by_cached_key(|own| Reverse(own.iter().map(Diagnostic::severity).max()));
+
         for own in &by_rule {
             let causes = possible_causes(own);
             if causes.is_empty() || by_rule.len() == 1 || trials_left == 0 {
                 continue;
             }
+
             let others: Vec<_> = by_rule
                 .iter()
                 .filter(|it| it[0].rule().id != own[0].rule().id)
@@ -128,6 +130,7 @@ impl<'f> Trials<'f, '_> {
         {
             return None;
         }
+
         // Correcting the name of `stonith-enabled=false` silences all findings about fencing, but resolves none.
         let safety = self
             .original
@@ -164,6 +167,7 @@ fn record(links: &mut Causes, cause: Found<'_>, resolved: &[Found<'_>]) {
         {
             continue;
         }
+
         let mut chain = successors(Some(cause.record.id), |id| links.get(id).copied());
         if chain.all(|id| id != consequence.record.id) {
             links

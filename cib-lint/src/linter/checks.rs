@@ -72,6 +72,7 @@ impl Check {
                 return outcome;
             }
         }
+
         for requirement in &self.requirements {
             if requirement.setting.section == Section::Count {
                 match selected.has_count(&requirement.condition.expectation) {
@@ -85,6 +86,7 @@ impl Check {
                 }
                 continue;
             }
+
             outcome.unknown.extend_from_slice(&selected.undecided);
             if let Some(selection) = selection
                 && selected.objects.is_empty()
@@ -107,6 +109,7 @@ impl Check {
                 self.verify(requirement, None, input, &mut outcome);
             }
         }
+
         for finding in &mut outcome.findings {
             finding.help.clone_from(&self.help);
         }
@@ -156,6 +159,7 @@ impl Check {
             let problem = format!("the cluster has {problem}");
             return vec![self.finding(setting.subject(), input.cluster.root_tag, &problem)];
         }
+
         let findings = surplus.iter().map(|object| {
             let problem = if surplus.len() == selected.objects.len() {
                 format!("{} is forbidden", quote_value(object.id))

@@ -37,6 +37,7 @@ impl Linter {
         if play.map_or(sets_up_cluster(translation), |play| play.has_setup) {
             entries.extend(unjudged::bare_setup(source, parsed));
         }
+
         let mut findings = self.find_unsupported_commands(translation, parsed);
         for (mistake, error) in mistakes(translation) {
             let finding = syntax_finding(error);
@@ -63,6 +64,7 @@ impl Linter {
         if !parsed.is_script || !self.is_enabled(COMMAND_UNSUPPORTED.id) {
             return Vec::new();
         }
+
         let cluster = self.config.cluster(parsed, &Companions::default());
         let of_target = self
             .config
@@ -71,6 +73,7 @@ impl Linter {
         let Some(tools) = of_target.or_else(|| tool_releases(&cluster)) else {
             return Vec::new();
         };
+
         let is_device =
             |id: &str| Some(cluster.resolved(cluster.resource(id)?)?.class() == "stonith");
         unsupported_commands(translation, tools, is_device)

@@ -44,6 +44,7 @@ fn add_backslashes(
     if edits.is_empty() {
         return None;
     }
+
     let restored = source.with_text(apply_edits(source.text(), &edits));
     let translation = Translation::of(&restored)?;
     Some((restored, translation))

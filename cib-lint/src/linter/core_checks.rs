@@ -58,6 +58,7 @@ pub(super) fn outcomes(
         if is_placeholder(cluster.parsed().source) {
             return Outcome::with_help_only(Status::NotChecked, "also pass the CIB of the cluster");
         }
+
         let outcome = match check {
             CoreCheck::Fencing => fencing(cluster, nodes),
             CoreCheck::SelfFencing => self_fencing(cluster, nodes),
@@ -186,6 +187,7 @@ fn connections(cluster: &Cluster<'_>) -> Outcome {
     if let Some(outcome) = without_devices(cluster) {
         return outcome;
     }
+
     let devices: Vec<_> = cluster
         .fence_devices()
         .iter()
@@ -194,12 +196,14 @@ fn connections(cluster: &Cluster<'_>) -> Outcome {
     if devices.is_empty() {
         return Outcome::new(Status::NotApplicable, "no fence device connects to a host");
     }
+
     let mut unknown_agents = BTreeSet::new();
     let mut unknown_values = BTreeSet::new();
     for device in devices {
         if device.resource.known_agent().is_none() {
             unknown_agents.insert(device.agent().to_owned());
         }
+
         for setting in &cluster.parameters_given_to(&device.resource) {
             // crmsh masks every name that starts like this, also `password_script`.
             let is_secret = facts::is_secret(setting.name) || setting.name.starts_with("passw");
@@ -208,6 +212,7 @@ fn connections(cluster: &Cluster<'_>) -> Outcome {
             }
         }
     }
+
     if !unknown_agents.is_empty() {
         let reason = format!("the parameters of {} are not known", list(&unknown_agents));
         return Outcome::new(Status::NotChecked, reason)

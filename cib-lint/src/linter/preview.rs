@@ -72,6 +72,7 @@ impl Review {
             for record in origin.records.iter_mut() {
                 record.proposal = None;
             }
+
             for finding in &mut file.findings {
                 if previews.is_empty() {
                     break;
@@ -82,6 +83,7 @@ impl Review {
                 let Some(preview) = previews.remove(&record.id) else {
                     continue;
                 };
+
                 if let Some(fix) = &mut finding.fix
                     && preview.is_unsafe
                 {
@@ -110,6 +112,7 @@ impl Linter {
         if self.previews == Previews::None {
             return previews;
         }
+
         let mut by_cluster: BTreeMap<usize, Vec<&Record>> = BTreeMap::new();
         for origin in review.origins_of(first_file..first_file + sources.len()) {
             let open = origin
@@ -121,14 +124,17 @@ impl Linter {
                 .or_default()
                 .extend(open);
         }
+
         by_cluster.retain(|_, open| open.iter().any(|record| record.proposal.is_some()));
         if by_cluster.is_empty() {
             return previews;
         }
+
         let related = RelatedFiles::with_play(sources, play);
         let none = RelatedFiles::default();
         let secrets = Secrets::of(sources);
         let has_several_cibs = cibs(sources).nth(1).is_some();
+
         for (main_file, open) in by_cluster {
             let source = &sources[main_file];
             let is_alone = has_several_cibs && FileKind::is_read_as_cib(source);
@@ -168,6 +174,7 @@ impl Linter {
             (*document, turn.0, Reverse(severity(record)), turn.1)
         });
         let translation = translate(source, related.play);
+
         let mut previews = Vec::new();
         for own in proposals.chunk_by(|one, other| one.1.document == other.1.document) {
             let preview_all = |parsed: &Parsed<'_>, related: &RelatedFiles<'_>, language| {
@@ -176,6 +183,7 @@ impl Linter {
                     .cluster(parsed, &related.companions)
                     .with_hosts(&related.hosts);
                 let language = self.config.commands.unwrap_or(language);
+
                 let mut previewer = Previewer::new(self, &cluster, related, language);
                 for (record, proposal) in own {
                     previews.push((

@@ -171,6 +171,7 @@ impl<'l> Loader<'l> {
         if self.is_strict && !unread.is_empty() {
             return Err(LoadError::Unreadable(unread));
         }
+
         unread.extend(syntax::host_entries(sources, hosts, &secrets));
         if trimmed.is_some() {
             let message = format!("skipped the text around the XML in {}", source.name());

@@ -26,12 +26,14 @@ impl Original<'_, '_> {
                 edits.extend_from_slice(broken.correction());
             }
         }
+
         let enabled = &self.linter.config.rules;
         let mut rules = enabled.clone();
         rules.retain(|rule| traits(rule).needs_working_devices);
         if edits.is_empty() || rules.is_empty() {
             return;
         }
+
         let edits = disjoint(&edits);
         let revealed = self.try_edits(&edits, |trial| Some(trial.findings(&rules)));
         let mut revealed = revealed.unwrap_or_default();

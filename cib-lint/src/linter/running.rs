@@ -196,6 +196,7 @@ impl Linter {
             let operations = cluster.operations(primitive);
             let mut subjects: Vec<_> = operations.into_iter().map(Operation::id).collect();
             subjects.push(primitive.id());
+
             for findings in &mut *by_rule {
                 findings.retain(|Diagnostic { finding, record }| {
                     !traits(record.rule).uses_agent_metadata

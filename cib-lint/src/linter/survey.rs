@@ -143,6 +143,7 @@ impl CibInfo {
             entry.main_file = Some(main_file);
             review.not_checked.push(entry);
         }
+
         let has_cib = !is_placeholder(source);
         if has_cib || review.upgrades.is_empty() {
             review.upgrades.extend(self.upgrade);
@@ -151,6 +152,7 @@ impl CibInfo {
         let Some(origin) = review.origins.get_mut(main_file) else {
             return;
         };
+
         if let Some(core) = self.core {
             origin.core = Some(core.redacted(secrets));
             origin.areas = self.areas;
@@ -177,6 +179,7 @@ impl CibInfo {
                 .or_default()
                 .insert(rule.id);
         }
+
         for ((reason, help), rules) in by_reason {
             let mut entry = if rules.contains(ids::SCHEMA_UNKNOWN) {
                 NotChecked::new(

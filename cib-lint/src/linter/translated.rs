@@ -89,6 +89,7 @@ impl Linter {
                 syntax_finding(error),
             );
         }
+
         for error in translation.ignored() {
             self.push_if_enabled(
                 &mut findings,
@@ -96,6 +97,7 @@ impl Linter {
                 syntax_finding(error),
             );
         }
+
         if let Some(damage) = translation.damage() {
             self.push_if_enabled(&mut findings, reading::TEXT_DAMAGED, syntax_finding(damage));
         }

@@ -197,6 +197,7 @@ impl Trial<'_, '_, '_> {
         if after.is_empty() {
             return None;
         }
+
         rules.retain(|rule| after.contains_key(rule.id));
         let before = count_by_rule(self.original.findings(&rules));
         after

@@ -24,13 +24,16 @@ pub fn table_with_width(
     if report.needs.is_empty() {
         return writeln!(out, "No dependencies between resources are known.");
     }
+
     let mut page = Page::new(color, width);
     let header = format!("{:STATUS_WIDTH$}DEPENDENCY", "STATUS");
     page.line(0, &header, Style::Strong);
+
     let ensured = report.needs.iter().filter(|need| need.is_met());
     for need in report.gaps().chain(ensured) {
         add_need(&mut page, need);
     }
+
     let all = report.needs.len();
     let gaps = report.gaps().count();
     let noun = if all == 1 {
@@ -82,6 +85,7 @@ fn add_need(page: &mut Page, need: &Need) {
     };
     page.row(&status, STATUS_WIDTH, &sentence, Style::Normal);
     let bullet = format!("{:STATUS_WIDTH$}- ", "");
+
     for gap in place.into_iter().chain(order) {
         page.row(&bullet, bullet.len(), &gap, Style::Normal);
     }

@@ -38,6 +38,7 @@ impl Claims {
         for node in cluster.nodes().into_iter().flatten() {
             self.nodes.insert(node.name.to_ascii_lowercase());
         }
+
         for device in cluster.fence_devices() {
             let machines = switched_machines(cluster, device);
             if let Some(setting) = cluster.fixed_plug(device) {
@@ -49,6 +50,7 @@ impl Claims {
                 self.add_plug(node, setting.value.as_str());
             }
             let is_for_libvirt = device.known.is_some_and(|agent| agent.libvirt);
+
             for machine in machines {
                 self.nodes.insert(machine.node.to_ascii_lowercase());
                 match machine.source {
@@ -58,6 +60,7 @@ impl Claims {
                 }
             }
         }
+
         for machine in cluster.fenced_machines() {
             self.add_plug(Some(machine.node), machine.domain);
         }

@@ -31,6 +31,7 @@ pub(crate) fn probe(
     if identity::has_other_cib() {
         return Err("--probe needs the running cluster of this machine; unset CIB_file, CIB_shadow, CIB_server and CIB_port".into());
     }
+
     let name = identity::node_name()
         .ok_or("--probe needs the name of this node, but `crm_node --name` fails")?;
     let Some(probe) = Probe::new(cluster, &name) else {
@@ -85,6 +86,7 @@ impl<'v, 'c> Probe<'v, 'c> {
             checks: Vec::new(),
             targets: Vec::new(),
         };
+
         for node in cluster.nodes()? {
             if matches!(node.kind, NodeKind::Member | NodeKind::Remote) {
                 probe.add_target(node);
@@ -111,6 +113,7 @@ impl<'v, 'c> Probe<'v, 'c> {
                 steps.push((step, plans));
             }
         }
+
         if !is_own || !steps.is_empty() {
             self.targets.push(Target { node, steps });
         }
@@ -131,6 +134,7 @@ impl<'v, 'c> Probe<'v, 'c> {
         if !is_own && self.cluster.may_use(device, self.this_node) == Some(false) {
             return Plan::Known(Finding::Elsewhere);
         }
+
         let mut check = Check::new(self.cluster, device, &node.name);
         check.claims = Some(Arc::clone(&self.claims));
         if step.level.is_none() && entry.can_fence.is_none() && self.has_one_machine(device, &check)
@@ -140,10 +144,12 @@ impl<'v, 'c> Probe<'v, 'c> {
             );
             return known(obstacle.with_help("name its node in `pcmk_host_list`"));
         }
+
         let read = |name: &str| cibsecret::read(device.id(), name).map_err(|it| unread(name, &it));
         if let Err(obstacle) = check.fill_in_secrets(read) {
             return known(obstacle);
         }
+
         self.checks.push(check);
         Plan::Run(self.checks.len() - 1)
     }
@@ -163,6 +169,7 @@ impl<'v, 'c> Probe<'v, 'c> {
             nodes: Vec::new(),
             notes: Vec::new(),
         };
+
         for target in &self.targets {
             let levels = self.levels(target, results);
             let name = target.node.name.to_string();
@@ -185,6 +192,7 @@ impl<'v, 'c> Probe<'v, 'c> {
                 devices,
             });
         }
+
         self.add_notes(&mut report);
         self.redact(&mut report);
         report
@@ -216,6 +224,7 @@ impl<'v, 'c> Probe<'v, 'c> {
                 attempts: attempts.collect(),
             });
         }
+
         let mut names = levels.iter().flat_map(|it| &it.attempts).map(|it| it.name);
         if self.cluster.is_fenced_by_watchdog(target.node) && !names.any(|it| it == WATCHDOG) {
             levels.push(Level {

@@ -110,10 +110,12 @@ impl Command {
                 "{agent} is not a valid name of a fence agent"
             )));
         }
+
         let target = interface.target.clone();
         for (name, value) in target.iter().chain(&check.parameters) {
             validate(check, name, value)?;
         }
+
         Ok(match query {
             Query::Domains => Self::virsh(check, &["list", "--all", "--name"]),
             Query::Domain => Self::virsh(check, &["dominfo", &check.machine]),

@@ -60,6 +60,7 @@ fn refusal<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, node: &str) -> O
         let message = format!("`{name}` conflicts with the target that the fencer passes");
         return Obstacle::failure(message, USE_HOST_MAP);
     }
+
     let defects = cluster.connection_defects(device);
     let message = match (
         defects.iter().find(|(_, it)| it.is_fatal),

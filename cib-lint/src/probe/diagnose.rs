@@ -300,6 +300,7 @@ pub(super) fn explain_connection(check: &Check, reply: &Reply, subject: &str) ->
     if !reply.contains(REFUSED) || reply.contains(LIBVIRT_IS_DOWN) {
         return explain_known_error(reply, subject);
     }
+
     let parsed = LibvirtUri::parse(check.libvirt_uri.as_deref().unwrap_or_default()).ok();
     let transport = parsed.as_ref().map_or("", LibvirtUri::transport_name);
     let is_direct = parsed.as_ref().is_some_and(|uri| uri.direct().is_some());

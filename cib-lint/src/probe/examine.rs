@@ -41,6 +41,7 @@ pub fn examine<'a>(check: &'a Check, ask: Ask<'a>) -> Result<Machine, Obstacle> 
             "{agent} has no `status` action"
         )));
     }
+
     examination.require_listed()?;
 
     match check.agent.as_str() {
@@ -66,6 +67,7 @@ fn reason_not_to_run(check: &Check) -> Option<String> {
             "the parameter {name} depends on a rule, or is hidden"
         ));
     }
+
     match check.known {
         Some(known) if known.heuristic => Some(format!(
             "{agent} does not switch the node, so it has no state to report"

@@ -70,12 +70,14 @@ pub(super) fn combine(
         // Without a topology, the fencer asks every device that has no host list, and most are for other nodes.
         let is_unused = |finding: &Finding| !level.needs_all && finding.is(ObstacleKind::NotListed);
         let has_used = !findings.iter().all(is_unused);
+
         for (attempt, finding) in level.attempts.iter().zip(&findings) {
             if !(has_used && is_unused(finding)) {
                 devices.push(describe(level, attempt, finding));
             }
         }
     }
+
     let result = if is_fenced_falsely {
         Outcome::Failed
     } else {
@@ -109,9 +111,11 @@ pub(super) fn combine_own(
             }
         }
     }
+
     if devices.is_empty() {
         return Err(reason);
     }
+
     let has_failed = devices
         .iter()
         .any(|device| device.result == Outcome::Failed);

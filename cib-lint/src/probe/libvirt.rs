@@ -38,6 +38,7 @@ pub(super) fn examine_external(examination: &mut Examination<'_>) -> Result<Mach
             &read_names(&names),
         ));
     }
+
     let machine = read_dominfo(&reply).ok_or_else(|| diagnose(check, Query::Domain, &reply))?;
     match examination.ask(Query::Connection)? {
         Some(reply) if reply.stdout_if_successful().is_none() => {
@@ -59,6 +60,7 @@ pub(super) fn examine_virsh(examination: &mut Examination<'_>) -> Result<Machine
     let Some(power) = power(&status) else {
         return Err(explain_virsh_failure(examination, &status, info));
     };
+
     let is_missing = info
         .as_ref()
         .is_some_and(|it| it.contains(DOMAIN_IS_MISSING));
@@ -157,6 +159,7 @@ pub(super) fn examine_virtd(examination: &mut Examination<'_>) -> Result<Machine
         if reported == Some(Power::On) {
             return Ok(Machine::new(Power::On, "on"));
         }
+
         let listed = domains.iter().map(|(name, uuid, _)| ListedDomain {
             name,
             uuid: Some(*uuid).filter(|uuid| is_readable_uuid(uuid)),
@@ -167,6 +170,7 @@ pub(super) fn examine_virtd(examination: &mut Examination<'_>) -> Result<Machine
             &listed.collect::<Vec<_>>(),
         ));
     };
+
     // The list shows a paused domain as off.
     let mut machine = match reported {
         Some(Power::On) => Machine::new(Power::On, "on"),
@@ -222,6 +226,7 @@ fn read_dominfo(reply: &Reply) -> Option<Machine> {
     let Reply::Ended { code, stdout, .. } = reply else {
         return None;
     };
+
     let field = |name: &str| {
         let mut pairs = stdout.lines().filter_map(|line| line.split_once(':'));
         let found = pairs.find(|(own, _)| *own == name);

@@ -121,6 +121,7 @@ impl Machine {
         let Some(uuid) = self.known_uuid(check) else {
             return Ok(());
         };
+
         let is_this_machine = same_uuid(uuid, own_uuid) || same_uuid(uuid, &swap_bytes(own_uuid));
         let domain = check.quote(&check.machine);
         let node = check.quote(&check.node);

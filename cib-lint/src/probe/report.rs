@@ -101,6 +101,7 @@ impl ProbeReport {
         let mut nodes = Vec::from_iter(&self.nodes);
         nodes.sort_by_key(|node| node.result != Outcome::Failed);
         let from = quote_value(&self.from);
+
         let mut sentences = Vec::new();
         for node in nodes {
             let target = quote_value(&node.name);
@@ -108,6 +109,7 @@ impl ProbeReport {
             if node.result == Outcome::Failed && failed.peek().is_none() {
                 sentences.push(format!("{from} has no device that can fence {target}"));
             }
+
             for device in failed {
                 let id = quote_value(&device.name);
                 let cause = line(&device.message);
@@ -151,6 +153,7 @@ impl ProbeReport {
                 worst.get_or_insert(style);
             }
         }
+
         (
             format!("The probe {}", parts.join("; ")),
             worst.unwrap_or(Style::Good),
@@ -177,6 +180,7 @@ impl ProbeReport {
             .iter()
             .map(|node| name(&node.name).chars().count());
         let column = longest.max().map_or(0, |it| it + 2).max(MIN_COLUMN);
+
         for node in &self.nodes {
             let (label, style) = node.result.label();
             let label = match node.devices[..] {
@@ -185,14 +189,17 @@ impl ProbeReport {
                 _ => label.to_owned(),
             };
             page.row(&name(&node.name), column, &label, style);
+
             for device in &node.devices {
                 add_device(&mut page, device);
             }
         }
+
         page.blank_line();
         for note in &self.notes {
             page.item("note: ", 6, &line(note), Style::Doubtful);
         }
+
         let (summary, style) = self.summary();
         page.paragraph(&summary, style);
         page.write(out)

@@ -51,6 +51,7 @@ pub(crate) fn run_within(
             .or_default()
             .push((at, check));
     }
+
     let groups: Vec<_> = by_endpoint.into_values().collect();
     let run_group = |group: &Vec<(usize, &Check)>| {
         let mut endpoint = Endpoint::new(&runner);

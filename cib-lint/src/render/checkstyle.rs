@@ -24,6 +24,7 @@ fn write(report: &Report, not_checked: &[NotChecked], out: &mut dyn Write) -> io
     let mut writer = xml::writer();
     writer.start_element("checkstyle");
     writer.write_attribute("version", "4.3");
+
     for file in &report.files {
         writer.start_element("file");
         writer.write_attribute("name", &xml::sanitize(&file.name));
@@ -46,6 +47,7 @@ fn write(report: &Report, not_checked: &[NotChecked], out: &mut dyn Write) -> io
         }
         writer.end_element();
     }
+
     for entries in not_checked.chunk_by(|one, next| one.file == next.file) {
         writer.start_element("file");
         writer.write_attribute("name", &xml::sanitize(&entries[0].file));

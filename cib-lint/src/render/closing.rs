@@ -52,10 +52,12 @@ pub(crate) fn not_checked_lines(review: &Review) -> Vec<String> {
         .chain(notes)
         .chain(usual.into_iter().map(row_line))
         .collect();
+
     let mut items = Vec::new();
     for line in lines.iter().take(MAX_ITEMS) {
         items.push(format!("{}: {}", line.label, line.text));
     }
+
     if lines.len() > MAX_ITEMS {
         items.push(format!(
             "not checked: {} more, which `--format text` lists",
@@ -99,10 +101,12 @@ fn note_lines(review: &Review, rows: &[Row], fragments: &Fragments) -> Vec<Line>
 
     let mut entries = review.not_checked.clone();
     entries.retain(|entry| !fragments.cover_entry(entry));
+
     for note in lines::notes(&entries) {
         if rows.iter().any(|row| replaces(row, &note)) {
             continue;
         }
+
         let mut text = note.entry.message_and_help() + &note.remainder();
         if main_files != [&note.entry.file] {
             text = format!("{}: {text}", plain(&note.entry.file));

@@ -26,6 +26,7 @@ pub(crate) fn concise_with_causes(
         let open = records().filter(|record| record.state == State::Open);
         rules.extend(open.map(|record| (record.id, record.rule.id)));
     }
+
     let mut line = Vec::new();
     for (index, file) in report.files.iter().enumerate() {
         let name = plain(&file.name);
@@ -34,11 +35,13 @@ pub(crate) fn concise_with_causes(
             line.clear();
             line.extend_from_slice(name.as_bytes());
             write!(line, ":{}:{}: ", start.line, start.column)?;
+
             let severity = finding.severity.name();
             let message = plain(&finding.message);
             for part in [severity, "[", finding.rule.id, "] ", &message] {
                 line.extend_from_slice(part.as_bytes());
             }
+
             if !rules.is_empty()
                 && let Some(record) = origins
                     .get(index)

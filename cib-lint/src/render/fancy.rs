@@ -121,6 +121,7 @@ impl<'r> TerminalView<'r> {
         for problem in full {
             self.write_in_full(problem, &excerpts, out)?;
         }
+
         brief.sort_by_key(|it| (it.first.file, it.first.finding.primary.span));
         for infos in brief.chunk_by(|a, b| a.first.file == b.first.file) {
             if self.report.files.len() > 1 {
@@ -152,9 +153,11 @@ impl<'r> TerminalView<'r> {
             "{}",
             text.replacen(&label, &self.paint(problem.severity, &label), 1)
         )?;
+
         for line in excerpts.draw(problem.first.file, finding) {
             writeln!(out, "{line}")?;
         }
+
         // A report without its review has no suggestions. A command is then a further line of the help.
         let mut lines = problem.first.advice().unwrap_or_default().lines();
         let help = lines.next().map(|line| ("help", line.to_owned()));
@@ -164,6 +167,7 @@ impl<'r> TerminalView<'r> {
         for line in lines {
             writeln!(out, "    {}", plain(line))?;
         }
+
         let suggestions = problem
             .members()
             .take(MAX_LISTED)
@@ -174,6 +178,7 @@ impl<'r> TerminalView<'r> {
         steps.dedup();
         // An effect without a command would seem to belong to the command before it.
         steps.sort_by_key(|(command, _)| command.is_some());
+
         for (command, effect) in steps {
             if let Some(command) = command {
                 // A command is never wrapped, so that it can be copied.
@@ -183,6 +188,7 @@ impl<'r> TerminalView<'r> {
                 writeln!(out, "{}", self.wrap(2, &format!("effect: {effect}")))?;
             }
         }
+
         if let Some(ReportedFix { title, safety, .. }) = &finding.fix {
             writeln!(out, "{}", self.wrap(2, &format!("fix: {title} ({safety})")))?;
         }
@@ -213,6 +219,7 @@ impl<'r> TerminalView<'r> {
         if rows.is_empty() {
             return Ok(());
         }
+
         writeln!(out, "{} clusters, worst first", rows.len())?;
         for [name, file, release, fencing, findings, first] in rows {
             writeln!(
@@ -239,6 +246,7 @@ impl<'r> TerminalView<'r> {
         if self.report.files.is_empty() {
             return Ok(());
         }
+
         if let [first, _, ..] = &self.problems[..]
             && first.severity > Severity::Info
         {
@@ -259,9 +267,11 @@ impl<'r> TerminalView<'r> {
                 .first()
                 .map(|it| hints::explain(it.first.finding.rule)),
         );
+
         for note in &notes {
             writeln!(out, "{}", self.wrap(0, note))?;
         }
+
         if !notes.is_empty() {
             writeln!(out)?;
         }
@@ -276,6 +286,7 @@ impl<'r> TerminalView<'r> {
             .max()
             .unwrap_or_default();
         let indent = " ".repeat(label_width + 4);
+
         for Line {
             status,
             label,

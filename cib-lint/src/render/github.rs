@@ -62,11 +62,13 @@ fn command(problem: &Problem<'_>) -> String {
     if start.line == end.line {
         let _ = write!(place, ",col={},endColumn={}", start.column, end.column);
     }
+
     let mut message = plain(&problem.message()).into_owned();
     let help = finding.help.clone().map(|help| ("help", help));
     for (label, note) in problem.notes().into_iter().chain(help) {
         let _ = write!(message, "\n{label}: {}", plain(&note));
     }
+
     format!(
         "::{level} file={},{place},title={}::{}",
         escape_property(&plain(problem.first.file_name)),

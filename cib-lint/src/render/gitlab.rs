@@ -108,6 +108,7 @@ fn write(
             },
         });
     }
+
     for entry in not_checked {
         let subjects = subjects
             .entry(&entry.file)
@@ -129,6 +130,7 @@ fn write(
             },
         });
     }
+
     serde_json::to_writer_pretty(&mut *out, &issues)?;
     writeln!(out)
 }

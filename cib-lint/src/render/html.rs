@@ -68,6 +68,7 @@ pub fn html_review(
     if options.is_body_only {
         return out.write_all(body.into_string().as_bytes());
     }
+
     let cluster = clusters.first().filter(|_| clusters.len() == 1);
     let cluster = cluster.and_then(|it| it.name);
     let verdict = overview::verdict(review, &Totals::of(&problems), &clusters);

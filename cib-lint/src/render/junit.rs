@@ -46,6 +46,7 @@ fn not_checked_suite(writer: &mut XmlWriter, entries: &[NotChecked]) {
     writer.write_attribute("failures", "0");
     writer.write_attribute("errors", &errors);
     writer.write_attribute("skipped", &(entries.len() - errors));
+
     for entry in entries {
         writer.start_element("testcase");
         writer.write_attribute("classname", &xml::sanitize(&entry.file));
@@ -67,6 +68,7 @@ fn suite(writer: &mut XmlWriter, file: &FileReport, rules: &[&'static Rule]) {
     for finding in &file.findings {
         found.entry(finding.rule.id).or_default().push(finding);
     }
+
     // A report that the caller built by hand may not list its rules.
     let mut ids: Vec<&str> = rules.iter().map(|rule| rule.id).collect();
     ids.extend(
@@ -83,6 +85,7 @@ fn suite(writer: &mut XmlWriter, file: &FileReport, rules: &[&'static Rule]) {
     writer.write_attribute("failures", &failures.count());
     writer.write_attribute("errors", "0");
     writer.write_attribute("skipped", "0");
+
     for id in ids {
         writer.start_element("testcase");
         writer.write_attribute("classname", &xml::sanitize(&file.name));

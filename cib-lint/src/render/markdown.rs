@@ -35,6 +35,7 @@ pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     if !rows.is_empty() || !entries.is_empty() || summary.is_some() {
         writeln!(out)?;
     }
+
     for row in rows {
         writeln!(
             out,
@@ -43,9 +44,11 @@ pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
             inline(&row.text())
         )?;
     }
+
     if let Some(summary) = summary {
         writeln!(out, "- {}", inline(&summary.text()))?;
     }
+
     for entry in entries {
         writeln!(out, "- {}", inline(&entry.to_string()))?;
     }
@@ -67,6 +70,7 @@ fn write(
             "---|".repeat(6)
         )?;
     }
+
     for row in clusters {
         writeln!(
             out,
@@ -74,13 +78,16 @@ fn write(
             row.each_ref().map(|cell| inline(cell)).join(" | ")
         )?;
     }
+
     if problems.is_empty() {
         return Ok(());
     }
+
     writeln!(
         out,
         "\n| | place | problem | what to do |\n|---|---|---|---|"
     )?;
+
     for problem in by_urgency(problems) {
         let finding = problem.first.finding;
         writeln!(

@@ -211,6 +211,7 @@ impl<'a> Run<'a> {
                 results.push(SarifResult::new(file, &problem, index, fingerprints));
             }
         }
+
         let driver = Driver {
             name: TOOL.0,
             semantic_version: TOOL.1,

@@ -38,12 +38,15 @@ pub(crate) fn statistics(report: &Report, out: &mut dyn Write) -> io::Result<()>
         let fix = finding.fix.as_ref();
         *fixable += usize::from(fix.is_some_and(|fix| fix.safety != Safety::Manual));
     }
+
     if counts.is_empty() {
         return Ok(());
     }
+
     let mut rows: Vec<_> = counts.into_iter().collect();
     rows.sort_by_key(|(_, (all, _))| Reverse(*all));
     writeln!(out, "COUNT  FIXABLE  SEVERITY  RULE")?;
+
     for ((Reverse(severity), rule), (all, fixable)) in rows {
         writeln!(out, "{all:5}  {fixable:7}  {:8}  {rule}", severity.name())?;
     }

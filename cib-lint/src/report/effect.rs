@@ -63,6 +63,7 @@ impl Effect {
             .filter(|it| is_service(&it.resource))
             .collect();
         let unfenced: Vec<_> = effects.unfenced.iter().map(|it| it.node.clone()).collect();
+
         let mut by_kind: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for action in &actions {
             by_kind
@@ -70,6 +71,7 @@ impl Effect {
                 .or_default()
                 .push(action.resource.clone());
         }
+
         let deferred: Vec<_> = diff
             .traps
             .iter()
@@ -124,6 +126,7 @@ impl Effect {
                 _ => {}
             }
         }
+
         let mut clauses = Vec::from_iter(clause("stops", &stops, ", and what depends on it"));
         clauses.extend(clause("restarts", &restarts, ", and what depends on it"));
         if impacts.contains(&Impact::Unfencing) {

@@ -57,6 +57,7 @@ fn writes_secret(edits: &[Edit], text: &str) -> bool {
     let (Some(first), Some(last)) = (edits.first(), edits.last()) else {
         return false;
     };
+
     let before = text.get(..first.span.range().start).unwrap_or(text);
     let start = before.rfind('<').unwrap_or(0);
     let following = text.get(last.span.range().end..).unwrap_or_default();

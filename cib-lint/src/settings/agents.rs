@@ -72,6 +72,7 @@ fn collect_xml_files(
     let entries = entries.map_err(|reason| unreadable(folder, reason))?;
     let mut paths: Vec<_> = entries.into_iter().map(|entry| entry.path()).collect();
     paths.sort();
+
     for path in paths {
         if path.is_dir() {
             if deeper > 0 {

@@ -89,6 +89,7 @@ impl Standard {
         if self.checks.iter().any(|it| it.rule.id == id) {
             return Err(name.mistake(format!("there is already a check `{id}`")));
         }
+
         let mut selection = selection(table)?;
         let filters = match table.get("where") {
             Some(filters) => {
@@ -101,6 +102,7 @@ impl Standard {
         let Some(first) = requirements.first() else {
             return Err(table.mistake("the check requires nothing; add a setting, or `count = { max = 0 }` to forbid what it selects"));
         };
+
         let message = table.required("message")?.prose()?;
         let help = table.get("help").map(Entry::prose).transpose()?;
         let level = table
@@ -174,6 +176,7 @@ fn selection(table: Entry<'_>) -> Result<Option<Selection>, Mistake> {
         families.push((named.peek().ok_or_else(unknown)?.0, entry));
         kinds.extend(named.map(|(_, kind)| kind));
     }
+
     families.extend(table.get("agent").map(|entry| ("resource", entry)));
     families.extend(
         FAMILIES
@@ -186,6 +189,7 @@ fn selection(table: Entry<'_>) -> Result<Option<Selection>, Mistake> {
     if let Some((other, entry)) = families.iter().find(|(other, _)| *other != family) {
         return Err(entry.mistake(format!("a check cannot select both {family}s and {other}s")));
     }
+
     let mut selection = Selection::of(family);
     if !kinds.is_empty() {
         selection.kinds = kinds;

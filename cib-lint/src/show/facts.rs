@@ -61,6 +61,7 @@ pub(super) fn of(project: &Project<'_>) -> (String, Vec<(&'static str, String)>)
                 model.resource_defaults.get(name).first()?.text
             ))
         });
+
     let mut notes = Vec::new();
     for (applies, note) in [
         (
@@ -82,6 +83,7 @@ pub(super) fn of(project: &Project<'_>) -> (String, Vec<(&'static str, String)>)
     ] {
         notes.extend(applies.then(|| note.to_owned()));
     }
+
     if project.config.profiles.is_empty() {
         notes.extend(profile_hint(cluster));
     }
@@ -112,6 +114,7 @@ fn nodes(project: &Project<'_>) -> Vec<String> {
             .unwrap_or(DateTime::from_epoch_seconds(0)),
     );
     let conditions = cluster.node_conditions(&active);
+
     let mut parts = Vec::new();
     for (kind, label) in [
         (NodeKind::Member, ""),
@@ -136,6 +139,7 @@ fn nodes(project: &Project<'_>) -> Vec<String> {
                 None => usual.push(node.name.to_string()),
             }
         }
+
         unusual.append(&mut usual);
         if !unusual.is_empty() {
             parts.push(format!(

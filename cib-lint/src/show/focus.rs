@@ -27,6 +27,7 @@ impl Overview {
             {
                 edges[from].push(to);
             }
+
             let mut reached = stacks::walk(&edges, own, &mut vec![false; units.len()]);
             reached.pop();
             reached
@@ -114,6 +115,7 @@ fn effect_of_stop(project: &Project<'_>, id: &str) -> Option<String> {
     if actions.is_empty() {
         return Some("nothing changes now: it does not run, or is not managed".to_owned());
     }
+
     let own = cluster.primitives_within(cluster.resource(id)?);
     actions.retain(|action| !action.is_direct && own.iter().all(|it| it.id() != action.resource));
     actions.sort_by_key(|action| action.kind);

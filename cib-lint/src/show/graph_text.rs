@@ -30,6 +30,7 @@ pub fn dot(overview: &Overview) -> String {
         "node [shape=box, style=rounded, fontname=Helvetica]; edge [fontname=Helvetica];"
             .to_owned(),
     ];
+
     for (number, stack) in overview.stacks.iter().enumerate() {
         for (at, unit) in stack.units.iter().enumerate() {
             let style = if unit.kind.is_empty() {
@@ -41,6 +42,7 @@ pub fn dot(overview: &Overview) -> String {
                 "subgraph cluster{number}_{at} {{ label={}; style={style};",
                 dot_label(&[&unit.heading().unwrap_or_default()])
             ));
+
             for (index, row) in unit.rows.iter().enumerate() {
                 let colour = if row.is_down { "red3" } else { "black" };
                 let details = row.details();
@@ -55,6 +57,7 @@ pub fn dot(overview: &Overview) -> String {
             }
             lines.push("}".to_owned());
         }
+
         for link in &stack.links {
             let [from, to] = ends(link).map(|at| format!("{number}_{at}"));
             let look = match link.kind {
@@ -80,6 +83,7 @@ pub fn mermaid(overview: &Overview) -> String {
             lines.extend(unit.heading().map(|heading| {
                 format!("subgraph u{number}_{at} [{}]", mermaid_label(&[&heading]))
             }));
+
             for (index, row) in unit.rows.iter().enumerate() {
                 let suffix = if unit.kind.is_empty() {
                     String::new()
@@ -101,6 +105,7 @@ pub fn mermaid(overview: &Overview) -> String {
             }
             lines.extend(unit.heading().map(|_| "end".to_owned()));
         }
+
         for link in &stack.links {
             let [from, to] = ends(link);
             let line = if link.is_mandatory { "--" } else { "-.-" };
@@ -115,6 +120,7 @@ pub fn mermaid(overview: &Overview) -> String {
             ));
         }
     }
+
     lines.push("classDef down stroke:#c4202b,stroke-width:3px\n".to_owned());
     lines.join("\n  ")
 }

@@ -38,6 +38,7 @@ pub(super) fn of(cluster: &Cluster<'_>, indexes: &Indexes) -> Vec<Link> {
             });
         }
     };
+
     for ordering in cluster.orderings().iter().filter(|it| !it.is_inverse) {
         let is_mandatory = ordering.kind == OrderKind::Mandatory && ordering.needs_all;
         let remark = match ordering.kind {
@@ -46,6 +47,7 @@ pub(super) fn of(cluster: &Cluster<'_>, indexes: &Indexes) -> Vec<Link> {
             OrderKind::Optional => " (optional)",
             OrderKind::Serialize => " (or before, but not at once)",
         };
+
         for (first, then) in ordering
             .first
             .iter()
@@ -70,6 +72,7 @@ pub(super) fn of(cluster: &Cluster<'_>, indexes: &Indexes) -> Vec<Link> {
             );
         }
     }
+
     for pair in cluster
         .colocations()
         .iter()
@@ -84,6 +87,7 @@ pub(super) fn of(cluster: &Cluster<'_>, indexes: &Indexes) -> Vec<Link> {
             text,
         );
     }
+
     for need in NeedsReport::new(cluster).iter().flat_map(NeedsReport::gaps) {
         let (Some(dependent), Some(provider)) = (
             cluster.resource(&need.resource),
@@ -91,6 +95,7 @@ pub(super) fn of(cluster: &Cluster<'_>, indexes: &Indexes) -> Vec<Link> {
         ) else {
             continue;
         };
+
         for (kind, label, lacking) in missing_constraints(need) {
             let text = format!(
                 "NEEDS {}, but no constraint enforces {lacking}",
@@ -99,6 +104,7 @@ pub(super) fn of(cluster: &Cluster<'_>, indexes: &Indexes) -> Vec<Link> {
             add([dependent, provider], kind, false, label.to_owned(), text);
         }
     }
+
     links.sort();
     links.dedup();
     links

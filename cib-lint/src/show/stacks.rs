@@ -21,6 +21,7 @@ pub(super) fn fold(units: &mut Vec<Unit>, links: &mut Vec<Link>) {
     if units.iter().map(|unit| unit.rows.len()).sum::<usize>() <= MAX_UNFOLDED {
         return;
     }
+
     let mut class = classes(units.iter().map(|unit| {
         let rows = unit
             .rows
@@ -28,6 +29,7 @@ pub(super) fn fold(units: &mut Vec<Unit>, links: &mut Vec<Link>) {
             .map(|row| (&row.agent, row.is_down, row.state.split("on ").next()));
         (unit.kind.split(" of ").next(), rows.collect::<Vec<_>>())
     }));
+
     // Each round tells apart the units whose neighbours differ.
     for _ in 0..MAX_UNFOLDED {
         let mut relations = vec![BTreeSet::new(); units.len()];
@@ -45,16 +47,19 @@ pub(super) fn fold(units: &mut Vec<Unit>, links: &mut Vec<Link>) {
                 class[link.dependent],
             ));
         }
+
         let refined = classes(class.iter().zip(relations));
         if refined == class {
             break;
         }
         class = refined;
     }
+
     let mut folded: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for (at, unit) in units.iter().enumerate().filter(|(at, _)| class[*at] != *at) {
         folded.entry(class[at]).or_default().push(unit.id.clone());
     }
+
     for (at, ids) in folded {
         units[at].notes.push(format!(
             "{} more like this: {}",
@@ -62,6 +67,7 @@ pub(super) fn fold(units: &mut Vec<Unit>, links: &mut Vec<Link>) {
             short_comma_list(&ids, 5)
         ));
     }
+
     for link in links.iter_mut() {
         link.primary = class[link.primary];
     }
@@ -113,6 +119,7 @@ pub(super) fn arrange(units: &[Unit], links: Vec<Link>) -> Vec<Stack> {
             earlier[link.dependent].push(link.primary);
         }
     }
+
     let mut is_grouped = vec![false; units.len()];
     let mut is_placed = vec![false; units.len()];
     let mut stacks = Vec::new();
@@ -121,6 +128,7 @@ pub(super) fn arrange(units: &[Unit], links: Vec<Link>) -> Vec<Stack> {
         let mut members = walk(&neighbours, start, &mut is_grouped);
         // What no order concerns, such as an address beside a database, comes last.
         members.sort_by_key(|at| (earlier[*at].is_empty(), *at));
+
         let mut stack = Stack::default();
         for at in members
             .iter()
@@ -129,10 +137,12 @@ pub(super) fn arrange(units: &[Unit], links: Vec<Link>) -> Vec<Stack> {
             places[at] = (stacks.len(), stack.units.len());
             stack.units.push(units[at].clone());
         }
+
         if !members.is_empty() {
             stacks.push(stack);
         }
     }
+
     for link in links {
         let (stack, dependent) = places[link.dependent];
         stacks[stack].links.push(Link {
@@ -141,6 +151,7 @@ pub(super) fn arrange(units: &[Unit], links: Vec<Link>) -> Vec<Stack> {
             ..link
         });
     }
+
     stacks.sort_by_key(|stack| stack.links.is_empty());
     stacks
 }

@@ -44,6 +44,7 @@ impl<'s> Side<'s> {
             .collect();
         links.sort();
         links.dedup_by_key(|it| (it.dependent, it.primary, it.is_mandatory, it.label.clone()));
+
         let mut spans = BTreeMap::new();
         for link in &links {
             let (first, last) = spans
@@ -51,6 +52,7 @@ impl<'s> Side<'s> {
                 .or_insert((link.primary, link.primary));
             (*first, *last) = (link.dependent.min(*first), link.dependent.max(*last));
         }
+
         let mut spans = Vec::from_iter(spans);
         spans.sort_by_key(|(_, span)| *span);
         let mut ends = Vec::new();
@@ -64,6 +66,7 @@ impl<'s> Side<'s> {
             ends[lane] = last;
             lanes.insert(primary, to_i64(lane));
         }
+
         let label_width = links
             .iter()
             .map(|it| TextStyle::FAINT.width(&it.label) + 24)
@@ -158,6 +161,7 @@ fn lines(unit: &Unit, inner_links: &[&Link], width: i64) -> Vec<Vec<Text>> {
             );
         }
     };
+
     for row in &unit.rows {
         add(
             if row.is_down {
@@ -170,6 +174,7 @@ fn lines(unit: &Unit, inner_links: &[&Link], width: i64) -> Vec<Vec<Text>> {
             Some((TextStyle::NAME, 0, row.id.clone())),
         );
     }
+
     for link in inner_links {
         add(
             if link.kind.is_missing() {
@@ -182,6 +187,7 @@ fn lines(unit: &Unit, inner_links: &[&Link], width: i64) -> Vec<Vec<Text>> {
             None,
         );
     }
+
     for note in &unit.notes {
         add(TextStyle::FAINT, 0, note, None);
     }
@@ -239,6 +245,7 @@ pub(super) fn draw(title: &str, facts: &[(&str, String)], stacks: &[Stack]) -> S
         y = 44;
         texts.push((TextStyle::TITLE, [MARGIN, 36], title.to_owned()));
     }
+
     for (label, text) in facts {
         texts.push((TextStyle::FAINT, [MARGIN, y + LINE], (*label).to_owned()));
         for words in TextStyle::PLAIN.wrap(text, width - 100 - MARGIN) {
@@ -246,6 +253,7 @@ pub(super) fn draw(title: &str, facts: &[(&str, String)], stacks: &[Stack]) -> S
             texts.push((TextStyle::PLAIN, [100, y], words));
         }
     }
+
     for (stack, sides) in stacks.iter().zip(&sides) {
         let mut boxes = Vec::new();
         y += MARGIN;
@@ -258,16 +266,19 @@ pub(super) fn draw(title: &str, facts: &[(&str, String)], stacks: &[Stack]) -> S
             let lines = lines(unit, &inner_links, inner);
             let height = LINE * to_i64(lines.len().max(sides[0].ports(at)).max(sides[1].ports(at)))
                 + PADDING;
+
             for (line, number) in lines.into_iter().zip(1..) {
                 texts.extend(line.into_iter().map(|(style, indent, words)| {
                     (style, [left + PADDING + indent, y + LINE * number], words)
                 }));
             }
+
             boxes.push((y, y + height));
             y += height + PADDING;
         }
         frames.push(boxes);
     }
+
     let has_legend = stacks.iter().any(|stack| !stack.links.is_empty());
     let mut canvas = Canvas::new(
         width,
@@ -275,6 +286,7 @@ pub(super) fn draw(title: &str, facts: &[(&str, String)], stacks: &[Stack]) -> S
         title,
         STYLE,
     );
+
     for ((stack, [orders, colocations]), boxes) in stacks.iter().zip(&sides).zip(&frames) {
         for (unit, (top, bottom)) in stack.units.iter().zip(boxes) {
             let class = if unit.rows.iter().any(|row| row.is_down) {
@@ -286,12 +298,15 @@ pub(super) fn draw(title: &str, facts: &[(&str, String)], stacks: &[Stack]) -> S
             };
             canvas.rectangle(class, [left, *top, box_width, bottom - top], 6);
         }
+
         orders.draw(&mut canvas, left, -1, boxes);
         colocations.draw(&mut canvas, left + box_width, 1, boxes);
     }
+
     for (style, position, words) in texts {
         canvas.text(style, position, width - position[0], &words);
     }
+
     if has_legend {
         for ((class, words), x) in LEGEND.into_iter().zip((left..).step_by(140)) {
             canvas.path(class, format_args!("M{x} {}h30", y + 16));

@@ -15,9 +15,11 @@ pub fn text(overview: &Overview, color: bool, width: usize, out: &mut dyn Write)
         .map(|(label, _)| label.len())
         .max()
         .unwrap_or_default();
+
     for (label, text) in &overview.facts {
         page.row(&format!("  {label}"), labels + 4, text, Style::Normal);
     }
+
     let mut is_independent = false;
     for (stack, number) in overview.stacks.iter().zip(1..) {
         if !std::mem::replace(&mut is_independent, stack.links.is_empty()) {
@@ -37,11 +39,13 @@ pub fn text(overview: &Overview, color: bool, width: usize, out: &mut dyn Write)
             .flat_map(|unit| &unit.rows)
             .map(|row| visible_width(&row.id));
         let column = ids.max().unwrap_or_default().min(width / 3) + 6;
+
         for (at, unit) in stack.units.iter().enumerate() {
             let indent = unit.heading().map_or("  ", |heading| {
                 page.item("  ", 6, &heading, Style::Normal);
                 "    "
             });
+
             for row in &unit.rows {
                 let label = pad(
                     &format!("{indent}{}  ", page.paint(&row.id, Style::Strong)),
@@ -58,6 +62,7 @@ pub fn text(overview: &Overview, color: bool, width: usize, out: &mut dyn Write)
                     },
                 );
             }
+
             for link in stack.links.iter().filter(|link| link.dependent == at) {
                 page.item(
                     "    - ",
@@ -70,6 +75,7 @@ pub fn text(overview: &Overview, color: bool, width: usize, out: &mut dyn Write)
                     },
                 );
             }
+
             for note in &unit.notes {
                 page.item("    - ", 6, note, Style::Faint);
             }

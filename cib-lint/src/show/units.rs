@@ -58,6 +58,7 @@ pub(super) fn of(project: &Project<'_>) -> (Vec<Unit>, Indexes) {
             .now
             .unwrap_or(DateTime::from_epoch_seconds(0)),
     );
+
     let mut units = Vec::<Unit>::new();
     let mut indexes = Indexes::default();
     for resource in cluster.resources() {
@@ -77,6 +78,7 @@ pub(super) fn of(project: &Project<'_>) -> (Vec<Unit>, Indexes) {
         let Some(&at) = indexes.get(&top.number()) else {
             continue;
         };
+
         indexes.insert(resource.number(), at);
         if cluster.members_of(resource).next().is_none() {
             units[at]
@@ -84,6 +86,7 @@ pub(super) fn of(project: &Project<'_>) -> (Vec<Unit>, Indexes) {
                 .push(row(cluster, resource, working.as_ref()));
         }
     }
+
     for (names, summary) in placement_summaries(cluster) {
         for target in names
             .iter()
@@ -104,6 +107,7 @@ pub(super) fn of(project: &Project<'_>) -> (Vec<Unit>, Indexes) {
             }
         }
     }
+
     for unit in units.iter_mut().filter(|unit| unit.notes.len() > MAX_NOTES) {
         let more = unit.notes.split_off(MAX_NOTES - 1).len();
         unit.notes
@@ -131,6 +135,7 @@ fn working_instances<'c>(cluster: &Cluster<'c>, now: DateTime) -> Option<Instanc
             NodeCondition::Offline | NodeCondition::Unclean(_)
         )
     });
+
     let mut instances = Instances::default();
     for instance in &active {
         let word = match lost.iter().find(|(node, _)| node.is_named(instance.node)) {
@@ -164,6 +169,7 @@ fn kind<'c>(cluster: &Cluster<'c>, top: &ClusterResource<'c>) -> String {
     if cluster.resolved(top).is_some() {
         return String::new();
     }
+
     let promotable = if cluster.is_promotable(top) == Some(true) {
         "promotable "
     } else {
@@ -176,6 +182,7 @@ fn kind<'c>(cluster: &Cluster<'c>, top: &ClusterResource<'c>) -> String {
     {
         return "unordered group".to_owned();
     }
+
     let group = cluster
         .members_of(top)
         .find(|it| it.is_group())
@@ -241,6 +248,7 @@ fn row<'c>(
         .map(|(_, word)| (*word).to_owned())
         .collect();
     state.extend(doubtful.iter().take(3).cloned());
+
     for (role, words) in [
         (Role::Promoted, "promoted on"),
         (Role::Unpromoted, "unpromoted on"),
@@ -257,6 +265,7 @@ fn row<'c>(
             state.push(format!("{words} {}", short_comma_list(&nodes, 3)));
         }
     }
+
     Row {
         id: resource.id().to_owned(),
         agent: match primitive {

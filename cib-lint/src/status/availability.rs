@@ -36,6 +36,7 @@ impl<'v> Availability<'v> {
                 availability.unavailable += usize::from(!is_disabled);
                 continue;
             }
+
             match (unavailable_state(investigator, node, condition), node.kind) {
                 (Some(state), _) => availability.add_unavailable(&node.name, state),
                 (None, NodeKind::Member) => availability.members.push(&node.name),

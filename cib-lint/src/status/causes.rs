@@ -163,6 +163,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
         if !next.is_empty() && !self.snapshot.cluster.lacks_fencing() {
             return dependency().unwrap_or_else(|| self.pending(service, "starts", &next));
         }
+
         self.disabled(service)
             .or_else(|| self.without_quorum(service))
             .or_else(|| self.unmanaged(service, true))
@@ -243,6 +244,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
         {
             return explanation;
         }
+
         let failures = service.failures.iter().filter(|it| !it.is_masked_probe);
         let Some(last) = failures.max_by_key(|it| it.failure.operation.time()) else {
             let own = self.snapshot.service_of(service.id());
@@ -256,10 +258,12 @@ impl<'s, 'v> Investigator<'s, 'v> {
                 );
                 return Explanation::new(Cause::Fencing, summary, message);
             }
+
             let summary = format!("Pacemaker {verb} {id} next");
             let message = format!("Pacemaker {verb} it next");
             return Explanation::new(Cause::Pending, summary, message).into_shared(None);
         };
+
         let mut explanation = Explanation::from_failures(service.id(), &[last]);
         let expired = if last.is_expired {
             "the failure has expired, so "

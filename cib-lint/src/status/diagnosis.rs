@@ -104,6 +104,7 @@ impl<'v> Investigator<'_, 'v> {
         {
             return vec![self.with_lasting_obstacle(index, self.failed(service, failed))];
         }
+
         let needs_promotion = self.is_promotable(service) && !snapshot.is_promoted(service);
         let lost = service.instances.iter().find_map(|instance| {
             let is_needed =
@@ -127,6 +128,7 @@ impl<'v> Investigator<'_, 'v> {
                 None => (State::Down, self.why_stopped(index)),
             }];
         }
+
         let mut states = Vec::from_iter(
             self.active_twice(service)
                 .or_else(|| self.promoted_twice(service)),
@@ -136,6 +138,7 @@ impl<'v> Investigator<'_, 'v> {
             states.push(stopping);
             return states;
         }
+
         if needs_promotion {
             states.push((State::Unpromoted, self.why_unpromoted(index)));
         } else {
@@ -191,6 +194,7 @@ impl<'v> Investigator<'_, 'v> {
         if nodes.len() < 2 || service.primitive.is_none() || cluster.is_instance(service.resource) {
             return None;
         }
+
         let id = service.id();
         let nodes = names(nodes);
         let policy = cluster.certain_meta(service.resource, "multiple-active");
@@ -252,6 +256,7 @@ impl<'v> Investigator<'_, 'v> {
                         explanation.with_remedy(refresh),
                     );
                 }
+
                 let summary = format!("{} is no longer configured", quote_value(id));
                 let explanation = Explanation::new(Cause::Orphan, summary, removed);
                 Diagnosis::new(

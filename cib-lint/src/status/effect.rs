@@ -38,6 +38,7 @@ fn describe(
     if after.unknown.is_some() {
         return None;
     }
+
     let known: foldhash::HashSet<_> = before.actions.iter().map(key).collect();
     let actions = after.actions.iter().filter(|it| !known.contains(&key(it)));
     let mut fenced = after.fenced.iter().map(|it| it.node);

@@ -68,6 +68,7 @@ impl Failover {
         {
             return failover.with_unknown("the cluster is too large");
         }
+
         for node in nodes {
             if blocking.contains(&node) {
                 let provided = providers.iter().filter(|(_, provider)| *provider == node);
@@ -76,10 +77,12 @@ impl Failover {
                     .extend(provided.filter_map(|(id, _)| snapshot.service_of(id)));
                 continue;
             }
+
             let losses = failover.unpinned_losses(snapshot, judgement, node);
             if losses.is_empty() || for_quorum.contains(&node) {
                 continue;
             }
+
             let consequence = format!("if {} fails, {}", quote_value(node), describe(&losses));
             let replication = losses
                 .iter()
@@ -112,10 +115,12 @@ impl Failover {
             self.unknown = Some(why.reason);
             Vec::new()
         });
+
         for loss in &losses {
             self.lost.extend(snapshot.service_of(loss.service));
             self.pins.extend(loss.pin.map(str::to_owned));
         }
+
         losses.retain(|loss| loss.pin.is_none());
         losses.sort_by_key(|loss| {
             (
@@ -143,6 +148,7 @@ fn describe(losses: &[Loss<'_>]) -> String {
             clauses.push(format!("{services} {predicate}"));
         }
     }
+
     clauses.extend(losses.iter().find_map(|loss| match loss.shortfall {
         Shortfall::Apart { needs, .. } => Some(format!(
             "{} runs apart from {}",
@@ -164,6 +170,7 @@ fn replication_problem(
     if loss.shortfall != Shortfall::Unpromoted {
         return None;
     }
+
     let snapshot = investigator.snapshot;
     let cluster = investigator.snapshot.cluster;
     let service = &snapshot.services[snapshot.service_of(loss.service)?];
@@ -181,6 +188,7 @@ fn replication_problem(
             quote_value(id)
         ));
     }
+
     let mut replicas = judgement.unpromotable_replicas(loss.service);
     replicas.retain(|node| {
         *node != failed
@@ -251,6 +259,7 @@ fn obstacle<'v>(
             }
         }
     }
+
     // A reason of the service itself is closer to the cause than one that it inherits.
     Some(
         reasons

@@ -119,6 +119,7 @@ fn device_fault<'s>(snapshot: &'s Snapshot<'s>, name: &str) -> Option<DeviceFaul
             if !cluster.is_fenced_by_watchdog(node) => {}
         _ => return None,
     }
+
     let mut failed = Vec::new();
     for step in fencing.steps.iter().filter(|it| it.works() != Some(false)) {
         let devices = step.devices.iter();
@@ -164,6 +165,7 @@ fn has_failed(
     let Some(index) = snapshot.service_of(device.name) else {
         return false;
     };
+
     let service = &snapshot.services[index];
     if service.last_failure().is_none() && service.at_threshold.is_empty() {
         return false;
@@ -174,6 +176,7 @@ fn has_failed(
     let Some(configured) = snapshot.cluster.fence_device(device.name) else {
         return false;
     };
+
     let mut survivors = Vec::new();
     for (node, may_use) in snapshot.cluster.runners(configured) {
         let is_gone = matches!(

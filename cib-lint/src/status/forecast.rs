@@ -153,6 +153,7 @@ pub(super) fn evident_fencing<'v>(snapshot: &Snapshot<'v>) -> Vec<Fencing<'v>> {
     {
         return Vec::new();
     }
+
     let open = snapshot.failures.iter().filter(|failure| {
         let mut active = snapshot.active.iter();
         failure.reaction == Some(OnFail::Fence)

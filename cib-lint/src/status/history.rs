@@ -102,6 +102,7 @@ impl StatusReport {
             if headers.len() < 2 && !events.any(|event| event.source == Source::Record) {
                 return Err(series.too_few_inputs());
             }
+
             report.cluster_name = cluster_name(cluster);
             prepare(&mut steps, files, cluster);
             if let Some(unrecorded) = steps.last() {
@@ -133,6 +134,7 @@ impl StatusReport {
         } else {
             Detail::Brief
         };
+
         let mut outages = self.timeline.outages();
         let mut start_of_next = None;
         // An outage belongs to the latest incident that concerns its service, so begin at the end.
@@ -160,6 +162,7 @@ impl StatusReport {
         if unrecorded.is_empty() {
             return;
         }
+
         let is_waiting = unrecorded
             .iter()
             .any(|event| (event.kind, event.certainty) == (EventKind::Fenced, Certainty::Planned));
@@ -232,10 +235,12 @@ fn scanner(
             .unwrap_or(now.epoch_seconds()),
     );
     scanner.secrets.clone_from(&series.secrets);
+
     for step in steps {
         if let Some(time) = step.time {
             scanner.add_input(&series.files[step.file].name, time);
         }
+
         for event in &step.events {
             if event.certainty == Certainty::Planned {
                 scanner.planned.extend(event.resource.clone());
@@ -266,13 +271,16 @@ fn prepare(steps: &mut [Step], files: &[SavedCib], cluster: &Cluster<'_>) {
             secrets.hide_in_message(&mut event.message);
             secrets.hide_in_message(&mut event.predicate);
         }
+
         for reason in &mut step.reasons {
             secrets.hide_in_message(&mut reason.text);
         }
+
         for (id, node) in &mut step.stranded {
             secrets.hide_in_value(id);
             secrets.hide_in_value(node);
         }
+
         for (id, nodes) in &mut step.serving {
             nodes
                 .iter_mut()

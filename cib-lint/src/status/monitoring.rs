@@ -96,12 +96,14 @@ pub fn prometheus(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> i
     let help = "0 for no problem, 1 for a risk, 2 for an outage, 3 if that is not known.";
     let state = Verdict::of(report) as u8;
     writeln!(out, "{}\ncib_lint_state {state}", head("state", help))?;
+
     let Ok(report) = report else { return Ok(()) };
     for (name, help, value) in gauges(report) {
         if let Some(value) = value {
             writeln!(out, "{}\ncib_lint_{name} {value}", head(name, help))?;
         }
     }
+
     let help = "The fail count of a resource, summed over all nodes. 1000000 is INFINITY.";
     writeln!(out, "{}", head("failures", help))?;
     // A repeated series would make the collector drop the file, and masked or duplicate ids can be equal.

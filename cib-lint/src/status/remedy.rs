@@ -99,12 +99,14 @@ impl<'v> Remedies<'_, 'v> {
                 edits.push(removal(failure.history.place));
             }
         }
+
         let own = self.snapshot.service_of(service.id());
         for count in self.snapshot.cluster.fail_counts() {
             if self.snapshot.service_of(count.resource) == own {
                 edits.extend(count.pairs.iter().map(|it| removal(it.place)));
             }
         }
+
         // A cleanup ignores a failed probe that has no fail count.
         let mut failures = service.failures.iter();
         let action = if failures.any(|it| it.is_masked_probe && it.ban != FailureBan::Nowhere) {

@@ -113,9 +113,11 @@ impl Risks {
                 "{summary} on {node}, and `on-fail=ignore` keeps Pacemaker from recovering it"
             ));
         }
+
         let Ok(judgement) = &investigator.judgement else {
             return;
         };
+
         for service in snapshot
             .services
             .iter()
@@ -206,6 +208,7 @@ impl Risks {
             self.unfenceable_nodes = nodes.len();
             return Vec::new();
         }
+
         let mut blocking = Vec::new();
         let mut uncovered = Vec::new();
         for node in nodes {
@@ -227,6 +230,7 @@ impl Risks {
             let unfencing = unfencing.map(|it| it + ", so resources may not start on that node");
             self.messages.extend(unfencing);
         }
+
         if !uncovered.is_empty() {
             let consequence = match uncovered.len() {
                 1 => CONSEQUENCE,

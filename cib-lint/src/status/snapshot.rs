@@ -191,16 +191,19 @@ impl<'v> Snapshot<'v> {
                 }
             }
         }
+
         for failure in &self.failures {
             if let Some(index) = self.service_of(failure.resource) {
                 self.services[index].failures.push(failure.clone());
             }
         }
+
         for history in self.cluster.histories() {
             if let Some(index) = self.service_of(history.id) {
                 self.services[index].probed_on.push(history.node.name);
             }
         }
+
         for count in self.cluster.fail_counts() {
             let threshold = self.cluster.reached_threshold(&count, Some(self.now));
             if let Some(index) = self.service_of(count.resource) {
@@ -223,6 +226,7 @@ impl<'v> Snapshot<'v> {
                 self.lost.insert(name.to_ascii_lowercase(), name);
             }
         }
+
         for service in &self.services {
             let own = self.cluster.own_meta_of(service.resource, "remote-node");
             let own = own.map(|it| (service.id(), it.value.as_str()));
@@ -230,6 +234,7 @@ impl<'v> Snapshot<'v> {
                 .replicas
                 .iter()
                 .filter_map(|it| Some((it.container.as_str(), it.node.as_deref()?)));
+
             for (container, guest) in replicas.chain(own) {
                 let all = service.instances.iter().chain(&service.parts);
                 let mut carriers =

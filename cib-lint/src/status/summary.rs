@@ -57,6 +57,7 @@ impl Outages {
             total: services.filter(|it| !it.is_fence_device()).count(),
             ..Self::default()
         };
+
         let with_roots = groups
             .iter()
             .flat_map(|group| group.iter().map(|diagnosis| (&group[0], diagnosis)));
@@ -64,6 +65,7 @@ impl Outages {
             let Subject::Service(index) = diagnosis.subject else {
                 continue;
             };
+
             let service = &snapshot.services[index];
             let is_down = is_outage(investigator, index, diagnosis.state);
             match diagnosis.state {
@@ -110,6 +112,7 @@ pub(super) fn of_cluster(
     if let Some(cause) = cause.as_ref().filter(|_| down > 0) {
         return format!("{down} of {all} {} down: {cause}", verb(down, "is", "are"));
     }
+
     let stopping = groups
         .iter()
         .flatten()
@@ -191,6 +194,7 @@ pub(super) fn of_resource<'v>(
             _ => format!("{id} is down: {cause}"),
         };
     }
+
     let instances: Vec<_> = indexes
         .iter()
         .flat_map(|it| snapshot.working(&snapshot.services[*it]))
@@ -205,6 +209,7 @@ pub(super) fn of_resource<'v>(
             None => format!("{id} has nothing to run"),
         };
     }
+
     let promoted: Vec<_> = instances
         .iter()
         .filter(|it| it.role == Role::Promoted)
@@ -275,6 +280,7 @@ pub(super) fn next(
         lines.push(format!("{subject}not known, because {reason}"));
         return lines;
     }
+
     let actions = describe_actions(snapshot, &forecast.lasting_actions(snapshot)).into_iter();
     let condition = if forecast.fenced.iter().any(|it| !it.is_guest) {
         "if fencing succeeds, "
@@ -283,11 +289,13 @@ pub(super) fn next(
     };
     lines.extend(actions.map(|it| format!("{condition}Pacemaker {it}")));
     let is_idle = lines.is_empty();
+
     let mut abandoned = Vec::new();
     for root in groups.iter().map(|it| &it[0]) {
         let Subject::Service(index) = root.subject else {
             continue;
         };
+
         let stays_down = root.state == State::Down && forecast.nodes_of(index, false).is_empty();
         if root.explanation.cause == Cause::Failure && (stays_down || root.state == State::Blocked)
         {
@@ -301,6 +309,7 @@ pub(super) fn next(
             }
         }
     }
+
     if !abandoned.is_empty() {
         lines.push(format!("Pacemaker has given up on {}", names(abandoned)));
     }

@@ -43,6 +43,7 @@ pub fn text(
             .map(|it| (&*it.resource, it.state));
         others.chain([(problem.subject(), problem.state)])
     });
+
     let mut names = 0;
     let mut states = 0;
     for (subject, state) in rows {
@@ -52,10 +53,12 @@ pub fn text(
         }
         states = states.max(state.label(false).len());
     }
+
     for problem in &report.problems {
         page.blank_line();
         add_problem(&mut page, problem, (names, states));
     }
+
     page.blank_line();
     for (heading, lines) in report.lists() {
         let mut label = page.paint(&pad(&format!("{heading}:"), LIST_COLUMN), Style::Strong);
@@ -112,12 +115,15 @@ fn add_problem(page: &mut Page, problem: &Problem, (names, states): (usize, usiz
         problem.state,
         &problem.message,
     );
+
     for line in &problem.log {
         add_row(page, "", column, &format!("log: {}", line.describe()));
     }
+
     if let Some(step) = &problem.step {
         add_step(page, step, column);
     }
+
     for (subjects, first) in problem.consequence_rows() {
         let subjects = short_comma_list(&subjects, MAX_NAMES);
         add_state(page, &subjects, first.state, &first.message);
@@ -180,6 +186,7 @@ fn add_history(page: &mut Page, report: &StatusReport) {
             Style::Faint,
         );
     }
+
     for incident in &incidents[skipped..] {
         if incident.rows.is_empty() && has_overview {
             continue;
@@ -190,6 +197,7 @@ fn add_history(page: &mut Page, report: &StatusReport) {
             add_row(page, &format!("  {}", row.label), 12, &row.text);
         }
     }
+
     page.blank_line();
     page.line(0, "At the end of this history", Style::Strong);
 }

@@ -95,6 +95,7 @@ pub(super) fn failures(id: &str, failures: &[&RecordedFailure<'_>]) -> String {
             groups.push(vec![failure]);
         }
     }
+
     let clauses = groups.iter().map(|group| {
         let first = group[0];
         let subject = if first.resource == id {

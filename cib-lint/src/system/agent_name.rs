@@ -33,6 +33,7 @@ mod tests {
         ] {
             assert!(is_safe_agent_name(name), "{name}");
         }
+
         for name in [
             "ocf:heartbeat:../../../../bin/sh",
             "ocf:..:sh",

@@ -89,6 +89,7 @@ fn replace_existing(name: &Path, old: Option<&[u8]>, new: &[u8]) -> Result<(), W
     if !fs::metadata(&path)?.is_file() {
         return Err(WriteError::Irregular);
     }
+
     check_unsigned(name)?;
     check_unsigned(&path)?;
     // A rename needs only write access to the folder, so check write access to the file explicitly.
@@ -103,6 +104,7 @@ fn replace_existing(name: &Path, old: Option<&[u8]>, new: &[u8]) -> Result<(), W
     {
         return Err(WriteError::Changed);
     }
+
     next.persist(&path).map_err(|error| error.error)?;
     sync_folder(folder);
     Ok(())

@@ -33,6 +33,7 @@ fn read_below(folder: &Path, resource: &str, parameter: &str) -> Result<String, 
     {
         return Err(SecretError::Missing);
     }
+
     let first_line = |name: &str| match fs::read_to_string(folder.join(resource).join(name)) {
         Ok(text) => Ok(text
             .lines()

@@ -58,6 +58,7 @@ pub fn ask(names: &[String]) -> Result<Vec<Asked>, NotAsked> {
         .iter()
         .filter(|name| provides_metadata(name))
         .collect();
+
     let mut answers = Vec::new();
     for names in asked.chunks(MAX_PARALLEL) {
         let metadata: Vec<_> = thread::scope(|scope| {
@@ -70,6 +71,7 @@ pub fn ask(names: &[String]) -> Result<Vec<Asked>, NotAsked> {
                 .map(|thread| thread.join().unwrap_or_else(|panic| resume_unwind(panic)))
                 .collect()
         });
+
         for (name, metadata) in names.iter().zip(metadata) {
             answers.push(((*name).clone(), metadata?));
         }

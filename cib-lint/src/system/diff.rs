@@ -37,6 +37,7 @@ fn without_color(before: &SourceFile, after: &SourceFile) -> String {
     if before.text() == after.text() {
         return String::new();
     }
+
     let diff = TextDiff::from_lines(before.text(), after.text());
     let [old, new] = sides::masked(before, after, diff.ops());
     let masked = |change: &Change<&str>| match (change.new_index(), change.old_index()) {
@@ -60,6 +61,7 @@ fn without_color(before: &SourceFile, after: &SourceFile) -> String {
     if hunks.is_empty() {
         return hunks;
     }
+
     let from = plain(before.name());
     let to = plain(after.name());
     format!("--- {from}\n+++ {to}\n{hunks}")
@@ -126,6 +128,7 @@ mod tests {
         );
         let back = unified(&is, was, false);
         assert!(!back.contains("hunter2"), "{back}");
+
         // The value is on an unchanged line, or is too short to be recognized without its context.
         for was in [
             "<nvpair name=\"pin\"\n value=\"hunter2\"/>\n",

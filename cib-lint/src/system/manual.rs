@@ -40,9 +40,11 @@ pub fn page(command: &Command, see_also: &str) -> io::Result<Vec<u8>> {
     section("SYNOPSIS", |roff| usage(&mut command, roff)).to_writer(&mut page)?;
     man.render_description_section(&mut page)?;
     options(&command, SECTION, &mut page)?;
+
     for one in command.get_subcommands().filter(|it| !it.is_hide_set()) {
         subcommand(one, &command, &mut page)?;
     }
+
     notes(&command, SECTION).to_writer(&mut page)?;
     let see_also = section("SEE ALSO", |roff| {
         roff.text([roman(see_also)]);
@@ -84,6 +86,7 @@ fn subcommand(command: &Command, whole: &Command, page: &mut Vec<u8>) -> io::Res
             roff.control("PP", []);
             roff.text([roman(paragraph)]);
         }
+
         if !known.is_empty() {
             roff.control("PP", []);
             roff.text([roman(format!("As above: --{}.", known.join(", --")))]);

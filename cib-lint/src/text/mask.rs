@@ -43,6 +43,7 @@ impl<'t> MaskedText<'t> {
             }
             copied = end;
         }
+
         text.push_str(&starred[copied..]);
         let text = text.into();
         Self { text, masks }

@@ -117,6 +117,7 @@ impl<'v, 'c> Components<'v, 'c> {
         let paired: HashSet<_> = together
             .flat_map(|pair| [pair.dependent.resource.at, pair.primary.resource.at])
             .collect();
+
         for resource in resources {
             // A clone or bundle represents the resources in it: an instance needs a node that can run all of them.
             let named = if cluster.is_instance(resource) {
@@ -129,6 +130,7 @@ impl<'v, 'c> Components<'v, 'c> {
             let Some(allowed) = primitive.and_then(|it| cluster.allowed_nodes(it)) else {
                 continue;
             };
+
             if allowed.is_empty() {
                 components.unplaceable.insert(named);
             }
@@ -204,6 +206,7 @@ impl<'v, 'c> Components<'v, 'c> {
         if !can_take_effect(cluster, &one) || !can_take_effect(cluster, &other) {
             return;
         }
+
         let is_split = match (
             runs_on_one_node(one.resource),
             runs_on_one_node(other.resource),
@@ -243,6 +246,7 @@ impl<'v, 'c> Components<'v, 'c> {
             if runs_on_one_node(one.resource) || !is_effective {
                 continue;
             }
+
             let root = self.find_root(other.resource.at);
             if self.unplaceable.contains(&root) || self.unplaceable.contains(&one.resource.at) {
                 continue;
@@ -252,6 +256,7 @@ impl<'v, 'c> Components<'v, 'c> {
             else {
                 continue;
             };
+
             let mut left = allowed.clone();
             left.intersect_with(needed);
             if left.is_empty() {
@@ -271,6 +276,7 @@ impl<'v, 'c> Components<'v, 'c> {
         for pair in pairs.iter().filter(|pair| pair.is_together()) {
             together.insert(unordered_key(pair), pair.colocation);
         }
+
         for pair in pairs.iter().filter(|pair| pair.is_apart()) {
             let one = pair.dependent;
             let other = pair.primary;
@@ -278,6 +284,7 @@ impl<'v, 'c> Components<'v, 'c> {
             if !is_effective || are_same_or_nested(cluster, one.resource, other.resource) {
                 continue;
             }
+
             let direct = together.get(&unordered_key(pair));
             let ties = match direct {
                 Some(colocation) => vec![ColocationLink::Colocation(colocation)],
@@ -354,6 +361,7 @@ impl<'v, 'c> Components<'v, 'c> {
         let Some(allowed) = cluster.allowed_nodes(primitive) else {
             return;
         };
+
         let indexes = 0..cluster.nodes().map_or(0, <[_]>::len);
         for index in indexes.filter(|index| !allowed.contains(*index)) {
             let Some(ban) = cluster.ban_on_node_index(primitive, index) else {
@@ -381,12 +389,14 @@ fn path_between<'v, 'c>(
         let Some((_, Some((next, tie)))) = spanning_forest.get(&ends[deeper]) else {
             return Vec::new();
         };
+
         ends[deeper] = *next;
         ways[deeper].push(*tie);
         if ways[deeper].len() > MAX_STEPS {
             return Vec::new();
         }
     }
+
     let [mut way, back] = ways;
     way.extend(back.into_iter().rev());
     way

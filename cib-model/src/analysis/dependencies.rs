@@ -182,10 +182,12 @@ fn checked_needs<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<(Need<'v, 'c>, bool)> 
     if !knows_dependencies(cluster) {
         return Vec::new();
     }
+
     let supplies = supplies(cluster);
     if supplies.is_empty() {
         return Vec::new();
     }
+
     let requirements = requirements(cluster);
     let known = SupplyIndex::new(&supplies, &requirements);
     let checker = LazyCell::new(|| DependencyChecker::new(cluster));
@@ -225,6 +227,7 @@ fn checked_needs<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<(Need<'v, 'c>, bool)> 
         .iter()
         .map(|(it, _)| tops(it.dependent(), it.provider()))
         .collect();
+
     for (requirement, supply) in requirements_from_constraints(cluster, &supplies) {
         if seen.insert(tops(requirement.dependent, supply.provider)) {
             let need = checker.check_need(&requirement, supply);
@@ -234,6 +237,7 @@ fn checked_needs<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<(Need<'v, 'c>, bool)> 
             }
         }
     }
+
     needs.sort_by_key(|(it, _)| it.dependent().at);
     needs
 }
@@ -246,6 +250,7 @@ pub fn unordered_mentions<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Need<'v, 'c>>
     if supplies.is_empty() || !knows_dependencies(cluster) {
         return Vec::new();
     }
+
     let mut mentions = inferred_requirements(cluster, &supplies);
     mentions.retain(|it| is_remote_address(cluster, it));
     let known = SupplyIndex::new(&supplies, &mentions);

@@ -111,22 +111,26 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
             // A loop of starts usually implies a loop of stops. Report it once, for the starts.
             components.sort_by_key(|component| !self.has_start_action(component));
             let found = loops.len();
+
             for component in &components {
                 let Some((closing, cycle)) = self.shortest_cycle(component, &known) else {
                     continue;
                 };
+
                 let mut orders = cycle
                     .iter()
                     .filter_map(|(_, edge)| self.order_index(edge.by));
                 if orders.any(|order| broken.contains(&order)) {
                     continue;
                 }
+
                 broken.extend(self.order_index(Some(closing)));
                 loops.extend(self.orderings.get(closing).map(|ordering| OrderingLoop {
                     closed_by: ordering.order,
                     steps: self.cycle_to_steps(cycle),
                 }));
             }
+
             if loops.len() == found {
                 break;
             }
@@ -183,6 +187,7 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
             let is_written = ordering.is_some_and(|ordering| !ordering.is_inverse);
             (self.order_index(Some(*by)), is_written, *by, *from, edge.to)
         })?;
+
         let mut came: HashMap<Vertex, (Vertex, Edge)> = HashMap::default();
         let mut queue = VecDeque::from([edge.to]);
         while let Some(at) = queue.pop_front().filter(|at| *at != from) {
@@ -193,6 +198,7 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
                 }
             }
         }
+
         let mut back = Vec::new();
         let mut at = from;
         while at != edge.to {
@@ -200,6 +206,7 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
             back.push((before, edge));
             at = before;
         }
+
         back.push((from, edge));
         back.reverse();
         Some((closing, back))
@@ -212,6 +219,7 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
         if cycle.first().is_some_and(|(from, _)| is_junction(*from)) {
             cycle.rotate_right(1);
         }
+
         let mut steps = Vec::new();
         let mut edges = cycle.into_iter().peekable();
         while let Some((from, mut edge)) = edges.next() {

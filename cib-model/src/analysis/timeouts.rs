@@ -107,6 +107,7 @@ impl<'c> TimeoutChain<'c> {
                 }
             }
         }
+
         let link = |inequality: &'static Inequality, longer: &TimerValue<'c>| {
             let term = |timer: &Timer| {
                 longest

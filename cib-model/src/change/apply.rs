@@ -293,6 +293,7 @@ impl Editor<'_, '_, '_> {
             .as_ref()?
             .place;
         let emptied = self.commands.emptied_container(primitives);
+
         for id in primitives {
             let place = cluster.resource(id)?.place();
             self.edits.append(
@@ -303,6 +304,7 @@ impl Editor<'_, '_, '_> {
                 self.edits.remove(place);
             }
         }
+
         if let Some(id) = emptied {
             self.edits.remove(cluster.resource(id)?.place());
         }

@@ -101,6 +101,7 @@ impl<'v, 'c> Commands<'v, 'c> {
         if !removals.is_empty() && others.iter().copied().any(sets_secret) {
             return None;
         }
+
         // The shell of the user does not know the variable.
         let names_variable =
             |change: &Change| matches!(change, Change::Location { node, .. } if is_unknown(node));
@@ -110,6 +111,7 @@ impl<'v, 'c> Commands<'v, 'c> {
         if self.language != Language::Xml && changes.iter().any(|it| self.has_conflict(it)) {
             return None;
         }
+
         let commands = others
             .into_iter()
             .chain(removals)
@@ -118,6 +120,7 @@ impl<'v, 'c> Commands<'v, 'c> {
                 Language::Crm => self.command(Tool::Crm, change),
                 Language::Pcs => self.command(Tool::Pcs, change),
             });
+
         let mut lines: Vec<CommandLine> = Vec::new();
         for line in commands.collect::<Option<Vec<_>>>()? {
             match lines.last_mut() {
@@ -127,6 +130,7 @@ impl<'v, 'c> Commands<'v, 'c> {
                 _ => lines.push(line),
             }
         }
+
         let texts = lines.into_iter().map(CommandLine::into_text);
         let separator = match self.language {
             Language::Xml => " ",

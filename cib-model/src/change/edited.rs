@@ -43,6 +43,7 @@ impl<'c> ConfigIndex<'c> {
                         .entry((address(&scoped_set), name.as_str()))
                         .or_default() += 1;
                 }
+
                 let pairs = scoped_set.set.pairs.iter();
                 indexed_pairs.extend(pairs.map(|pair| IndexedPair {
                     among: among.clone(),
@@ -51,6 +52,7 @@ impl<'c> ConfigIndex<'c> {
                 sets.entry(among).or_default().push(scoped_set);
             }
         }
+
         indexed_pairs.sort_by_key(|indexed_pair| indexed_pair.pair.place.whole);
         let operations = cib.scoped_operations();
         let operations = operations.map(|(holder, it)| (it.id(), (holder, it)));

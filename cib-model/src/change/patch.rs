@@ -92,6 +92,7 @@ impl Patch {
             path: "/cib".to_owned(),
             pairs: vec![root],
         }];
+
         while let Some(level) = levels.pop() {
             self.reorder_children(&level)?;
             let mut below = Vec::new();
@@ -118,9 +119,11 @@ impl Patch {
                 self.removals.push(raw_node(1, "change", change));
             }
         }
+
         let old = |pair: &ElementPair<'_>| pair.before.map_or(0, Element::index);
         let mut now: Vec<_> = level.pairs.iter().filter(stays).map(old).collect();
         now.sort_unstable();
+
         let mut done = 0;
         for pair in &level.pairs {
             let Some(after) = pair.after else { continue };
@@ -158,21 +161,25 @@ impl Patch {
         if before.has_the_same_attributes(after) {
             return;
         }
+
         let change = [("operation", "modify"), ("path", path)];
         self.others.push(raw_node(1, "change", change));
         self.others.push(raw_node(2, "change-list", []));
+
         for (name, value) in after.attributes() {
             if before.attribute(name) != Some(value) {
                 let set = [("name", name), ("operation", "set"), ("value", value)];
                 self.others.push(raw_node(3, "change-attr", set));
             }
         }
+
         for (name, _) in before.attributes() {
             if after.attribute(name).is_none() {
                 let unset = [("name", name), ("operation", "unset")];
                 self.others.push(raw_node(3, "change-attr", unset));
             }
         }
+
         self.others.push(raw_node(2, "change-result", []));
         self.others
             .push(raw_node(3, after.tag(), after.attributes()));
@@ -196,6 +203,7 @@ fn child_path(
     if alike.count() > 1 || id.is_some_and(|id| id.is_empty() || id.contains(breaks)) {
         return Err(pair.inexpressible());
     }
+
     Ok(match id {
         Some(id) => format!("{}/{tag}[@id='{id}']", level.path),
         None => format!("{}/{tag}", level.path),

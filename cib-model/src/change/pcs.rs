@@ -162,6 +162,7 @@ fn add_monitor(
         let update = update_command(commands, resource)?;
         return Some(format!("{update} op monitor {options}"));
     }
+
     let resource = quote_word(resource).filter(|_| commands.has_resource(resource))?;
     Some(format!("pcs resource op add {resource} monitor {options}"))
 }

@@ -224,6 +224,7 @@ mod tests {
             let quoted = &written[written.find(['"', '\'']).unwrap() + 1..written.len() - 1];
             assert_eq!(source.slice(id.span()), quoted);
         }
+
         let built = super::Attr::<crate::value::Text>::new("a");
         assert_eq!([built.span(), built.name_span()], [Span::NONE; 2]);
     }

@@ -210,6 +210,7 @@ impl<'s> Edits<'s> {
                 text: format!(">{content}{end}"),
             };
         }
+
         let end = whole.rfind("</").unwrap_or(whole.len());
         let content = whole[..end].trim_end_matches([' ', '\t', '\r', '\n']);
         let gap = &whole[content.len()..end];

@@ -135,6 +135,7 @@ impl<'a> RawElement<'a> {
                 out.end();
                 open -= 1;
             }
+
             out.start(&node.tag);
             open += 1;
             for attribute in &node.attributes {
@@ -144,6 +145,7 @@ impl<'a> RawElement<'a> {
                 out.text(content.as_str());
             }
         }
+
         for _ in 0..open {
             out.end();
         }
@@ -196,6 +198,7 @@ pub(crate) fn read<'a, E: Element<'a>>(node: Node<'_, 'a>, depth_limit: DepthLim
             element.extra_mut().attributes.push(unknown);
         }
     }
+
     for content in node.content() {
         match content {
             Content::Element(child) => {

@@ -304,6 +304,7 @@ impl<'c> Cluster<'c> {
         {
             return None;
         }
+
         let base = base.map_or(Duration::ZERO, |base| {
             base_delay(base.value.as_str(), node, self.version)
         });
@@ -363,6 +364,7 @@ impl<'c> Cluster<'c> {
         if most == Duration::ZERO {
             return None;
         }
+
         let name = if most > base {
             "pcmk_delay_max"
         } else {

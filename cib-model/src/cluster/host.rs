@@ -190,6 +190,7 @@ impl<'c> Cluster<'c> {
                 .extend(entry("directory", paths::normalize));
             storage.devices.extend(entry("device", canonical_device));
         }
+
         // A resource for one logical volume leaves the others to the host.
         for group in self
             .volume_groups()

@@ -54,6 +54,7 @@ impl Cluster<'_> {
                 after.push(index);
             }
         }
+
         if let Some(host) = &votes.device_host
             && lost.iter().any(|name| is_same_host(name, host))
         {

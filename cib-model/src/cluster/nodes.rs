@@ -96,6 +96,7 @@ impl<'c> Nodes<'c> {
             .configuration
             .as_ref()
             .is_some_and(|c| c.resources.is_some());
+
         for node in cib.nodes() {
             let Some(name) = &node.uname else { continue };
             if has_sets {
@@ -115,6 +116,7 @@ impl<'c> Nodes<'c> {
                 kind,
             });
         }
+
         nodes.are_listed = !nodes.all.is_empty();
         for primitive in primitives {
             let made = remote_node(primitive).or_else(|| guest_node(primitive));
@@ -122,6 +124,7 @@ impl<'c> Nodes<'c> {
                 nodes.add(node);
             }
         }
+
         let mut room = MAX_REPLICAS;
         for node in cib.resources().flat_map(bundle_replicas) {
             let Some(left) = room.checked_sub(1) else {
@@ -134,6 +137,7 @@ impl<'c> Nodes<'c> {
             nodes.add(node);
             nodes.replicas.extend(nodes.index_of(&name));
         }
+
         let members = nodes
             .all
             .iter()

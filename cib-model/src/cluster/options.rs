@@ -134,6 +134,7 @@ impl<'c> Cluster<'c> {
             let Some(option) = self.known_option(setting.name) else {
                 continue;
             };
+
             let name = option.renamed_to.filter(|new| self.reads_option(new));
             let at = *of_option
                 .entry(name.unwrap_or(option.name))
@@ -150,6 +151,7 @@ impl<'c> Cluster<'c> {
                 });
             }
         }
+
         for values in &mut all {
             // Pacemaker searches all sets for the new name before it tries the old one (`lib/common/options.c`).
             let reads = |name: &str| self.reads_option(name);

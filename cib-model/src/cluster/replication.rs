@@ -10,6 +10,7 @@ pub fn broken_replication<'c>(cluster: &Cluster<'c>, id: &str, node: &str) -> Op
     let primitive = cluster.resolved(cluster.resource(id)?)?;
     let node = cluster.node(node)?;
     let text = |setting: Option<Setting<'c>>| setting.map_or("", |setting| setting.value.as_str());
+
     for state in states(primitive.agent()?.as_str()) {
         if state
             .unless
@@ -17,6 +18,7 @@ pub fn broken_replication<'c>(cluster: &Cluster<'c>, id: &str, node: &str) -> Op
         {
             continue;
         }
+
         let sid = text(cluster.parameter(primitive, "SID")).to_ascii_lowercase();
         let site = text(cluster.recorded_attribute(node, &format!("hana_{sid}_site")));
         let name = state
@@ -41,6 +43,7 @@ pub fn doubtful_drbd_score(cluster: &Cluster<'_>, id: &str, node: &str) -> Optio
     if !primitive.is_agent("ocf", Some("linbit"), "drbd") {
         return None;
     }
+
     let scale = cluster.parameter(primitive, "adjust_master_score");
     let scale = scale.map_or(default_drbd_scores(), |setting| setting.value.as_str());
     let scale: Vec<_> = scale

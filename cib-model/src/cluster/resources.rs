@@ -64,6 +64,7 @@ pub(crate) fn resolve_primitives<'c>(
         originals: HashMap::default(),
         facts: HashMap::default(),
     };
+
     let mut resolved = Vec::with_capacity(cib.primitives().count());
     for resource in cib.resources() {
         let container = match resource {
@@ -74,6 +75,7 @@ pub(crate) fn resolve_primitives<'c>(
             Resource::Clone(clone) | Resource::Master(clone) => &clone.groups,
             _ => &[],
         };
+
         for primitive in resource.primitives() {
             let inner_group = groups
                 .iter()
@@ -122,6 +124,7 @@ impl<'c> AgentCache<'c, '_> {
         if of.agent().is_none() {
             return;
         }
+
         let by_name = self.by_name.entry(of.name);
         of.name = *by_name.key();
         let own = self.own;

@@ -48,6 +48,7 @@ impl<'c> LayeredSets<'c> {
             settings.extend(pairs.filter_map(|pair| resolve_setting(set, pair, references)));
             return settings;
         }
+
         let mut decided = HashSet::default();
         decided.reserve(most);
         for set in &self.0 {
@@ -57,6 +58,7 @@ impl<'c> LayeredSets<'c> {
                 let Some(found) = resolve_setting(set, pair, references) else {
                     continue;
                 };
+
                 // If a set repeats a name, the first value wins.
                 let counts = if found.conditional {
                     !decided.contains(found.name) && with_rule.insert(found.name)
@@ -83,6 +85,7 @@ impl<'c> LayeredSets<'c> {
                 if !names.insert(setting.name) {
                     continue;
                 }
+
                 match decided.get(setting.name) {
                     Some(winner) => hidden.push((setting, *winner)),
                     None if !setting.conditional => {

@@ -25,6 +25,7 @@ impl<'c> Cluster<'c> {
                 .map(|it| self.outermost(it.resource).number())
                 .collect()
         };
+
         for ordering in self
             .orderings()
             .iter()
@@ -39,6 +40,7 @@ impl<'c> Cluster<'c> {
                 next[vertex].push(between);
             }
         }
+
         StartOrder {
             cluster: self,
             next,
@@ -78,6 +80,7 @@ impl<'c> StartOrder<'_, 'c> {
         for vertex in self.next.iter().flatten() {
             waiting[*vertex] += 1;
         }
+
         let mut ready: Vec<_> = (0..waiting.len()).filter(|it| waiting[*it] == 0).collect();
         let mut ends = vec![Duration::ZERO; waiting.len()];
         while let Some(vertex) = ready.pop() {
@@ -87,12 +90,14 @@ impl<'c> StartOrder<'_, 'c> {
                 .get(vertex)
                 .filter(|it| self.cluster.container_of(it).is_none());
             ends[vertex] = ends[vertex].plus(resource.map_or(Some(Duration::ZERO), &time)?);
+
             for &next in &self.next[vertex] {
                 ends[next] = ends[next].max(ends[vertex]);
                 waiting[next] -= 1;
                 ready.extend((waiting[next] == 0).then_some(next));
             }
         }
+
         let longest = ends.into_iter().max().unwrap_or(Duration::ZERO);
         waiting.iter().all(|it| *it == 0).then_some(longest)
     }

@@ -245,6 +245,7 @@ impl<'c> Cluster<'c> {
         let Some(is_fenced) = self.fencing_enabled().filter(|_| of.is_member()) else {
             return Membership::Unknown;
         };
+
         let state = of.state;
         let in_cluster = state.is_in_cluster();
         let is_there = in_cluster == Some(true);
@@ -269,6 +270,7 @@ impl<'c> Cluster<'c> {
                 (false, _) => Membership::Offline,
             };
         }
+
         let asked = self.fencing_request(of).is_some();
         if in_cluster.is_none() && state.in_ccm.is_none() {
             return Membership::Unclean(UncleanReason::Unseen);
@@ -286,6 +288,7 @@ impl<'c> Cluster<'c> {
         if asked && join == "down" && !is_there && !has_controller {
             return Membership::Offline;
         }
+
         match join {
             _ if !is_there => Membership::Unclean(UncleanReason::Gone),
             _ if !has_controller => Membership::Unclean(UncleanReason::ControllerGone),

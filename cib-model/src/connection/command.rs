@@ -17,6 +17,7 @@ pub(super) fn check(name: &str, command: &str) -> Option<Defect> {
             "write the absolute path of a program that prints the password".to_owned(),
         ));
     }
+
     let program = command.split_whitespace().next()?;
     // The shell expands `~`, variables and quotes, and an assignment may come first.
     if placeholder::is_unknown(program) || program.contains(['~', '=', '"', '\'', '(']) {

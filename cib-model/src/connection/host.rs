@@ -85,6 +85,7 @@ fn check_extra_parts(text: &str) -> Option<Defect> {
             "write only a host name or IP address",
         ));
     }
+
     let write = format!("write {}", quote_value(host));
     Some(match port {
         Some(port) => invalid_host_defect(
@@ -138,6 +139,7 @@ fn check_bare_host(text: &str) -> Option<Defect> {
             help,
         ));
     }
+
     let labels = text.strip_suffix('.').unwrap_or(text);
     let is_valid = |c: char| c.is_alphanumeric() || matches!(c, '-' | '_' | '.');
     let is_name = text.chars().all(is_valid)

@@ -16,6 +16,7 @@ pub(super) fn check_port(text: &str, default: Option<u16>) -> Option<Defect> {
             "write a number from 1 to 65535",
         ));
     };
+
     let default = default.filter(|default| *default != port)?;
     let found = facts::service_on(port)?;
     let expected = facts::service_on(default)?;

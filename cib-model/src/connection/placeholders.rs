@@ -16,11 +16,13 @@ pub(crate) fn check(name: &str, value: &str) -> Option<Defect> {
     if name.starts_with("pcmk_") && name != "pcmk_host_map" {
         return None;
     }
+
     // `a<b>7` and `$ECRET` are possible passwords.
     let is_enclosed = value.starts_with(['<', '$', '{']) && value.ends_with(['>', '}']);
     if facts::is_secret(name) && !is_enclosed {
         return None;
     }
+
     let defect = Defect::fatal(
         DefectKind::Value,
         0..value.len(),

@@ -13,6 +13,7 @@ pub(super) fn check(
     if value.is_empty() {
         return None;
     }
+
     let may_have_one_of = |names: &[&str]| match all_names {
         Some(all_names) => all_names.iter().any(|name| is_among(name, names)),
         None => !names.is_empty(),

@@ -14,6 +14,7 @@ pub(crate) fn has_type(value: &str, kind: ParameterType) -> Option<bool> {
     if is_unknown(value) || is_redacted {
         return None;
     }
+
     let is_decimal = value.bytes().all(|byte| byte.is_ascii_digit());
     let is_prefix = |max: u8| {
         is_decimal

@@ -62,6 +62,7 @@ fn check_parameter(uri: &LibvirtUri<'_>, parameter: &UriParameter<'_>) -> Option
             known.map(|fact| fact.name),
         ));
     };
+
     let is_used = uri.uses(fact);
     // libvirt parses every occurrence of a numeric parameter. For other repeated parameters, the last one wins.
     let is_last = uri.parameter(fact.name) == Some(parameter);
@@ -105,6 +106,7 @@ fn unknown_parameter_defect(
         let problem = "has an `&` that is escaped twice: libvirt can ignore the parameter after it";
         return ignored_parameter_defect(name, problem.to_owned(), "remove `amp;`".to_owned());
     }
+
     let problem = format!(
         "has the unknown parameter {}: libvirt ignores it",
         quote_value(name.text)
@@ -134,6 +136,7 @@ fn check_value(
     let Some(at) = parameter.value.text.find('?') else {
         return defect;
     };
+
     let at = parameter.value.range.start + at;
     let problem = format!(
         "has a second `?`: the rest becomes part of the value of `{}`",
@@ -149,6 +152,7 @@ fn check_number(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Option
     if parameter.number().is_some() {
         return None;
     }
+
     let name = fact.name;
     let is_off = ["no", "false", "off"].contains(&&*parameter.value.text.to_ascii_lowercase());
     // Never advise to turn off the verification of the host.
@@ -185,6 +189,7 @@ fn check_enum_value(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Op
     if is_valid {
         return None;
     }
+
     let name = fact.name;
     let values = fact.values.join("`, `");
     let problem = format!("has an invalid value of `{name}`");
@@ -204,6 +209,7 @@ fn check_file(
     if fact.name == "socket" && parameter.value.text.ends_with("-sock-ro") {
         return Some(read_only_socket_defect(&parameter.value));
     }
+
     let is_key = fact.kind == UriValueType::PrivateKey;
     // The ssh command expands `~` in the key, and the hypervisor's shell in the socket.
     let transport = uri.transport_name().to_ascii_lowercase();
@@ -240,6 +246,7 @@ fn check_conflicts(uri: &LibvirtUri<'_>) -> Option<Defect> {
     if !uri.transport()?.name.contains("ssh") {
         return None;
     }
+
     let with_value = |name, value| uri.parameter(name).filter(|it| it.value.decoded() == value);
     if let Some(mode) = with_value("mode", "direct")
         && uri.parameter("socket").is_none()
@@ -251,6 +258,7 @@ fn check_conflicts(uri: &LibvirtUri<'_>) -> Option<Defect> {
             "remove `mode` from the URI".to_owned(),
         ));
     }
+
     // virt-ssh-helper, which libvirt 6.9 and later prefer to netcat, needs to know the driver.
     let avoids_helper = ["name", "socket", "netcat"]
         .iter()
@@ -266,6 +274,7 @@ fn check_conflicts(uri: &LibvirtUri<'_>) -> Option<Defect> {
             help.to_owned(),
         ));
     }
+
     let netcat = with_value("proxy", "native").and(uri.parameter("netcat"))?;
     let problem = "has both `netcat` and `proxy=native`";
     Some(invalid_parameter_defect(

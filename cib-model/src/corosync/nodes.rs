@@ -42,6 +42,7 @@ impl<'c> CorosyncConf<'c> {
             }
             position += 1;
         }
+
         // Corosync stores only entries, so a node section without entries does not exist for it.
         let has_lines = |id: &SectionId| self.entries_in(*id).next().is_some();
         members.retain(|member| member.sections.iter().any(has_lines));

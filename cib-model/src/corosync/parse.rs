@@ -122,6 +122,7 @@ impl<'c> Parser<'c> {
         if !lines.all(|(start, line)| self.parse_line(start, line)) {
             return self.conf;
         }
+
         let unclosed = self.open.split_off(1);
         for section in unclosed {
             if let Some(section) = self.conf.sections.get(section.0) {
@@ -130,6 +131,7 @@ impl<'c> Parser<'c> {
                 self.conf.problems.push(Problem { kind, span });
             }
         }
+
         if self.conf.is_excerpt {
             self.conf.problems.clear();
         }
@@ -157,6 +159,7 @@ impl<'c> Parser<'c> {
             self.report(ProblemKind::LongLine, start..start + line.len());
             return true;
         }
+
         let line = line.strip_suffix('\r').unwrap_or(line);
         let line_range = trim_range(self.text, start..start + line.len());
         let content = &self.text[line_range.clone()];
@@ -173,6 +176,7 @@ impl<'c> Parser<'c> {
         {
             return self.open_section(line_range, brace);
         }
+
         if let Some(colon) = content.find(':') {
             self.parse_entry(line_range, colon);
         } else if content.contains('}') {
@@ -204,6 +208,7 @@ impl<'c> Parser<'c> {
             self.report(ProblemKind::LongName, name);
             return false;
         }
+
         let section = Section {
             name: &self.text[name.clone()],
             span: Span::from_range(&name),
@@ -224,6 +229,7 @@ impl<'c> Parser<'c> {
             self.report(ProblemKind::NoKey, colon..colon + 1);
             return;
         }
+
         let name = &self.text[key.clone()];
         if let Some(kind) = check_key_name(self.path(), name) {
             self.report(kind, key.clone());
@@ -254,6 +260,7 @@ impl<'c> Parser<'c> {
         let Some(closed) = self.open.pop() else {
             return;
         };
+
         let (needed, kind) = match self.conf.sections.get(closed.0) {
             Some(section) if section.path == "logging.logger_subsys" => {
                 ("subsys", ProblemKind::NoSubsys)
@@ -311,6 +318,7 @@ fn check_key_name(path: &str, key: &str) -> Option<ProblemKind> {
     if let Some(own) = own {
         return (!own).then_some(ProblemKind::ForeignKey);
     }
+
     let name = join_path(path, key);
     let fits = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-' | '/' | ':');
     if is_name_too_long(path, key) {

@@ -104,6 +104,7 @@ impl<'d, 'c> Explainer<'d, 'c> {
             .iter()
             .map(|action| self.own_cause(action))
             .collect();
+
         // The resources that are placed differently, with the reason. Restarts in place do not move others.
         let mut placed: HashMap<&str, Explanation> = HashMap::default();
         for (action, explanation) in actions.iter().zip(&own) {
@@ -114,6 +115,7 @@ impl<'d, 'c> Explainer<'d, 'c> {
                     .or_insert_with(|| explanation.clone());
             }
         }
+
         self.propagate_placement_causes(actions, &mut placed);
 
         let mut explanations = own;
@@ -132,6 +134,7 @@ impl<'d, 'c> Explainer<'d, 'c> {
                 );
             }
         }
+
         spread_restarts(actions, &mut explanations);
         explanations
             .into_iter()
@@ -256,6 +259,7 @@ impl<'d, 'c> Explainer<'d, 'c> {
             .collect();
         // A resource without an action explains only what no other one does.
         let acting: HashSet<_> = actions.iter().map(|it| it.resource).collect();
+
         let mut idle = VecDeque::new();
         loop {
             while let Some(resource) = queue.pop_front().or_else(|| idle.pop_front()) {
@@ -270,9 +274,11 @@ impl<'d, 'c> Explainer<'d, 'c> {
                     }
                 }
             }
+
             let Some((resource, explanation)) = unmoved.pop() else {
                 break;
             };
+
             placed.entry(resource).or_insert(explanation);
             queue.push_back(resource);
         }
@@ -361,9 +367,11 @@ fn spread_restarts(actions: &[PlannedAction<'_>], explanations: &mut [Option<Exp
         };
         followers.entry(first).or_default().push((index, reason));
     }
+
     let is_source = |index: &usize| {
         explanations[*index].is_some() && actions[*index].kind != ActionKind::Reload
     };
+
     let mut queue: VecDeque<_> = (0..actions.len()).filter(is_source).collect();
     while let Some(first) = queue.pop_front() {
         let resource = actions[first].resource;

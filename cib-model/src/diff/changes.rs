@@ -139,6 +139,7 @@ fn compare_objects([old, new]: [&Cluster<'_>; 2], all: [&[Object]; 2]) -> Compar
         let compared = objects.iter().filter(|it| is_compared(it));
         compared.collect::<Vec<_>>()
     });
+
     let mut renames = Renames::default();
     let mut with_new_ids;
     // Inner resources come first: a renamed group is recognised by the new ids of its members.
@@ -156,6 +157,7 @@ fn compare_objects([old, new]: [&Cluster<'_>; 2], all: [&[Object]; 2]) -> Compar
             old_objects = with_new_ids.iter().filter(|it| is_compared(it)).collect();
         }
     }
+
     renames.extend(find_renames(&old_objects, &new_objects, |kind| {
         kind.is_constraint() || kind == ObjectKind::Alert
     }));
@@ -174,6 +176,7 @@ fn compare_objects([old, new]: [&Cluster<'_>; 2], all: [&[Object]; 2]) -> Compar
         unprinted: [Unprinted::new(old, new), Unprinted::new(new, old)],
         ..Comparison::default()
     };
+
     let mut seen = HashSet::default();
     for object in new_objects
         .iter()
@@ -184,11 +187,13 @@ fn compare_objects([old, new]: [&Cluster<'_>; 2], all: [&[Object]; 2]) -> Compar
             Some(object),
         );
     }
+
     for object in &old_objects {
         if let Some(removed) = unmatched.remove(&(object.kind, new_id(object))) {
             comparison.add(Some(removed), None);
         }
     }
+
     comparison.shared = shared::separate(&mut comparison.changes, [old, new]);
     comparison.changes.sort_by_key(|it| it.object);
     comparison.is_reordered =
@@ -323,6 +328,7 @@ impl Comparison {
             if is_default {
                 continue;
             }
+
             let [in_old, in_new] = &self.unprinted;
             let is_unprinted = match (old.zip(new), old_value, new_value) {
                 (Some((old, _)), Some(value), None) => in_old.contains(old, key.0, value),
@@ -354,6 +360,7 @@ impl Comparison {
                 properties.push(PropertyChange::new(key, old_value, new_value));
             }
         }
+
         let old_id = old.map(|it| it.id.clone()).filter(|id| *id != object.id);
         let kind = match (old, new) {
             (None, _) => ChangeKind::Added,

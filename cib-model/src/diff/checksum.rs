@@ -35,6 +35,7 @@ pub fn checksum(parsed: &Parsed<'_>, ignored: &[String]) -> String {
             if is_state || value.is_default {
                 continue;
             }
+
             let key = format!("{}\0{id}\0{property:?}\0{name}", kind.name());
             let line = format!("{key}\0{}", value.text);
             is_masked |= value.is_masked;
@@ -46,6 +47,7 @@ pub fn checksum(parsed: &Parsed<'_>, ignored: &[String]) -> String {
             }
         }
     }
+
     let sum = format!("{:016x}", digest(settings) >> 64);
     if is_masked {
         sum

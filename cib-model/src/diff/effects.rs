@@ -196,6 +196,7 @@ fn changes_fencing_of(node: &str, new: &Cluster<'_>, changes: &[Change]) -> bool
     let Some(node) = new.node(node) else {
         return false;
     };
+
     let concerns = |change: &Change, device: &str| {
         let names_device = change.id == device || change.references.iter().any(|id| id == device);
         change.object == ObjectKind::FencingLevel

@@ -59,6 +59,7 @@ impl OutageTracker {
                 });
             }
         }
+
         open.extend(outages.into_iter().map(|outage| (outage, command)));
         self.open = open;
     }

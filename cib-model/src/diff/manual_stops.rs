@@ -58,6 +58,7 @@ pub fn manual_stops(
 
         let stop_commands: Vec<_> = same_step.iter().map(|(_, command)| *command).collect();
         let at_end = LazyCell::new(|| hits(old, &script.steps, &stop_commands, options));
+
         for (index, resource, control) in hits(old, earlier, &stop_commands, options) {
             let (call, command) = same_step[index];
             let is_left_stopped = control == Control::Unmanaged

@@ -272,6 +272,7 @@ impl Builder<'_, '_> {
             (ObjectKind::ResourceDefaults, resources.collect(), None),
             (ObjectKind::OperationDefaults, operations.collect(), None),
         ];
+
         for (kind, sets, first) in kinds {
             let mut object = Object::new(kind, "", Span::NONE);
             let parsed = self.cluster.parsed();
@@ -384,6 +385,7 @@ impl Builder<'_, '_> {
                 selected.extend(select.resources.as_ref().map(|_| "resources"));
                 object.define("select", selected.join(", "), select.place.tag);
             }
+
             for (number, recipient) in (1..).zip(&alert.recipients) {
                 let mut part = Object::new(ObjectKind::Alert, "", Span::NONE);
                 part.define_attribute("value", recipient.value.as_ref());
@@ -393,6 +395,7 @@ impl Builder<'_, '_> {
                     &recipient.instance_attributes,
                 );
                 self.add_sets(&mut part, PropertyKind::Meta, &recipient.meta_attributes);
+
                 for ((_, name), value) in part.properties {
                     let name = format!("recipient {number} {name}");
                     object

@@ -50,6 +50,7 @@ pub(super) fn find(
             .iter()
             .all(|node| stopped.iter().any(|name| node.is_named(name)))
     });
+
     let mut outages = Vec::new();
     for id in after.services() {
         let old_id = old_ids.get(id).copied().unwrap_or(id);
@@ -73,6 +74,7 @@ pub(super) fn find(
             is_requested,
         });
     }
+
     outages.sort_by_cached_key(|outage| Some(new.resource(&outage.resource)?.number()));
     outages
 }

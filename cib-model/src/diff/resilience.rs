@@ -126,6 +126,7 @@ pub(super) fn compare<'v>(
         }
         _ => true,
     });
+
     let mut found = Vec::new();
     for (scenario, old_event) in before.events() {
         let Some(new_event) = new_events.get(&scenario) else {
@@ -140,6 +141,7 @@ pub(super) fn compare<'v>(
         if old_result.1 == new_result.1 {
             continue;
         }
+
         // The outcome can depend on the promotion scores that agents set. Report only what is true for all of them.
         let old_harms = before.possible_harms(&old_event, &expected);
         let new_harms = after.possible_harms(new_event, &expected);
@@ -151,6 +153,7 @@ pub(super) fn compare<'v>(
                 harms.iter().all(|it| it.contains(*harm))
                     && !other_harms.iter().any(|it| it.contains(*harm))
             };
+
             for (resource, harm) in harms.iter().take(1).flatten().filter(is_certain) {
                 let nodes = other.get(resource).into_iter().flatten();
                 let needs_promotion = expected.services.get(resource) == Some(&true);
@@ -333,6 +336,7 @@ impl<'v> Expected<'v> {
                 }));
             }
         }
+
         for group in cluster.resources().iter().filter(|it| it.is_group()) {
             let members: Vec<_> = cluster
                 .members_of(group)
@@ -340,6 +344,7 @@ impl<'v> Expected<'v> {
                 .collect();
             pairs.extend(members.windows(2).map(|pair| (pair[1], pair[0], false)));
         }
+
         Self {
             services: services.collect(),
             pairs,
@@ -354,6 +359,7 @@ impl<'v> Expected<'v> {
             else {
                 continue;
             };
+
             let has_primary = |node: &str| {
                 primary_nodes
                     .iter()

@@ -90,6 +90,7 @@ pub(super) fn parse_steps<'a>(
         let Ok(mut step) = parse(&steps[number - 1].cib) else {
             continue;
         };
+
         step.gaps.clone_from(&old.gaps);
         step.is_script = true;
         let mut applied = sections::apply(old, &step);
@@ -144,6 +145,7 @@ fn replay(
             let parsed = parse_steps(old.parsed(), steps, saved.needed().chain(numbers.clone()));
             let clusters = interpret(&parsed, old, options);
             let first = like(old.parsed(), old, options);
+
             let mut reconfiguration =
                 Reconfiguration::start(&first, options.now)?.resume(&saved, &clusters)?;
             for (step, number) in batch.iter().zip(numbers.clone()) {
@@ -169,6 +171,7 @@ pub(super) fn simulate(
         let reason = format!("the script changes the running cluster more than {MAX_STEPS} times");
         return Err(NotPredicted { reason });
     }
+
     let mut all = Effects::none(old);
     let mut tracker = OutageTracker::default();
     let mut series = changes::Series::default();
@@ -277,6 +280,7 @@ pub(super) fn simplest(mut stepwise: Effects, at_once: Option<Effects>) -> Effec
     let Some(at_once) = at_once else {
         return stepwise;
     };
+
     let sorted = |effects: &Effects| {
         let actions = effects.actions.iter();
         let mut actions: Vec<_> = actions
@@ -302,6 +306,7 @@ pub(super) fn simplest(mut stepwise: Effects, at_once: Option<Effects>) -> Effec
             ..at_once
         };
     }
+
     let disruptions = |effects: &Effects| {
         effects
             .actions

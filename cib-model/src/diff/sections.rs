@@ -73,11 +73,13 @@ pub(crate) fn apply<'a>(old: &Parsed<'a>, new: &Parsed<'a>) -> Parsed<'a> {
     cib.dc_uuid.clone_from(&old.cib.dc_uuid);
     let configuration = cib.configuration.get_or_insert_default();
     let nodes = &mut configuration.nodes.get_or_insert_default().nodes;
+
     let mut positions = HashMap::default();
     for (at, node) in new.cib.nodes().enumerate() {
         let name = node.uname.as_ref().map(Attr::as_str);
         positions.entry(name).or_insert(at);
     }
+
     for old_node in old.cib.nodes() {
         let name = old_node.uname.as_ref().map(Attr::as_str);
         let position = *positions.entry(name).or_insert(nodes.len());
@@ -103,6 +105,7 @@ pub(crate) fn apply<'a>(old: &Parsed<'a>, new: &Parsed<'a>) -> Parsed<'a> {
             }),
         }
     }
+
     // `check` has shown that the new configuration has everything that the old one has in these sections.
     if let Some(old) = &old.cib.configuration {
         if old.crm_config.is_some() {

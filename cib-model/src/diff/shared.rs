@@ -28,6 +28,7 @@ pub(super) fn separate(changes: &mut Vec<Change>, clusters: [&Cluster<'_>; 2]) -
         if !is_template && (change.references.is_empty() || !change.object.is_resource()) {
             return true;
         }
+
         let is_inherited = |it: &mut PropertyChange| match it.property {
             PropertyKind::Definition => is_template && it.name == "agent",
             kind => is_template || kind == PropertyKind::Parameter,

@@ -93,6 +93,7 @@ impl StateFilter {
                 });
                 continue;
             }
+
             if matches!(change.kind, ChangeKind::Modified | ChangeKind::Renamed) {
                 let object = change.object;
                 let id = &change.id;
@@ -118,6 +119,7 @@ impl StateFilter {
                 settings.push(change);
             }
         }
+
         settings.append(&mut state);
         settings
     }

@@ -12,22 +12,26 @@ pub(super) fn update<'a>(cib: &mut Cib<'a>, changes: &Status<'a>) {
             let Some(new) = set.pairs.first() else {
                 continue;
             };
+
             let states = cib
                 .status
                 .iter_mut()
                 .flat_map(|it| &mut it.node_states)
                 .filter(|it| it.uname == changed.uname);
+
             for known in states
                 .flat_map(|it| &mut it.transient_attributes)
                 .flat_map(|it| &mut it.instance_attributes)
             {
                 known.pairs.retain(|it| it.name != new.name);
             }
+
             let nodes = cib
                 .configuration
                 .iter_mut()
                 .flat_map(|it| &mut it.nodes)
                 .flat_map(|it| &mut it.nodes);
+
             for node in nodes.filter(|it| it.uname == changed.uname && new.value.is_some()) {
                 for known in &mut node.instance_attributes {
                     known.pairs.retain(|it| it.name != new.name);
@@ -36,6 +40,7 @@ pub(super) fn update<'a>(cib: &mut Cib<'a>, changes: &Status<'a>) {
             }
         }
     }
+
     for new in changes.tickets.iter().flat_map(|it| &it.states) {
         let states = &mut cib
             .status

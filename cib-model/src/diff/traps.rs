@@ -87,6 +87,7 @@ pub(super) fn find(
                 }),
         );
     }
+
     let fenced = effects.iter().flat_map(|effects| {
         effects
             .fenced
@@ -110,6 +111,7 @@ fn of_fenced_node(node: &str, new: &Cluster<'_>, changes: &[Change]) -> Option<T
             help: "let the connection start once before you stop it".to_owned(),
         });
     }
+
     let change = find(&|it| it.object == ObjectKind::Node && it.id == node)
         .or_else(|| {
             find(&|change| {
@@ -179,6 +181,7 @@ fn of_primitive(
     if old.is_stopped(old_primitive).is_some() {
         return None;
     }
+
     let is_gone = matches!(change.kind, ChangeKind::Removed | ChangeKind::Renamed);
     let is_redefined = !is_gone && change.properties.iter().any(is_in_digest);
     let is_frozen = new.switched_on("maintenance-mode").is_some();
@@ -200,6 +203,7 @@ fn of_primitive(
             ),
         ));
     }
+
     let keeps_orphans = new.switched_off("stop-orphan-resources").is_some();
     let had_own_setting =
         unmanaged_by(old, old_id).is_some_and(|switch| switch != ManagementSwitch::MaintenanceMode);
@@ -210,6 +214,7 @@ fn of_primitive(
             "to keep the service running, first set the cluster option `stop-orphan-resources=false`".to_owned(),
         ));
     }
+
     // If the effects are not predicted, assume that the resource runs.
     let stops = effects.is_none_or(|effects| {
         effects
@@ -237,6 +242,7 @@ fn of_primitive(
             ),
         ));
     }
+
     let unfences = match effects {
         Some(effects) => effects.unfenced.iter().any(|it| it.device == *id),
         None => {

@@ -26,6 +26,7 @@ impl Unprinted {
                 sets.extend(primitive.instance_attributes.iter().skip(1));
                 sets.extend(primitive.utilization.iter().skip(1));
             }
+
             for own in cluster
                 .resources()
                 .iter()

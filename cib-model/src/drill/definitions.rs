@@ -58,6 +58,7 @@ impl<'v, 'c> Definitions<'v, 'c> {
                 *known = known.or(list.map(Attr::as_str));
             }
         }
+
         Self {
             old,
             new,
@@ -80,6 +81,7 @@ impl<'v, 'c> Definitions<'v, 'c> {
         if old.agent_name() != new.agent_name() {
             return Ok(Difference::Restart);
         }
+
         let parameters = [
             self.old.effective_parameters(old),
             self.new.effective_parameters(new),
@@ -96,10 +98,12 @@ impl<'v, 'c> Definitions<'v, 'c> {
         if !of_start.is_empty() && self.new.version >= RESTARTS_FOR_START_PARAMETERS {
             return Ok(Difference::Restart);
         }
+
         changed.extend(of_start);
         if changed.is_empty() {
             return Ok(Difference::None);
         }
+
         let reloads = changed.iter().all(|name| self.is_reloadable(new, name));
         Ok(if reloads {
             Difference::Reload

@@ -64,6 +64,7 @@ impl<'v> Drill<'v, '_> {
         if units.is_empty() {
             return Err(NotKnown::new(format!("there is no resource `{resource}`")));
         }
+
         let traced = TracedResources::new(model, units);
         let after = self.simulate_with(model, event, &traced, assumptions)?;
         let others = if with_choices {

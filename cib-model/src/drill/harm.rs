@@ -59,6 +59,7 @@ impl<'v> Judge<'_, 'v, '_> {
         else {
             return Vec::new();
         };
+
         let before = self.locations(&self.after.log.first, resource);
         let after = self.locations(&self.after.state.running, resource);
         let fails_over = after
@@ -191,6 +192,7 @@ impl<'v> Judge<'_, 'v, '_> {
                         .map(|_| Harm::new(HarmKind::MovesAgain, id));
                     return harm.map(|it| self.drill.by_setting(it, id, "failure-timeout"));
                 }
+
                 let (cause, span) = cause?.needless(self.model)?;
                 Some(Harm {
                     cause: Some(cause),
@@ -263,6 +265,7 @@ impl<'v> Judge<'_, 'v, '_> {
             if (!loses_quorum && units.iter().all(is_same)) || !self.is_service(id) {
                 continue;
             }
+
             let before = self.locations(first, id);
             let mut after = self.locations(last, id);
             // Without quorum, a dead node is not fenced, so Pacemaker still lists its resources as started.

@@ -90,6 +90,7 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
                 );
             }
         };
+
         for primitive in cluster
             .primitives()
             .iter()
@@ -97,6 +98,7 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
         {
             add(primitive.id(), model.instances_of(primitive.id()).to_vec());
         }
+
         for bundle in model.bundles.iter().filter(|bundle| bundle.inner.is_none()) {
             add(
                 model.units[bundle.unit].id,
@@ -107,11 +109,13 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
                     .collect(),
             );
         }
+
         for pair in partners(cluster) {
             if let Some(service) = services.get_mut(pair.dependent.id()) {
                 service.needs.push(pair);
             }
         }
+
         Ok(Self {
             drill,
             model,
@@ -190,10 +194,12 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
             .state;
         let mut losses = Vec::new();
         let failed = self.model.node_index(node);
+
         for (id, service) in &self.services {
             if self.model.units[service.units[0]].connects_to == failed {
                 continue;
             }
+
             let role = highest_role(&self.places(self.state, &service.units));
             let Some(shortfall) = self.shortfall_in(&after, service, role) else {
                 continue;
@@ -201,6 +207,7 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
             if self.shortfall_in(self.state, service, role) == Some(shortfall) {
                 continue;
             }
+
             losses.push(Loss {
                 service: id,
                 shortfall,
@@ -268,6 +275,7 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
         if let Some(outage) = outage(role, &places) {
             return Some(outage);
         }
+
         for pair in &service.needs {
             let needs = pair.provider.id();
             let is_promoted = pair.is_promoted;
@@ -304,11 +312,13 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
                 1,
             ),
         ];
+
         for (role, limit, per_node) in limits {
             let found = places.iter().filter(|(_, own)| *own >= role).count();
             if role > configured || found >= limit {
                 continue;
             }
+
             let allowed = self.model.machines().filter(|node| {
                 self.state.is_up(*node)
                     && self.state.is_connected(self.model, *node)

@@ -309,11 +309,13 @@ impl<'v> Model<'v> {
         resources::add_nodes(&mut model, cluster);
         let unit_map = resources::add_resources(&mut model, cluster, clock)?;
         model.leaves = model.units.ids().map(|it| model.find_leaves(it)).collect();
+
         for (at, unit) in model.units.indexed() {
             if matches!(unit.kind, UnitKind::Primitive) {
                 model.primitives.entry(unit.id).or_default().push(at);
             }
         }
+
         unknown::check_implicit_references(&model, cluster)?;
         health::add_health_scores(&mut model, cluster)?;
         constraints::add_constraints(&mut model, cluster, &unit_map, clock, origin)?;

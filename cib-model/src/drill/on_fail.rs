@@ -72,6 +72,7 @@ impl Reaction {
         else {
             return Ok(default);
         };
+
         if !matches!(event, Event::StartFailsOnce { .. }) {
             let only_monitors_fail = matches!(event, Event::ResourceKeepsFailing { .. });
             // A banned instance is neither restarted on its node nor merely demoted.
@@ -136,6 +137,7 @@ impl Reaction {
         });
         let may_demote = role == InstanceRole::Promoted && !is_banned;
         let first = self.after(cluster, primitive, monitors.next(), may_demote)?;
+
         for monitor in monitors {
             if self
                 .after(cluster, primitive, Some(monitor), may_demote)?

@@ -66,6 +66,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             ))
             .of(id));
         }
+
         let recorded = history::from_status(model, old)?;
         let due_fencing: Vec<_> = recorded
             .iter()
@@ -143,6 +144,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             .map(|it| model.nodes[*it].name)
             .collect();
         self.already_fenced.extend(&self.fenced_on_request);
+
         // A node that leaves the cluster loses its fail counts.
         for (unit, node) in state
             .failed
@@ -153,6 +155,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             self.cleared
                 .insert((model.units[*unit].id, model.nodes[*node].name));
         }
+
         for bans in [&mut state.failed, &mut state.stopped] {
             // Pacemaker forgets the failures of a primitive whose definition has changed.
             bans.retain(|(unit, node)| {
@@ -167,6 +170,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
                 !self.cleared.contains(&(id, node))
             });
         }
+
         self.mark_redefined(model, &mut state, &mut definitions)?;
         self.unfenced.clear();
         self.fenced = self.fence_by_status(model, new, &mut state);
@@ -184,11 +188,13 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             );
             state = settled?.state;
         }
+
         for (name, is_connected) in nodes::unseen_remotes(model, new, &state) {
             let is_first = self.already_fenced.insert(name);
             self.fenced
                 .extend((is_first && !is_connected).then_some(name));
         }
+
         if let Some(Operation::Stop(names)) = operation {
             nodes::stop(names, new, model, &mut state)?;
         }
@@ -247,11 +253,13 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         let wanted = wanted.map(|it| cluster.outermost(it).id());
         let failures =
             cluster.recorded_failures(self.now.unwrap_or(DateTime::from_epoch_seconds(0)));
+
         for (index, unit) in model.units.indexed() {
             let mut parents = std::iter::successors(Some(index), |it| model.units[*it].parent);
             if wanted.is_some_and(|id| parents.all(|it| model.units[it].id != id)) {
                 continue;
             }
+
             let nodes = model.nodes.indexed();
             for (at, node) in
                 nodes.filter(|(_, it)| cleanup.node.as_ref().is_none_or(|name| name == it.name))
@@ -270,6 +278,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
                     );
                     return Err(NotKnown::new(reason).of(unit.id));
                 }
+
                 self.cleared.insert(place);
                 if cleanup.is_refresh && condition.is_some() {
                     self.deferred.remove(&place);
@@ -292,11 +301,13 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             let Some(running) = state.running[index] else {
                 continue;
             };
+
             let place = (unit.id, model.nodes[running.node].name);
             if model.starts_disabled || !state.is_managed(model, index) {
                 self.deferred.entry(place).or_insert(old);
                 continue;
             }
+
             definitions.old = self.deferred.remove(&place).unwrap_or(old);
             match definitions.compare(unit.id, place.1)? {
                 Difference::Reload if running.condition == Condition::Healthy => {
@@ -306,6 +317,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
                 Difference::Restart => state.set_condition(index, Condition::Redefined),
             }
         }
+
         definitions.old = old;
         Ok(())
     }
@@ -361,6 +373,7 @@ fn drill<'v, 'c>(
         .at(group.span())
         .of(group.id()));
     }
+
     Ok(Drill::with_clock(
         cluster,
         now.map(|now| Clock { now, zone: 0 }),

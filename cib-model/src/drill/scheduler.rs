@@ -154,16 +154,19 @@ fn schedule_as<'v>(
         steps: MAX_STEPS / model.nodes.len().max(1),
     };
     scheduler.add_state_scores();
+
     // Assign remote connections first, because other resources may run on their nodes.
     let connections: Vec<_> = model.nodes.iter().filter_map(|it| it.connection).collect();
     for unit in model.top.iter().filter(|it| connections.contains(it)) {
         scheduler.assign(*unit, None);
     }
+
     let order = scheduler.assignment_order();
     scheduler.assign_in_order(cache, &order);
     if scheduler.steps == 0 {
         return Err(ScheduleError::TooLarge);
     }
+
     Ok(Decision {
         nodes: scheduler.nodes,
         roles: scheduler.roles,
@@ -210,9 +213,11 @@ impl<'v> Scheduler<'_, 'v> {
                 self.record_changes(at, before, Cause::Exclusive);
             }
         }
+
         for dynamic_location in &model.dynamic_locations {
             self.add_dynamic_location(dynamic_location);
         }
+
         self.add_recovery_scores();
         for (unit, ticket, only_promotion) in &model.tickets {
             for node in model.nodes.ids().filter(|_| !only_promotion) {
@@ -240,6 +245,7 @@ impl<'v> Scheduler<'_, 'v> {
                 None => Cause::Location(dynamic_location.location),
             };
             let case = active.fold(0, |case, (bit, _)| case | 1 << bit);
+
             let scores = dynamic_location.cases.get(case).into_iter().flatten();
             for (_, score) in scores.filter(|(at, _)| *at == node) {
                 for (unit, counts) in &dynamic_location.units {
@@ -273,6 +279,7 @@ impl<'v> Scheduler<'_, 'v> {
         if !self.count_step() {
             return None;
         }
+
         let parent = self.model.units[unit].parent;
         if let Some(parent) = parent.filter(|it| self.assign_state[*it] == AssignState::Unassigned)
         {
@@ -292,6 +299,7 @@ impl<'v> Scheduler<'_, 'v> {
                     let placed = self.assign(*member, preferred);
                     node = node.or(placed);
                 }
+
                 self.assign_state[unit] = AssignState::Assigned;
                 self.nodes[unit] = node;
                 self.roles[unit] = members

@@ -294,11 +294,13 @@ impl ClusterState {
         if nodes.is_sorted_by(|one, next| next.is_none() || (one.is_some() && one < next)) {
             return;
         }
+
         let mut found: BTreeMap<usize, Vec<Option<Running>>> = BTreeMap::new();
         for instance in instances {
             let Some(node) = self.node_of(model, *instance) else {
                 continue;
             };
+
             let leaves = model.leaves(*instance);
             let states = leaves.iter().map(|leaf| self.running[*leaf]);
             // Agents cannot distinguish two anonymous instances on one node, so merge them.
@@ -312,6 +314,7 @@ impl ClusterState {
                 }
             }
         }
+
         let mut found = found.into_values();
         for instance in instances {
             let states = found.next().unwrap_or_default();
@@ -343,6 +346,7 @@ impl ClusterState {
         if let Some((score, _)) = recorded_scores.filter(|(_, was)| *was == is_promoted) {
             return *score;
         }
+
         let all = self.recorded_scores.range(on_any_node(name));
         // A negative score is about the data of one instance.
         let alike = all.filter(|(_, (score, was))| *was == is_promoted && *score >= Score::ZERO);

@@ -155,6 +155,7 @@ impl<'v> Steps<'v> {
             ..
         } = transition;
         let node_name = |it: Running| model.nodes[it.node].name;
+
         let mut running = from.running.clone();
         for stray in from.strays.iter().filter(|it| from.can_stop(model, it)) {
             let is_chosen =
@@ -181,6 +182,7 @@ impl<'v> Steps<'v> {
                 );
             }
         }
+
         // All stops come first: one instance of an anonymous clone can start where another one stops.
         let mut starts = Vec::new();
         for (index, unit) in model
@@ -221,6 +223,7 @@ impl<'v> Steps<'v> {
                 }
             }
         }
+
         for (name, running, trigger) in starts {
             self.add(name, ActionKind::Start, node_name(running), trigger);
             if running.role == InstanceRole::Promoted {
@@ -240,6 +243,7 @@ impl<'v> Steps<'v> {
         if old == new {
             return;
         }
+
         match old.condition {
             Condition::Starting => self.add(name, ActionKind::Start, node, Trigger::Placement),
             Condition::Reloading => self.add(name, ActionKind::Reload, node, Trigger::Definition),
@@ -348,6 +352,7 @@ fn combine<'v>(history: &[Step<'v>]) -> Vec<Combined<'v>> {
                 _ => stops.push(first),
             }
         }
+
         for kind in [
             ActionKind::Migrate,
             ActionKind::Demote,
@@ -357,6 +362,7 @@ fn combine<'v>(history: &[Step<'v>]) -> Vec<Combined<'v>> {
             let Some(step) = on_node().find(|it| it.kind == kind) else {
                 continue;
             };
+
             // The promotion that follows a restart happens in a later transition, but has the same cause.
             let demotion =
                 on_node().find(|it| kind == ActionKind::Promote && it.kind == ActionKind::Demote);
@@ -368,6 +374,7 @@ fn combine<'v>(history: &[Step<'v>]) -> Vec<Combined<'v>> {
             ));
         }
     }
+
     let moves = stops.len().min(starts.len());
     let pairs = stops.iter().zip(&starts);
     actions.extend(pairs.map(|(stop, start)| {

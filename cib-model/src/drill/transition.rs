@@ -108,6 +108,7 @@ pub(super) fn settle<'v>(
                 log,
             });
         }
+
         let has_changed =
             |it: &UnitId| state.running[*it] != next.running[*it] || restarts[*it].is_some();
         // Keep the decision that restarts a related failed resource: it explains more than the later ones.
@@ -153,6 +154,7 @@ fn execute_transition(
             break restarts;
         }
     };
+
     let mut next = state.clone();
     for (at, unit) in model.units.indexed() {
         if !matches!(unit.kind, UnitKind::Primitive) {
@@ -162,6 +164,7 @@ fn execute_transition(
             next.running[at].take_if(|it| fenced.contains_key(&it.node));
             continue;
         }
+
         let role = match decision.roles[at] {
             // A promoted instance that restarts is promoted again only in the next transition.
             InstanceRole::Promoted if !actions.promotes[at] || restarts[at].is_some() => {
@@ -172,6 +175,7 @@ fn execute_transition(
         let node = decision.nodes[at].filter(|_| actions.starts[at]);
         next.running[at] = node.map(|node| Running::healthy(node, model.role_of(at, role)));
     }
+
     next.strays
         .retain(|it| !state.can_stop(model, it) && !fenced.contains_key(&it.running.node));
     // A shutdown lock ends when its resource runs again.
@@ -219,6 +223,7 @@ impl Actions<'_, '_> {
             else {
                 continue;
             };
+
             let role = running.map_or(InstanceRole::Stopped, |it| it.role);
             let (starts, promotes) = match policy {
                 NoQuorumPolicy::Freeze => (running.is_some(), role == InstanceRole::Promoted),
@@ -242,6 +247,7 @@ impl Actions<'_, '_> {
                 if !order.is_symmetrical && self.is_done(order.then_action, leaf) {
                     continue;
                 }
+
                 if self.is_runnable(order.then_action, leaf)
                     && !self.is_ordering_satisfied(order, leaf)
                 {
@@ -254,6 +260,7 @@ impl Actions<'_, '_> {
                 }
             }
         }
+
         for &(first, then) in &self.model.containment {
             if !self.starts[first] && std::mem::take(&mut self.starts[then]) {
                 self.blockers
@@ -262,6 +269,7 @@ impl Actions<'_, '_> {
                 changed = true;
             }
         }
+
         for leaf in self.starts.ids() {
             let node = self.nodes[leaf].filter(|_| self.starts[leaf]);
             let connection = node.and_then(|node| self.model.nodes[node].connection);
@@ -271,6 +279,7 @@ impl Actions<'_, '_> {
                 changed = true;
             }
         }
+
         for (at, colocation) in self.model.colocations.iter().enumerate() {
             let is_for_all = colocation.dependent_role.is_none();
             let is_promoted = colocation.primary_role == Some(Role::Promoted)
@@ -289,6 +298,7 @@ impl Actions<'_, '_> {
             if colocation.score != Score::INFINITY || !colocation.blocks_dependent {
                 continue;
             }
+
             if colocation.dependent_role == Some(Role::Promoted)
                 && self.is_blocked(colocation.primary)
             {
@@ -406,6 +416,7 @@ impl Actions<'_, '_> {
         if first.peek().is_none() {
             return true;
         }
+
         let mut is_done = |(unit, action): &(UnitId, OrderAction)| {
             let UnitKind::Clone {
                 instances,
@@ -416,6 +427,7 @@ impl Actions<'_, '_> {
                 let leaves = self.model.leaves(*unit);
                 return leaves.iter().all(|leaf| self.is_runnable(*action, *leaf));
             };
+
             // An asymmetrical ordering does not hold back an interleaved instance that has no partner on its node.
             let mut leaves = self.model.leaves(*unit).iter();
             if !order.is_symmetrical
@@ -424,6 +436,7 @@ impl Actions<'_, '_> {
             {
                 return true;
             }
+
             let instances = instances.iter().filter(|instance| {
                 let leaves = self.model.leaves(**instance);
                 let mut leaves = leaves.iter();

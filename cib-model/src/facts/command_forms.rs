@@ -102,6 +102,7 @@ impl ToolReleases {
                 {
                     return None;
                 }
+
                 Some((
                     form,
                     pattern

@@ -104,11 +104,13 @@ mod tests {
                 check.regex().is_some() && !check.pattern.contains('<'),
                 "{check:?}"
             );
+
             for name in check.agents {
                 assert!(facts::fence_agent(name).is_some(), "{name}");
                 let Some(agent) = facts::agent(&format!("stonith:{name}")) else {
                     continue;
                 };
+
                 for names in [check.names, check.unless] {
                     let has_one = names.iter().any(|name| {
                         name.starts_with("pcmk_") || agent.parameter_for(name).is_some()

@@ -219,6 +219,7 @@ mod tests {
         ] {
             assert!(is_secret(name), "{name}");
         }
+
         for name in [
             "passive",
             "ring_passive",
@@ -278,6 +279,7 @@ mod tests {
         ] {
             assert!(is_secret(name), "{name}");
         }
+
         for name in ["password-script", "Key File", "erlang-cookie-file"] {
             assert!(!is_secret(name), "{name}");
         }

@@ -52,6 +52,7 @@ impl<'c> LvmConf<'c> {
             sections: Vec::new(),
             settings: Vec::new(),
         };
+
         let mut tokens = word::tokens(source, &PUNCTUATION)
             .map(|(token, _)| token)
             .peekable();
@@ -63,6 +64,7 @@ impl<'c> LvmConf<'c> {
                 })?;
                 continue;
             }
+
             match tokens.next().map(|it| it.text) {
                 Some("{") => {
                     open.push(name);
@@ -86,6 +88,7 @@ impl<'c> LvmConf<'c> {
                 }
             }
         }
+
         match open.pop() {
             Some(section) => Err(section.error("the section is not closed", "add the missing `}`")),
             None => Ok(conf),
@@ -171,6 +174,7 @@ fn parse_values<'c>(
             }
         }
     }
+
     Err(key.error(
         "the value is missing or incomplete",
         "write a value, or a list between `[` and `]`",

@@ -75,6 +75,7 @@ impl<'c> SbdConfig<'c> {
             let Some(Assignment { key, mut value }) = Assignment::parse(line) else {
                 continue;
             };
+
             if let Some((before, _)) = value
                 .text
                 .split_once(" #")
@@ -93,6 +94,7 @@ impl<'c> SbdConfig<'c> {
                 value: value.unquoted(),
             });
         }
+
         let start = settings.first().map_or(Span::new(0, 0), |it| it.key.span);
         let mut config = Self {
             start,
@@ -262,6 +264,7 @@ impl<'c> SbdConfig<'c> {
         if devices.iter().any(|it| it.is_unknown()) {
             return None;
         }
+
         devices.iter().enumerate().find_map(|(at, device)| {
             let (problem, help) = if [",/", " /", ":/"].iter().any(|it| device.text.contains(it)) {
                 (

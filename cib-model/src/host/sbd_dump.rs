@@ -28,6 +28,7 @@ impl<'c> SbdHeader<'c> {
             let Some((name, value)) = line.text.split_once(':') else {
                 continue;
             };
+
             let value = line.part(value.trim());
             let time = value
                 .text
@@ -44,6 +45,7 @@ impl<'c> SbdHeader<'c> {
                 _ => {}
             }
         }
+
         headers.extend(header.watchdog.is_some().then_some(header));
         headers
     }

@@ -59,6 +59,7 @@ impl<'c> UnitFile<'c> {
             start: Span::NONE,
             settings: Vec::new(),
         };
+
         let mut files = Vec::new();
         let mut file = new(source.name());
         let mut section = "";
@@ -70,6 +71,7 @@ impl<'c> UnitFile<'c> {
             if line.text.starts_with(['#', ';']) || word::command(line.text).is_some() {
                 continue;
             }
+
             if file.start.is_none() {
                 file.start = line.span;
             }
@@ -83,6 +85,7 @@ impl<'c> UnitFile<'c> {
                 });
             }
         }
+
         files.retain(|it| !it.start.is_none());
         if file.start.is_none() {
             file.start = Span::new(0, 0);
@@ -110,6 +113,7 @@ impl<'c> UnitFile<'c> {
         {
             return Some(unit.to_owned());
         }
+
         // As packaged, the file has no settings.
         let is_manager = name == "system.conf" || folder == Some("system.conf");
         if is_manager || self.settings.iter().any(|it| it.section == "[Manager]") {
@@ -145,6 +149,7 @@ impl UnitSetting<'_> {
         if rest == "infinity" {
             return Some(UnitTimeout::Never);
         }
+
         let mut total = std::time::Duration::ZERO;
         while !rest.is_empty() {
             let after = rest.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
@@ -165,6 +170,7 @@ impl UnitSetting<'_> {
                 .checked_add(std::time::Duration::try_from_secs_f64(number * seconds).ok()?)?;
             rest = rest.trim_start();
         }
+
         Some(match u64::try_from(total.as_millis()).ok()? {
             0 => UnitTimeout::Never,
             milliseconds => UnitTimeout::After(Duration::from_milliseconds(milliseconds)),

@@ -144,9 +144,11 @@ fn build_cib(
     let start = scope.span().unwrap_or(Span::new(0, 0));
     let configuration = &mut draft.configuration;
     configuration.set_span(start);
+
     for section in nodes.section().into_iter().chain(acls::section(scope)) {
         configuration.push(section);
     }
+
     // Without its levels, it is not known whether a node can be fenced.
     let has_unknown_levels = scope.is_partial("stonith_levels")
         || (scope.get("stonith_levels").is_some() && resources::gap(scope).is_some());

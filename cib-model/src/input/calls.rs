@@ -155,15 +155,18 @@ pub(crate) fn find_target(words: &[SpannedText], is_executed: bool) -> Option<Ta
         .iter()
         .position(|it| shell::assigned_name(it.text()).is_none())?;
     let is_wrapped = is_wrapper(base_name(&words[start]));
+
     for (at, word) in words.iter().enumerate().skip(start).take(MAX_WRAPPER_WORDS) {
         let arguments = &words[at + 1..];
         if let Some(program) = program_of(word, arguments, at == start) {
             return Some(Target::Program(at, program));
         }
+
         let is_script = word.text().contains(char::is_whitespace) && mentions_program(word.text());
         if is_script && at > start && (is_wrapped || !is_sentence(word.text())) {
             return Some(Target::Script(at));
         }
+
         let is_printer = if at == start {
             is_printer(base_name(word))
         } else {
@@ -230,6 +233,7 @@ fn program_of(word: &SpannedText, arguments: &[SpannedText], is_first: bool) -> 
         // Behind a wrapper, the word can also be the name of a package, user or host.
         return (is_first || !is_unknown).then_some(program);
     }
+
     // A function such as `run_pcs` passes its arguments on.
     let mut parts = word.text().split(['_', '-']);
     let is_alias = values::is_unknown(word.text())
@@ -237,6 +241,7 @@ fn program_of(word: &SpannedText, arguments: &[SpannedText], is_first: bool) -> 
     if !is_alias || (arguments.first()?.text().starts_with(['$', '-']) && !is_first) {
         return None;
     }
+
     let has_program = arguments
         .iter()
         .take(8)

@@ -34,6 +34,7 @@ pub fn comments_of<'a>(
     if memchr::memmem::find(source.text().as_bytes(), word.as_bytes()).is_none() {
         return Vec::new();
     }
+
     let mut comments = match Document::comments(source) {
         Ok(comments) => comments,
         Err(_) if play.is_none() && ansible::is_role_file(source) => {

@@ -199,6 +199,7 @@ impl SourceFile {
         if let Some((format, unpacker)) = compression::unsupported_format(&bytes) {
             return Err(SourceError::UnreadCompression { format, unpacker });
         }
+
         let bytes = match compression {
             #[cfg(not(feature = "compression"))]
             Some(compression) => {
@@ -219,11 +220,13 @@ impl SourceFile {
         if bytes.len() > limits::TEXT {
             return Err(SourceError::TooLarge);
         }
+
         let (text, encoding) = decode(bytes)?;
         // Conversion to UTF-8 can make the text larger.
         if u32::try_from(text.len()).is_err() {
             return Err(SourceError::TooLarge);
         }
+
         let source = convert_mac_line_endings(Self::decoded(name, text, encoding, compression));
         if source.content().is_empty() {
             return Err(SourceError::Empty);
@@ -278,6 +281,7 @@ fn decode(bytes: Vec<u8>) -> Result<(String, Encoding), SourceError> {
     if is_binary(&bytes) {
         return Err(SourceError::Binary);
     }
+
     let encoding = match Encoding::detect_from_start(&bytes) {
         Some(encoding) => encoding,
         None => declared_encoding(&bytes)?,
@@ -293,6 +297,7 @@ fn decode(bytes: Vec<u8>) -> Result<(String, Encoding), SourceError> {
     if encoding.is_utf16() && text.starts_with('<') && !text.starts_with("<?xml") {
         return Err(SourceError::Unmarked { encoding });
     }
+
     let matches_encoding = |name: &str| {
         let named = Encoding::from_name(name);
         // A shell that saves text as UTF-16 leaves a UTF-8 declaration unchanged, and libxml2 ignores it.
@@ -320,6 +325,7 @@ fn declared_encoding(bytes: &[u8]) -> Result<Encoding, SourceError> {
             Encoding::default()
         });
     };
+
     let name = &start[range.clone()];
     match Encoding::from_name(name) {
         // .NET declares UTF-16 even when it saves the text as UTF-8. Pacemaker accepts that.

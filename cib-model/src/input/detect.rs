@@ -57,6 +57,7 @@ impl FileKind {
                 _ => Some(Self::Cib),
             };
         }
+
         let kind = Self::of_settings(text)?;
         // If several files were pasted into one, prefer the CIB and treat the rest as surrounding text.
         let has_cib = text

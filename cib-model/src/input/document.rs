@@ -220,6 +220,7 @@ pub(super) fn split(source: &SourceFile, format: Format) -> Vec<Contents> {
     let Some(template) = template::Template::parse(&text) else {
         return vec![split_text(&text, format, false)];
     };
+
     let variants = template.variants();
     let mut all: Vec<_> = variants.map(|it| split_text(&it, format, true)).collect();
     for contents in &mut all {
@@ -229,6 +230,7 @@ pub(super) fn split(source: &SourceFile, format: Format) -> Vec<Contents> {
             }
         }
     }
+
     if let Some(first) = all.first_mut() {
         first.errors.extend(template.limit_error());
         for code in template.statements() {
@@ -276,6 +278,7 @@ fn split_text(text: &SpannedText, format: Format, is_template: bool) -> Contents
     if format.is_guide() {
         contents.examples = examples::find(&blocks, format);
     }
+
     for block in blocks {
         if block.kind == BlockKind::Code
             && block.text.text().contains("ha_cluster_")
@@ -285,12 +288,14 @@ fn split_text(text: &SpannedText, format: Format, is_template: bool) -> Contents
         }
         // A guide can show a playbook. If that is only an excerpt, its syntax errors are not mistakes.
         let is_playbook = block.kind == BlockKind::Code && format::is_playbook(block.text.text());
+
         let tasks = is_playbook
             .then(|| playbook::blocks(&block.text, &mut Vec::new(), &mut contents.skipped));
         for block in tasks.flatten().unwrap_or_else(|| vec![block]) {
             blocks::read(&block, is_optional, &mut contents);
         }
     }
+
     contents.keep_first_steps();
     contents
 }

@@ -95,6 +95,7 @@ pub(super) fn cib_fragment(xml: &SpannedText, notes: &mut Draft) -> Option<Draft
         ));
         return None;
     }
+
     draft.output.push(xml.span());
     draft.configuration.set_span(span);
     match section {
@@ -124,12 +125,14 @@ pub(super) fn sibling_objects(source: &SourceFile) -> Option<Draft> {
     let section_of = |tag| Section::for_element(tag, "").filter(|(_, is_section)| !is_section);
     section_of(root::root_tag(text)?)?;
     let wrapped = SourceFile::new("", format!("{START}{text}</a>"));
+
     let document = Document::parse(&wrapped).ok()?;
     let mut draft = Draft::empty();
     for content in document.root().content() {
         let Content::Element(object) = content else {
             return None;
         };
+
         let start = source.text().len() - text.len() + object.span().start() as usize - START.len();
         let xml = SpannedText::verbatim(wrapped.slice(object.span()), start);
         draft.output.push(xml.span());

@@ -119,6 +119,7 @@ impl<'c> HostFiles<'c> {
             let Some(kind) = HostFileKind::of(source).filter(|_| other.is_none()) else {
                 continue;
             };
+
             let origin = OnHost {
                 file: FileId::Companion(at),
                 host: host_of(source.name()),
@@ -130,6 +131,7 @@ impl<'c> HostFiles<'c> {
                 files.malformed.push(InFile::new(origin.file, error));
             }
         }
+
         files.add_units(units);
         files
     }
@@ -151,6 +153,7 @@ impl<'c> HostFiles<'c> {
                 "remove the parts that do not concern the cluster",
             ));
         }
+
         match kind {
             HostFileKind::SbdConfig | HostFileKind::SbdDump => {
                 if kind == HostFileKind::SbdConfig {
@@ -184,6 +187,7 @@ impl<'c> HostFiles<'c> {
                 None => self.unnamed_units.push(file.file),
             }
         }
+
         for ((name, host), own) in &units {
             let template = template_of(name).and_then(|it| units.get(&(it, *host)));
             let mut files: Vec<_> = own
@@ -366,6 +370,7 @@ fn host_of(path: &str) -> &str {
     ];
     let mut rest = path.split("sos_commands/").next().unwrap_or(path);
     rest = rest.rsplit_once(['/', '\\', '!']).unwrap_or_default().0;
+
     while !rest.is_empty() {
         let (parent, name) = rest.rsplit_once(['/', '\\', '!']).unwrap_or(("", rest));
         if !SYSTEM_FOLDERS.contains(&name) && name != "." && name.strip_suffix(".d").is_none() {

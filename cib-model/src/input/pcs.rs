@@ -53,6 +53,7 @@ pub(super) fn read(parts: &[&Part], contents: &Contents, repairs: &mut Repairs) 
             Part::Crm(_) => {}
         }
     }
+
     let mut states = commands::replay(&calls, contents).into_iter();
     let mut drafts = Vec::new();
     if !outputs.is_empty() {
@@ -64,6 +65,7 @@ pub(super) fn read(parts: &[&Part], contents: &Contents, repairs: &mut Repairs) 
         }
         drafts.push(all);
     }
+
     for state in states {
         let mut draft = state.finish();
         draft.gaps.extend(Gap::OF_EXCERPT);
@@ -84,6 +86,7 @@ fn read_dumps(outputs: &[&[SpannedText]], calls: &[&Call], contents: &Contents) 
         if names.contains(name) {
             continue;
         }
+
         let calls = if dumps.is_empty() { calls } else { &[] };
         let state = commands::replay(calls, contents).into_iter().next();
         let draft = combine(&[output], state, contents, &mut Repairs::default());
@@ -146,6 +149,7 @@ fn read_output(
     if let Some(first) = first.filter(|_| is_flat) {
         builder.report_unreadable(&first, "lines with their indentation");
     }
+
     let mut headings = Vec::new();
     for (heading, entries) in sections {
         match heading {
@@ -161,6 +165,7 @@ fn read_output(
             None => read_without_heading(&entries, &mut builder, repairs),
         }
     }
+
     let has = |start: &str| headings.iter().any(|heading| heading.starts_with(start));
     // With both the first and the last heading, the output is complete, so a missing section is known to be empty.
     if has(FIRST_HEADING) && has("Cluster Properties:") && !is_flat && !is_cut {
@@ -229,6 +234,7 @@ fn split_sections(lines: Vec<Line>) -> Vec<(Option<SpannedText>, Vec<Line>)> {
             sections.push((Some(line.text), Vec::new()));
             continue;
         }
+
         if indent.is_some_and(|indent| line.indent <= indent) {
             indent = None;
             sections.push((None, Vec::new()));

@@ -209,6 +209,7 @@ impl Run<'_> {
             if end.is_some_and(|end| surroundings.exit_trap.is_none_or(|trap| trap > end)) {
                 continue;
             }
+
             end = end.or(invocation.is_last.then_some(invocation.span));
             self.name_program(invocation);
             self.assumptions
@@ -253,11 +254,13 @@ impl Run<'_> {
         if let Some(outcome) = self.export_copy(&invocation) {
             return outcome;
         }
+
         self.select_copy(&mut invocation)?;
         self.name_program(&invocation);
         let Some(program) = invocation.program() else {
             return programs::run(&invocation, self);
         };
+
         if let (Some(tools), None) = (self.environment.tools, &invocation.rewritten_tool) {
             let is_device = |id: &str| {
                 Some(self.store().to_mut().resource(id)?.text("class") == Some("stonith"))

@@ -194,6 +194,7 @@ fn parse_strictly(
     let content = text.trim_start_matches('\u{feff}');
     let offsets = Offsets::new(text, content);
     let mut documents = Vec::new();
+
     let mut open = Vec::<Collection>::new();
     let mut anchors = HashMap::<usize, Measured>::default();
     let mut repeated = 0;
@@ -287,6 +288,7 @@ fn merge_entries(children: &[Rc<Node>]) -> Vec<Entry> {
             merged.extend(maps.flat_map(|map| map.entries()));
             continue;
         }
+
         let mut entry = Entry {
             key: Rc::clone(key),
             value: Rc::clone(value),
@@ -301,6 +303,7 @@ fn merge_entries(children: &[Rc<Node>]) -> Vec<Entry> {
             None => entries.push(entry),
         }
     }
+
     for entry in merged {
         if *positions.entry(entry.key.as_str()).or_insert(entries.len()) == entries.len() {
             entries.push(entry.clone());

@@ -184,6 +184,7 @@ impl<'a> LibvirtUri<'a> {
         let Some(colon) = text.find(':') else {
             return Err(missing_scheme_error(text));
         };
+
         let (driver, written_transport) = parse_scheme(text, colon)?;
         let rest = colon + 1;
         let (authority, rest) = parse_authority(text, rest)?;
@@ -353,6 +354,7 @@ fn check_characters(text: &str) -> Result<(), UriError> {
     if text.starts_with(QUOTES) || text.ends_with(['"', '”', '’']) {
         return Err(error(UriErrorKind::Quoted, 0..text.len()));
     }
+
     for (open, close) in [("<", '>'), ("${", '}'), ("{", '}')] {
         if let Some(end) = text.rfind(close)
             && let Some(start) = text.find(open).filter(|start| *start < end)
@@ -360,6 +362,7 @@ fn check_characters(text: &str) -> Result<(), UriError> {
             return Err(error(UriErrorKind::Placeholder, start..end + 1));
         }
     }
+
     let mut fragment = false;
     for (at, c) in text.char_indices() {
         let range = at..at + c.len_utf8();
@@ -372,6 +375,7 @@ fn check_characters(text: &str) -> Result<(), UriError> {
         {
             return Err(error(UriErrorKind::Character, range));
         }
+
         fragment |= c == '#';
         if c == '%' {
             let digits = text.as_bytes().get(at + 1..at + 3);
@@ -399,15 +403,18 @@ fn parse_scheme(text: &str, colon: usize) -> Result<(UriPart<'_>, Option<UriPart
     if written.contains('/') {
         return Err(error(UriErrorKind::NoScheme, 0..colon));
     }
+
     let plus = written.find('+');
     let driver = part(text, 0..plus.unwrap_or(colon));
     if !driver.text.starts_with(|c: char| c.is_ascii_alphabetic()) || written.contains('@') {
         return Err(error(UriErrorKind::Driver, driver.range));
     }
+
     let is_wrong = |c: char| !c.is_ascii_alphanumeric() && !matches!(c, '+' | '.' | '-');
     if let Some(at) = written.find(is_wrong) {
         return Err(error(UriErrorKind::Scheme, at..at + 1));
     }
+
     let transport = plus.map(|plus| part(text, plus + 1..colon));
     match &transport {
         Some(transport) if transport.text.is_empty() => {
@@ -437,6 +444,7 @@ fn parse_user(
     let Some(at) = text[authority.clone()].find('@') else {
         return Ok((None, authority));
     };
+
     let at = authority.start + at;
     let user = part(text, authority.start..at);
     // libvirt parses `root:a@b/c@host` as the host `b`, although `b` is part of the password.
@@ -476,10 +484,12 @@ fn parse_host_and_port(text: &str, authority: Range<usize>) -> Result<HostAndPor
     if whole.parse::<Ipv6Addr>().is_ok() {
         return Err(error(UriErrorKind::UnbracketedAddress, authority));
     }
+
     let (host, rest) = if whole.starts_with('[') {
         let Some(close) = whole.find(']') else {
             return Err(error(UriErrorKind::Bracket, authority));
         };
+
         let close = authority.start + close;
         if whole[1..close - authority.start]
             .parse::<Ipv4Addr>()

@@ -17,6 +17,7 @@ pub fn verify_causes(diff: &mut Diff, old: &Parsed<'_>, new: &Parsed<'_>, option
     let Ok(effects) = &mut diff.effects else {
         return;
     };
+
     let mut actions: Vec<_> = effects
         .actions
         .iter_mut()

@@ -25,6 +25,7 @@ impl Planner<'_> {
         let (goal, goal_tree) = read(goal)?;
         let source = self.source(&goal_tree);
         let goal = self.cluster(&goal);
+
         let mut all = Vec::new();
         let mut phases = PHASES.into_iter();
         loop {
@@ -35,6 +36,7 @@ impl Planner<'_> {
             let Some(first) = changes.first() else {
                 return Ok(all);
             };
+
             let merged =
                 match shared::apply(&tree, &goal_tree, &source, &comparison.shared, &changes) {
                     Some(base) => {
@@ -61,6 +63,7 @@ impl Planner<'_> {
                 .by_ref()
                 .map(|phase| difference.edits(phase, &renames))
                 .find(|edits| !edits.is_empty());
+
             let mut commands = Vec::new();
             for edit in edits.ok_or_else(failure)? {
                 let written = match tool {
@@ -69,6 +72,7 @@ impl Planner<'_> {
                 };
                 commands.extend(written.map_err(|error| self.inexpressible(error.what))?);
             }
+
             commands
                 .iter()
                 .try_for_each(|it| secrets::check_masks(it))?;
@@ -92,6 +96,7 @@ fn replay(commands: &[String], base: &Parsed<'_>, goal: &Tree) -> Option<Tree> {
         .zip(0..)
         .map(|(value, number)| (value, format!("literal{number}of-plan")))
         .collect();
+
     let mut script = format!("#!/bin/sh\nexport CIB_file=copy\n{}\n", commands.join("\n"));
     for (value, word) in &literals {
         script = script
@@ -100,6 +105,7 @@ fn replay(commands: &[String], base: &Parsed<'_>, goal: &Tree) -> Option<Tree> {
             .replace(&shell_word(value), word)
             .replace(&crm_word(value), word);
     }
+
     for (variable, value) in [
         ("\npcs ", "\npcs -f copy "),
         ("$force ", ""),
@@ -109,6 +115,7 @@ fn replay(commands: &[String], base: &Parsed<'_>, goal: &Tree) -> Option<Tree> {
     ] {
         script = script.replace(variable, value);
     }
+
     let environment = Environment {
         is_plan: true,
         ..Environment::default()
@@ -118,6 +125,7 @@ fn replay(commands: &[String], base: &Parsed<'_>, goal: &Tree) -> Option<Tree> {
     if !result.unread().is_empty() {
         return None;
     }
+
     let mut tree = read(result.source()).ok()?.1;
     tree.edit_all(&mut |element| {
         for (_, value) in &mut element.attributes {

@@ -42,6 +42,7 @@ impl Parts {
             });
             lines.extend(actions.iter().map(|action| format!("  {action}")));
         }
+
         lines.extend_from_slice(consequences);
         lines.extend(notes.iter().map(|note| format!("Note: {note}")));
         lines.extend(self.way_back());
@@ -50,6 +51,7 @@ impl Parts {
         for line in &mut lines {
             *line = line.replace(char::is_control, " ");
         }
+
         if self.format == PlanFormat::Patch {
             let comment = lines.join("\n  ").replace("--", "- -").replace("--", "- -");
             return format!("<!--\n  {comment}\n-->\n{}", self.body);

@@ -50,6 +50,7 @@ impl Source {
                 rename(&mut tree, change.object, old_id, &change.id);
             }
         }
+
         if changes.iter().any(|it| {
             it.object.is_resource() && (it.kind != ChangeKind::Modified || it.touches(&["members"]))
         }) {
@@ -61,6 +62,7 @@ impl Source {
         {
             self.copy_levels(tree.section("fencing-topology"));
         }
+
         let mut by_id: HashMap<_, Vec<_>> = HashMap::default();
         for section in &self.0.children {
             for element in section.descendants() {
@@ -68,6 +70,7 @@ impl Source {
                 by_id.entry(key).or_default().push(element);
             }
         }
+
         for change in changes {
             let Some(tag) = section_of(change.object) else {
                 continue;
@@ -79,6 +82,7 @@ impl Source {
             let wanted = same_id.copied().chain(all).find(is_wanted);
             self.apply(tree.section(tag), change, wanted);
         }
+
         tree.make_ids_unique();
         tree
     }
@@ -205,6 +209,7 @@ fn respell(element: &mut Tree, schema: Option<Version>) {
         "clone".clone_into(&mut element.tag);
         set_value(element, "meta_attributes", "promotable", Some("true"));
     }
+
     for (_, value) in element
         .attributes
         .iter_mut()
@@ -281,6 +286,7 @@ fn arranged(new: &Tree, old: &HashMap<&str, &Tree>) -> Tree {
         .map(|it| arranged(it, old));
     let mut children = Vec::new();
     let last = resource.children.iter().rposition(Tree::is_resource);
+
     for (at, child) in resource.children.drain(..).enumerate() {
         if !child.is_resource() {
             children.push(child);
@@ -290,6 +296,7 @@ fn arranged(new: &Tree, old: &HashMap<&str, &Tree>) -> Tree {
             children.extend(members.next());
         }
     }
+
     resource.children = children.into_iter().chain(members).collect();
     resource
 }

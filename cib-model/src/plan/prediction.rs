@@ -30,6 +30,7 @@ impl Planner<'_> {
         for step in steps {
             results.push(sections::apply(old, &read(&step.result)?.0));
         }
+
         let clusters: Vec<_> = results
             .iter()
             .map(|result| with_files_of(self.cluster(result), self.old))
@@ -37,6 +38,7 @@ impl Planner<'_> {
 
         let mut simulation = Reconfiguration::start(self.old, self.options.diff.now);
         let mut series = Series::default();
+
         let mut previous = self.old;
         let mut announced = BTreeSet::new();
         let mut actions = Vec::new();
@@ -84,6 +86,7 @@ fn expectations(simulation: &Reconfiguration<'_, '_>, announced: &BTreeSet<Strin
                 .push(instance.role);
         }
     }
+
     let mut lines = Vec::new();
     for (id, roles) in roles {
         // A cold start assumes that all nodes are online.
@@ -123,6 +126,7 @@ pub(super) fn describe(effects: Result<&Effects, &str>) -> Vec<String> {
             (one.kind, &one.from, &one.to) == (other.kind, &other.from, &other.to)
         })
         .flat_map(|alike| alike.chunks(MAX_RESOURCES_PER_LINE));
+
     for group in groups {
         let resources: Vec<_> = group.iter().map(|action| &*action.resource).collect();
         let nodes = match (&group[0].from, &group[0].to) {

@@ -43,6 +43,7 @@ pub(super) fn resources_to_stop(old: &Cluster<'_>, diff: &Diff) -> Vec<String> {
         if !is_deletion(change) && !is_renamed {
             continue;
         }
+
         let id = change.old_id.as_ref().unwrap_or(&change.id);
         let primitive = old.resource(id).and_then(|it| old.resolved(it));
         let needs_no_order =
@@ -55,6 +56,7 @@ pub(super) fn resources_to_stop(old: &Cluster<'_>, diff: &Diff) -> Vec<String> {
             ids.push(id.clone());
         }
     }
+
     if let ([only], Some(actions)) = (&ids[..], actions)
         && actions.iter().all(|action| action.resource == *only)
     {

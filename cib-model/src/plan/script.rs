@@ -119,6 +119,7 @@ fn calls(steps: &[Step], prediction: &Prediction) -> Vec<String> {
             sums[number - 1],
             sums[number]
         ));
+
         for id in &step.stopped {
             lines.push(format!(
                 "if is_pending {}; then require_stopped {}; fi",

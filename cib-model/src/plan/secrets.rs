@@ -58,10 +58,12 @@ fn secrets(parsed: &Parsed<'_>) -> Vec<Secret> {
             let name = value("uname").or_else(|| value("id"));
             owners.push((depth, name.unwrap_or_else(|| node.tag().to_owned())));
         }
+
         for attribute in node.attributes().filter(|it| !is_masked(&it.value)) {
             if !masked_value(parsed.source, attribute.value_span).contains("****") {
                 continue;
             }
+
             let pair = value("name").filter(|_| node.tag() == "nvpair");
             secrets.push(Secret {
                 owner: owners.last().map(|(_, id)| id.clone()).unwrap_or_default(),

@@ -43,9 +43,11 @@ impl Selection {
         changes.retain_mut(|change| !change.is_state && reduce(change, new, &mut notes));
         // The primitives that inherit a value have the notes about it.
         shared.retain_mut(|change| !change.is_state && reduce(change, new, &mut Vec::new()));
+
         for change in &changes {
             check(change)?;
         }
+
         let deleted: Vec<_> = changes
             .iter()
             .filter(|change| is_deletion(change))
@@ -54,6 +56,7 @@ impl Selection {
         if !options.prune && !deleted.is_empty() {
             return Err(PlanError::NeedsPrune(deleted));
         }
+
         Ok(Self {
             changes,
             shared,
@@ -97,6 +100,7 @@ fn reduce(change: &mut Change, new: &Cluster<'_>, notes: &mut Vec<String>) -> bo
         if property.kind != ChangeKind::Removed || new.parsed().is_script {
             return true;
         }
+
         let name = &property.name;
         if let Some(off) = end_of_pause(object, property) {
             notes.push(format!(

@@ -23,6 +23,7 @@ pub(super) fn apply(
     if targets.is_empty() && shared.is_empty() {
         return None;
     }
+
     let properties = changes.iter().flat_map(|it| &it.properties);
     let names: HashSet<_> = properties.map(|it| it.name.as_str()).collect();
     let mut tree = old.clone();
@@ -30,6 +31,7 @@ pub(super) fn apply(
         let Some(wanted) = targets.get(element.id()).filter(|it| it.tag == element.tag) else {
             return;
         };
+
         if is_plain_set(element) && is_plain_set(wanted) {
             copy_pairs(element, wanted, &names);
         } else {
@@ -116,6 +118,7 @@ pub(super) fn copy_notes(new: &Tree, changes: &[Change]) -> Vec<String> {
         .filter(|it| it.kind == ChangeKind::Added)
         .map(|it| it.id.as_str())
         .collect();
+
     let mut notes = Vec::new();
     for object in new.descendants().filter(|it| added.contains(it.id())) {
         let parts = object.elements().filter(|it| !it.is_resource());

@@ -36,6 +36,7 @@ impl Tree {
             children.resize_with(children.len().max(child.index() as usize), Self::default);
             children.push(Self::read(child));
         }
+
         let value = element.subtree()[0]
             .attributes
             .iter()

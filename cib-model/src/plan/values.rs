@@ -51,9 +51,11 @@ pub(super) fn set_value(owner: &mut Tree, tag: &str, name: &str, value: Option<&
         if set.tag != tag || !set.children.iter().any(|pair| is_pair(pair, name)) {
             return true;
         }
+
         if value.is_none() || is_conditional(set) {
             set.children.retain(|pair| !is_pair(pair, name));
         }
+
         for pair in set.children.iter_mut().filter(|pair| is_pair(pair, name)) {
             pair.set("value", value);
             is_set = true;
@@ -63,6 +65,7 @@ pub(super) fn set_value(owner: &mut Tree, tag: &str, name: &str, value: Option<&
     if is_set || value.is_none() {
         return;
     }
+
     let is_options = owner.tag == "crm_config";
     // Other sets of cluster properties belong to agents.
     let fits = |set: &Tree| {
@@ -139,6 +142,7 @@ pub(super) fn copy_operations(owner: &mut Tree, wanted: &Tree, key: &str) {
         else {
             return false;
         };
+
         let mut op = new.remove(at);
         if interval(&op) == interval(old) {
             op.set("interval", old.get("interval"));

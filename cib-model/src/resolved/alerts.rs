@@ -12,6 +12,7 @@ pub(super) fn resolve<'c>(cluster: &'c Cluster<'c>) -> Vec<Object<'c>> {
         object
             .definition
             .add_attribute("path", alert.path.as_ref(), Origin::Own);
+
         for (values, sets) in [
             (&mut object.params, &alert.instance_attributes),
             (&mut object.meta, &alert.meta_attributes),
@@ -23,6 +24,7 @@ pub(super) fn resolve<'c>(cluster: &'c Cluster<'c>) -> Vec<Object<'c>> {
                 Subject::Resource(None),
             );
         }
+
         for recipient in &alert.recipients {
             let mut part = new_object("recipient", recipient.id.as_ref(), recipient.place);
             part.definition

@@ -32,6 +32,7 @@ pub(super) fn resolve<'c>(
             role = "role",
             resource_discovery = "resource-discovery"
         );
+
         for rule in location.rules.iter().map(|it| cluster.resolved_rule(it)) {
             let mut part = object!(
                 "rule",
@@ -45,6 +46,7 @@ pub(super) fn resolve<'c>(
         }
         objects.push(finish(cluster, object, &location.resource_sets, is_written));
     }
+
     for colocation in cluster.cib.colocations() {
         let object = object!(
             "colocation",
@@ -64,6 +66,7 @@ pub(super) fn resolve<'c>(
             is_written,
         ));
     }
+
     for order in cluster.cib.orders() {
         let mut object = object!(
             "order",
@@ -92,6 +95,7 @@ pub(super) fn resolve<'c>(
         }
         objects.push(finish(cluster, object, &order.resource_sets, is_written));
     }
+
     for ticket in cluster.cib.tickets() {
         let object = object!(
             "ticket",
@@ -103,6 +107,7 @@ pub(super) fn resolve<'c>(
         );
         objects.push(finish(cluster, object, &ticket.resource_sets, is_written));
     }
+
     objects.sort_by_key(|object| object.span);
     objects
 }
@@ -144,12 +149,14 @@ fn finish<'c>(
         part.definition.add_default("sequential", "true");
         object.parts.push(finish(cluster, part, &[], is_written));
     }
+
     for value in object.definition.by_name.values_mut().flatten() {
         // In crm text, a placeholder for a score is translated to a 0 that nobody wrote.
         let is_invented = value.name == "score" && value.text == "0" && !is_written(value.span);
         value.is_known &=
             !is_invented && !object.id.starts_with(NOT_SHOWN) && !value.text.contains(HIDDEN);
     }
+
     object.definition = object.definition.with_types(ValueType::of_constraint);
     object
 }

@@ -30,12 +30,14 @@ pub(super) fn resolve<'c>(cluster: &'c Cluster<'c>) -> Values<'c> {
             values.add(option.name, Value::default(option.name, default));
         }
     }
+
     values.replace_invalid(|value| {
         let option = facts::cluster_option(value.name)?;
         option
             .default_in(release)
             .filter(|_| option.read(&value.text, release).is_none())
     });
+
     for option in options {
         if let Some(new) = option.renamed_to {
             values.join(option.name, new);

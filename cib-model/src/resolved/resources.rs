@@ -55,6 +55,7 @@ impl<'c> Resolver<'c> {
             object.define("member-types", types.join(" "));
             return object;
         };
+
         let span = primitive.agent().map_or(object.span, Attr::span);
         let definition = &mut object.definition;
         let mut agent = Value::new("agent", primitive.agent_name(), Origin::Own, span);
@@ -104,6 +105,7 @@ impl<'c> Resolver<'c> {
             let Some(template) = template else { continue };
             let of_template =
                 cluster.effective_values([of_template(template).iter().collect()], None);
+
             for value in values.by_name.values_mut().flatten() {
                 let mut candidates = of_template.get(value.name).into_iter().flatten();
                 if candidates.any(|it| it.setting.value.visible_span() == value.span) {
@@ -111,6 +113,7 @@ impl<'c> Resolver<'c> {
                 }
             }
         }
+
         values.is_partial = chain.iter().any(|it| lacks_template(cluster, it));
         values
     }
@@ -124,6 +127,7 @@ impl<'c> Resolver<'c> {
         values.is_partial |= self.cluster.hides_parameters(primitive);
         let agent = primitive.checked_agent();
         let written: Vec<_> = values.by_name.keys().copied().collect();
+
         let parameters = agent.iter().flat_map(|it| &it.parameters);
         for parameter in parameters.clone() {
             if let Some(default) = &parameter.default {
@@ -132,6 +136,7 @@ impl<'c> Resolver<'c> {
                 values.add(&parameter.name, value);
             }
         }
+
         // The fence agents also read `-` for `_`.
         for name in written {
             if let Some(parameter) = agent
@@ -141,11 +146,13 @@ impl<'c> Resolver<'c> {
                 values.join(name, &parameter.name);
             }
         }
+
         for parameter in parameters {
             if let [new] = &parameter.replaced_by[..] {
                 values.join(&parameter.name, new);
             }
         }
+
         let is_device = primitive.class() == "stonith";
         // Older fencers read `2min` as two seconds.
         values.replace_invalid(|value| {
@@ -187,6 +194,7 @@ impl<'c> Resolver<'c> {
         if let [_, parent] = chain {
             add_implicit_clone(&mut values, parent);
         }
+
         // A resource also inherits the defaults that only its parents get (`get_meta_attributes` in
         // `lib/pengine/complex.c`).
         for resource in chain {
@@ -194,6 +202,7 @@ impl<'c> Resolver<'c> {
             let origin = Origin::Defaults("rsc_defaults");
             values.add_sets(cluster, sets, origin, Subject::Resource(Some(resource)));
         }
+
         values.is_partial |= !self.knows_defaults;
         let mut kinds: Vec<_> = chain.iter().map(|it| it.meta_kind()).collect();
 
@@ -213,12 +222,14 @@ impl<'c> Resolver<'c> {
             .first()
             .and_then(|it| cluster.resolved(it))
             .is_some_and(|it| it.is_agent("ocf", Some("pacemaker"), "remote"));
+
         for known in facts::meta_attributes() {
             let applies = known.is_read_by(cluster.version)
                 && known.needs.is_none_or(|it| !values.get(it).is_empty());
             let Some(kind) = kind_for(known).filter(|_| applies) else {
                 continue;
             };
+
             let default = match (known.name, known.default_of(kind)) {
                 ("requires" | "clone-max", _) => None,
 
@@ -235,6 +246,7 @@ impl<'c> Resolver<'c> {
             };
             values.add(known.name, Value::default(known.name, default));
         }
+
         for (old, new) in facts::renamed_metas() {
             values.join(old, new);
         }
@@ -285,6 +297,7 @@ impl<'c> Resolver<'c> {
         if !clone.is_clone() {
             return;
         }
+
         let is_of_clone = |name: &str| {
             facts::meta_attribute(name).is_some_and(|it| {
                 it.kinds.contains(&MetaKind::Clone) && !it.kinds.contains(&own.meta_kind())
@@ -359,11 +372,13 @@ impl<'c> Resolver<'c> {
             origin,
         );
         meta.add_attribute("record-pending", operation.record_pending.as_ref(), origin);
+
         for value in values.by_name.into_values().flatten() {
             if !facts::operation_option(value.name).is_some_and(|it| it.only_attribute) {
                 meta.add(value.name, value);
             }
         }
+
         meta.replace_invalid(|pair| {
             (pair.name == "timeout" && Timeout::read(&pair.text).is_err())
                 .then_some(DEFAULT_TIMEOUT)
@@ -386,6 +401,7 @@ fn add_implicit_clone<'c>(values: &mut Values<'c>, parent: &ClusterResource<'c>)
     let ResourceElement::Bundle(bundle) = parent.element else {
         return;
     };
+
     let per_host = bundle
         .container()
         .and_then(|it| it.replicas_per_host.as_ref()?.as_str().parse().ok());
@@ -403,6 +419,7 @@ fn add_implicit_clone<'c>(values: &mut Values<'c>, parent: &ClusterResource<'c>)
         ]);
     }
     let origin = Origin::Parent(parent.id());
+
     for (name, text) in implied {
         values
             .by_name

@@ -182,6 +182,7 @@ impl<'c> Values<'c> {
             clock: None,
             subject,
         };
+
         for alternative in values.into_values().flatten() {
             let setting = alternative.setting;
             let rules = alternative.rules;
@@ -197,6 +198,7 @@ impl<'c> Values<'c> {
             if setting.is_unset() || (!applies && !results.contains(&None)) {
                 continue;
             }
+
             let mut value = Value::new(
                 setting.name,
                 setting.value.as_str(),

@@ -52,6 +52,7 @@ fn merge_misplaced_elements(violations: &mut Vec<Violation<'_>>) {
             }
         }
     }
+
     let mut folded = vec![false; violations.len()];
     for at in 0..violations.len() {
         let Some(Problem::MisplacedElement { name, .. }) =
@@ -62,6 +63,7 @@ fn merge_misplaced_elements(violations: &mut Vec<Violation<'_>>) {
         let Some(lacking) = lacking.get_mut(name) else {
             continue;
         };
+
         // A violation that lists several alternatives is queued under each name, so skip those already merged.
         let missed = std::iter::from_fn(|| lacking.pop_front())
             .find(|missed| folded.get(*missed) == Some(&false));
@@ -74,6 +76,7 @@ fn merge_misplaced_elements(violations: &mut Vec<Violation<'_>>) {
             *folded = true;
         }
     }
+
     let mut folded = folded.into_iter();
     violations.retain(|_| folded.next() != Some(true));
 }
@@ -88,6 +91,7 @@ fn merge_misplaced_attributes(violations: &mut Vec<Violation<'_>>) {
             ) => names == &[*name] || instead.contains(&vec![*name]),
             _ => false,
         };
+
     let all = std::mem::take(violations);
     for mut violation in all {
         match violations.last_mut() {
@@ -119,6 +123,7 @@ fn merge_dangling_references<'a>(
         }
         return;
     }
+
     let mut nameless = violations
         .iter_mut()
         .filter(|violation| match &violation.problem {
@@ -133,6 +138,7 @@ fn merge_dangling_references<'a>(
     let (Some(nameless), None) = (nameless.next(), nameless.next()) else {
         return;
     };
+
     if let [reference] = dangling.as_slice() {
         nameless.add_related(RelatedRole::Reference, reference.span);
         nameless.related.extend(&reference.related);

@@ -31,6 +31,7 @@ impl OpenSlots {
             optional: 0,
             repeated: 0,
         };
+
         for particle in content.particles {
             let tags = children.iter().filter_map(|child| child.tag);
             let mut named = tags.filter(|tag| particle.has(*tag));

@@ -135,6 +135,7 @@ impl<'a> Ids<'a> {
         let mut duplicates = std::mem::take(&mut self.duplicates);
         duplicates
             .sort_by_key(|duplicate| (duplicate.site.element.start(), duplicate.site.id.start()));
+
         let mut violations: Vec<Violation<'a>> = Vec::new();
         let mut outer: Vec<(IdLocation, IdLocation, usize)> = Vec::new();
         for Duplicate { owner, site, first } in duplicates {
@@ -143,6 +144,7 @@ impl<'a> Ids<'a> {
             if copy.is_some_and(|copy| contains(*copy, site.element)) {
                 continue;
             }
+
             outer.retain(|(copy, ..)| contains(copy.element, site.element));
             let copy = outer
                 .iter()
@@ -153,6 +155,7 @@ impl<'a> Ids<'a> {
                 }
                 continue;
             }
+
             outer.push((site, first, violations.len()));
             let problem = Problem::DuplicateId {
                 id: owner.id.clone(),
@@ -185,6 +188,7 @@ impl<'a> Ids<'a> {
                 violation.add_related(RelatedRole::Reference, span);
                 continue;
             }
+
             first.insert(id.clone(), violations.len());
             let problem = Problem::DanglingReference { id, name };
             violations.push(Violation::new(span, element, owner, problem));

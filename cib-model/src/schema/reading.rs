@@ -54,6 +54,7 @@ impl<'d, 'a> MatchedElement<'d, 'a> {
             text: None,
         };
         reading.attributes.reserve(node.attribute_count());
+
         for attribute in node.attributes() {
             let position = revision.position(attribute.name);
             if let Some((at, (_, datatype))) =
@@ -66,6 +67,7 @@ impl<'d, 'a> MatchedElement<'d, 'a> {
             }
             reading.attributes.push((position, attribute));
         }
+
         // Cache the last lookup: most children have the same name as the previous one.
         let mut last = ("", None);
         for content in node.content() {

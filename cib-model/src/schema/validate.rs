@@ -122,6 +122,7 @@ impl<'d, 'a> Validation<'d, 'a> {
         let Some(tag) = grammar::tag(node.tag()) else {
             return;
         };
+
         if node.namespace().is_some() {
             let problem = Problem::ForeignNamespace { name: node.tag() };
             self.violations.push(Violation::new(
@@ -140,12 +141,14 @@ impl<'d, 'a> Validation<'d, 'a> {
             });
             return;
         }
+
         let versions = grammar::elements(tag)
             .first()
             .map(|element| element.versions);
         let Some(versions) = versions.and_then(SchemaRange::from_versions) else {
             return;
         };
+
         let problem = Problem::ElementOfOtherVersion {
             name: node.tag(),
             parent: "",
@@ -166,6 +169,7 @@ impl<'d, 'a> Validation<'d, 'a> {
             }
             return;
         };
+
         if task.node.tag() == "configuration" {
             self.ids.reserve(task.node.descendant_count());
         }
@@ -183,6 +187,7 @@ impl<'d, 'a> Validation<'d, 'a> {
             self.buffers = reading.into_buffers();
             return;
         }
+
         let diagnosis = Diagnosis::new(&reading, task.element, path, self.schema);
         if diagnosis.violations.len() > 1
             && let Some(meant) = task.siblings.and_then(|content| {
@@ -208,6 +213,7 @@ impl<'d, 'a> Validation<'d, 'a> {
             self.queue(task.node, meant, task.path, None);
             return;
         }
+
         self.collect_ids(&reading, task.element);
         for value in diagnosis.intended_ids {
             self.ids.add_intended(value);

@@ -25,6 +25,7 @@ pub(super) fn allowing_value(
         let Some(revision) = element.revision(version) else {
             return false;
         };
+
         let position = |wanted: &str| {
             let mut attributes = revision.attributes.iter();
             attributes.position(|(known, _)| *known == wanted)
@@ -32,6 +33,7 @@ pub(super) fn allowing_value(
         let Some(at) = position(name) else {
             return false;
         };
+
         let fits = |datatype: &Datatype| datatype.accepts(value);
         let is_of_type = revision
             .attributes

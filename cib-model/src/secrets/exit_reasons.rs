@@ -19,15 +19,18 @@ pub(super) fn repeated_secrets(text: &str, secrets: &[Range<usize>]) -> Vec<Rang
     if secrets.is_empty() {
         return Vec::new();
     }
+
     let reasons = attribute_values(text, EXIT_REASON);
     if reasons.is_empty() {
         return Vec::new();
     }
+
     let values: BTreeSet<_> = secrets
         .iter()
         .map(|it| &text[it.clone()])
         .filter(|it| !it.trim_matches(['*', ' ']).is_empty())
         .collect();
+
     let mut found = Vec::new();
     for secret in values {
         let repeats: Vec<_> = reasons

@@ -44,6 +44,7 @@ pub(super) fn withheld(kind: HostFileKind, source: &SourceFile) -> Vec<Range<usi
             .map(|it| source.line_span(it.state.span.start()));
         merge_ranges(lines.map(Span::range).collect())
     });
+
     let mut found = Vec::new();
     let mut end = 0;
     for line in source.text().split_inclusive('\n') {

@@ -83,12 +83,14 @@ fn value_start_after(
     for quote in ["\"", "'", "&quot;", "&apos;", "&#34;", "&#39;"] {
         rest = rest.strip_prefix(quote).unwrap_or(rest);
     }
+
     let value = rest.trim_start();
     if let Some(value) = value.strip_prefix(':') {
         let value = facts::strip_authorization_scheme(value.trim_start());
         let is_value = !value.is_empty() && !value.starts_with([':', '/']);
         return is_value.then_some(text.len() - value.len());
     }
+
     let is_apart = value.len() < rest.len() && !value.is_empty();
     let is_option = name.starts_with('-') || is_command();
     // In a sentence, only the last word can be a password: `the password of the board` contains none.
@@ -113,6 +115,7 @@ fn start_after_option(text: &str) -> Option<usize> {
     if !words.any(|word| word.starts_with('-')) {
         return None;
     }
+
     let mut options: Vec<PasswordOption> = facts::password_options("").collect();
     let mut at = 0;
     text.split_inclusive(char::is_whitespace).find_map(|piece| {
@@ -127,6 +130,7 @@ fn start_after_option(text: &str) -> Option<usize> {
             options.extend(new.collect::<Vec<_>>());
             return None;
         }
+
         options.iter().find_map(|option| {
             let value = option_value_start(word, option.name, start..at)?;
             match option.behind {

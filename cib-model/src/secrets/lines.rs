@@ -38,6 +38,7 @@ pub(super) fn named_secrets(text: &str) -> Vec<Range<usize>> {
             found.push(start + at + secret.start..start + end);
             at = end;
         }
+
         let printed = printed_passwords(content).into_iter();
         found.extend(printed.map(|password| start + password.start..start + password.end));
         start += line.len();
@@ -90,6 +91,7 @@ fn printed_passwords(line: &str) -> Vec<Range<usize>> {
         else {
             continue;
         };
+
         // The quote can open before the name: `'password_script=echo hunter2'`.
         let inner = value.strip_prefix(['"', '\'']);
         let opening = inner.map_or(

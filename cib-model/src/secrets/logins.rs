@@ -20,6 +20,7 @@ fn after_user_option(text: &str) -> Option<Range<usize>> {
     if !text.contains("://") && !text.contains("curl") {
         return None;
     }
+
     let options = ["-u ", "-U ", "--user ", "--user=", "--proxy-user "].into_iter();
     let logins = options
         .flat_map(|option| text.match_indices(option))
@@ -27,6 +28,7 @@ fn after_user_option(text: &str) -> Option<Range<usize>> {
             if text[..at].ends_with(|c: char| c.is_alphanumeric() || c == '-') {
                 return None;
             }
+
             let login = text[at + option.len()..].trim_start_matches([' ', '\'', '"']);
             let (user, password) = login
                 .split([' ', '\'', '"', '\n'])
@@ -54,6 +56,7 @@ fn after_connector(text: &str) -> Option<Range<usize>> {
         {
             return Some(start + password.start..start + password.end);
         }
+
         let program = word
             .rsplit(['/', '=', '"', '\'', '`', '(', ':', '>'])
             .next();
@@ -83,6 +86,7 @@ fn after_phrase(text: &str) -> Option<Range<usize>> {
     if !text.contains(['\'', '"', '&']) && !text.contains("IDENTIFIED") {
         return None;
     }
+
     let lower = text.to_ascii_lowercase();
     let phrases = facts::password_phrases().iter();
     let ends = phrases.flat_map(|phrase| lower.match_indices(phrase));
@@ -96,6 +100,7 @@ fn after_phrase(text: &str) -> Option<Range<usize>> {
             let is_password = text[at..].starts_with("IDENTIFIED") && word != "PASSWORD";
             return (is_password && !word.is_empty()).then(|| start..start + word.len());
         };
+
         let length = value[quote.len()..].split(quote).next()?.len();
         (length > 0).then(|| start + quote.len()..start + quote.len() + length)
     });

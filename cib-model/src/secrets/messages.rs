@@ -86,6 +86,7 @@ impl<'s> Secrets<'s> {
         let is_cut = text.contains(ELLIPSIS);
         let mut shown = String::new();
         let mut is_quoted = is_open;
+
         let mut at = 0;
         let mut done = 0;
         let mut begins = is_open;
@@ -107,6 +108,7 @@ impl<'s> Secrets<'s> {
                 done = at;
                 continue;
             }
+
             let c = rest.chars().next().unwrap_or_default();
             if c == '`' {
                 is_quoted = is_open || !is_quoted;
@@ -114,6 +116,7 @@ impl<'s> Secrets<'s> {
             }
             at += c.len_utf8().max(1);
         }
+
         if done > 0 {
             shown.push_str(&text[done..]);
             *text = shown;
@@ -155,6 +158,7 @@ impl<'s> Secrets<'s> {
         if !is_cut {
             return None;
         }
+
         let (cut, _) = rest
             .split_once(ELLIPSIS)
             .filter(|(cut, _)| !cut.contains('`'))?;
@@ -229,6 +233,7 @@ impl SecretIndex {
                 self.insert(escape_unprintable(input));
             }
         }
+
         for range in secrets_in_any_text(text) {
             self.add(&text[range]);
         }
@@ -241,6 +246,7 @@ impl SecretIndex {
             self.insert(escape_unprintable(whole));
             self.insert(decode_and_escape(whole).into_owned());
         }
+
         // The words of a placeholder, such as `{{ fence.password }}`, only name the secret.
         let value = written.trim_matches(is_quote);
         if [("{{", "}}"), ("<", ">")].iter().any(|(open, close)| {
@@ -250,6 +256,7 @@ impl SecretIndex {
         }) {
             return;
         }
+
         // Messages can quote single items of a list, so add each word too.
         let text = decode_and_escape(written);
         let mut name = "";
@@ -308,6 +315,7 @@ fn decode_and_escape(written: &str) -> Cow<'_, str> {
     if written.chars().all(is_plain) {
         return Cow::Borrowed(written);
     }
+
     let written = written.replace("\r\n", "\n");
     let mut read = String::with_capacity(written.len());
     let mut rest = &*written;

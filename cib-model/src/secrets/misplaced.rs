@@ -18,6 +18,7 @@ pub(super) fn passwords(text: &str) -> Vec<Range<usize>> {
             searched = at + 1;
             continue;
         };
+
         let chunk = chunk_at(text, searched + start);
         searched = chunk.end;
         let tag = Tag::read(text, chunk);

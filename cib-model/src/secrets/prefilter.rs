@@ -86,6 +86,7 @@ impl<'t> Scanner<'t> {
             if self.at == end {
                 return None;
             }
+
             let name = self.read_name()?;
             self.eat(b'=')?;
             let value = self.read_value(cache)?;
@@ -103,6 +104,7 @@ impl<'t> Scanner<'t> {
         let quote = self.peek().filter(|byte| matches!(byte, b'"' | b'\''))?;
         self.at += 1;
         let start = self.at;
+
         let mut may_contain_secret = false;
         loop {
             let mut rest = self.bytes[self.at..].iter();
@@ -288,6 +290,7 @@ mod tests {
         ] {
             assert!(is_harmless(tag), "{tag}");
         }
+
         for tag in [
             "<nvpair id='a' name='passwd' value='x'/>",
             "<nvpair id='a' value='x'/>",

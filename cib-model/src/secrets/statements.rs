@@ -20,6 +20,7 @@ pub(super) fn secrets(text: &str, translation: &Translation) -> Vec<Range<usize>
         let next = errors.get(errors.partition_point(|at| *at < statement.start()));
         next.is_some_and(|at| *at <= statement.end())
     };
+
     let mut found = Vec::new();
     for statement in translation.statements() {
         let range = statement.range();

@@ -129,6 +129,7 @@ impl TagReader<'_> {
             let Some(attribute) = self.read_attribute() else {
                 return false;
             };
+
             let is_closed = attribute.is_closed;
             found.push(attribute);
             if !is_closed {
@@ -145,6 +146,7 @@ impl TagReader<'_> {
         if name.is_empty() || self.peek() != Some('=') {
             return None;
         }
+
         self.at += 1;
         self.skip(char::is_whitespace);
         let quote = self.peek().filter(|c| matches!(c, '"' | '\''))?;

@@ -282,6 +282,7 @@ fn masks_passwords_in_commands_and_sentences() {
     assert_hides_marker("<!-- old password: MARKER -->");
     assert_hides_marker("<!-- the\nold password MARKER\n-->");
     assert_hides_marker("<!-- password MARKER -->");
+
     for harmless in [
         "<a description='the password of the board is in the vault'/>",
         "<a value='mkdir -p /srv/data'/>",
@@ -362,12 +363,14 @@ fn masks_other_files_appended_to_settings() {
             let text = format!("{settings}{other}");
             assert_masked_as(&text, &text.replace(secret, "******"));
         }
+
         for commands in [
             "# crm configure show\nprimitive f stonith:fence_ipmilan \\\n\tparams ip=h password=MARKER lanplus=1\n",
             "# pcs stonith update f password=MARKER\n",
         ] {
             assert_hides_marker(&format!("{settings}{commands}"));
         }
+
         assert_hides_marker(&format!(
             "{settings}{{\"nvpair\": {{\"value\": \"MARKER\", \"name\": \"passwd\"}}}}"
         ));
@@ -425,10 +428,12 @@ fn masks_only_password_options_of_common_commands() {
         let value = command.replace('"', "&quot;");
         assert_hides_marker(&format!("<nvpair id='a' name='cmd' value=\"{value}\"/>"));
     }
+
     for name in ["pw", "ipmi_pw", "userpw", "sas_key"] {
         assert_hides_marker(&format!("<nvpair id='a' name='{name}' value='MARKER'/>"));
         assert_hides_marker(&format!("params ip=h {name}=MARKER"));
     }
+
     for harmless in [
         "<a value='--user 1000:1000 --userns=host:x'/>",
         "<a value='run --user shop -p 80:80'/>",

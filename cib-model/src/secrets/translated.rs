@@ -33,6 +33,7 @@ fn secrets(source: &SourceFile, translation: &Translation) -> Vec<Range<usize>> 
         let spans = secrets.filter_map(|it| translation.original(Span::from_range(it)));
         found.extend(spans.map(Span::range));
     }
+
     found.extend(
         translation
             .secret_values()
@@ -40,6 +41,7 @@ fn secrets(source: &SourceFile, translation: &Translation) -> Vec<Range<usize>> 
             .filter(|it| !it.is_none())
             .map(|it| it.range()),
     );
+
     let mut settings_lines = Vec::new();
     for line in translation.corosync().iter().flat_map(|it| &it.lines) {
         let start = line.range().start;
@@ -47,12 +49,14 @@ fn secrets(source: &SourceFile, translation: &Translation) -> Vec<Range<usize>> 
         found.extend(secrets.map(|it| start + it.start..start + it.end));
         settings_lines.push(line.range());
     }
+
     // In `corosync.conf`, `token` is a timeout.
     let mut harmless = text.to_owned();
     for line in settings_lines {
         let blanked = settings::blank_harmless_lines(&text[line.clone()]);
         harmless.replace_range(line, &blanked);
     }
+
     found.extend(statements::secrets(text, translation));
     let mut start = 0;
     while start < text.len() {

@@ -99,6 +99,7 @@ fn password_without_at(value: &str, closed: bool) -> Option<Range<usize>> {
             from = authority.end;
             continue;
         };
+
         // These colons belong to an IPv6 address without brackets.
         let host = value[authority.clone()]
             .rsplit('@')
@@ -112,6 +113,7 @@ fn password_without_at(value: &str, closed: bool) -> Option<Range<usize>> {
             from = colon;
             continue;
         }
+
         let end = if closed { authority.end } else { value.len() };
         return Some(colon..end);
     }

@@ -16,6 +16,7 @@ pub(super) fn ranges(text: &str, translation: &Translation) -> Vec<Range<usize>>
             .map(|it| it.range())
             .collect(),
     );
+
     let mut found = Vec::new();
     let mut start = 0;
     for next in statements
@@ -40,11 +41,13 @@ pub(super) fn ranges(text: &str, translation: &Translation) -> Vec<Range<usize>>
             }
             at += piece.len();
         }
+
         start = next.end;
         if translation.has_commands() {
             found.extend(inner_comments(text, &next));
         }
     }
+
     // In a plain configuration file, comments can be shown.
     let has_only_comments = found.iter().all(|it| text[it.clone()].starts_with('#'));
     if has_only_comments && !translation.has_commands() && !text.starts_with("#!") {

@@ -166,6 +166,7 @@ impl Compression {
         if is_binary(&unpacked) {
             return Err(UnpackError::Binary);
         }
+
         read_up_to(limit + 1, &mut unpacked)?;
         if unpacked.len() > limit {
             return Err(UnpackError::TooLarge);

@@ -14,11 +14,13 @@ pub fn quote_value(value: &str) -> String {
     if value.is_empty() {
         return "`\"\"`".to_owned();
     }
+
     let mut text = String::with_capacity(value.len().min(MAX_LENGTH) + 2);
     text.push('`');
     if value.len() <= MAX_LENGTH && value.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
         return text + value + "`";
     }
+
     for (count, c) in value.chars().enumerate() {
         if count == MAX_LENGTH {
             text.push('…');
@@ -30,6 +32,7 @@ pub fn quote_value(value: &str) -> String {
             text.extend(c.escape_unicode());
         }
     }
+
     text.push('`');
     text
 }

@@ -141,6 +141,7 @@ mod tests {
             "alder",
             "elder",
         ];
+
         for (name, expected) in [
             ("node01", Some("node1")),
             ("ndoe2", Some("node2")),
@@ -204,6 +205,7 @@ mod tests {
             word.is_far_from(known)
         };
         let bare = |word: &str| word.to_lowercase().replace(['-', '_'], "");
+
         for (word, known) in words
             .iter()
             .flat_map(|one| words.map(|other| (*one, other)))

@@ -103,6 +103,7 @@ impl WrittenDate {
         let Some(day) = self.day else {
             return self;
         };
+
         let CalendarDay { year, yearday, .. } = CalendarDay::new(day);
         let CalendarDay {
             year,
@@ -156,6 +157,7 @@ fn parse_date(text: &str) -> Option<WrittenDate> {
             is_plain: is_plain(text),
         });
     };
+
     let second = parse_time_of_day(time)?;
     let zone = time.find('Z').or_else(|| time.find([' ', '+', '-']));
     let offset = match zone {
@@ -184,6 +186,7 @@ fn is_plain(text: &str) -> bool {
     if text.eq_ignore_ascii_case("epoch") {
         return true;
     }
+
     let shape: String = text
         .chars()
         .map(|c| if c.is_ascii_digit() { 'd' } else { c })
@@ -192,6 +195,7 @@ fn is_plain(text: &str) -> bool {
     let Some(shape) = shape.strip_prefix("ddd") else {
         return false;
     };
+
     let (day, time) = match shape.split_once(['T', ' ']) {
         Some((day, time)) => (day, Some(time)),
         None => (shape, None),
@@ -200,6 +204,7 @@ fn is_plain(text: &str) -> bool {
     let Some(time) = time else {
         return is_day;
     };
+
     let (time, is_offset) = match (time.strip_suffix('Z'), time.split_once(['+', '-'])) {
         (Some(time), _) => (time, true),
         (None, Some((time, offset))) => (time, OFFSETS.contains(&offset)),
@@ -244,6 +249,7 @@ fn parse_day(text: &str) -> Option<i64> {
     if !(1..=MOST).contains(&year) {
         return None;
     }
+
     match rest {
         DateForm::Month(month, day) => {
             let fits = (1..=12).contains(&month) && (1..=days_in_month(year, month)).contains(&day);
@@ -289,6 +295,7 @@ fn scan_numbers<const N: usize>(text: &str, between: &str, widths: [usize; N]) -
         if number.is_empty() {
             break;
         }
+
         // On overflow, use a value that fails every range check.
         found.push(number.parse::<u32>().map_or(i64::from(u32::MAX), i64::from));
         rest = after;

@@ -111,6 +111,7 @@ fn parse_with_unit(text: &str) -> Option<u64> {
     if matches!(unit, "" | "s") {
         return Some(number.saturating_mul(1000));
     }
+
     let unit = unit.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
     let mut unit = unit.trim_start().bytes();
     let [first, second] = [unit.next(), unit.next()].map(|it| it.map(|it| it.to_ascii_lowercase()));
@@ -129,6 +130,7 @@ fn parse_iso8601_duration(text: &str) -> Option<u64> {
     const SECOND: u64 = 1000;
     const DAY: u64 = 86_400 * SECOND;
     let mut in_time = false;
+
     let mut number = String::new();
     let mut total: u64 = 0;
     let mut parts = 0;

@@ -119,6 +119,7 @@ pub(crate) fn placeholder_length(text: &str) -> Option<usize> {
         let mut pairs = text.as_bytes().windows(2).take(MAX_LENGTH);
         return pairs.position(|it| it == *closing).map(|end| end + 2);
     }
+
     let mut depth = 0_usize;
     let inside = text.strip_prefix('$').filter(|it| it.starts_with('('))?;
     for (at, c) in inside.char_indices().take(MAX_LENGTH) {
@@ -251,6 +252,7 @@ mod tests {
         ] {
             assert!(is_unknown(value), "{value}");
         }
+
         for value in [
             "",
             "***",

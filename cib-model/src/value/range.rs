@@ -69,6 +69,7 @@ mod tests {
         assert_eq!(read("9-"), Some((Some(9), None)));
         assert_eq!(read("-17"), Some((None, Some(17))));
         assert_eq!(read(" 9- 017"), Some((Some(9), Some(17))));
+
         for text in [
             "",
             "-",

@@ -103,6 +103,7 @@ pub(crate) fn start_of_root(text: &str) -> Option<usize> {
         if tag == "cib" {
             return Some(at);
         }
+
         if is_root(tag) {
             // If another tag came first, it may be a misspelled `<cib>` around this section.
             if first.is_none() {
@@ -129,6 +130,7 @@ fn start_tags(text: &str) -> impl Iterator<Item = (usize, &str)> {
                 at += "<!--".len() + end;
                 continue;
             }
+
             let start = at;
             at += 1;
             if rest.starts_with(|c: char| c.is_ascii_alphabetic()) {

@@ -57,6 +57,7 @@ impl<'a> Document<'a> {
         document.attributes.reserve_exact(count(b'='));
         // Share each namespace URI: one long URI may apply to every element.
         let mut uris: BTreeMap<*const u8, Arc<str>> = BTreeMap::new();
+
         // The stack of open elements, each with its entry index.
         let mut open = Vec::new();
         let mut next = Some(parsed.root_element());
@@ -105,6 +106,7 @@ impl<'a> Document<'a> {
             }
             self.attributes.push((name, value));
         }
+
         // A prefixed name is longer than its local part, so scan on to its end.
         let local = node.tag_name().name().len();
         let rest = self.text.bytes().skip(node.range().start + 1 + local);
@@ -124,6 +126,7 @@ impl<'a> Document<'a> {
         let Some(words) = words.filter(|it| !it.as_str().bytes().all(is_blank)) else {
             return;
         };
+
         let trimmed = match storage_to_cow(words) {
             Cow::Borrowed(words) => Cow::Borrowed(words.trim_matches(XML_WHITESPACE)),
             Cow::Owned(words) => Cow::Owned(words.trim_matches(XML_WHITESPACE).to_owned()),
@@ -178,6 +181,7 @@ fn value_range(text: &str, attribute: &roxmltree::Attribute<'_, '_>) -> Range<us
     {
         return range;
     }
+
     let whole = attribute.range();
     let name_end = attribute.range_qname().end;
     let end = whole.end.saturating_sub(1);

@@ -44,6 +44,7 @@ pub fn xpath_problem(expression: &str) -> Option<XpathProblem> {
     if plain.trim_end().ends_with(['/', '|', '@', ':']) && plain.trim() != "/" {
         return Some(XpathProblem::Incomplete);
     }
+
     let is_relative = |part: &str| {
         let step = part.trim_start();
         !step.starts_with(['/', '(']) && !step.contains('(')
@@ -51,6 +52,7 @@ pub fn xpath_problem(expression: &str) -> Option<XpathProblem> {
     if plain.split('|').all(is_relative) {
         return Some(XpathProblem::Relative);
     }
+
     let has_prefix = plain.replace("::", " ").contains(':');
     has_prefix.then_some(XpathProblem::Prefix)
 }
@@ -78,6 +80,7 @@ pub fn xpath_steps(expression: &str) -> Option<Vec<(&str, Range<usize>)>> {
     if !trimmed.starts_with('/') {
         return None;
     }
+
     let mut steps = Vec::new();
     let mut at = start;
     for step in trimmed.split('/') {

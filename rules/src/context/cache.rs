@@ -194,6 +194,7 @@ impl<'c> Context<'c> {
             if !self.cluster.has_parameter(&is_old) {
                 return Arc::default();
             }
+
             let all = self
                 .cluster
                 .primitives()
@@ -243,6 +244,7 @@ fn misspelt_agents<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<MisspeltAgent<'v, 'c
         if !seen.insert(std::ptr::from_ref(kind)) {
             return None;
         }
+
         let meant = by_name.entry(primitive.agent_name());
         let meant = meant.or_insert_with_key(|name| AgentSuggestion::by(name));
         let meant = meant

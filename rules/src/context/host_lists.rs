@@ -29,6 +29,7 @@ impl<'c> Diagnoses<'c> {
         let mut diagnoses = Self::default();
         let mut seen = HashSet::default();
         let names = node_names(cluster);
+
         for device in cluster.fence_devices() {
             let settings = cluster.parameters_of(device).into_iter();
             for list in settings.filter_map(|setting| MalformedList::new(cluster, device, setting))
@@ -40,6 +41,7 @@ impl<'c> Diagnoses<'c> {
                     diagnoses.malformed.push(list);
                 }
             }
+
             // An id that two devices share is evidence for neither.
             if !cluster
                 .fence_device(device.id())

@@ -89,6 +89,7 @@ impl<'c> WrongTarget<'c> {
         let Some(node) = cluster.target_node(&target) else {
             return Self::of_endpoint(cluster, device, target, names);
         };
+
         // Otherwise the device switches whichever node its list names.
         let has_own_machine = agent.is_onboard()
             || matches!(machine.source, PlugSource::Fixed(_) | PlugSource::Listed(_));
@@ -98,6 +99,7 @@ impl<'c> WrongTarget<'c> {
         {
             return None;
         }
+
         let by_id = names.other_in(device.id(), target.name);
         let by_machine = label.and_then(|(plug, _)| names.other_in(plug.name, target.name));
         let meant = by_machine.or(by_id)?;
@@ -108,6 +110,7 @@ impl<'c> WrongTarget<'c> {
         {
             return None;
         }
+
         let mut witnesses = Vec::new();
         witnesses.extend((by_id == Some(meant)).then_some("id"));
         witnesses.extend(by_machine.and(label).map(|(_, kind)| kind));
@@ -149,6 +152,7 @@ impl<'c> WrongTarget<'c> {
         if !(target.is(&endpoint.host) || target.is(short_host)) {
             return None;
         }
+
         let mut banned = cluster
             .runners(device)
             .filter(|(_, may)| *may == Some(false));
@@ -156,6 +160,7 @@ impl<'c> WrongTarget<'c> {
             (Some((node, _)), None) => Some(&*node.name),
             _ => None,
         };
+
         let by_address = names
             .node_in(&endpoint.host)
             .filter(|_| endpoint.through == Through::Board);
@@ -171,6 +176,7 @@ impl<'c> WrongTarget<'c> {
                 witnesses.push(witness);
             }
         }
+
         nodes.dedup();
         let meant = if nodes.len() == 1 { nodes.pop() } else { None };
         Some(Self {

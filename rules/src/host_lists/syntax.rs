@@ -78,6 +78,7 @@ impl Syntax {
         let enclosed = text.strip_prefix(['[', '{']);
         let enclosed = enclosed.and_then(|rest| rest.strip_suffix([']', '}']));
         let parts = enclosed.unwrap_or(text).split(COLONS).map(str::trim);
+
         let text = parts.collect::<Vec<_>>().join(":");
         let mut entries: Vec<Entry> = Vec::new();
         for word in text.split(|c: char| c == ';' || c.is_whitespace()) {
@@ -96,6 +97,7 @@ impl Syntax {
                 }
             }
         }
+
         let mut seen = HashSet::default();
         entries.retain(|entry| seen.insert(entry.clone()));
         let is_complete = !entries.is_empty() && entries.iter().all(|it| self.accepts(it));
@@ -164,10 +166,12 @@ fn domains_error(text: &str) -> Option<(Mistake, Range<usize>)> {
     if let Some(at) = text.find([';', '=']) {
         return Some((Mistake::Separator, at..at + 1));
     }
+
     let entries = host_domain_entries(text);
     if let Some(entry) = entries.iter().find(|entry| entry.is_cut()) {
         return Some((Mistake::DetachedDomain, entry.range.clone()));
     }
+
     let stray = entries.iter().find_map(|entry| {
         // The name of a domain can have any character, so check only up to the last colon.
         let end = entry
@@ -182,6 +186,7 @@ fn domains_error(text: &str) -> Option<(Mistake, Range<usize>)> {
     if let Some(range) = stray {
         return Some((Mistake::Separator, range));
     }
+
     let mut ranges = entries.into_iter().map(|entry| entry.range);
     let range = ranges.find(|range| text[range.clone()].matches(':').count() > 1)?;
     Some((Mistake::ExtraColon, range))

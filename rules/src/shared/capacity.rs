@@ -24,6 +24,7 @@ pub(crate) fn excessive_demands<'c>(cluster: &'c Cluster<'c>) -> Vec<ExcessiveDe
     let Some(largest) = MaxCapacities::from_cluster(cluster) else {
         return Vec::new();
     };
+
     // The running totals per group and attribute, and the pairs that are already reported.
     let mut needed: HashMap<(&str, &str), i64> = HashMap::new();
     let mut reported = HashSet::new();
@@ -35,14 +36,17 @@ pub(crate) fn excessive_demands<'c>(cluster: &'c Cluster<'c>) -> Vec<ExcessiveDe
         if uses_no_capacity(cluster, resource) {
             continue;
         }
+
         let group = cluster
             .container_of(resource)
             .filter(|group| is_colocated_group(cluster, group));
         let unit = group.map_or(resource.id(), ClusterResource::id);
+
         for demand in cluster.demands(primitive) {
             let Some(amount) = known_amount(&demand).filter(|amount| *amount > 0) else {
                 continue;
             };
+
             let sum = needed.entry((unit, demand.name)).or_default();
             *sum += amount;
             let Some(room) = largest
@@ -51,6 +55,7 @@ pub(crate) fn excessive_demands<'c>(cluster: &'c Cluster<'c>) -> Vec<ExcessiveDe
             else {
                 continue;
             };
+
             if reported.insert((unit, demand.name)) {
                 excessive.push(ExcessiveDemand {
                     resource,
@@ -102,16 +107,19 @@ impl<'c> MaxCapacities<'c> {
         if hides_capacities(cluster.parsed()) {
             return None;
         }
+
         let mut largest = Self {
             by_attribute: HashMap::new(),
             unknown: HashSet::new(),
         };
+
         for node in cluster.nodes()? {
             for capacity in cluster.capacities(node) {
                 let Some(amount) = known_amount(&capacity) else {
                     largest.unknown.insert(capacity.name);
                     continue;
                 };
+
                 let room = largest
                     .by_attribute
                     .entry(capacity.name)

@@ -14,6 +14,7 @@ pub(crate) fn report_defects(cx: &mut Context<'_>, kind: DefectKind) {
         if defect.kind != kind {
             continue;
         }
+
         let message = format!(
             "the {} of the fence device {} {}",
             quote_value(setting.name),

@@ -32,6 +32,7 @@ pub(crate) fn report_nodes_with_attribute(
         )
         .help(help)
     };
+
     let cluster = cx.cluster;
     let mut reported = HashSet::new();
     for node in cluster.known_nodes() {
@@ -44,6 +45,7 @@ pub(crate) fn report_nodes_with_attribute(
             cx.report(finding.fix_by_removing(cluster, setting.pair, Safety::Manual));
         }
     }
+
     for status in cluster.node_statuses() {
         if let Some(setting) = cluster
             .transient_attribute(&status, attribute)

@@ -39,6 +39,7 @@ pub(crate) fn misnamed_required_parameter<'c>(
     let (needed, None) = (*needed.next()?, needed.next()) else {
         return None;
     };
+
     let agent = primitive.known_agent()?;
     let given = cluster.parameters_given_to(primitive).into_iter();
     let mut unread: Vec<_> = given
@@ -49,6 +50,7 @@ pub(crate) fn misnamed_required_parameter<'c>(
     let &[name] = unread.as_slice() else {
         return None;
     };
+
     let is_something_else = name.is_empty()
         || agent.meant_by(name).is_some()
         || cluster

@@ -68,6 +68,7 @@ impl<'c> Recommendations<'c> {
             let Some((rank, profile)) = self.precedence(&row.given) else {
                 continue;
             };
+
             let selectors = if row.of.is_empty() { &[""] } else { row.of };
             for selector in selectors {
                 let key = (
@@ -96,6 +97,7 @@ impl<'c> Recommendations<'c> {
                 }
             }
         }
+
         let mut best: Vec<_> = best.into_values().collect();
         best.sort_by_key(|(_, at, _)| *at);
         best.into_iter().map(|(_, _, row)| row).collect()
@@ -157,6 +159,7 @@ impl<'c> Recommendations<'c> {
         if let Some(inner) = selector.strip_suffix(" group") {
             return self.ancestors_of(inner, ClusterResource::is_group);
         }
+
         let role = match selector {
             "ascs" => SapRole::CentralServices,
             "ers" => SapRole::Replication,

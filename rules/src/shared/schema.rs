@@ -54,6 +54,7 @@ pub(crate) fn finding(violation: &Violation<'_>, message: impl Into<String>) -> 
         owner.name
     };
     let subject = Subject::new(kind, owner.id.as_ref());
+
     let mut finding = Finding::new(subject, violation.span, message);
     for related in &violation.related {
         let text = match related.role {

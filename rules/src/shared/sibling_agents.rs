@@ -36,6 +36,7 @@ pub(crate) fn equivalent<'c>(
     if device.class() != "stonith" {
         return None;
     }
+
     let agent = device.known_agent()?;
     let knows = |name: &str| agent.parameter(name).is_some();
     let is_set = |name: &str| cluster.parameter(device, name).is_some();
@@ -107,6 +108,7 @@ fn targets(cluster: &Cluster<'_>, agent: &Agent, list: &str) -> Option<Equivalen
         cluster.node(node)?;
         map.push(format!("{node}:{plug}"));
     }
+
     if map.is_empty() {
         None
     } else if !list.contains([':', '=']) {

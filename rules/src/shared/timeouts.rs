@@ -88,6 +88,7 @@ impl<'c> TimeoutAdvice<'c> {
         let Some(raised) = self.repair.setting(name) else {
             return Vec::new();
         };
+
         let needed = |longer, term| {
             let mut all = facts::inequalities().iter();
             let inequality = all.find(|it| it.longer == longer && it.sum == [term]);

@@ -44,12 +44,14 @@ pub(in crate::cli) fn run(
 
     let generated = &reviewed.generated;
     let secrets = input_secrets(file.as_ref(), &context);
+
     for note in &generated.plan.notes {
         messages.note(note, &secrets);
     }
     for finding in &reviewed.findings {
         messages.finding(finding);
     }
+
     if let Some(problem) = &reviewed.overridden
         && !arguments.reach.force
     {

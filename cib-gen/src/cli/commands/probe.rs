@@ -55,9 +55,11 @@ pub(in crate::cli) fn run(
         messages.warning(identity::NOT_ROOT);
     }
     let secrets = input_secrets(file.as_ref(), &existing);
+
     for note in plan.notes.iter().filter(|note| note.is_warning()) {
         messages.note(note, &secrets);
     }
+
     let planned = PlannedChecks::new(&spec, &plan, cluster.as_ref());
     let status = cluster.as_ref().map(|cluster| cluster.cib);
     let mut verdicts = planned.verdicts(&run_checks(&planned.checks), status);

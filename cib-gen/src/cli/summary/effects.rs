@@ -30,6 +30,7 @@ fn describe(comparison: &DiffReport, safety: Safety) -> String {
             .or_default()
             .insert(action.node.clone());
     }
+
     for action in &comparison.actions {
         by_action
             .entry(action.action)
@@ -44,6 +45,7 @@ fn describe(comparison: &DiffReport, safety: Safety) -> String {
             truncated_list(names.into_iter(), MAX_NAMES)
         ));
     }
+
     if safety != Safety::Harmless {
         parts.push("see the warnings".to_owned());
     } else if !comparison.is_disruptive() {

@@ -16,11 +16,13 @@ impl<'c> Merge<'_, 'c> {
         let Some(own) = self.base.cluster.fence_device(&device.id) else {
             return;
         };
+
         for parameter in &device.parameters {
             if !self.has_parameter(own, device, parameter) {
                 self.set_parameter(own, device, parameter);
             }
         }
+
         let primitive = own.resource.primitive;
         if device.needs_target_role {
             let sets = &primitive.meta_attributes;
@@ -41,6 +43,7 @@ impl<'c> Merge<'_, 'c> {
         let Some(own) = cluster.fence_device(&device.id) else {
             return Vec::new();
         };
+
         let parameters = device
             .parameters
             .iter()
@@ -155,6 +158,7 @@ impl<'c> Merge<'_, 'c> {
             }
             return;
         };
+
         let monitor = &device.monitor;
         if !same_duration(own.interval.as_ref(), &monitor.interval) {
             let interval = own.interval.as_ref();

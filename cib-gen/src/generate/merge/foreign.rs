@@ -15,6 +15,7 @@ pub(super) fn check_foreign_devices(plan: &Plan, base: &Base<'_>) -> Result<Vec<
         let Some(foreign) = device.foreign else {
             continue;
         };
+
         let id = device.id.clone();
         let lacking = Merge::new(base).missing_settings(device);
         if lacking.is_empty() {

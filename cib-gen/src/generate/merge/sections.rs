@@ -41,6 +41,7 @@ impl Additions {
             }
             return;
         };
+
         let sections = self.sections(configuration);
         let places: Vec<_> = sections.iter().map(|section| section.place).collect();
         for (at, section) in sections.into_iter().enumerate() {
@@ -48,6 +49,7 @@ impl Additions {
                 if !section.is_needed() {
                     continue;
                 }
+
                 let later = places.iter().skip(at + 1).flatten().next();
                 let later = later
                     .copied()
@@ -58,6 +60,7 @@ impl Additions {
                 }
                 continue;
             };
+
             for element in section.additions {
                 edits.append(place, element);
             }

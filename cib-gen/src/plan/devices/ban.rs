@@ -55,6 +55,7 @@ pub(in crate::plan) fn note_overruled_constraints(
         else {
             continue;
         };
+
         let draws = |reason: &&LocationScore<'_>| {
             reason.score > Some(Score::ZERO) && !is_generated_ban(reason.location, device, node)
         };

@@ -30,9 +30,11 @@ fn missing_nodes(device: &Device, members: &[String], merged: &Cluster<'_>) -> V
     let Some(own) = merged.fence_device(&device.id) else {
         return Vec::new();
     };
+
     let is_users_choice = |reason: &LocationScore<'_>| {
         reason.score >= Some(Score::ZERO) && generated_node(reason.location, &device.id).is_none()
     };
+
     let mut chosen = Vec::new();
     let mut missing = Vec::new();
     for node in members {
@@ -44,6 +46,7 @@ fn missing_nodes(device: &Device, members: &[String], merged: &Cluster<'_>) -> V
             chosen.push(node);
         }
     }
+
     let mut targets = device.targets.iter();
     if targets.all(|target| {
         chosen

@@ -26,10 +26,12 @@ pub(in crate::plan) fn add_second_level_devices(
         let Some(second) = &hypervisor.second_level else {
             continue;
         };
+
         let mut earlier = spec.hypervisors.iter().take(at);
         if earlier.any(|other| other.is_same_machine_as(hypervisor)) {
             continue;
         }
+
         let wanted = hypervisor_device(spec, hypervisor, second, membership)?;
         if wanted.targets.is_empty() {
             continue;
@@ -38,9 +40,11 @@ pub(in crate::plan) fn add_second_level_devices(
             let host = hypervisor.host().to_owned();
             return Err(Problem::NobodyOutside { host }.in_spec(second.span));
         }
+
         let device = wanted.plan_device(spec, membership.cluster, ids, devices)?;
         devices.push(device);
     }
+
     if let Some(Sbd::Disks {
         devices: disks,
         monitor,
@@ -185,6 +189,7 @@ impl WantedDevice<'_> {
             if device.agent() != self.agent || is_planned(device, planned) {
                 continue;
             }
+
             let is_ours = match self.host {
                 Some(host) => ownership::is_id_for_host(device, host, spec, ids::host_device_id),
                 None => ids::is_numbered_id(device.id(), &self.id),
@@ -199,6 +204,7 @@ impl WantedDevice<'_> {
             else {
                 continue;
             };
+
             match reason_not_reusable(device, cluster, is_ours, owned.is_some()) {
                 None => owned = Some(device.id().to_owned()),
                 Some(reason) => return Err(matching::foreign_device_error(device, node, reason)),

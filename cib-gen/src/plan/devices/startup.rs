@@ -42,11 +42,13 @@ pub(crate) fn note_stopped_devices(
         }) else {
             continue;
         };
+
         match groups.iter_mut().find(|(known, _)| *known == reason) {
             Some((_, devices)) => devices.push(device.id.clone()),
             None => groups.push((reason, vec![device.id.clone()])),
         }
     }
+
     let note = |(reason, devices)| Note::StaysStopped { devices, reason };
     groups.into_iter().map(note).collect()
 }
@@ -76,6 +78,7 @@ fn unavailable_nodes(
             setting.is_some_and(|setting| has_value(&setting, true))
         })
     };
+
     let mut names = Vec::new();
     let mut modes = Vec::new();
     for (node, _) in result
@@ -85,6 +88,7 @@ fn unavailable_nodes(
         modes.push(mode(node)?);
         names.push(node.name.to_string());
     }
+
     modes.sort_unstable();
     modes.dedup();
     let verb = if names.len() == 1 { "is" } else { "are" };

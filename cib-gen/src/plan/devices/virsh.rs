@@ -20,6 +20,7 @@ pub(super) fn plan_ssh_options(
     let Some(wanted) = wanted_options(hypervisor, current) else {
         return;
     };
+
     // A user's device that lacks only the language or the new prompt is not refused. It gets a warning.
     let is_read_only = device
         .foreign
@@ -89,6 +90,7 @@ pub(in crate::plan) fn note_ssh_options(
         if device.guest_agent() != Some(Agent::Virsh) {
             continue;
         }
+
         let current = current_value(device, cluster, SSH_OPTIONS);
         let planned = device.parameter(SSH_OPTIONS).or(current);
         if !planned.is_some_and(ssh_options::select_english) {
@@ -101,6 +103,7 @@ pub(in crate::plan) fn note_ssh_options(
             notes.push(Note::PromptChanged { device });
         }
     }
+
     if !upgraded.is_empty() {
         notes.push(Note::LanguageSet { devices: upgraded });
     }

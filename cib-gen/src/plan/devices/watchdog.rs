@@ -56,6 +56,7 @@ pub(in crate::plan) fn sbd_requirement_notes(
     let Some(sbd) = &spec.sbd else {
         return Vec::new();
     };
+
     let mut notes = vec![match sbd {
         Sbd::Disks { .. } => Note::SbdHasToRun,
         Sbd::Watchdog { .. } => Note::SbdRunsFirst,

@@ -56,6 +56,7 @@ pub(crate) fn cluster_delay(cluster: &Cluster<'_>) -> ClusterDelay {
     else {
         return ClusterDelay::None;
     };
+
     let most_of_others = delays
         .iter()
         .map(|(_, delay)| delay.range.1)

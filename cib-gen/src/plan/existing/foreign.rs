@@ -22,11 +22,13 @@ pub(in crate::plan) fn note_foreign_devices(
         levels: &[],
         ..topology
     };
+
     for other in cluster.fence_devices() {
         let is_stale = stale.iter().any(|device| device.id() == other.id());
         if is_planned(other, planned) || is_stale || cluster.is_stopped(&other.resource).is_some() {
             continue;
         }
+
         let is_in_use = || {
             topology::target_nodes(planned)
                 .iter()
@@ -44,6 +46,7 @@ pub(in crate::plan) fn note_foreign_devices(
             {
                 continue;
             }
+
             let device = other.id().to_owned();
             let node = node.to_owned();
             if !topology.fencer_may_use_device(&device, &node) {

@@ -42,6 +42,7 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
         let Some(found) = owned.or(candidates.first()) else {
             return Ok(None);
         };
+
         let node = self
             .targets
             .first()
@@ -52,6 +53,7 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
         if let Some(hidden) = unpredictable_reason(found, self.cluster) {
             return Err(foreign_device_error(found, node, hidden));
         }
+
         Ok(Some(MatchedDevice {
             id: found.id().to_owned(),
             foreign: self.foreign_status(found),
@@ -72,6 +74,7 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
         if named.is_empty() {
             return other_layout.into_iter().take(1).collect();
         }
+
         // Prefer a device that fences one of the guests over one that only has a matching id.
         let fencing: Vec<_> = named
             .iter()
@@ -99,6 +102,7 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
         if has_no_list(device) {
             return self.is_match_without_list(device);
         }
+
         match (hypervisor.layout, self.targets) {
             (Layout::Guest, _) => device.only_target().is_some_and(|only| only.is(self.name)),
             (Layout::Hypervisor, [target]) if device.only_target().is_some() => {
@@ -229,6 +233,7 @@ pub(in crate::plan) fn check_layouts(
         if is_stale || is_stopped || is_planned(other, devices) {
             continue;
         }
+
         let same = spec.guests.iter().find(|guest| {
             let hypervisor = spec.hypervisor_of(guest);
             !guest.migrates

@@ -20,11 +20,13 @@ pub(crate) fn is_generated(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> b
     {
         return false;
     }
+
     let is_second_level = ids::is_host_device_id(device.id())
         || (device.agent() == SBD_AGENT && ids::is_device_id(device.id(), SBD_NAME));
     if is_second_level && has_generated_parts(device, cluster) {
         return true;
     }
+
     Agent::named(device.agent()).is_some()
         && (device
             .only_target()

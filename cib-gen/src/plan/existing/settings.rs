@@ -39,6 +39,7 @@ pub(in crate::plan) fn reconcile(
         changes.clear();
     }
     keep_spellings(device, &settings);
+
     for setting in &settings {
         let planned = device
             .parameters
@@ -50,6 +51,7 @@ pub(in crate::plan) fn reconcile(
             }
             continue;
         }
+
         let planned = if setting.name == HOST_LIST && !lists_targets(setting, device) {
             // Keep the list, which `pcmk_host_check=static-list` may need.
             let nodes: Vec<_> = device
@@ -68,6 +70,7 @@ pub(in crate::plan) fn reconcile(
         changes.push(describe_change(setting, &planned));
         device.parameters.push(planned);
     }
+
     let device = device.id.clone();
     (!changes.is_empty()).then_some(Note::Overwritten { device, changes })
 }
@@ -93,6 +96,7 @@ fn keep_monitor(device: &mut Device, existing: &FenceDevice<'_>) -> Vec<String> 
     let Some(operation) = primitive_monitor(existing.resource.primitive) else {
         return Vec::new();
     };
+
     let read = |text: &str| Duration::read(text).ok();
     let usual = Monitor::default();
     let planned = &mut device.monitor;
@@ -161,6 +165,7 @@ fn contradicts(setting: &Setting<'_>, device: &Device, spec: &Spec) -> bool {
     if device.hypervisor.is_none() {
         return false;
     }
+
     match name {
         // Even the right value conflicts with the one that some release of the fencer adds. The map works in all.
         _ if plug_names(&device.agent).contains(&name) => true,
@@ -192,6 +197,7 @@ fn is_from_earlier_spec(
     if setting.name == AGENT_DELAY && !spec.states_delay() {
         return false;
     }
+
     let id = setting.pair.id();
     device.foreign.is_none()
         && has_generated_nvset(existing)

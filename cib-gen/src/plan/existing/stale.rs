@@ -55,6 +55,7 @@ pub(crate) fn stale_levels<'c>(
         let mut node_levels = left.iter().filter(|it| topology::names_node(it, node));
         topology::is_copy(level) && !is_for(node) && node_levels.all(|it| topology::is_copy(it))
     }));
+
     for node in topology::guest_nodes(spec, planned) {
         let mut node_levels = left
             .iter()
@@ -135,12 +136,14 @@ pub(crate) fn is_superseded(node: &str, spec: &Spec, cluster: &Cluster<'_>) -> b
     if spec.has_guest(node) {
         return true;
     }
+
     // After `old:vm1` has become `new:vm1`, fencing `old` would stop `new`.
     let mut devices = cluster.fence_devices().iter();
     devices.any(|device| {
         let Some(target) = device.target(node) else {
             return false;
         };
+
         let domain = cluster.plug(device, node).unwrap_or(target.name);
         spec.guests.iter().any(|guest| {
             let host = spec.hypervisor_of(guest).host();

@@ -86,6 +86,7 @@ fn assumed_nodes(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> Vec<String>
     let Some(mut nodes) = Membership::new(Some(cluster), None).nodes_needing_device() else {
         return named;
     };
+
     nodes.retain(|node| {
         named.iter().any(|name| name.eq_ignore_ascii_case(node)) || !has_own_device(node)
     });
@@ -126,6 +127,7 @@ pub(crate) fn check_default_domains(spec: &Spec, cluster: &Cluster<'_>) -> Resul
             let Some(guest) = spec.entries_of(&node).find(|guest| guest.domain_is_default) else {
                 continue;
             };
+
             let node = if cluster.node(&node).is_some() {
                 node
             } else {

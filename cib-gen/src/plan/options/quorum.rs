@@ -28,6 +28,7 @@ pub(in crate::plan) fn plan_options(
         let value = policy_name_in_release(policy, version)?;
         return options::plan_option(base, version, NO_QUORUM_POLICY, value);
     }
+
     let cluster = base.map(|base| &base.cluster);
     let dlm = cluster
         .filter(|own| own.option(NO_QUORUM_POLICY).is_none())

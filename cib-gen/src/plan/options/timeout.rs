@@ -27,6 +27,7 @@ pub(in crate::plan) fn plan_options(
     let asked_time = asked.and_then(|asked| Duration::read(asked).ok());
     let known = base.and_then(|base| base.cluster.fencing_timeout());
     let limit = asked_time.or(known).unwrap_or(DEFAULT_FENCING_TIMEOUT);
+
     for device in devices.iter_mut() {
         let own = total_agent_wait_time(spec, device);
         let waits = if has_delay(device) {
@@ -46,6 +47,7 @@ pub(in crate::plan) fn plan_options(
             device.parameters.extend(limits.collect::<Vec<_>>());
         }
     }
+
     let (needed, what) = required_timeout(spec, base, version, devices);
     if needed <= limit {
         return match asked {
@@ -53,6 +55,7 @@ pub(in crate::plan) fn plan_options(
             None => Ok(Vec::new()),
         };
     }
+
     match asked {
         Some(asked) => Err(Problem::FencingTimeout {
             value: asked.to_owned(),
@@ -129,6 +132,7 @@ fn total_agent_wait_time(spec: &Spec, device: &Device) -> Duration {
     if !device.agent.starts_with("fence_") {
         return Duration::ZERO;
     }
+
     let given = |name| device.parameter(name)?.parse::<u64>().ok();
     let seconds_of = |name| given(name).unwrap_or(0);
     let switches = if device.parameter("method") == Some("cycle") {

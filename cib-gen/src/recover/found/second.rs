@@ -22,6 +22,7 @@ pub(super) fn recover_second_levels(spec: &mut Spec, cluster: &Cluster<'_>, note
             notes.extend(note_unmatched_device(spec, device));
             continue;
         }
+
         match second_level_from_device(device, cluster, notes) {
             Err(problem) => notes.push(inexpressible_note(device, &problem)),
             Ok(level) => {
@@ -31,6 +32,7 @@ pub(super) fn recover_second_levels(spec: &mut Spec, cluster: &Cluster<'_>, note
             }
         }
     }
+
     let mut devices = cluster.fence_devices().iter();
     let disks = devices
         .find(|device| device.agent() == SBD_AGENT && ids::is_device_id(device.id(), SBD_NAME));
@@ -93,6 +95,7 @@ fn second_level_from_device(
         }
         parameters.push((setting.name.to_owned(), setting.value.as_str().to_owned()));
     }
+
     parameters.sort();
     let plug = cluster.plugs(device).into_iter().next();
     let plug = plug.map(|plug| plug.name.to_owned());

@@ -26,10 +26,12 @@ fn render_spec(spec: &Spec) -> String {
             push_line(&mut top, name, value);
         }
     }
+
     let usual = top_level_monitor(spec);
     for (name, value) in monitor_overrides(&usual, &Monitor::default()) {
         push_line(&mut top, name, value);
     }
+
     if let Some(policy) = &spec.no_quorum_policy {
         push_line(&mut top, "no-quorum-policy", policy.value);
     }
@@ -74,9 +76,11 @@ fn hypervisor_table(hypervisor: &Hypervisor, guests: &[&Guest], usual: &Monitor)
     if !parameters.is_empty() {
         let _ = writeln!(text, "parameters = {}", inline_table(parameters));
     }
+
     for (name, value) in monitor_overrides(monitor, usual) {
         push_line(&mut text, name, value);
     }
+
     if let Some(second) = second_level {
         let _ = writeln!(
             text,
@@ -153,6 +157,7 @@ fn guest_entry(guest: &Guest, usual: &Monitor) -> String {
             format!("{}:{}", guest.node, guest.domain)
         });
     }
+
     if !guest.domain_is_default {
         keys.insert(0, ("domain", &guest.domain));
     }

@@ -67,6 +67,7 @@ mod tests {
             assert!(problem.to_string().contains(name), "{problem}");
             assert!(problem.help().unwrap().contains(help), "{problem}");
         }
+
         let mistyped = Spec::from_toml("[[hypervisor]\n", Encryption::Required).unwrap_err();
         assert!(matches!(mistyped.problem, Problem::Toml(_)));
     }

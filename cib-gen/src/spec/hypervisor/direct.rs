@@ -69,6 +69,7 @@ pub(in crate::spec) fn daemonless_host_notes(
             uri: text.to_owned(),
         }];
     }
+
     let has = |name: &str, value: Option<&str>| {
         let mut parameters = uri.parameters.iter();
         parameters.any(|own| own.name.text == name && value.is_none_or(|it| own.value.text == it))

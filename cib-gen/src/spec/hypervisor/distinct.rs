@@ -17,6 +17,7 @@ impl Spec {
             if same_agent && shared && other.is_same_machine_as(hypervisor) {
                 return Err(Problem::HypervisorTwice(hypervisor.host().to_owned()));
             }
+
             let same = uri::same_hypervisor(&other.uri, &hypervisor.uri);
             if same_agent && !same && hypervisor.shares_daemon_with(other) {
                 return Err(Problem::SameDaemon {

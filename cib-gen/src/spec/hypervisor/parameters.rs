@@ -91,11 +91,13 @@ pub(in crate::spec) fn check_known(agent: &str, name: &str) -> Result<Option<Not
         let help = format!("did you mean `{meant}`?");
         return refuse("is unknown to the agent and to Pacemaker", help);
     }
+
     let fit = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
     if name.is_empty() || !name.chars().all(fit) || name.starts_with("pcmk") {
         let help = "remove the parameter: neither Pacemaker nor the agent reads it".to_owned();
         return refuse("is not a parameter of a fence device", help);
     }
+
     // The installed agent may be newer than the built-in metadata. A custom agent has no metadata and gets no note.
     Ok(agent_metadata.map(|_| Note::ParameterUnknown {
         agent: agent.to_owned(),

@@ -157,6 +157,7 @@ fn check_agent(name: &str) -> Result<(), Problem> {
         let help = "use an agent of fence-agents, such as `fence_ipmilan`";
         return refuse("is not part of fence-agents", help.to_owned());
     }
+
     let sbd = || "write `[sbd]` instead".to_owned();
     let machine = || "use an agent that switches a machine off, such as `fence_ipmilan`".to_owned();
     let meant = AgentSuggestion::by(&format!("stonith:{name}"));
@@ -164,6 +165,7 @@ fn check_agent(name: &str) -> Result<(), Problem> {
         let meant = meant.strip_prefix("stonith:").unwrap_or(meant);
         return refuse("is unknown", format!("did you mean `{meant}`?"));
     }
+
     match facts::fence_agent(name) {
         _ if name == "fence_watchdog" => refuse("is built into the fencer", sbd()),
         Some(agent) if agent.leaves_message() => {

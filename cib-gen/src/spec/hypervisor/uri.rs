@@ -66,6 +66,7 @@ pub(in crate::spec) fn check(
         };
         return Err(refuse(defect.problem, help));
     }
+
     let transport = uri.transport().filter(|_| agent.talks_to_libvirt());
     if transport.is_some_and(|transport| !transport.encrypted) {
         if encryption == Encryption::Required {
@@ -150,6 +151,7 @@ fn check_ssh(uri: &LibvirtUri<'_>) -> Result<Vec<Note>, UriRejection> {
     if !uri.transport_name().contains("ssh") {
         return refuse("does not use ssh, the only transport of `fence_virsh`");
     }
+
     let key = |parameter: &&UriParameter<'_>| parameter.name.text == "keyfile";
     let keys: Vec<_> = uri.parameters.iter().filter(key).collect();
     let mut words = keys
@@ -162,10 +164,12 @@ fn check_ssh(uri: &LibvirtUri<'_>) -> Result<Vec<Note>, UriRejection> {
     if keys.len() > 1 {
         return refuse("has more than one `keyfile`");
     }
+
     let plain = |c: char| c.is_ascii_alphanumeric() || "/._-".contains(c);
     if !uri.path.text.chars().all(plain) {
         return refuse("has a path that cannot be part of a command");
     }
+
     // `no_tty` needs no note: the agent always has a terminal.
     let lost = uri
         .parameters
@@ -207,6 +211,7 @@ fn check_host(uri: &LibvirtUri<'_>, agent: Agent) -> Result<(), UriRejection> {
     if !is_host(host.text) {
         return refuse("has a host that is neither a name nor an address");
     }
+
     match fatal_defect(uri) {
         Some(defect) if defect.kind == DefectKind::Host => refuse(&defect.problem),
         _ => Ok(()),
@@ -251,6 +256,7 @@ fn check_transport(
             let uri = text.to_owned();
             return Ok(Some(Note::ImplicitTls { uri }));
         }
+
         let reason = "has no transport: libvirt would use TLS, which requires certificates";
         let driver = uri.driver.text;
         return Err((
@@ -279,6 +285,7 @@ fn check_path(uri: &LibvirtUri<'_>, text: &str) -> Result<Option<Note>, UriRejec
     let Some(driver) = uri.known_driver() else {
         return Ok(None);
     };
+
     let path = uri.path.text;
     let Some(right) = driver.paths.first() else {
         return Ok(None);
@@ -292,6 +299,7 @@ fn check_path(uri: &LibvirtUri<'_>, text: &str) -> Result<Option<Note>, UriRejec
             right,
         }));
     }
+
     let reason = if driver.session.contains(&path) {
         format!("has the path `{path}`, which reaches only the domains of one user")
     } else if path.is_empty() {

@@ -22,6 +22,7 @@ pub(in crate::spec) fn check_parameters(hypervisor: &Hypervisor) -> Result<Vec<N
         notes.extend(check_name(hypervisor.agent, name)?);
         check_value(hypervisor.agent.name(), name, value)?;
     }
+
     match hypervisor.agent {
         Agent::Libvirt => {}
         Agent::Virsh => check_login(hypervisor)?,
@@ -83,6 +84,7 @@ fn check_login(hypervisor: &Hypervisor) -> Result<(), Problem> {
             host: hypervisor.host().to_owned(),
         });
     }
+
     let prompts = ["command_prompt", "cmd_prompt"];
     let own_prompt = prompts.iter().any(|it| hypervisor.parameter(it).is_some());
     match hypervisor.parameter("ssh_options") {

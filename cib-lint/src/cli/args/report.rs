@@ -102,6 +102,7 @@ fn destination<F: ValueEnum>(text: &str) -> Result<(Option<F>, PathBuf), String>
     if path.is_empty() {
         return Err("write FORMAT:FILE, such as `json:report.json`".to_owned());
     }
+
     let format = F::from_str(format, false)
         .map_err(|_| format!("unknown format; use one of {}", format_names::<F>()))?;
     Ok((Some(format), path.into()))

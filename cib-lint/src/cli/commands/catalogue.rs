@@ -25,11 +25,13 @@ pub(in crate::cli) fn explain(args: &ExplainArgs, color: Color) -> CommandResult
     if RuleSelector::own(&args.rule).is_some() {
         return explain_own(args, look);
     }
+
     // Unlike `--select`, this also accepts an area without its prefix.
     let selector = args.rule.parse();
     let Ok(selector) = selector.or_else(|_| format!("area:{}", args.rule).parse()) else {
         return Err(unknown_name_message(&args.rule).into());
     };
+
     let page = match selector {
         RuleSelector::Rule(rule) => {
             let language = Language::from(args.syntax);
@@ -98,6 +100,7 @@ pub(in crate::cli) fn rules(args: &RulesArgs, color: Color) -> CommandResult {
         output::print_message(&"no rule matches");
         return Ok(EXIT_CLEAN);
     }
+
     let look = output::terminal_options(Stream::Stdout, color);
     output::print(Stream::Stdout, |out| match args.format {
         TableFormat::Text => {

@@ -64,6 +64,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     for (origin, summary) in results.review.origins.iter_mut().zip(summaries) {
         origin.release_and_fencing = summary;
     }
+
     results.review.not_checked.splice(..0, not_checked);
 
     // Set the known findings aside, and try the suggestions of the others.
@@ -150,6 +151,7 @@ fn cluster_reports(
         .flat_map(|job| project::cibs(&job.files))
         .count();
     let is_written_as = |formats: &[Format]| args.formats(stream).any(|it| formats.contains(&it));
+
     for job in jobs {
         let config = scopes[job.scope].linter.config();
         if is_written_as(&[Format::Html]) {

@@ -53,6 +53,7 @@ impl Coverage {
             .filter(|(_, scope)| is_ignored(&scopes[**scope]))
             .map(|(source, _)| source.name())
             .collect();
+
         for entry in &mut checked.review.not_checked {
             if entry.cause != Cause::Command {
                 continue;
@@ -76,6 +77,7 @@ impl Coverage {
         if self.found.is_empty() || (self.clusters < 2 && !has_passed) {
             return None;
         }
+
         let partial: BTreeSet<_> = entries.map(|it| &it.file).collect();
         let names = truncated_list(
             partial.iter().map(|it| format!("`{}`", plain(it))),

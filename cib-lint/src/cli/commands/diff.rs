@@ -36,6 +36,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     if !old.is_complete() || !new.is_complete() {
         return Ok(EXIT_ERROR);
     }
+
     let not_checked = [old.not_checked(), new.not_checked()].concat();
     let [old, new] = [old, new].map(Inputs::into_files);
     let path = scope::settings_path(&args.settings, &new);
@@ -69,6 +70,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         }
         return print_plan(args, &plan, &report);
     }
+
     let mut report = parallel::with_progress("comparing", || DiffReport::new(&old, &new, &linter))?;
     report.not_checked.splice(..0, not_checked);
 
@@ -120,12 +122,14 @@ fn print_plan(args: &DiffArgs, plan: &Plan, report: &DiffReport) -> CommandResul
     for note in &plan.notes {
         output::print_message(&plain(note));
     }
+
     for consequence in report.worse.iter().filter(|it| it.severity != Some("info")) {
         output::print_message(&format_args!(
             "worse afterwards: {}",
             plain(&consequence.message)
         ));
     }
+
     if !report.has_changes() {
         output::print_message(&"nothing to change");
     }

@@ -45,6 +45,7 @@ pub(in crate::cli) fn ensure_fixable(read: &InputFile) -> Result<(), WriteBackEr
     let Some(compression) = read.source.compression() else {
         return Ok(());
     };
+
     let unpacker = compression.unpacker();
     let name = read.source.name();
     let command = match &read.input {
@@ -164,6 +165,7 @@ pub(in crate::cli) fn diff(
     let color = output::terminal_options(Stream::Stdout, color).color;
     let mut differences = String::new();
     let mut effects = Vec::new();
+
     let mut is_same = true;
     let mut has_unsafe = false;
     let mut cibs = 0;
@@ -193,6 +195,7 @@ pub(in crate::cli) fn diff(
             differences.push_str(&diff::unified(before, &fixed.source, color));
         }
     }
+
     output::print(Stream::Stdout, |out| out.write_all(differences.as_bytes()))?;
     if is_complete && !is_quiet {
         if is_same {

@@ -73,12 +73,14 @@ fn findings(
     if clusters.is_empty() {
         return Err(InputError::Nothing.into());
     }
+
     let linter = Linter::new(Config {
         rules: select::rules(&LintArgs::default(), &[]),
         now: Some(crate::linter::config::system_time()),
         ..Config::default()
     })
     .without_previews();
+
     let mut findings: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for cluster in clusters {
         let paths = settings_paths(&cluster);
@@ -121,6 +123,7 @@ fn ensure_parsed(review: &Review) -> Result<(), InitError> {
     else {
         return Ok(());
     };
+
     let files = review
         .report
         .files
@@ -140,6 +143,7 @@ fn write_all(findings: &BTreeMap<PathBuf, Vec<ReportedFinding>>) -> Result<(), I
     if let Some(path) = findings.keys().find(|it| it.symlink_metadata().is_ok()) {
         return Err(InitError::Exists(name(path)));
     }
+
     for folder in findings.keys().filter_map(|path| path.parent()) {
         if let Some(outer) = settings::find_nearest(&Path::new(".").join(folder))
             && !settings::own_checks(Some(&outer)).is_ok_and(|checks| checks.is_empty())
@@ -147,6 +151,7 @@ fn write_all(findings: &BTreeMap<PathBuf, Vec<ReportedFinding>>) -> Result<(), I
             return Err(InitError::HidesChecks(name(&outer)));
         }
     }
+
     for (path, findings) in findings {
         let entries = entries(findings);
         let written = atomic_write::create_shared(path, &text(&entries));

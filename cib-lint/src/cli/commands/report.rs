@@ -103,6 +103,7 @@ pub(super) fn write<F: ValueEnum + Copy + Send + Sync>(
             .is_some_and(|value| matches!(value.get_name(), "nagios" | "prometheus"));
         output::write_atomically(path, is_shared, |look, out| render(format, look, out))?;
     }
+
     output::print_messages(&args.misnamed_files(main));
     if args.prints() {
         let look = output::terminal_options(Stream::Stdout, color);

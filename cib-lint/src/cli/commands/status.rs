@@ -35,6 +35,7 @@ pub(in crate::cli) fn run(mut args: StatusArgs, color: Color) -> CommandResult {
         let verdict = written.inspect_err(|error| output::print_message(error));
         return Ok(verdict.map_or(Verdict::Unknown, |()| Verdict::of(result)) as u8);
     }
+
     written?;
     Ok(match diagnosis? {
         Ok(_) if args.format == StatusFormat::Prometheus => EXIT_CLEAN,
@@ -87,6 +88,7 @@ fn diagnose(
     if let Some(note) = inputs.notes.iter().find(|it| it.is_unread()) {
         return Ok(Err(note.to_string()));
     }
+
     let (fencing_history, unread) = match &args.fencing_history {
         Some(path) => (Some(fencing_history::from_file(path)?), None),
         None => match live.then(fencing_history::from_cluster).flatten() {

@@ -94,6 +94,7 @@ fn read_paths(
         if extent == Extent::All && add_plays(plays::read_named(path), &mut parts) {
             continue;
         }
+
         if !path.is_dir() {
             parts.push(InputItem::from_file(path));
         } else if let Some(archive) = Archive::from_folder(path) {
@@ -102,6 +103,7 @@ fn read_paths(
             add_folder(path, extent, exclusions, &mut parts);
         }
     }
+
     if live {
         let cib = Input::Live.read_named();
         // Named files replace those of this machine: the user may check them before installing them.
@@ -191,12 +193,14 @@ fn add_folder(
                 .map(InputItem::Note),
         );
     }
+
     let mut found = search::subfolders(path);
     found.folders.retain(|folder, _| is_wanted(folder));
     for files in found.folders.values_mut().flatten() {
         files.retain(is_wanted);
         paths.extend_from_slice(files);
     }
+
     if extent == Extent::All {
         add_plays(plays::read(path, &paths, None), parts);
     }
@@ -205,6 +209,7 @@ fn add_folder(
             .clone()
             .map(|it| folder::read(it, Discovery::Searched))
     };
+
     let folders = Vec::from_iter(found.folders);
     for ((path, _), folder) in folders
         .iter()
@@ -217,6 +222,7 @@ fn add_folder(
             ));
             continue;
         };
+
         folder.remove(&taken);
         node_folders::add_to(&mut folder, path);
         taken.extend(folder.paths());
@@ -261,6 +267,7 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
     let mut unpacked = parallel::map(&archives, "archives read", read).into_iter();
     let mut inputs = Inputs::default();
     let named_cibs = parts.iter().filter(|part| part.has_cib()).count();
+
     let mut of_files = None;
     let mut of_archives = HashMap::new();
     for part in parts {
@@ -295,6 +302,7 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
                 if unpacked.is_unrelated && depth == Discovery::Searched {
                     continue;
                 }
+
                 let has_cib = unpacked
                     .clusters
                     .iter()
@@ -315,6 +323,7 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
                     ));
                     continue;
                 }
+
                 inputs.notes.extend(unpacked.notes);
                 for cluster in unpacked.clusters {
                     inputs.add_archive(&archive, cluster, &mut of_archives);
@@ -322,6 +331,7 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
             }
         }
     }
+
     if let Some(at) = of_files.filter(|_| extent == Extent::All) {
         let clusters = named::split(std::mem::take(&mut inputs.clusters[at]), &mut inputs.notes);
         inputs.clusters.splice(at..=at, clusters);
@@ -401,6 +411,7 @@ impl Inputs {
         let Some(files) = self.clusters.get_mut(same) else {
             return self.clusters.push(new);
         };
+
         let name = |files: &[InputFile]| {
             let name = files.first().map_or("", |file| file.source.name());
             plain(name).into_owned()

@@ -31,6 +31,7 @@ pub(super) fn find(files: &[(PathBuf, SourceFile)]) -> Vec<(usize, usize)> {
         .collect();
     // Prefer files without a backup name as originals, and among those the newest version.
     candidates.sort_by_key(|it| (it.is_backup, std::cmp::Reverse(it.version())));
+
     let mut kept: Vec<Candidate<'_>> = Vec::new();
     let mut copies = Vec::new();
     for candidate in candidates {
@@ -42,6 +43,7 @@ pub(super) fn find(files: &[(PathBuf, SourceFile)]) -> Vec<(usize, usize)> {
             None => kept.push(candidate),
         }
     }
+
     copies.sort_unstable();
     copies
 }

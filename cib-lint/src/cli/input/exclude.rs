@@ -42,6 +42,7 @@ impl<'a> Exclusions<'a> {
         ) else {
             return false;
         };
+
         inner
             .ancestors()
             .filter(|part| part.file_name().is_some())

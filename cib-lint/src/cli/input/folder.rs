@@ -104,11 +104,13 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
     let mut outputs = Vec::new();
     let mut archives = Vec::new();
     let has_cib_name = paths.iter().any(|it| names::is_named_like_cib(it));
+
     for path in paths {
         if is_archive(&path) {
             archives.push(path);
             continue;
         }
+
         let input = Input::Found(path.clone());
         match input.bytes().and_then(|bytes| FoundFile::new(&path, bytes)) {
             Ok(FoundFile::Cluster(source))
@@ -148,6 +150,7 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
                 .push(Note::unreadable(&path_name(&path), error)),
         }
     }
+
     // crm or pcs output belongs to the other files of the folder only if there is no better choice.
     if outputs.len() == 1 && !texts.iter().any(|(_, text)| FileKind::is_read_as_cib(text)) {
         texts.append(&mut outputs);
@@ -178,6 +181,7 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
             group.names.len(),
         )
     }));
+
     for path in &archives {
         folder.add_archive(path);
     }
@@ -238,6 +242,7 @@ fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<InputFile>, Vec<Cop
             }),
         }
     }
+
     let is_copy = |at| pairs.iter().any(|(copy, _)| *copy == at);
     let rest = files
         .into_iter()

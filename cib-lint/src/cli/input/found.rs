@@ -77,6 +77,7 @@ impl FoundFile {
         if reports::is_report(&source) {
             return Ok(Self::Report);
         }
+
         let is_template = || host::is_template(path, &source) && !names::is_sidecar(path);
         if let Some(kind) = host::kind(&source) {
             return Ok(if host::is_installed(path, &source) {
@@ -87,6 +88,7 @@ impl FoundFile {
                 Self::Other
             });
         }
+
         let is_example = || FileKind::of(&source) == Some(FileKind::Corosync) && is_template();
         Ok(if input::is_document(&source) || is_example() {
             Self::Document(source)

@@ -15,6 +15,7 @@ pub(super) fn split(files: Vec<InputFile>, notes: &mut Vec<Note>) -> Vec<Vec<Inp
     if files.len() < 2 {
         return vec![files];
     }
+
     let is_cib: Vec<_> = files
         .iter()
         .map(|it| FileKind::is_read_as_cib(&it.source))
@@ -50,6 +51,7 @@ pub(super) fn split(files: Vec<InputFile>, notes: &mut Vec<Note>) -> Vec<Vec<Inp
         };
         home.map(Path::to_owned)
     });
+
     let keys: Vec<_> = keys.collect();
     let mut groups: Vec<(Option<PathBuf>, Vec<InputFile>)> = Vec::new();
     for (file, home) in files.into_iter().zip(keys) {
@@ -58,6 +60,7 @@ pub(super) fn split(files: Vec<InputFile>, notes: &mut Vec<Note>) -> Vec<Vec<Inp
             None => groups.push((home, vec![file])),
         }
     }
+
     groups
         .into_iter()
         .flat_map(|(_, files)| split_by_nodes(files))
@@ -69,6 +72,7 @@ fn split_by_nodes(files: Vec<InputFile>) -> Vec<Vec<InputFile>> {
     if files.iter().any(|it| FileKind::is_read_as_cib(&it.source)) {
         return vec![files];
     }
+
     let mut clusters: Vec<(BTreeSet<String>, Vec<InputFile>)> = Vec::new();
     let (confs, others): (Vec<_>, Vec<_>) = files
         .into_iter()
@@ -83,6 +87,7 @@ fn split_by_nodes(files: Vec<InputFile>) -> Vec<Vec<InputFile>> {
             None => clusters.push((nodes, vec![file])),
         }
     }
+
     let mut clusters: Vec<_> = clusters.into_iter().map(|(_, files)| files).collect();
     clusters.resize_with(clusters.len().max(1), Vec::new);
     for file in others {

@@ -38,6 +38,7 @@ pub(super) fn add_to(cluster: &mut Folder, path: &Path) {
     let (Some(cib), None) = (cibs.next(), cibs.next()) else {
         return;
     };
+
     let identity = std::cell::LazyCell::new(|| identity(&cib.source));
     let mut open = vec![(path.to_owned(), 0)];
     let mut files = Vec::new();
@@ -50,6 +51,7 @@ pub(super) fn add_to(cluster: &mut Folder, path: &Path) {
             if !(SYSTEM_FOLDERS.contains(&&*name) || is_drop_ins || is_node) {
                 continue;
             }
+
             let mut paths = folder::files_in(&inner).unwrap_or_default();
             paths.retain(|file| {
                 is_drop_ins
@@ -69,6 +71,7 @@ pub(super) fn add_to(cluster: &mut Folder, path: &Path) {
             open.extend((depth + 1 < MAX_DEPTH).then(|| (inner.clone(), depth + 1)));
         }
     }
+
     files.sort_by(|one, other| one.source.name().cmp(other.source.name()));
     for mut file in files {
         path.clone_into(&mut file.origin);

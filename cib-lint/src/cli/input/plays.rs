@@ -43,11 +43,13 @@ pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Plays 
     let Some(repository) = repository::read(top, paths) else {
         return Plays::default();
     };
+
     let input = if only.is_some() {
         Input::File
     } else {
         Input::Found
     };
+
     let mut files = Vec::new();
     for (source, play) in Play::find_all(&repository, only, |value| has_secret("", value)) {
         if let Some(translation) = translate(&source, Some(&play)) {
@@ -60,6 +62,7 @@ pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Plays 
             play: Some(play),
         });
     }
+
     Plays {
         files,
         paths: repository.into_used_paths(),

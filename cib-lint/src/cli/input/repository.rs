@@ -31,6 +31,7 @@ pub(super) fn read(top: &Path, paths: &[PathBuf]) -> Option<Repository> {
                 .take_while(|folder| folder.starts_with(top)),
         );
     }
+
     let mut pending: Vec<_> = folders.iter().map(|folder| folder.to_path_buf()).collect();
     while let Some(folder) = pending.pop() {
         for item in fs::read_dir(Path::new(".").join(&folder))
@@ -42,6 +43,7 @@ pub(super) fn read(top: &Path, paths: &[PathBuf]) -> Option<Repository> {
             if entries.contains_key(&path) || folders.contains(&*path) {
                 continue;
             }
+
             if path.is_symlink() {
                 entries.insert(path.clone(), link(&path, top, &whole));
             } else if path.is_dir()
@@ -84,6 +86,7 @@ fn read_file(path: &Path, whole: &Path) -> Result<SourceFile, DoubtCause> {
     if !may_be_used {
         return Err(DoubtCause::Unreadable);
     }
+
     let file = path.canonicalize().map_err(|_| DoubtCause::Missing)?;
     if !file.starts_with(whole) {
         return Err(DoubtCause::Outside);
@@ -94,6 +97,7 @@ fn read_file(path: &Path, whole: &Path) -> Result<SourceFile, DoubtCause> {
     {
         return Err(DoubtCause::TooLarge);
     }
+
     let name = path.to_string_lossy();
     let bytes = super::bytes(&file).map_err(|_| DoubtCause::Unreadable)?;
     match SourceFile::from_bytes(&*name, bytes) {

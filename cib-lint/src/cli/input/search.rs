@@ -41,6 +41,7 @@ pub(super) fn subfolders(top: &Path) -> SearchResult {
         if entry.depth() == 0 || archive.as_ref().is_some_and(|it| path.starts_with(it)) {
             continue;
         }
+
         if is_folder(&entry) {
             if Archive::from_folder(path)
                 .or_else(|| Archive::from_node_folders(path))

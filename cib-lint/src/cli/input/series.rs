@@ -29,6 +29,7 @@ pub(in crate::cli) fn read(
             .push(Note::unreadable(&Input::Live.name(), error)),
         None => {}
     }
+
     for path in paths.iter().chain(&local) {
         let input = Input::from_path(path);
         let archive = if path.is_dir() {

@@ -68,6 +68,7 @@ fn read_below(root: &Path, cib: &SourceFile, run: Run<'_>) -> NodeFiles {
     let Ok(parsed) = parse(cib) else {
         return node;
     };
+
     let cluster = Cluster::new(&parsed, None);
     node.add_file(&root.join("etc/corosync/corosync.conf"));
     // The package installs an example, and corosync can run with a file in another place.
@@ -94,9 +95,11 @@ fn read_below(root: &Path, cib: &SourceFile, run: Run<'_>) -> NodeFiles {
             notes: notes.into_iter().collect(),
         };
     }
+
     for path in paths(root, &cluster) {
         node.add_file(&path);
     }
+
     let configs = node
         .files
         .iter()
@@ -155,6 +158,7 @@ fn paths(root: &Path, cluster: &Cluster<'_>) -> Vec<PathBuf> {
         .keys()
         .map(String::as_str)
         .filter(|it| !it.contains('/') && !CLUSTER_UNITS.contains(it));
+
     for unit in units.chain(CLUSTER_UNITS) {
         for folder in UNIT_FOLDERS.map(|it| root.join(it)) {
             paths.push(folder.join(unit));
@@ -177,6 +181,7 @@ impl NodeFiles {
         if bytes.as_ref().is_ok_and(|it| it.trim_ascii().is_empty()) {
             return;
         }
+
         let bytes = bytes.map_err(|error| format!("{}: {error}", plain(name)));
         match bytes.and_then(|bytes| input::decode(name, bytes).map_err(|error| error.to_string()))
         {
@@ -219,6 +224,7 @@ mod tests {
             fs::create_dir_all(path.parent().unwrap()).unwrap();
             fs::write(path, text).unwrap();
         }
+
         let node = read_below(root.path(), &SourceFile::new("<live>", CIB), run);
         let names = node.files.iter().map(|file| {
             file.source

@@ -45,6 +45,7 @@ impl ClusterReports {
                 )),
             ))
         });
+
         for (fencing, drill, status, overview, timeouts) in
             all.into_iter().map(Option::unwrap_or_default)
         {

@@ -75,6 +75,7 @@ fn is_input<'p>(
     let Ok(file) = report.canonicalize() else {
         return false;
     };
+
     // A link in an input folder is an input, wherever it points.
     let folder = std::path::absolute(report).ok();
     let folder = folder.and_then(|it| it.parent()?.canonicalize().ok());

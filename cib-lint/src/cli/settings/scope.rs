@@ -57,6 +57,7 @@ pub(in crate::cli) fn assign(
         let play = files.first_mut().and_then(|file| file.play.take());
         jobs.push(ClusterJob { scope, files, play });
     }
+
     if paths.is_empty() {
         let first = args.paths.first();
         paths.push(settings::find(
@@ -79,10 +80,12 @@ pub(in crate::cli) fn assign(
         .flat_map(|it| &it.linter.config().checks)
         .cloned()
         .collect();
+
     let severities = args.severity.iter().map(|(selector, _)| selector);
     for selector in args.select.iter().chain(&args.ignore).chain(severities) {
         settings::selector(&selector.to_string(), &checks)?;
     }
+
     let scopes = scopes.into_iter().map(SettingsScope::with_rules);
     Ok((scopes.collect::<Result<_, _>>()?, jobs))
 }
@@ -151,9 +154,11 @@ impl SettingsScope {
             settings::apply(settings, &mut args);
         }
         overwrite::check(&args, path)?;
+
         for included in settings.iter().flat_map(|it| &it.included) {
             overwrite::check(&args, Some(included))?;
         }
+
         let (of_file, known_cases, settings) = match settings {
             Some(settings) => (settings.config, settings.known_cases, Some(settings.source)),
             None => Default::default(),
@@ -187,6 +192,7 @@ fn with_flags<'r>(
     if let Some(conflict) = conflicting_profiles(&profiles) {
         return Err(conflict.into());
     }
+
     Ok(Config {
         pacemaker: args.settings.pacemaker.or(config.pacemaker),
         corosync: args.corosync_version.or(config.corosync),
@@ -224,6 +230,7 @@ fn linter(config: Config, args: &LintArgs, is_alone: bool) -> Linter {
     if args.fixes.fix || args.fixes.diff || args.statistics {
         return linter;
     }
+
     // A linter without details computes no fingerprints.
     if args.baseline.is_none() && has_only(&[Format::Concise]) {
         linter = linter.without_details();

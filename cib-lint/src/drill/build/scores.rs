@@ -55,6 +55,7 @@ impl DrillReport {
         let redactor = Redactor::new(cluster);
         let others = played.is_default.then(|| drill.simulate(event).otherwise);
         let result = others.iter().flatten().find(|it| it.is_default);
+
         let mut all = Vec::new();
         while let Some(resource) = resources.iter().take(limit).nth(all.len()).cloned() {
             let scores = match drill.why_in(result, event, &resource) {
@@ -69,6 +70,7 @@ impl DrillReport {
                     continue;
                 }
             };
+
             let parts = scores.iter().flat_map(|node| &node.parts);
             for name in parts.filter_map(|part| part.follows) {
                 let name = redactor.name(name);
@@ -78,6 +80,7 @@ impl DrillReport {
                     resources.push(name);
                 }
             }
+
             let mut nodes: Vec<_> = scores
                 .iter()
                 .map(|it| self.node_scores(&redactor, &resource, it, played))
@@ -105,6 +108,7 @@ impl DrillReport {
         else {
             return Vec::new();
         };
+
         let gaps: BTreeSet<_> = self.gaps().collect();
         let services = self.services.iter();
         let names: Vec<_> = services
@@ -160,6 +164,7 @@ impl DrillReport {
         let Some(event) = self.events.first().map(PlayedEvent::likely_outcome) else {
             return Vec::new();
         };
+
         let unstarted: BTreeSet<_> = self
             .gaps()
             .filter(|_| event.event == EventKind::Start)

@@ -27,6 +27,7 @@ pub(super) fn add(cluster: &Cluster<'_>, redactor: &Redactor<'_>, events: &mut [
     if pairs.is_empty() {
         return;
     }
+
     for event in events {
         event.apart = separations(&pairs, event);
         for outcome in &mut event.possible {

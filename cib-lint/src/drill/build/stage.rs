@@ -84,6 +84,7 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
             played.placement.clone_from(&played.before);
             return played;
         }
+
         match (&outcome.after, &outcome.doubt) {
             (Err(why), _) => {
                 played.reason = Some(self.redactor.reason(why));
@@ -122,12 +123,14 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
                 played.reason = Some(self.redactor.reason(why));
             }
         }
+
         for alternative in &outcome.alternatives {
             let targets = [
                 (&mut played.alternatives, &alternative.others),
                 (&mut played.stranded, &alternative.stranded),
                 (&mut played.rescued, &alternative.rescued),
             ];
+
             for (all, of_this) in targets {
                 all.push((
                     self.redactor.name(alternative.resource),
@@ -153,6 +156,7 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
                 played.is_at_once = false;
                 return played;
             }
+
             let unnoticed = unmonitored_reaction(self.cluster, resource, is_promoted)
                 .filter(|_| played.event != EventKind::StartFailsOnce);
             played.reaction = match (unnoticed, outcome.is_left_alone, outcome.is_standby_forced) {
@@ -327,12 +331,14 @@ fn unmonitored_reaction(
     if cluster.meta_of(resource, "remote-node").is_some() {
         return None;
     }
+
     let operations = cluster.operations(cluster.resolved(resource)?);
     let monitors = operations.iter().filter(|it| it.is_recurring_monitor());
     let mut monitors = monitors.peekable();
     if monitors.peek().is_none() {
         return Some(Reaction::Nothing);
     }
+
     let is_for_it = |operation: &Operation<'_>| {
         // A monitor with an invalid role may be intended for this one.
         let is_unclear = operation.role.is_some() && operation.for_role().is_none();

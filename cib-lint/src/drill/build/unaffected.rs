@@ -49,6 +49,7 @@ impl<'r> ServiceIndex<'r> {
                 .chain(restarts.iter().map(|it| it.resource));
             affected.extend(ids.map(|id| self.services.get(id)));
         }
+
         let pairs = self
             .partners
             .iter()
@@ -62,6 +63,7 @@ impl<'r> ServiceIndex<'r> {
             .otherwise
             .iter_mut()
             .flat_map(|it| [&mut it.before, &mut it.after]);
+
         for placement in alternative_placements
             .chain([&mut outcome.before])
             .chain(&mut outcome.after)

@@ -60,12 +60,14 @@ impl<'r> Context<'r> {
                 }));
             }
         };
+
         for service in &self.report.services {
             for part in split_service(service, &before, &after) {
                 if service.is_fence_device {
                     add(self.device_changes(&part), &part.names);
                     continue;
                 }
+
                 add(self.moves(result, &part), &part.names);
                 let resources = part.resources.iter();
                 let restarts: Vec<_> = resources
@@ -80,6 +82,7 @@ impl<'r> Context<'r> {
                 }
             }
         }
+
         effects.extend(self.remaining_group(&after));
         effects.extend(super::harms::effects(self.report, result));
         effects.extend(
@@ -191,6 +194,7 @@ impl<'r> Context<'r> {
         // If several instances are promoted, the returning one only restores the earlier state.
         let is_restored = promoted(before) > 0 && promoted(after) > promoted(before);
         let restarted = result.restarted_nodes(part.resources[0]);
+
         for (node, _) in after.iter().filter(|it| part.is_newly_promoted(it.0)) {
             if restarted.contains(node) {
                 changes.push((Kind::RestartsPromoted, self.place(node)));
@@ -198,6 +202,7 @@ impl<'r> Context<'r> {
                 changes.push((Kind::Promoted, self.place(node)));
             }
         }
+
         let only_in = |one: &[Location<'r>], other: &[Location<'r>], is_expected_here: bool| {
             let nodes = one
                 .iter()
@@ -231,6 +236,7 @@ impl<'r> Context<'r> {
         if nodes.is_empty() || (!part.service.is_clone && part.before != part.after) {
             return Vec::new();
         }
+
         let mut restarts = result.restarts.iter().filter(|it| it.resource == resource);
         match restarts.find_map(|it| it.via.as_deref()) {
             Some(via) => vec![(Kind::Detours, self.place(via))],

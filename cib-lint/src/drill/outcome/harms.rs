@@ -17,6 +17,7 @@ pub(in crate::drill) fn effects<'r>(
         .filter_map(|it| Some((kind_and_cause(it)?, &*it.subject)))
         .collect();
     harms.sort_unstable();
+
     let mut effects = Vec::new();
     for alike in harms.chunk_by(|one, other| one.0 == other.0) {
         let (kind, place) = alike[0].0;

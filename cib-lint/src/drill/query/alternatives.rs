@@ -12,6 +12,7 @@ fn expand_up_to(limit: usize, words: &[&str], nodes: &[String]) -> Vec<String> {
     if limit == 0 {
         return vec![words.join(" ")];
     }
+
     let (choice, rest): (Vec<&str>, _) = match words {
         [] => return vec![String::new()],
         ["any", "node", rest @ ..] => (nodes.iter().map(String::as_str).collect(), rest),

@@ -16,6 +16,7 @@ pub(super) fn note(report: &DrillReport) -> Option<String> {
         .iter()
         .filter(|event| !event.is_unnoticed)
         .flat_map(PlayedEvent::outcomes);
+
     for harm in results.flat_map(|result| &result.harms) {
         if let Some(setting) = harm.unset
             && report
@@ -25,6 +26,7 @@ pub(super) fn note(report: &DrillReport) -> Option<String> {
             by_setting.entry(setting).or_default().push(&harm.subject);
         }
     }
+
     let mut sentences = Vec::new();
     for (setting, mut subjects) in by_setting {
         subjects.sort_unstable();

@@ -49,6 +49,7 @@ pub(in crate::drill) fn informative(report: &DrillReport) -> Vec<&PlayedEvent> {
     if report.doubt.is_some() || (report.runs_nothing() && report.start().is_some()) {
         return Vec::new();
     }
+
     let events = report.events.iter().filter(|event| match event.event {
         EventKind::Start | EventKind::Now => false,
         EventKind::NodeFails | EventKind::NodeReturns | EventKind::HypervisorFails => true,
@@ -162,6 +163,7 @@ pub(in crate::drill) fn label(
     if kind == EventKind::HypervisorFails {
         return format!("hypervisor {} fails", join_with_or(nodes));
     }
+
     // Only cluster nodes have events of their own.
     let all = if kind.is_resource_failure() {
         report.all_nodes().count()

@@ -30,6 +30,7 @@ pub(super) fn of_outcome(outcome: &Outcome<'_>, node: Option<&str>, detail: Deta
     } else {
         ""
     };
+
     for alike in changes.chunk_by(|one, other| one.kind == other.kind) {
         for mut change in of_effects(alike, node, detail, true) {
             // A cause explains another line, and is not something that happens.
@@ -39,6 +40,7 @@ pub(super) fn of_outcome(outcome: &Outcome<'_>, node: Option<&str>, detail: Deta
             lines.push(change);
         }
     }
+
     if changes.is_empty() && outcome.doubt.is_none() && !is_ignored {
         lines.push(nothing_moves());
     }
@@ -69,6 +71,7 @@ fn possible_results(outcome: &Outcome<'_>, node: Option<&str>, detail: Detail) -
         results.truncate(MAX_POSSIBLE);
     }
     let has_conditions = results.iter().any(|it| it.condition.is_some());
+
     let mut lines = Vec::new();
     for (at, result) in results.iter().enumerate() {
         let mut own = of_effects(&result.effects, node, detail, false);
@@ -82,6 +85,7 @@ fn possible_results(outcome: &Outcome<'_>, node: Option<&str>, detail: Detail) -
             let word = if at == 0 { "either " } else { "or " };
             own[0].text.insert_str(0, word);
         }
+
         for line in &mut own[1..] {
             line.is_nested = true;
             if !has_conditions {
@@ -90,6 +94,7 @@ fn possible_results(outcome: &Outcome<'_>, node: Option<&str>, detail: Detail) -
         }
         lines.extend(own);
     }
+
     let more = outcome.possible.len() - results.len();
     if more > 0 {
         let text = format!("or {}", count(more, "other result"));
@@ -113,6 +118,7 @@ pub(super) fn of_effects(
         if detail == Detail::Short && places.len() > MAX_PLACES {
             places = vec![(Place::Unnamed, alike)];
         }
+
         for (place, effects) in places {
             let names: Vec<_> = group_by(effects, |it| it.resource)
                 .into_iter()

@@ -22,6 +22,7 @@ pub(super) fn after(report: &DrillReport, event: &PlayedEvent, detail: Detail) -
     if let Some(reason) = &event.reason {
         return vec![Row::remark(Line::unknown(reason))];
     }
+
     let mut rows = rows(report, &event.placement, detail);
     let mut remarks: Vec<_> = report.unstarted.iter().map(why_not_started).collect();
     let limit = if detail == Detail::Short {
@@ -63,6 +64,7 @@ pub(super) fn after(report: &DrillReport, event: &PlayedEvent, detail: Detail) -
         }
         remarks.extend(alternative_promotion(report, event, service, members[0]));
     }
+
     rows.extend(remarks.into_iter().map(Row::remark));
     rows
 }
@@ -74,6 +76,7 @@ pub(super) fn rows(report: &DrillReport, placement: &[PlacedInstance], detail: D
         on_nodes: vec![(Vec::new(), Vec::new()); report.all_nodes().count()],
         ..ServicesByNode::default()
     };
+
     for service in &report.services {
         for part in split_service(service, &places, &places) {
             if part.after.is_empty() {
@@ -85,6 +88,7 @@ pub(super) fn rows(report: &DrillReport, placement: &[PlacedInstance], detail: D
             }
         }
     }
+
     let blocked = placement.iter().filter(|it| it.is_blocked);
     found.blocked = blocked
         .filter_map(|it| Some(format!("{} on {}", it.resource, it.machine()?)))
@@ -185,9 +189,11 @@ impl ServicesByNode<'_> {
             self.everywhere.extend(names().map(promoted));
             return;
         }
+
         if is_everywhere {
             self.everywhere.extend(names().map(str::to_owned));
         }
+
         for (role, (first, others)) in roles.iter().zip(&mut self.on_nodes) {
             match role {
                 Some(Role::Promoted) => first.extend(names().map(promoted)),
@@ -240,6 +246,7 @@ impl ServicesByNode<'_> {
             rows.push(Row::remark(Line::new(hint, Style::Faint)));
             return rows;
         }
+
         for (node, (mut services, others)) in report.all_nodes().zip(self.on_nodes) {
             services.extend(others);
             if services.is_empty() && self.everywhere.is_empty() {

@@ -95,6 +95,7 @@ fn effect_line(rows: &[&EventRow<'_>], kind: Kind) -> Line {
         let resources: BTreeSet<_> = effects.map(|it| it.resource).collect();
         (fewest, most) = (fewest.min(resources.len()), most.max(resources.len()));
     }
+
     let place = match places.first() {
         Some(place) if places.len() == 1 && kind.is_change() => *place,
         _ => Place::Unnamed,

@@ -37,6 +37,7 @@ pub fn scores_table(
         add_paragraph(&mut page, scores, Style::Normal);
         page.blank_line();
     }
+
     for (at, scores) in report.scores.iter().take(MAX_RESOURCES).enumerate() {
         if at > 0 {
             page.blank_line();
@@ -50,6 +51,7 @@ pub fn scores_table(
             add_paragraph(&mut page, &message, Style::Doubtful);
             continue;
         }
+
         let heading = if scores.is_down {
             format!("{resource} stays down")
         } else {
@@ -60,6 +62,7 @@ pub fn scores_table(
         let labels = label_width(&page, rows.iter());
         add_rows(&mut page, &rows, 0, labels);
     }
+
     if let Some(next) = report.scores.get(MAX_RESOURCES) {
         let more = count(report.scores.len() - MAX_RESOURCES, "more resource");
         let next = name(&next.resource);
@@ -123,6 +126,7 @@ fn explain_score(node: &NodeScores) -> Vec<String> {
     if parts.is_empty() {
         return vec![score];
     }
+
     let is_sum = parts
         .iter()
         .any(|(_, part)| ![0, node.score].contains(part));
@@ -131,6 +135,7 @@ fn explain_score(node: &NodeScores) -> Vec<String> {
         lines[0].insert_str(0, &format!("{score}: "));
         return lines;
     }
+
     let parts = parts.iter().map(|(words, part)| match part {
         0 => line(words),
         1.. => format!("+{}: {}", format_score(*part), line(words)),

@@ -12,6 +12,7 @@ impl FencingReport {
         if secrets.is_empty() {
             return;
         }
+
         // Every device repeats the same node names, so cache the redacted form of each text (`None` if unchanged).
         let mut known: HashMap<String, Option<String>> = HashMap::new();
         let mut hidden = Vec::new();
@@ -31,6 +32,7 @@ impl FencingReport {
         });
         // Apply the replacements in an order that does not depend on the document.
         hidden.sort_unstable();
+
         // Weaknesses are sentences, in which only the names come from the document.
         let weaknesses = self.nodes.iter_mut().flat_map(|node| &mut node.weaknesses);
         for weakness in weaknesses {
@@ -53,6 +55,7 @@ impl FencingReport {
                 .filter_map(|weakness| weakness.endpoint.as_mut());
             endpoints.filter_map(endpoint_host).for_each(&mut *visit);
         }
+
         self.idle
             .iter_mut()
             .flat_map(idle_device_strings)

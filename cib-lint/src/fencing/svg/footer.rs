@@ -97,6 +97,7 @@ fn weaknesses(report: &FencingReport) -> Vec<(String, String)> {
             }
         }
     }
+
     let entries = found.iter().map(|(text, nodes)| {
         let affected = if nodes.len() > 1 && nodes.len() == report.nodes.len() {
             "every node".to_owned()

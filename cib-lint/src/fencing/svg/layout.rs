@@ -79,6 +79,7 @@ impl Layout {
                 own.push(at);
             }
         }
+
         let mut top = top;
         for node in rows(graph) {
             let Some(own) = own.get(node) else { continue };
@@ -87,6 +88,7 @@ impl Layout {
             let devices = (BOX_HEIGHT + INNER_GAP) * to_i64(own.len()) - INNER_GAP;
             let slot = height.max(devices);
             set_span(&mut self.nodes, node, top + (slot - height) / 2, height);
+
             let mut beside = top + (slot - devices) / 2;
             for device in own {
                 set_span(&mut self.devices, *device, beside, BOX_HEIGHT);
@@ -121,6 +123,7 @@ impl Layout {
                 height: BOX_HEIGHT,
             }
         });
+
         let wanted: Vec<PreferredPosition> = wanted.collect();
         for (at, span) in resolve_overlaps(wanted, beneath.unwrap_or(top)) {
             set_span(&mut self.devices, at, span.top, span.height);
@@ -159,6 +162,7 @@ impl Layout {
                 BOX_HEIGHT.max(ENDPOINT_PORT_SPACING * to_i64(endpoint.devices.len()))
             },
         });
+
         for (at, span) in resolve_overlaps(wanted.collect(), top) {
             set_span(&mut self.endpoints, at, span.top, span.height);
         }
@@ -206,6 +210,7 @@ fn resolve_overlaps(mut wanted: Vec<PreferredPosition>, top: i64) -> Vec<(usize,
         Ordering::Equal => a.at.cmp(&b.at),
         order => order,
     });
+
     // After subtracting the height of all earlier boxes, the positions must not decrease.
     let mut above = 0;
     let mut pools: Vec<(i64, i64, usize)> = Vec::new();
@@ -217,6 +222,7 @@ fn resolve_overlaps(mut wanted: Vec<PreferredPosition>, top: i64) -> Vec<(usize,
         }
         pools.push(pool);
     }
+
     let shifts = pools
         .into_iter()
         .flat_map(|(sum, count, boxes)| std::iter::repeat_n(sum / count, boxes));
@@ -295,6 +301,7 @@ mod tests {
                 <nvpair id="e{at}" name="ip" value="pdu{host}"/></instance_attributes></primitive>"#
             );
         }
+
         format!(
             "<cib><configuration><nodes>{nodes}</nodes><resources>{devices}</resources></configuration></cib>"
         )
@@ -307,6 +314,7 @@ mod tests {
             let parsed = parse(&source).unwrap();
             let report =
                 FencingReport::new(&Cluster::new(&parsed, None), &Companions::default()).unwrap();
+
             let layout = Layout::new(&Graph::new(&report), 140);
             for column in [&layout.nodes, &layout.devices, &layout.endpoints] {
                 let mut column = column.clone();

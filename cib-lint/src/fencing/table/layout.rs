@@ -75,6 +75,7 @@ impl Widths {
         if total(&minimums) > width {
             (columns[last], minimums[last]) = (0, 0);
         }
+
         while total(&columns) > width {
             let shrinkable = columns
                 .iter_mut()
@@ -85,6 +86,7 @@ impl Widths {
                 None => break,
             }
         }
+
         Self {
             columns,
             line: width,
@@ -124,6 +126,7 @@ impl Widths {
                 }
             }
         }
+
         self.place(&mut lines, 0, 0, &block.name);
         let mut above = 0;
         for cell in &block.weak_points {

@@ -40,6 +40,7 @@ pub(super) fn choose(texts: &[DecodedFile], marks: &NodeMarkers) -> Vec<ChosenCi
             candidate.at,
         )
     });
+
     let (whole, broken): (Vec<_>, Vec<_>) = candidates.iter().partition(|it| it.content.is_some());
     // The first CIB of each cluster is its best one.
     let mut clusters: Vec<Vec<&Candidate<'_>>> = Vec::new();
@@ -49,6 +50,7 @@ pub(super) fn choose(texts: &[DecodedFile], marks: &NodeMarkers) -> Vec<ChosenCi
             None => clusters.push(vec![candidate]),
         }
     }
+
     clusters.sort_by_key(|cluster| cluster[0].at);
     let choices = clusters.iter().map(|cluster| ChosenCib {
         cib: cluster[0].at,
@@ -113,6 +115,7 @@ fn notes(cluster: &[&Candidate<'_>], has_broken: bool) -> Vec<Note> {
         "checked `{}`: {state}",
         plain(chosen.name)
     ))];
+
     // The best CIB of each node.
     let mut of_nodes = BTreeMap::new();
     for candidate in cluster
@@ -121,6 +124,7 @@ fn notes(cluster: &[&Candidate<'_>], has_broken: bool) -> Vec<Note> {
     {
         of_nodes.entry(candidate.folder).or_insert(candidate);
     }
+
     let versions = of_nodes.values().filter(|it| it.epoch() != chosen.epoch());
     notes.extend(versions.map(|other| {
         Note::OtherVersion(NotChecked::new(

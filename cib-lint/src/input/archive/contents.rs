@@ -120,12 +120,14 @@ impl Contents {
             self.add_omission(Omission::TooLarge(path));
             return Ok(());
         }
+
         // Asking for one more byte makes a zip archive verify its checksum.
         let rest = size - bytes.len() as u64 + 1;
         file.take(rest).read_to_end(&mut bytes)?;
         if bytes.len() as u64 != size {
             return Err(io::ErrorKind::UnexpectedEof.into());
         }
+
         self.add(
             Member {
                 path,

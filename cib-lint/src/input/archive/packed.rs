@@ -153,11 +153,13 @@ impl Unpacker<'_> {
             }
             return Ok(());
         };
+
         let contents = &mut listing.contents;
         let Some(path) = path else {
             contents.add_omission(Omission::Outside(entry.path));
             return Ok(());
         };
+
         let target = match entry.kind {
             Kind::HardLink(target) => normalize_path(&target),
             Kind::SymbolicLink(target) if target.starts_with('/') => None,
@@ -282,6 +284,7 @@ mod tests {
         archive
             .append_data(&mut header, "0/cib.xml", &[b'x'; 10_000][..])
             .unwrap();
+
         for node in 1..50 {
             let mut header = tar::Header::new_gnu();
             header.set_entry_type(tar::EntryType::Link);
@@ -290,6 +293,7 @@ mod tests {
                 .append_link(&mut header, format!("{node}/cib.xml"), "0/cib.xml")
                 .unwrap();
         }
+
         let (paths, omissions) = read(32 * 50_000, &archive.into_inner().unwrap());
         assert!(paths.len() <= 5, "{paths:?}");
         assert!(

@@ -56,6 +56,7 @@ impl DecodedFiles {
                 _ => configurations.push(member),
             }
         }
+
         for member in configurations {
             let name = name(&member.path);
             if member.role == Role::Supportconfig {
@@ -65,6 +66,7 @@ impl DecodedFiles {
                 files.add_member(member, &name, &mut budget);
             }
         }
+
         files.demote_earlier_reports();
         files.assign_corosync_releases();
         files
@@ -124,6 +126,7 @@ impl DecodedFiles {
                 source,
             });
         }
+
         if parts.next().is_some() {
             let message = format!(
                 "{} has too many configurations; split it",

@@ -61,11 +61,13 @@ impl Directives {
             let message = "no element follows this comment: it allows nothing";
             return self.report_invalid(whole, message, "move the comment before the element");
         };
+
         let reason = reason.split_whitespace().collect::<Vec<_>>().join(" ");
         if reason.is_empty() {
             let message = "this comment gives no reason: it allows nothing";
             return self.report_invalid(whole, message, "write the reason after the `)`");
         }
+
         let own = known.iter().copied();
         for name in rules.split(',').map(str::trim) {
             let place = span_of(source, name);
@@ -80,6 +82,7 @@ impl Directives {
                 });
                 continue;
             }
+
             let help = match suggest(
                 name,
                 cib_rules::ALL

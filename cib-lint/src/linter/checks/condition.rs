@@ -53,6 +53,7 @@ impl Condition {
                 None => reading.gap.map_or(Verdict::Pass, Verdict::Unknown),
             };
         }
+
         let mut results: Vec<_> = values.iter().map(|it| self.accepts(it)).collect();
         if values.last().is_none_or(|it| it.rule.is_some()) {
             let needs_value =
@@ -106,6 +107,7 @@ impl Condition {
         {
             return Ok(false);
         }
+
         Ok(
             (self.like.is_empty() || self.like.iter().any(|it| it.matches(text)))
                 && !self.not_like.iter().any(|it| it.matches(text))
@@ -144,6 +146,7 @@ impl Condition {
                 (!patterns.is_empty()).then(|| format!("{lead} {}", patterns.join(" or "))),
             );
         }
+
         phrases.extend(
             self.matches
                 .iter()

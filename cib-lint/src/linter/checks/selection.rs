@@ -71,6 +71,7 @@ impl Selection {
             "level" => (&model.levels, is_whole),
             _ => (&model.resources, cluster.knows_resources()),
         };
+
         let mut selected = Selected::default();
         for object in all {
             let filters = filters.iter().filter(|it| it.setting.is_of_object());
@@ -81,6 +82,7 @@ impl Selection {
                 Err(reason) => selected.undecided.push(reason),
             }
         }
+
         selected.gap = (!is_complete).then(|| format!("the input may lack some {}s", self.family));
         selected
     }

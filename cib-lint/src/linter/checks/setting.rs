@@ -124,6 +124,7 @@ impl Setting {
             let span = set.map_or(input.cluster.root_tag, |it| it.place.tag);
             return vec![Reading::of(quote_value(name) + place, values, name, span)];
         };
+
         let label = format!("{} of {}", quote_value(name), quote_value(object.id));
         let read = |values| Reading::of(label.clone(), values, name, object.span);
         match self.section {
@@ -184,6 +185,7 @@ impl Setting {
                 readings.push(reading);
             }
         }
+
         if readings.is_empty() {
             let gap = Some("is in `corosync.conf`, which is not among the files");
             readings.push(Reading {

@@ -125,6 +125,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
             }
             return effect;
         };
+
         self.previews_left = left;
         let judge = |trial: &Trial<'_, '_, '_>| {
             let effect = trial.effect();

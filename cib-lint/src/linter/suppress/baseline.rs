@@ -103,6 +103,7 @@ impl Baseline {
             is_fresh: true,
             ..Self::default()
         };
+
         let mut by_main_file = HashMap::default();
         for (at, file) in report.files.iter().enumerate() {
             let origin = origins.get(at);
@@ -116,6 +117,7 @@ impl Baseline {
                 baseline.clusters.len() - 1
             });
             baseline.clusters[cluster].files.push(file.name.clone());
+
             for finding in &file.findings {
                 let known = baseline
                     .known
@@ -157,6 +159,7 @@ impl Baseline {
                 };
                 known.extend(file.findings.extract_if(.., matches));
             }
+
             if let Some(origin) = origin
                 && self.lacks_consequences
             {
@@ -180,6 +183,7 @@ impl Baseline {
                 unpaired.push(at);
             }
         }
+
         review.pass_accepted_commands();
         unpaired
     }
@@ -197,6 +201,7 @@ impl Baseline {
         else {
             return false;
         };
+
         let current = KnownFinding::new(finding, origin);
         let same = known.iter().position(|known| {
             if is_exact {

@@ -167,6 +167,7 @@ impl Review {
         if rules.nth(1).is_none() || self.is_complete() {
             return;
         }
+
         let files = self.report.files.iter();
         let open: HashSet<_> = files
             .flat_map(|file| {
@@ -177,6 +178,7 @@ impl Review {
                 findings.map(|it| (&*file.name, Some(it.primary.start.line)))
             })
             .collect();
+
         for entry in self
             .not_checked
             .iter_mut()
@@ -198,16 +200,19 @@ impl Review {
             }));
         let unused: HashSet<_> = other.unused.into_iter().collect();
         self.unused.retain(|at| unused.contains(at));
+
         for mut entry in other.not_checked {
             entry.main_file = entry.main_file.map(|file| file + files);
             self.not_checked.push(entry);
         }
+
         self.origins
             .extend((self.origins.len()..files).map(Origin::new));
         for mut origin in other.origins {
             origin.main_file += files;
             self.origins.push(origin);
         }
+
         self.upgrades.extend(other.upgrades);
         self.rolling_upgrades.extend(other.rolling_upgrades);
         self.known += other.known;
@@ -262,6 +267,7 @@ impl Linter {
         for finding in report.files.iter_mut().flat_map(|file| &mut file.findings) {
             self.override_severity(finding);
         }
+
         let mut filter = AllowFilter::new(&self.config().allows, Secrets::of(sources));
         for (at, (source, origin)) in sources.iter().zip(&mut review.origins).enumerate() {
             if let Some(file) = report.files.get(at).filter(|_| !self.is_brief()) {
@@ -273,6 +279,7 @@ impl Linter {
                 origin.records.close(&allowed.finding, State::Accepted);
             }
         }
+
         let runs = |allow: &Allow| self.is_enabled(allow.rule.id);
         let unused = self
             .config()
@@ -337,6 +344,7 @@ impl<'c> AllowFilter<'c> {
         let Some(report) = report.files.get_mut(file) else {
             return;
         };
+
         let mut used = vec![false; allows.len()];
         if !allows.is_empty() || !self.allows.is_empty() {
             let found = std::mem::take(&mut report.findings).into_iter();
@@ -361,6 +369,7 @@ impl<'c> AllowFilter<'c> {
         if mistakes.is_empty() || !linter.is_enabled(rule.id) {
             return;
         }
+
         for mistake in mistakes {
             let mut finding = ReportedFinding::new(rule, mistake, &self.secrets, source, |_| None);
             linter.override_severity(&mut finding);
@@ -368,6 +377,7 @@ impl<'c> AllowFilter<'c> {
             let to_do = self.accept_or_return(file, finding, reason);
             report.findings.extend(to_do);
         }
+
         report
             .findings
             .sort_by_key(|finding| (finding.primary.span, finding.rule.id));
@@ -383,6 +393,7 @@ impl<'c> AllowFilter<'c> {
         let Some(reason) = reason else {
             return Some(finding);
         };
+
         // A handwritten reason may contain a password, including one from the file.
         let mut reason = MaskedText::of(&SourceFile::new("", reason))
             .text()

@@ -54,6 +54,7 @@ pub(crate) fn rows(review: &Review, fragments: &Fragments) -> Vec<Row> {
             .iter()
             .filter(|result| result.check == check)
             .collect();
+
         for new in rows_of_check(review, &own, fragments) {
             let is_alike = |row: &&mut Row| match row.outcome.status {
                 Status::Passed => new.outcome.status == Status::Passed,
@@ -68,6 +69,7 @@ pub(crate) fn rows(review: &Review, fragments: &Fragments) -> Vec<Row> {
             }
         }
     }
+
     rows.sort_by_key(|row| row.outcome.status);
     rows
 }
@@ -79,12 +81,14 @@ fn rows_of_check(review: &Review, results: &[&CoreResult], fragments: &Fragments
         all.filter(|result| result.outcome.status == status && !fragments.cover_result(result))
             .collect()
     };
+
     let mut rows = Vec::new();
     for status in [Status::Failed, Status::NotChecked, Status::NotSelected] {
         let some = with_status(status);
         let Some(mut row) = common_row(&some) else {
             continue;
         };
+
         if some.len() < results.len() {
             let files = some
                 .iter()
@@ -93,6 +97,7 @@ fn rows_of_check(review: &Review, results: &[&CoreResult], fragments: &Fragments
         }
         rows.push(row);
     }
+
     if rows.is_empty() && !results.iter().any(|result| fragments.cover_result(result)) {
         rows.extend(common_row(&with_status(Status::Passed)).or_else(|| common_row(results)));
     }

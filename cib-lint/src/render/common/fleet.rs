@@ -26,12 +26,14 @@ pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
     if clusters.len() < 2 {
         return Vec::new();
     }
+
     let mut by_cluster: Vec<Vec<Problem<'_>>> = review.origins.iter().map(|_| Vec::new()).collect();
     for problem in problems(&review.report, &review.origins) {
         if let Some(origin) = review.origins.get(problem.first.file) {
             by_cluster[origin.main_file].push(problem);
         }
     }
+
     let mut rows = Vec::new();
     for at in clusters {
         let origin = &review.origins[at];
@@ -63,6 +65,7 @@ pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
             row,
         ));
     }
+
     rows.sort();
     rows.into_iter().map(|(_, row)| row).collect()
 }

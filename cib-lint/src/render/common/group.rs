@@ -21,6 +21,7 @@ pub(super) fn merge_by_key<T, K: Hash + Eq>(
         firsts.push(first);
         counts[first] += 1;
     }
+
     let mut kept: Vec<Option<T>> = items.into_iter().map(Some).collect();
     for (at, first) in firsts.into_iter().enumerate() {
         if first < at

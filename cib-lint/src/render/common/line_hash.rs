@@ -65,6 +65,7 @@ fn units(text: &str, masked: &str) -> Vec<CodeUnit> {
         if matches!(character, ' ' | '\t') || is_second_half {
             continue;
         }
+
         let is_secret = text.as_bytes()[at] != masked.as_bytes()[at];
         let counted = if character == '\r' { '\n' } else { character };
         let values = counted.encode_utf16(&mut [0; 2]).to_vec();
@@ -74,6 +75,7 @@ fn units(text: &str, masked: &str) -> Vec<CodeUnit> {
                 .map(|value| CodeUnit { value, is_secret }),
         );
     }
+
     units.push(CodeUnit {
         value: END,
         is_secret: false,

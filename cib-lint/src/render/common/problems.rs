@@ -64,6 +64,7 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
             });
         }
     }
+
     let cause_of = |at: &usize| index.get(&causes[*at]?).copied();
     for (at, entry) in entries.iter_mut().enumerate() {
         entry.cause = iter::successors(cause_of(&at), cause_of).last();
@@ -176,10 +177,12 @@ pub(crate) fn by_urgency(mut problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
             problem.severity == Severity::Info,
         )
     };
+
     let mut first = HashMap::default();
     for (at, problem) in problems.iter().enumerate() {
         first.entry(value(problem)).or_insert(at);
     }
+
     problems.sort_by_cached_key(|problem| first[&value(problem)]);
     if let Some(at) = problems
         .iter()

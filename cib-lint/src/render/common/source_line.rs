@@ -47,6 +47,7 @@ impl DisplayLine {
         if let Some(last) = ranges.last_mut() {
             last.end = offset_after(text, last.end, extra, line.end);
         }
+
         let mut shown = String::new();
         let mut pieces = Vec::new();
         let mut end = line.start;
@@ -59,6 +60,7 @@ impl DisplayLine {
             shown.extend(printable_chars(&text[source.clone()]));
             pieces.push(Segment { source, shown: at });
         }
+
         if end < line.end {
             shown.push(ELLIPSIS);
         }
@@ -117,6 +119,7 @@ fn visible_ranges(
         let head = line.start..to(line.start, 4 * reach, line.end);
         return vec![head];
     }
+
     let ends = labels.iter().flat_map(|label| {
         // The text before a value has its name, so it gets more room than the text after it.
         let start = from(label.start, 2 * reach)..to(label.start, 3 * reach + MIN_END, label.end);

@@ -77,6 +77,7 @@ impl<'a> Excerpts<'a> {
         for place in places {
             by_line.entry(place.start.line).or_default().push(place);
         }
+
         let digits = by_line.keys().last().map_or(1, |it| it.to_string().len());
         let room = self.width.saturating_sub(digits + MARGIN);
         let indent = " ".repeat(digits + 2);
@@ -86,6 +87,7 @@ impl<'a> Excerpts<'a> {
             "{indent}╭─[{name}:{}:{}]",
             start.line, start.column
         )];
+
         for (number, places) in by_line {
             let line = masked.map(source.line_span(places[0].span.start()).range());
             let text = masked.text();
@@ -97,6 +99,7 @@ impl<'a> Excerpts<'a> {
                     .filter_map(|it| fit(text, &line, it, room, 0))
                     .collect()
             };
+
             for (shown, labels) in
                 fit(text, &line, &labels, room, 4).map_or_else(each, |it| vec![it])
             {
@@ -105,6 +108,7 @@ impl<'a> Excerpts<'a> {
                 lines.extend(underlines.map(|it| format!("{indent}·{it}")));
             }
         }
+
         lines.push(format!("{indent}╰────"));
         lines
     }

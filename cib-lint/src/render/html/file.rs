@@ -47,6 +47,7 @@ impl<'r> Files<'r> {
             .zip(sources)
             .enumerate()
             .map(|(at, (report, source))| File::new(at, report, source));
+
         let mut files = Self {
             files: files.collect(),
         };
@@ -87,6 +88,7 @@ impl<'r> Files<'r> {
         let Some(file) = self.files.get(file_index) else {
             return html! {};
         };
+
         let own = finding.primary.start.line.min(file.last);
         let near = own.saturating_sub(CONTEXT_LINES).max(1)..=(own + CONTEXT_LINES).min(file.last);
         html! {

@@ -42,6 +42,7 @@ pub(super) fn areas(review: &Review) -> Markup {
     if review.is_complete() {
         areas.extend(review.origins.iter().flat_map(|origin| &origin.areas));
     }
+
     for record in review
         .origins
         .iter()
@@ -51,6 +52,7 @@ pub(super) fn areas(review: &Review) -> Markup {
             areas.remove(&record.rule.area);
         }
     }
+
     let rules_in = |area| {
         review
             .report

@@ -56,6 +56,7 @@ pub(crate) fn notes(entries: &[NotChecked]) -> Vec<Note<'_>> {
         Cause::Assumed,
         Cause::Check,
     ];
+
     let mut all = Vec::new();
     for cause in causes {
         let mut notes: Vec<Note<'_>> = Vec::new();

@@ -24,6 +24,7 @@ pub(crate) fn entries(
             ..NotChecked::new(Cause::Syntax, file, message)
         });
     }
+
     let doubts = play
         .doubts
         .iter()
@@ -46,6 +47,7 @@ pub(crate) fn entries(
     } else {
         operations(translation)
     };
+
     for (tasks, topic, lead) in [
         (
             &play.unfollowed[..],
@@ -94,6 +96,7 @@ fn task_entry(
             source.position(task.start()).line - source.position(file.start()).line + 1
         ));
     }
+
     (!tasks.is_empty()).then(|| {
         NotChecked::new(
             Cause::Excerpt,

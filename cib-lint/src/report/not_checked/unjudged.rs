@@ -75,6 +75,7 @@ pub(crate) fn unseen_nodes(
             }
         }
     }
+
     let message = format!(
         "the fencing of {}, which only corosync.conf lists",
         list(&names)
@@ -161,10 +162,12 @@ pub(crate) fn variables(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked>
     if !cluster.parsed().is_script {
         return None;
     }
+
     let mut settings: Vec<_> = facts::cluster_options()
         .iter()
         .filter_map(|option| cluster.option(option.name))
         .collect();
+
     for device in cluster.fence_devices() {
         settings.extend(
             cluster
@@ -173,6 +176,7 @@ pub(crate) fn variables(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked>
                 .filter(|setting| !facts::is_secret(setting.name)),
         );
     }
+
     let names: BTreeSet<_> = settings
         .into_iter()
         .filter(Setting::is_hidden)
@@ -197,6 +201,7 @@ pub(crate) fn operations(source: &SourceFile, translation: &Translation) -> Opti
     if sets_up_cluster(translation) {
         return None;
     }
+
     let calls = cib_model::internal::operations(translation);
     let lines: BTreeSet<_> = calls
         .iter()

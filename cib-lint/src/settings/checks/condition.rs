@@ -33,6 +33,7 @@ pub(super) fn read(entry: Entry<'_>, known: &Known) -> Result<Condition, Mistake
     } else {
         expectation.one_of = values(entry)?;
     }
+
     for part in entry.entries().unwrap_or_default() {
         match part.key() {
             "is" | "one-of" => expectation.one_of.extend(values(part)?),
@@ -57,6 +58,7 @@ pub(super) fn read(entry: Entry<'_>, known: &Known) -> Result<Condition, Mistake
             _ => drop(part.flag()?),
         }
     }
+
     let range = expectation.min.as_ref().zip(expectation.max.as_ref());
     let kinds = [known.kind.unwrap_or(ValueType::Number), ValueType::Duration];
     if range.and_then(|(min, max)| kinds.iter().find_map(|it| it.compare(min, max)))
@@ -64,6 +66,7 @@ pub(super) fn read(entry: Entry<'_>, known: &Known) -> Result<Condition, Mistake
     {
         return Err(entry.mistake("`min` is greater than `max`"));
     }
+
     let patterns = condition
         .like
         .iter()
@@ -108,6 +111,7 @@ fn value(entry: Entry<'_>, known: &Known) -> Result<String, Mistake> {
     if !known.values.is_empty() && !known.values.iter().any(|it| kind.equals(it, &text)) {
         return Err(entry.mistake(unknown_name("value", &text, known.values.iter().copied())));
     }
+
     let is_number = ValueType::Number.parse(&text).is_some();
     let (is_literal, expected) = match kind {
         ValueType::Boolean => (true, "`true` or `false`"),

@@ -88,6 +88,7 @@ pub(super) fn look_up(setting: &Setting, selection: Option<&Selection>) -> Resul
             if !all.clone().any(|it| it == name) {
                 return Err(unknown_name("key", name, all));
             }
+
             let kinds = ["Mandatory", "Optional", "Serialize"]
                 .into_iter()
                 .filter(|_| name == "kind");
@@ -117,9 +118,11 @@ fn check_parameter(name: &str, selection: &Selection) -> Result<(), String> {
         {
             return Ok(());
         }
+
         all.sort_unstable();
         all.dedup();
     }
+
     if all.is_empty() {
         return Ok(());
     }
@@ -136,6 +139,7 @@ pub(super) fn check_agents(entry: Entry<'_>) -> Result<(), Mistake> {
         if name.starts_with('*') || known().any(|it| matches_agent(&pattern, it)) {
             continue;
         }
+
         let parts = || known().filter_map(|it| it.rsplit_once(':'));
         let of_prefix = || {
             let (prefix, rest) = name.rsplit_once(':')?;

@@ -26,6 +26,7 @@ pub(super) fn read(table: Entry<'_>) -> Result<Vec<ProfileOverride>, Mistake> {
     table.reject_other_keys(&KEYS)?;
     let reason = table.required("reason")?.prose()?;
     let of = table.get("of").map(Entry::text).transpose()?;
+
     let mut overrides = Vec::new();
     for (setting, entry) in requirements::settings(table)? {
         let topic = match setting.section {
@@ -55,6 +56,7 @@ pub(super) fn read(table: Entry<'_>) -> Result<Vec<ProfileOverride>, Mistake> {
                 "no profile has a value for {key}{of}; write a `[[check]]` instead"
             )));
         };
+
         entry
             .is_table()
             .then(|| entry.reject_other_keys(&["is", "one-of", "min", "max"]))
@@ -66,6 +68,7 @@ pub(super) fn read(table: Entry<'_>) -> Result<Vec<ProfileOverride>, Mistake> {
         new.expectation = condition::read(entry, &known)?.expectation;
         overrides.push(new);
     }
+
     if overrides.is_empty() {
         return Err(table.mistake("the override names no setting"));
     }

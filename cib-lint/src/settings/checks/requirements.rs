@@ -41,6 +41,7 @@ pub(super) fn read(
             if let Some(kind) = selection.kinds.iter().find(|it| !has_setting(it)) {
                 return Err(entry.key_mistake(format!("a {kind} has no `{}`", key(&setting))));
             }
+
             if setting.section == Section::Count {
                 selection.family.clone_into(&mut setting.name);
                 entry
@@ -76,6 +77,7 @@ pub(super) fn settings(table: Entry<'_>) -> Result<Vec<(Setting, Entry<'_>)>, Mi
         let Some(entry) = table.get(key) else {
             continue;
         };
+
         let setting = |name: &str| Setting {
             section,
             name: name.to_owned(),
@@ -90,6 +92,7 @@ pub(super) fn settings(table: Entry<'_>) -> Result<Vec<(Setting, Entry<'_>)>, Mi
                     .into_iter()
                     .map(|it| (it.key().to_owned(), it))
                     .collect();
+
                 while let Some((path, entry)) = open.pop() {
                     let is_section = facts::corosync_section(&path).is_some()
                         || (entry.is_table() && !is_condition(entry) && !is_key(&path));
@@ -118,6 +121,7 @@ pub(super) fn settings(table: Entry<'_>) -> Result<Vec<(Setting, Entry<'_>)>, Mi
             ),
         }
     }
+
     found.sort_by_key(|(_, entry)| entry.span().start);
     Ok(found)
 }
@@ -148,6 +152,7 @@ fn operation_settings(
         })?;
         return Ok(vec![(setting, operation)]);
     }
+
     let fields = operation.entries()?.into_iter();
     Ok(fields
         .map(|field| {

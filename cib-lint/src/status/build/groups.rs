@@ -24,6 +24,7 @@ pub(super) fn by_root_cause<'v>(
             }
         }
     }
+
     let mut children = vec![Vec::new(); diagnoses.len()];
     let mut roots = Vec::new();
     for index in (0..diagnoses.len()).filter(|it| is_kept[*it]) {
@@ -31,6 +32,7 @@ pub(super) fn by_root_cause<'v>(
             .map_or(&mut roots, |it| &mut children[it])
             .push(index);
     }
+
     let groups = roots.into_iter().map(|root| {
         let mut group = Vec::new();
         let mut stack = vec![root];
@@ -63,6 +65,7 @@ fn parents(diagnoses: &mut [Diagnosis<'_>]) -> Vec<Option<usize>> {
             main.entry(diagnosis.subject.clone()).or_insert(index);
         }
     }
+
     let mut parents = vec![None; diagnoses.len()];
     // For each diagnosis, one that is closer to the root of its tree.
     let mut above: Vec<_> = (0..diagnoses.len()).collect();
@@ -81,11 +84,13 @@ fn parents(diagnoses: &mut [Diagnosis<'_>]) -> Vec<Option<usize>> {
         let Some(parent) = origin.or_else(shared) else {
             continue;
         };
+
         let mut root = parent;
         while above[root] != root {
             above[root] = above[above[root]];
             root = above[root];
         }
+
         if root != index {
             (parents[index], above[index]) = (Some(parent), root);
             if origin.is_none() {

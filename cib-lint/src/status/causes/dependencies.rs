@@ -48,6 +48,7 @@ impl<'v> Dependencies<'v> {
                 span: pair.colocation.place.tag,
             });
         }
+
         let orderings = snapshot.cluster.orderings().into_iter();
         for ordering in orderings.filter(|it| it.kind == OrderKind::Mandatory) {
             let first: Vec<_> = ordering
@@ -61,6 +62,7 @@ impl<'v> Dependencies<'v> {
             } else {
                 first.len().max(1)
             };
+
             for then in ordering.then.iter().filter(|it| it.action.is_upward()) {
                 let own = all.entry(then.resource.number()).or_default();
                 own.extend(first.chunks(size).map(|any_of| Dependency {
@@ -111,12 +113,14 @@ impl<'v> Dependencies<'v> {
         {
             return Some(explanation);
         }
+
         let ancestry = snapshot.ancestry(service.resource);
         let mut dependencies = ancestry.filter_map(|it| self.0.get(&it.number())).flatten();
         dependencies.find_map(|dependency| {
             if dependency.is_for_promotion != is_for_promotion {
                 return None;
             }
+
             let missing = dependency.any_of.iter().map(|(resource, is_promoted)| {
                 let mut services = snapshot.services_in(resource).into_iter();
                 let missing = services.find(|it| !is_ready(*it, *is_promoted))?;

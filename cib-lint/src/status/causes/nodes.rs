@@ -49,6 +49,7 @@ impl<'v> Investigator<'_, 'v> {
         ) {
             return location;
         }
+
         let has_failed = service.has_failed_on(node);
         let forced_standby = self.snapshot.failures.iter().find(|failed| {
             node.is_named(failed.node)
@@ -92,6 +93,7 @@ impl<'v> Investigator<'_, 'v> {
         if placement.is_allowed() != Some(false) {
             return None;
         }
+
         let negative = placement
             .reasons
             .iter()
@@ -115,6 +117,7 @@ impl<'v> Investigator<'_, 'v> {
         if is_manual(location) {
             return Some(Obstacle::Ban(location));
         }
+
         self.attribute_obstacle(location, node)
             .or(Some(Obstacle::Constraint(location)))
     }
@@ -130,6 +133,7 @@ impl<'v> Investigator<'_, 'v> {
         for rule in &location.rules {
             add_attributes(cluster.resolved_rule(rule), &mut names);
         }
+
         names.into_iter().find_map(|name| {
             let state = match cluster.recorded_attribute(node, name) {
                 // A permanent attribute that other nodes have assigns roles to nodes, like a plain constraint.
@@ -164,6 +168,7 @@ impl<'v> Investigator<'_, 'v> {
             Ok(scores) => (scores, "the scores show no reason".to_owned()),
             Err(reason) => (Vec::new(), reason),
         };
+
         let mut obstacles = Vec::new();
         let mut origin = None;
         for (node, evident) in self.obstacles(service) {
@@ -185,6 +190,7 @@ impl<'v> Investigator<'_, 'v> {
             let explained = part.map(|it| Obstacle::Scheduler(it.words.clone(), it.span));
             obstacles.extend(evident.or(explained).map(|it| (node, it)));
         }
+
         let is_explained = obstacles
             .iter()
             .any(|(_, it)| matches!(it, Obstacle::Scheduler(..)));

@@ -22,6 +22,7 @@ impl<'v> Investigator<'_, 'v> {
         if !next.is_empty() && self.without_score(service).is_none() {
             return dependency().unwrap_or_else(|| self.pending(service, "promotes", &next));
         }
+
         self.disabled(service)
             .or_else(|| {
                 let setting = self.target_role(service, Role::Unpromoted)?;
@@ -117,6 +118,7 @@ impl<'v> Investigator<'_, 'v> {
         {
             return None;
         }
+
         let nodes = names(snapshot.working(service).map(|it| it.node));
         let summary = format!(
             "the agent of {} allows no promotion",
@@ -152,6 +154,7 @@ impl<'v> Investigator<'_, 'v> {
         if bans.is_empty() {
             return None;
         }
+
         let (source, line) = self.locations_source(&bans);
         let id = quote_value(service.id());
         let nodes = names(&nodes);

@@ -103,6 +103,7 @@ impl<'v> Investigator<'_, 'v> {
             self.add_outlook(fencing.node, &mut explanation);
             return (State::Failed, explanation);
         }
+
         // The failure that the instance has not recovered from.
         let open = failures.iter().find(|recorded| {
             let own = instance.failure;

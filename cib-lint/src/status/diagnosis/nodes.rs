@@ -17,6 +17,7 @@ impl<'v> Investigator<'_, 'v> {
         if !self.snapshot.lacks_quorum() {
             return None;
         }
+
         let missing: Vec<_> = self
             .snapshot
             .nodes
@@ -154,6 +155,7 @@ impl<'v> Investigator<'_, 'v> {
             let origin = Subject::Node(node.to_owned());
             return (State::Lost, explanation.caused_by(origin));
         }
+
         let unmanaged = self.unmanaged(service, false);
         if let Some(mut explanation) = unmanaged.filter(|_| service.left_on.contains(&node)) {
             explanation.message = format!(
@@ -163,6 +165,7 @@ impl<'v> Investigator<'_, 'v> {
             explanation.shared = explanation.shared.map(|it| it + node);
             return (State::Unmanaged, explanation);
         }
+
         let message = format!("it {verb} on {place}, which is offline");
         let is_member = service.left_on.contains(&node);
         let explanation = Explanation {

@@ -22,6 +22,7 @@ impl<'v> Investigator<'_, 'v> {
         if nodes.len() <= limit.max(1) {
             return None;
         }
+
         let nodes = names(nodes);
         let summary = format!("{} is promoted on {nodes}", quote_value(service.id()));
         let message = format!("it is promoted on {nodes}, but `promoted-max` is {limit}");
@@ -44,6 +45,7 @@ impl<'v> Investigator<'_, 'v> {
         else {
             return None;
         };
+
         let own = names(self.forecast.nodes_of(index, false));
         let promoted = names(
             self.forecast
@@ -76,6 +78,7 @@ impl<'v> Investigator<'_, 'v> {
         if has_own_cause || self.forecast.nodes_of(index, needs_promotion).is_empty() {
             return None;
         }
+
         let mut nodes = Vec::new();
         for (node, condition) in &snapshot.nodes {
             if node.kind == NodeKind::Member
@@ -85,6 +88,7 @@ impl<'v> Investigator<'_, 'v> {
                 nodes.push(&*node.name);
             }
         }
+
         if nodes.is_empty()
             || snapshot
                 .cluster
@@ -93,6 +97,7 @@ impl<'v> Investigator<'_, 'v> {
         {
             return None;
         }
+
         let summary = format!("Pacemaker has not probed {} yet", quote_value(service.id()));
         let message = format!(
             "its state is not known until Pacemaker has probed it on {}",

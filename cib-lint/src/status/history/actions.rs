@@ -109,6 +109,7 @@ impl<'m> Transition<'m> {
                 };
                 events.push(self.event(EventKind::Stop, place, words));
             }
+
             for place in came {
                 if !is_new_probe(place) {
                     events.push(self.event(EventKind::Start, place, "started on"));
@@ -120,6 +121,7 @@ impl<'m> Transition<'m> {
                 }
             }
         }
+
         for place in after {
             let was_promoted = self
                 .old

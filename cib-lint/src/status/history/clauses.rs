@@ -59,6 +59,7 @@ impl<'e> Clause<'e> {
         if self.times > 1 {
             return format!("{} times, {message}", self.times);
         }
+
         match predicate.strip_prefix("was ") {
             _ if self.resources.len() < 2 => message.clone(),
             Some(rest) => format!("{} were {rest}", names(&self.resources)),
@@ -75,6 +76,7 @@ pub(super) fn of(events: &[Event]) -> Vec<Clause<'_>> {
         if index > 0 && is_implied(event, events, index) {
             continue;
         }
+
         if let [id] = new.resources[..] {
             // Resources share a clause only between two other events, and while each keeps its own order.
             let mut open = clauses.iter_mut().rev().take_while(|old| {

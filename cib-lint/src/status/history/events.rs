@@ -96,6 +96,7 @@ fn expiries(old: Option<&Moment<'_>>, new: &Moment<'_>) -> Vec<Event> {
         if failure.is_expired && !is_first {
             continue;
         }
+
         let has_expired = match new.failures.get(key) {
             Some(later) => later.is_expired,
             None => {
@@ -118,6 +119,7 @@ fn expiries(old: Option<&Moment<'_>>, new: &Moment<'_>) -> Vec<Event> {
             });
         }
     }
+
     for (id, end) in &old.rule_ends {
         if old
             .time
@@ -131,6 +133,7 @@ fn expiries(old: Option<&Moment<'_>>, new: &Moment<'_>) -> Vec<Event> {
             ));
         }
     }
+
     events
         .into_iter()
         .map(|event| event.with_certainty(Certainty::Inferred))
@@ -149,6 +152,7 @@ fn cleanups(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
             cleared.entry(resource).or_default().push(node);
         }
     }
+
     cleared
         .into_iter()
         .map(|(resource, nodes)| {
@@ -193,6 +197,7 @@ pub(super) fn attributes(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
         let Some(before) = old.nodes.get(node) else {
             continue;
         };
+
         for name in before
             .attributes
             .keys()
@@ -242,6 +247,7 @@ fn cluster_events(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
             format!("the cluster {verb} quorum"),
         ));
     }
+
     for ticket in old.tickets.symmetric_difference(&new.tickets) {
         let verb = if new.tickets.contains(ticket) {
             "granted"

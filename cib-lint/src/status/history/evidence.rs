@@ -46,6 +46,7 @@ impl Evidence {
         let Some(start) = events[0].seconds else {
             return evidence;
         };
+
         for event in events
             .iter()
             .filter(|event| event.failure.is_some())
@@ -60,6 +61,7 @@ impl Evidence {
                     .extend(logs.of_failure(resource, node, period));
             }
         }
+
         let mut seen = HashSet::default();
         for (index, event) in events.iter().enumerate().rev() {
             let (EventKind::Lost | EventKind::Fenced, Some(node), Some(time)) =
@@ -67,6 +69,7 @@ impl Evidence {
             else {
                 continue;
             };
+
             // The last words of a fenced node may be all that there is about the cause.
             let lacks_cause = index == 0 && event.requested_on.is_some();
             if event.kind == EventKind::Lost || lacks_cause {
@@ -86,6 +89,7 @@ impl Evidence {
                 evidence.add_fencing(node, logs, (first, end));
             }
         }
+
         logs::sort(&mut evidence.lines);
         evidence
     }

@@ -34,6 +34,7 @@ pub(super) fn between(
             )
         });
     };
+
     let is_takeover = |event: &&Event| {
         matches!(
             event.kind,
@@ -82,6 +83,7 @@ pub(super) fn reconcile(steps: &mut [Step], logs: &Logs) {
             add_confirmed(steps, confirmed(result), result.time);
         }
     }
+
     // A node that came back while all attempts failed was not fenced.
     let mut previous = i64::MIN;
     for step in steps {
@@ -156,6 +158,7 @@ fn add_confirmed(steps: &mut [Step], confirmed: Event, time: i64) {
         *known = confirmed;
         return;
     }
+
     let step = &mut steps[at];
     let is_its_plan = |event: &Event| {
         is_same(event) && event.seconds.is_none_or(|planned| time - planned <= REBOOT)

@@ -30,6 +30,7 @@ pub(super) fn of(group: &Group, series: &Series<'_>) -> Vec<String> {
     if setting.is_none() && timed_out.is_none() && !is_unfenced {
         return Vec::new();
     }
+
     let is_relevant = |finding: &&ReportedFinding| {
         let is_at_setting = setting.is_some_and(|(line, _)| finding.primary.start.line == line);
         let is_about_timeout =

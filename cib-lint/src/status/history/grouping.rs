@@ -48,6 +48,7 @@ impl Group {
         let Some(first) = self.events.first().filter(|first| first.kind != Gap) else {
             return false;
         };
+
         let is_simultaneous = first
             .seconds
             .zip(event.seconds)
@@ -107,6 +108,7 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
                 gap.events.push(event);
                 continue;
             }
+
             let is_result = event.kind.is_action()
                 || matches!(event.kind, EventKind::Fenced | EventKind::Lost)
                 || event.failure.is_some_and(|it| !it.is_monitor);
@@ -155,10 +157,12 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
             }
             group.events.push(event);
         }
+
         owners.retain(|subject, _| step.pending.contains(subject));
         if step.planned.is_empty() {
             continue;
         }
+
         if latest_trigger.is_none() {
             unexplained = (step.time, step.planned.clone());
         }
@@ -176,6 +180,7 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
             .extend(step.reasons.into_iter().map(|reason| (reason, step.file)));
         owners.extend(step.planned.into_iter().map(|subject| (subject, at)));
     }
+
     groups.retain(|group| !group.events.is_empty());
     groups
 }

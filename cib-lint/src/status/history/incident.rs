@@ -141,6 +141,7 @@ fn missing_trigger(group: &Group, help: &str) -> Option<String> {
     if !first.kind.is_action() && first.certainty != Certainty::Planned {
         return None;
     }
+
     let is_start = events.iter().all(|event| {
         matches!(
             event.kind,

@@ -43,6 +43,7 @@ pub(super) fn judge_sides(steps: &mut [Step]) {
         else {
             continue;
         };
+
         let dc = steps[start].dc.clone();
         let time = steps[start].time;
         let fenced = time.and_then(|time| fencing_after(steps, &dc, time));
@@ -56,6 +57,7 @@ pub(super) fn judge_sides(steps: &mut [Step]) {
             }
             continue;
         };
+
         // The other side ran on, so nothing that this side has planned or concluded is true.
         steps[start].events.retain(|event| !is_loss(event));
         steps[start].events.insert(0, cut_off(&dc, &targets, time));
@@ -63,6 +65,7 @@ pub(super) fn judge_sides(steps: &mut [Step]) {
             (step.planned, step.reasons) = (Vec::new(), Vec::new());
             (step.serving, step.stranded) = (Vec::new(), Vec::new());
         }
+
         steps[end]
             .events
             .retain(|event| event.certainty != Certainty::Planned);
@@ -91,6 +94,7 @@ pub(super) fn add_logged_losses(steps: &mut [Step], logs: &Logs, members: &[Memb
         {
             continue;
         }
+
         let lost: Vec<_> = members
             .iter()
             .filter(|member| loss.ids.contains(&&*member.id))
@@ -101,6 +105,7 @@ pub(super) fn add_logged_losses(steps: &mut [Step], logs: &Logs, members: &[Memb
         if lost.iter().any(|node| logs.has_fencing_of(node, before)) {
             continue;
         }
+
         let is_fenced = |node: &String| fencing_after(steps, node, loss.time).is_some();
         let mut events = Vec::new();
         if is_fenced(reporter) && !lost.iter().any(is_fenced) {
@@ -119,6 +124,7 @@ pub(super) fn add_logged_losses(steps: &mut [Step], logs: &Logs, members: &[Memb
                 events.push(event);
             }
         }
+
         for mut event in events {
             event.source = Source::Record;
             steps[index].events.insert(0, event);

@@ -257,6 +257,7 @@ fn nodes(snapshot: &Snapshot<'_>, forecast: &Forecast<'_>) -> BTreeMap<String, N
             || matches!(name, "standby" | "maintenance")
             || rules.contains(&format!("attribute=\"{name}\""))
     };
+
     let mut nodes = BTreeMap::new();
     for (node, condition) in snapshot
         .nodes
@@ -270,6 +271,7 @@ fn nodes(snapshot: &Snapshot<'_>, forecast: &Forecast<'_>) -> BTreeMap<String, N
                 .as_ref()
                 .is_some_and(|name| node.is_named(name.as_str()))
         });
+
         let permanent = entries
             .flat_map(|it| &it.instance_attributes)
             .map(|set| (set, false));
@@ -289,6 +291,7 @@ fn nodes(snapshot: &Snapshot<'_>, forecast: &Forecast<'_>) -> BTreeMap<String, N
                 }
             }
         }
+
         let state = Node {
             is_unseen: matches!(condition, NodeCondition::Unclean(UncleanReason::Unseen)),
             presence: match condition {

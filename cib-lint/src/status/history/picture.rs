@@ -79,6 +79,7 @@ pub(in crate::status) fn svg(timeline: &Timeline, incidents: &[Incident]) -> Opt
         .map(|(node, at): (_, usize)| (node, format!("node{}", at % COLOURS)))
         .collect();
     let bottom = TOP + LANE * to_i64(lanes.len());
+
     let mut canvas = Canvas::new(WIDTH, bottom + 70, "Timeline of the services", STYLE);
     for ((id, phases), row) in lanes.iter().zip(0..) {
         let y = TOP + LANE * row;
@@ -95,6 +96,7 @@ pub(in crate::status) fn svg(timeline: &Timeline, incidents: &[Incident]) -> Opt
             .collect();
         // Short outages are drawn last, on top.
         bars.sort_by_key(|((_, nodes), _)| nodes.as_ref().is_some_and(Vec::is_empty));
+
         for ((start, nodes), end) in bars {
             let (class, state) = match nodes.as_deref() {
                 None => ("box", "not known".to_owned()),
@@ -114,6 +116,7 @@ pub(in crate::status) fn svg(timeline: &Timeline, incidents: &[Incident]) -> Opt
             );
         }
     }
+
     let starts = incidents
         .iter()
         .filter_map(|incident| incident.events[0].seconds)

@@ -47,6 +47,7 @@ impl Reaction {
                 && forecast.fenced.is_empty(),
             ..Self::default()
         };
+
         for fencing in forecast.fenced.iter().filter(|it| !it.is_guest) {
             let obstacle = if snapshot.cluster.lacks_fencing() {
                 ", but there was no fence device"
@@ -72,6 +73,7 @@ impl Reaction {
                 is_for_restart: false,
             });
         }
+
         let mut actions = forecast.lasting_actions(snapshot);
         // The others usually follow a resource that has failed or is demoted.
         actions.sort_by_key(|action| {
@@ -118,6 +120,7 @@ impl Reaction {
         reaction
             .reasons
             .extend(group_reason(snapshot, forecast, &actions));
+
         for reason in &mut reaction.reasons {
             reason.time = Some(time.unwrap_or_default());
         }
@@ -247,10 +250,12 @@ fn explain<'v>(
             },
         )];
     }
+
     let mut scores = drill
         .why(&drill::Event::Now, action.resource)
         .unwrap_or_default();
     scores.sort_by_key(|score| (Some(score.node) != action.from, -score.score));
+
     let mut reasons = Vec::new();
     for score in &scores {
         // What repels it from its node, or else what attracts it to another. After a stop, all nodes repel it.

@@ -85,6 +85,7 @@ pub(super) fn of(
         .filter(|reason| !is_obvious(reason, events))
         .take(MAX_REASONS)
         .collect();
+
     let mut records = records(evidence).into_iter().peekable();
     // The summary of a gap has its message.
     let first = usize::from(events[0].kind == EventKind::Gap);
@@ -96,6 +97,7 @@ pub(super) fn of(
         while let Some((_, row)) = records.next_if(|(own, _)| is_earlier(own)) {
             rows.push(row);
         }
+
         let lead = if index == 0 && has_trigger {
             "trigger: "
         } else {
@@ -109,6 +111,7 @@ pub(super) fn of(
                 .map(|reason| Row::new("because", &reason.text)),
         );
     }
+
     rows.extend(records.map(|(_, row)| row));
     // No event shows that the node was fenced.
     let is_of_node = |reason: &&Reason| {

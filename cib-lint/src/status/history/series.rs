@@ -68,6 +68,7 @@ impl Header {
                 _ => {}
             }
         }
+
         Some(Self {
             file,
             dc,
@@ -173,12 +174,14 @@ impl<'f> Series<'f> {
                 "{first} and {other} belong to different clusters; name the files of one cluster"
             )));
         }
+
         self.absent_nodes
             .extend(headers.iter().flat_map(|header| &header.members).cloned());
         let is_input = |it: &&Header| it.time.is_some() || self.files[it.file].modified.is_some();
         for input in headers.iter().filter(is_input) {
             self.absent_nodes.remove(&input.dc);
         }
+
         drop_losing_partitions(&mut headers);
         Ok(headers)
     }
@@ -208,6 +211,7 @@ impl<'f> Series<'f> {
             &(0..self.files.len()).collect::<Vec<_>>(),
             || read,
         );
+
         let mut headers = Vec::new();
         for (result, SavedCib { name, .. }) in results.into_iter().zip(self.files) {
             match result {
@@ -254,6 +258,7 @@ fn drop_losing_partitions(headers: &mut Vec<Header>) {
             at += 1;
             continue;
         }
+
         let sides = [one.dc.clone(), other.dc.clone()];
         let is_apart =
             |it: &&Header| (0..2).any(|side| it.dc == sides[side] && it.lacks(&sides[1 - side]));

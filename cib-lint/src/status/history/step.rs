@@ -48,6 +48,7 @@ pub(super) fn steps(series: &Series<'_>, headers: &[Header], now: DateTime) -> V
                 Moment::new(&batch[*at], cluster, now)
             })
         };
+
         for new in threads::map(threads::available(), &indexes, || read)
             .into_iter()
             .flatten()
@@ -56,6 +57,7 @@ pub(super) fn steps(series: &Series<'_>, headers: &[Header], now: DateTime) -> V
             last = Some(new);
         }
     }
+
     if let Some(last) = last {
         let events = if last.time.is_some() {
             last.reaction.planned
@@ -117,6 +119,7 @@ impl Step {
             let Some(subject) = event.subject() else {
                 continue;
             };
+
             self.pending.push(subject.clone());
             let is_start = matches!(event.kind, EventKind::Start | EventKind::Promote);
             let is_known = earlier.iter().any(|old| old.message == event.message);
@@ -143,6 +146,7 @@ impl Step {
                 self.is_disruptive |= !is_start;
             }
         }
+
         self.reasons.clone_from(&new.reaction.reasons);
         self.reasons
             .retain(|reason| self.planned.contains(&reason.subject));
@@ -156,6 +160,7 @@ impl Step {
             })
         };
         let is_blind = old.is_none() && new.nodes.values().any(|node| node.is_unseen);
+
         for service @ (id, nodes) in &new.serving {
             // A node that starts alone does not know what its peers run.
             if is_blind && nodes.is_empty() {
@@ -187,6 +192,7 @@ impl Step {
                 self.migrated.push(id.clone());
             }
         }
+
         for (id, _) in old.iter().flat_map(|old| &old.serving) {
             if !new.serving.iter().any(|(other, _)| other == id) {
                 self.serving.push((id.clone(), None));

@@ -72,6 +72,7 @@ impl<'o> Downtime<'o> {
         let Some(seconds) = self.seconds else {
             return Some(format!("{subject} went down"));
         };
+
         let length = if seconds > MAX_SECONDS {
             format!("{} minutes", seconds / 60 + 1)
         } else if self.counts_from_detection {

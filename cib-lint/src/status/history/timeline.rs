@@ -30,6 +30,7 @@ impl Timeline {
             let Some(now) = step.time.or(latest.max(previous)) else {
                 continue;
             };
+
             let before = previous.replace(now).unwrap_or(now);
             for (id, phases) in &mut timeline.lanes {
                 let is_planned = |event: &Event| {
@@ -40,6 +41,7 @@ impl Timeline {
                     push(phases, before, None);
                 }
             }
+
             for (id, node) in &step.stranded {
                 if !timeline.lanes.iter().any(|(own, _)| own == id) {
                     timeline.lanes.push((id.clone(), Vec::new()));
@@ -48,6 +50,7 @@ impl Timeline {
                     push(phases, now, Some(vec![node.clone()]));
                 }
             }
+
             for (id, nodes) in &step.serving {
                 match (timeline.lanes.iter_mut().find(|(own, _)| own == id), nodes) {
                     (Some((_, phases)), Some(nodes)) => {
@@ -169,6 +172,7 @@ fn update(
     if nodes.is_empty() && !old.is_empty() && went_down.is_none() {
         return;
     }
+
     let has_stayed = old.iter().any(|node| {
         nodes.contains(node) && times(&[Restart, Promote], std::slice::from_ref(node)).is_empty()
     });

@@ -64,6 +64,7 @@ impl<'t> Line<'t> {
         {
             return (level, message.trim());
         }
+
         while let Some((word, rest)) = next_word(message) {
             let bare = word.trim_end_matches(':');
             let is_process =

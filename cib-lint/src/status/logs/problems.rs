@@ -22,6 +22,7 @@ impl StatusReport {
         {
             return;
         }
+
         let saved = Snapshot::new(cluster, now).saved_at();
         let mut scanner = LogScanner::new(cluster, saved);
         for failure in self.problems.iter().flat_map(|problem| &problem.failures) {
@@ -29,9 +30,11 @@ impl StatusReport {
                 scanner.add_failure(&failure.resource, period);
             }
         }
+
         read_logs(&mut scanner);
         let (logs, notes) = scanner.finish();
         self.not_checked.extend(notes);
+
         for problem in &mut self.problems {
             for failure in problem.failures.iter().take(2) {
                 problem.log.extend(
@@ -40,6 +43,7 @@ impl StatusReport {
                     }),
                 );
             }
+
             let node = problem
                 .node
                 .as_ref()

@@ -34,6 +34,7 @@ impl Entry {
         if self.topic != Topic::Fencer {
             return None;
         }
+
         let (request, result) = self.message.strip_prefix("Operation ")?.split_once(": ")?;
         let (operation, requester) = request.split_once(" for ")?;
         let words: Vec<_> = operation
@@ -49,6 +50,7 @@ impl Entry {
         else {
             return None;
         };
+
         let executor = match rest {
             ["by" | "on", executor @ ..] => Some(executor.join(" ")),
             _ => None,

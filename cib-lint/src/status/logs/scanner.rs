@@ -53,6 +53,7 @@ impl LogScanner {
             secrets,
             ..Self::default()
         };
+
         for primitive in cluster
             .resources()
             .iter()
@@ -132,6 +133,7 @@ impl LogScanner {
             }
             bytes.clear();
         }
+
         if has_text && !is_understood {
             self.unknown_logs.push(name.to_owned());
         }
@@ -156,6 +158,7 @@ impl LogScanner {
             _ => return None,
         };
         let (local, _) = line.stamp.time(self.near)?;
+
         for time in times {
             self.zones.add(host, local, time);
         }
@@ -271,6 +274,7 @@ impl LogScanner {
             entry.time -= offset.unwrap_or_default();
             entries.push(entry);
         }
+
         entries.sort_by_key(|entry| entry.time);
         if !is_zone_known {
             self.notes.push(NotChecked::new(

@@ -68,6 +68,7 @@ impl<'t> Stamp<'t> {
         {
             return Some((Self::Epoch(seconds), after_first));
         }
+
         let (second, after_second) = next_word(after_first)?;
         if is_date(first) && is_clock(second) {
             return Some((
@@ -79,6 +80,7 @@ impl<'t> Stamp<'t> {
                 after_second,
             ));
         }
+
         let (clock, rest) = next_word(after_second).filter(|(clock, _)| is_clock(clock))?;
         if is_date(second) {
             let (zone, rest) = next_word(rest)?;
@@ -91,6 +93,7 @@ impl<'t> Stamp<'t> {
                 rest,
             ));
         }
+
         Some((
             Self::WithoutYear {
                 month: month(first)?,

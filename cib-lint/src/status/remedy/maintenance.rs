@@ -45,6 +45,7 @@ impl<'v> Remedies<'_, 'v> {
         let ([_, ..], [command]) = (stranded, &remedy.commands[..]) else {
             return remedy;
         };
+
         let nodes = names(stranded);
         let (harm, when) = match self.snapshot.cluster.fencing_enabled() {
             Some(false) => (

@@ -57,6 +57,7 @@ fn has_disabled_monitor<'v>(snapshot: &Snapshot<'v>, service: &Service<'v>) -> b
     let Some(primitive) = service.primitive else {
         return false;
     };
+
     let mut monitors = snapshot.cluster.operations(primitive);
     monitors.retain(|operation| {
         operation.action() == "monitor"

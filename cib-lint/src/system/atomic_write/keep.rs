@@ -42,6 +42,7 @@ fn copy_owner(new: &File, wanted: &Metadata) -> io::Result<()> {
     if has.uid() == wanted.uid() {
         return Ok(());
     }
+
     match fchown(new, Some(wanted.uid()), None) {
         Err(error) if error.kind() == io::ErrorKind::PermissionDenied => Ok(()),
         given => given,
@@ -73,10 +74,12 @@ fn copy_xattrs(old: &File, new: &File) -> io::Result<()> {
     {
         new.remove_xattr(ACCESS_LIST)?;
     }
+
     for name in names {
         if SIGNATURES.iter().any(|signature| name == *signature) {
             continue;
         }
+
         let value = old.get_xattr(&name)?;
         let has = new.get_xattr(&name).unwrap_or_default();
         if let Some(value) = value.filter(|value| has.as_ref() != Some(value)) {

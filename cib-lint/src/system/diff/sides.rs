@@ -44,6 +44,7 @@ pub(super) fn masked(
     if is_open(&old) && is_open(&new) {
         return [old.shown, new.shown];
     }
+
     let mut changed = [Vec::new(), Vec::new()];
     for operation in operations {
         let was = operation.old_range();
@@ -59,6 +60,7 @@ pub(super) fn masked(
             changed[1].extend(is);
         }
     }
+
     let secrets = [old.secrets(&changed[0]), new.secrets(&changed[1])];
     old.hide(&changed[0], &secrets[1]);
     new.hide(&changed[1], &secrets[0]);

@@ -135,6 +135,7 @@ impl<'v, 'c> DependencyChecker<'v, 'c> {
                 .find_start_order(supply.provider, requirement.dependent);
             return NeedOrder::BeforePromotion(said);
         }
+
         let starts_before =
             |action| is_before((dependent, Start), (provider, action), false) == Some(true);
         if starts_before(Start) || (supply.is_promoted && starts_before(Promote)) {
@@ -170,6 +171,7 @@ pub(super) fn unclear_constraints(cluster: &Cluster<'_>) -> HashMap<usize, HashS
             .collect();
         (names, colocation.lifetime.is_some())
     });
+
     let mut unclear: HashMap<usize, HashSet<usize>> = HashMap::default();
     for (number, (names, is_limited)) in orders.chain(colocations).enumerate() {
         let meant: Vec<ConstraintTarget<'_, '_>> = names

@@ -64,6 +64,7 @@ impl<'v, 'c> ColocationGraph<'v, 'c> {
         if there.contains_key(&searched) || are_pinned_to_same_node(cluster, dependent, provider) {
             return NeedPlace::Ensured;
         }
+
         match there.get(&(provider.at, !as_promoted)) {
             Some(_) if !as_promoted => NeedPlace::Ensured,
             Some(Some(colocation)) => NeedPlace::AnyRole(colocation),
@@ -101,6 +102,7 @@ impl<'v, 'c> ColocationGraph<'v, 'c> {
             let Some(resource) = self.cluster.resources().get(at) else {
                 continue;
             };
+
             let by = there.get(&(at, promoted)).copied().flatten();
             let mut add = |instance: Instance, by| {
                 there.entry(instance).or_insert_with(|| {
@@ -116,12 +118,14 @@ impl<'v, 'c> ColocationGraph<'v, 'c> {
                     add((member.at, promoted), by);
                 }
             }
+
             let pairs = self.by_resource.get(&at).into_iter().flatten();
             for pair in pairs.filter_map(|number| self.pairs.get(*number)) {
                 for instance in colocated_instances(pair, resource, promoted) {
                     add(instance, Some(pair.colocation));
                 }
             }
+
             if there.contains_key(&searched) {
                 break;
             }

@@ -41,6 +41,7 @@ pub fn confined_services<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Confined<'v, '
     if !knows_dependencies(cluster) || members().count() < 2 {
         return Vec::new();
     }
+
     let limits = node_limits(cluster);
     let tops = cluster
         .resources()
@@ -66,6 +67,7 @@ pub fn confined_services<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Confined<'v, '
             ban,
         })
     };
+
     let mut confined = Vec::new();
     for top in tops {
         if let Some((allowed, cause)) = limits.get(&top.at)
@@ -74,6 +76,7 @@ pub fn confined_services<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Confined<'v, '
             confined.extend(describe(top, only, *cause));
         }
     }
+
     confined.sort_by_key(|entry| {
         let primitive = cluster.resolved(entry.service);
         primitive.is_some_and(|it| cluster.kind_of(it) == ResourceKind::Address)
@@ -94,9 +97,11 @@ fn node_limits<'v, 'c>(cluster: &'v Cluster<'c>) -> HashMap<usize, Limit<'v, 'c>
             queue.extend(restrict(&mut limits, top, (allowed, resource)).then_some(top));
         }
     }
+
     if queue.is_empty() {
         return limits;
     }
+
     let mut dependents: HashMap<usize, Vec<usize>> = HashMap::default();
     for pair in cluster.colocations() {
         // A colocation for one role leaves the other instances free.
@@ -106,12 +111,14 @@ fn node_limits<'v, 'c>(cluster: &'v Cluster<'c>) -> HashMap<usize, Limit<'v, 'c>
             dependents.entry(primary).or_default().push(dependent);
         }
     }
+
     while let Some(primary) = queue.pop_front() {
         let (Some(limit), Some(dependents)) =
             (limits.get(&primary).cloned(), dependents.get(&primary))
         else {
             continue;
         };
+
         queue.extend(
             dependents
                 .iter()

@@ -60,6 +60,7 @@ pub fn disks_of<'v, 'c>(
     let Some(list) = disk_list(cluster, device) else {
         return Vec::new();
     };
+
     let mut disks = Vec::new();
     let mut start = 0;
     for path in list.value.as_str().split([',', ';', ' ']) {
@@ -93,6 +94,7 @@ pub fn sbd_disks<'v, 'c>(cluster: &'v Cluster<'c>, hosts: &HostFiles<'c>) -> Vec
     if hosts.sbd.is_empty() || !cluster.uses_sbd(hosts) {
         return disks;
     }
+
     let mut seen: HashSet<_> = disks.iter().map(|disk| disk.path).collect();
     for config in &hosts.sbd {
         for word in config.devices() {
@@ -114,6 +116,7 @@ pub fn data_disks<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<DataDisk<'v, 'c>> {
     let supplies = supplies(cluster);
     let requirements = requirements(cluster);
     let index = SupplyIndex::new(&supplies, &requirements);
+
     let mut disks = Vec::new();
     for requirement in &requirements {
         if requirement.thing == facts::DEVICE
@@ -141,11 +144,13 @@ pub fn unguarded_disks<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<UnguardedDisk<'v
     if groups.is_empty() || cluster.fencing_enabled() == Some(false) {
         return Vec::new();
     }
+
     let mut unguarded = Vec::new();
     for disk in data_disks(cluster) {
         if !is_written_by_several_nodes(cluster, disk.resource) {
             continue;
         }
+
         let mut devices = Vec::new();
         let mut seen = HashSet::default();
         for group in &groups {
@@ -158,6 +163,7 @@ pub fn unguarded_disks<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<UnguardedDisk<'v
                 devices.extend(members.filter(|(device, _)| seen.insert(device.id())));
             }
         }
+
         if !devices.is_empty() {
             unguarded.push(UnguardedDisk { disk, devices });
         }
@@ -212,10 +218,12 @@ fn reservation_groups<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<ReservationGroup<
         {
             continue;
         }
+
         let levels = cluster.levels_with(device);
         if levels.is_empty() {
             groups.extend(ReservationGroup::new(cluster, [Some(device)]));
         }
+
         for level in levels {
             let members = level
                 .device_names()
@@ -242,6 +250,7 @@ impl<'v, 'c> ReservationGroup<'v, 'c> {
             if !uses_reservations(device) {
                 return None;
             }
+
             devices.push((device, disk_list(cluster, device)?));
             for disk in disks_of(cluster, device) {
                 disks.push(DiskName::parse(disk.path)?);

@@ -38,11 +38,13 @@ pub(super) fn inferred_requirements<'v, 'c>(
         .filter(|it| it.thing == facts::ADDRESS && !it.value.is_empty())
         .map(|it| it.value.as_str())
         .collect();
+
     let mut requirements = data_directories(cluster, supplies);
     for dependent in cluster.resources() {
         let Some(primitive) = cluster.resolved(dependent) else {
             continue;
         };
+
         let kind = cluster.kind_of(primitive);
         let top = cluster.outermost(dependent);
         let is_bundled = matches!(top.element, ResourceElement::Bundle(_));
@@ -52,6 +54,7 @@ pub(super) fn inferred_requirements<'v, 'c>(
         {
             continue;
         }
+
         // The address of a promotable clone follows the promotion.
         let may_need_address =
             kind != ResourceKind::Helper && cluster.is_promotable(dependent) == Some(false);
@@ -60,10 +63,12 @@ pub(super) fn inferred_requirements<'v, 'c>(
                 named: Some(setting),
                 ..requirement
             };
+
             for path in paths_in(setting.value.as_str()) {
                 let thing = thing_of_path(&path);
                 requirements.push(named(Requirement::local(dependent, thing, path)));
             }
+
             let mentioned = hosts_in(setting.value.as_str())
                 .filter(|it| may_need_address && addresses.contains(it));
             requirements.extend(mentioned.map(|address| {
@@ -99,6 +104,7 @@ fn data_directories<'v, 'c>(
             }
         }
     }
+
     let contains = |outer: &str, inner: &str| paths::ancestors(inner).any(|it| it == outer);
     let mut requirements = Vec::new();
     for (directory, user) in users.into_iter().filter_map(|(it, user)| Some((it, user?))) {
@@ -126,6 +132,7 @@ pub(super) fn requirements_from_constraints<'s, 'v, 'c>(
     if replicated.is_empty() {
         return Vec::new();
     }
+
     let pairs = cluster
         .colocations()
         .into_iter()
@@ -137,6 +144,7 @@ pub(super) fn requirements_from_constraints<'s, 'v, 'c>(
         .iter()
         .map(|(it, primary, _)| (it.at, *primary))
         .collect();
+
     for ordering in cluster.orderings().iter().filter(|it| !it.is_inverse) {
         for first in ordering
             .first
@@ -151,6 +159,7 @@ pub(super) fn requirements_from_constraints<'s, 'v, 'c>(
             links.extend(then.map(|it| (it.resource, first.resource.at, true)));
         }
     }
+
     let mut firsts = HashMap::default();
     let requirements = links
         .into_iter()

@@ -94,10 +94,12 @@ pub fn infrastructure_needs<'v, 'c>(
     for conf in &companions.corosync {
         add_corosync(conf, &mut usages);
     }
+
     let supplies = LazyCell::new(|| supplies(cluster));
     let index = LazyCell::new(|| SupplyIndex::new(&supplies, &[]));
     let machines = LazyCell::new(|| machines(cluster));
     let routes = LazyCell::new(|| routes(cluster));
+
     let mut needs: Vec<InfrastructureNeed<'v, 'c>> = Vec::new();
     for usage in usages {
         let found = match &usage.used {
@@ -185,6 +187,7 @@ fn provider_of_path<'v, 'c>(
     if paths::is_numbered_drbd(path) {
         return None;
     }
+
     let thing = thing_of_path(path);
     // `/dev/md0p1` is a partition of `/dev/md0`.
     let array = path
@@ -246,6 +249,7 @@ fn add_device<'v, 'c>(
             Used::Host(endpoint.host),
         );
     }
+
     for setting in device.resource.all_parameters() {
         let value = setting.value.as_str();
         if endpoint_name != Some(setting.name) && may_name_needed_host(cluster, device, setting) {
@@ -321,12 +325,14 @@ fn add_corosync<'c>(conf: &InFile<CorosyncConf<'c>>, usages: &mut Vec<Usage<'_, 
             used,
         });
     };
+
     for member in conf.members() {
         for link in member.links() {
             let host = Used::Host(link.address.value.to_owned());
             add(Consumer::Link(member.label()), link.address, host);
         }
     }
+
     if let Some(host) = conf.quorum_device().and_then(|device| device.net("host")) {
         add(
             Consumer::QuorumDevice,
@@ -334,6 +340,7 @@ fn add_corosync<'c>(conf: &InFile<CorosyncConf<'c>>, usages: &mut Vec<Usage<'_, 
             Used::Host(host.value.to_owned()),
         );
     }
+
     // The arguments of a heuristic may name a resource on purpose, to prefer the node that runs it.
     for entry in conf
         .value("totem.keyfile")

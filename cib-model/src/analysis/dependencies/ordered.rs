@@ -45,6 +45,7 @@ impl<'v, 'c> OrderGraph<'v, 'c> {
             .into_iter()
             .filter(|it| it.kind != OrderKind::Serialize)
             .collect();
+
         let mut before: HashMap<ResourceAction, Vec<usize>> = HashMap::default();
         for (number, ordering) in orderings.iter().enumerate() {
             for then in &ordering.then {
@@ -52,6 +53,7 @@ impl<'v, 'c> OrderGraph<'v, 'c> {
                 before.entry(step).or_default().push(number);
             }
         }
+
         Self {
             cluster,
             orderings,
@@ -94,6 +96,7 @@ impl<'v, 'c> OrderGraph<'v, 'c> {
             let Some(resource) = self.cluster.resources().get(at) else {
                 continue;
             };
+
             // The members of a group or clone wait for everything that their parent waits for.
             if let Some(container) = self.cluster.container_of(resource) {
                 search.enqueue((container.at, action));
@@ -104,6 +107,7 @@ impl<'v, 'c> OrderGraph<'v, 'c> {
             if action == OrderAction::Promote {
                 self.mark_completed([(at, OrderAction::Start)], &mut search);
             }
+
             let orderings = self.before.get(&(at, action)).into_iter().flatten();
             let orderings = orderings.filter_map(|number| self.orderings.get(*number));
             for ordering in
@@ -112,6 +116,7 @@ impl<'v, 'c> OrderGraph<'v, 'c> {
                 let first = ordering.first.iter().map(|it| (it.resource.at, it.action));
                 self.mark_completed(first, &mut search);
             }
+
             if searched.is_some_and(|it| search.completed.contains(&it)) {
                 break;
             }

@@ -72,6 +72,7 @@ impl<'v, 'c> Partition<'v, 'c> {
             .iter()
             .map(|it| cluster.outermost(it).at)
             .collect();
+
         let mut colocations = HashMap::default();
         let mut with_clones = Vec::new();
         for pair in pairs {
@@ -87,6 +88,7 @@ impl<'v, 'c> Partition<'v, 'c> {
                 with_clones.push(tops);
             }
         }
+
         let mut partition = Self {
             cluster,
             sets: Vec::new(),
@@ -94,6 +96,7 @@ impl<'v, 'c> Partition<'v, 'c> {
             firsts: HashMap::default(),
             colocations,
         };
+
         let mut numbers = HashMap::default();
         for resource in cluster.resources() {
             let number = *numbers
@@ -101,6 +104,7 @@ impl<'v, 'c> Partition<'v, 'c> {
                 .or_insert(partition.sets.len());
             partition.add(resource, number);
         }
+
         for tops in with_clones {
             let [one, other] = tops.map(|it| partition.set_of[it]);
             if one != other {
@@ -133,9 +137,11 @@ impl<'v, 'c> Partition<'v, 'c> {
             } else {
                 cluster.kind_of(primitive)
             };
+
             for outer in std::iter::successors(Some(resource), |it| cluster.container_of(it)) {
                 self.firsts.entry((outer.at, kind)).or_insert(resource);
             }
+
             let facts = primitive.agent_needs();
             set.by_kind.entry(kind).or_default().push(Member {
                 resource,

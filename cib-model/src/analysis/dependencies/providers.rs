@@ -40,6 +40,7 @@ pub(super) fn supplies<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Supply<'v, 'c>> 
             }));
         }
     }
+
     let units = cluster.resources().iter().filter_map(|provider| {
         let primitive = cluster
             .resolved(provider)
@@ -64,6 +65,7 @@ pub(super) fn requirements<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Requirement<
         if cluster.outermost(dependent).is_clone() && waits_for_dependencies(cluster, primitive) {
             continue;
         }
+
         for taken in needs.takes {
             let values = dependency_names(cluster, primitive, &taken.source);
             requirements.extend(values.into_iter().map(|(value, named)| Requirement {
@@ -75,6 +77,7 @@ pub(super) fn requirements<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Requirement<
                 is_needed_in_migration: taken.in_migration && cluster.allows_migration(primitive),
             }));
         }
+
         requirements.extend(disks_of_guest(cluster, primitive).map(|path| Requirement {
             dependent,
             thing: thing_of_path(&path),
@@ -129,6 +132,7 @@ pub(super) fn resources_with_needs<'v, 'c>(
         if primitive.class() == "stonith" {
             return None;
         }
+
         let is_bundled = matches!(
             cluster.outermost(resource).element,
             ResourceElement::Bundle(_)
@@ -168,6 +172,7 @@ fn dependency_names<'c>(
     if !counts || source.unless.is_some_and(is_replaced) {
         return Vec::new();
     }
+
     let values = cluster.expand_name_pattern(primitive, source.value);
     let is_path = source.thing.nested;
     let tidied = values.into_iter().filter_map(|(value, named)| {
@@ -238,6 +243,7 @@ impl<'s, 'v, 'c> SupplyIndex<'s, 'v, 'c> {
         if thing == facts::DEVICE && paths::is_numbered_drbd(value) {
             return &self.numbered_drbd;
         }
+
         let volume = paths::logical_volume(value);
         let names = std::iter::once(value).chain(volume.as_deref());
         let mut providers = names.flat_map(paths::ancestors).map(of);

@@ -59,6 +59,7 @@ pub fn sources_mounted_twice<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<MountedTwi
         let [(name, first), (other, second)] = pair else {
             return None;
         };
+
         // Different options can select different parts, such as the subvolumes of Btrfs.
         let values = |name| {
             [first.0, second.0].map(|mount| {
@@ -88,6 +89,7 @@ pub fn devices_mounted_twice<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<MountedTwi
     if !cluster.knows_orders() || cluster.has_one_node() {
         return Vec::new();
     }
+
     let mut mounts = mounts_by_source(cluster);
     mounts.retain(|(_, (mount, _))| {
         cluster
@@ -145,6 +147,7 @@ pub fn addresses_apart<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<AddressApart<'v,
     if !cluster.knows_orders() || cluster.has_one_node() {
         return Vec::new();
     }
+
     let colocations = LazyCell::new(|| ColocationGraph::new(cluster));
     let placed_by_rule = LazyCell::new(|| placed_by_rule(cluster));
     let orderings = cluster.orderings().into_iter();

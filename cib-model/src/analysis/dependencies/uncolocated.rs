@@ -52,6 +52,7 @@ pub fn uncolocated<'v, 'c>(
     if !knows_dependencies(cluster) || cluster.has_one_node() {
         return Vec::new();
     }
+
     let (pairs, negative): (Vec<_>, Vec<_>) = cluster
         .colocations()
         .into_iter()
@@ -64,6 +65,7 @@ pub fn uncolocated<'v, 'c>(
     if found.is_empty() {
         return found;
     }
+
     let top = |it: &ClusterResource<'c>| cluster.outermost(it).at;
     let needs = needs
         .iter()
@@ -115,6 +117,7 @@ fn helpers_apart<'v, 'c>(
     let (Some(first), false) = (addresses.first(), helpers.is_empty()) else {
         return Vec::new();
     };
+
     let unaided: Vec<_> = single()
         .filter(|it| !it.has(ResourceKind::Helper))
         .filter_map(|it| it.of(ResourceKind::Address).first())
@@ -192,6 +195,7 @@ fn ordered_apart<'v, 'c>(
         let Some((first, then)) = ordering.pair() else {
             continue;
         };
+
         let are_starts = first.action == OrderAction::Start && then.action == OrderAction::Start;
         if !are_starts
             || ordering.is_inverse
@@ -200,6 +204,7 @@ fn ordered_apart<'v, 'c>(
         {
             continue;
         }
+
         for (bare, user, kind) in [
             (first, then, ResourceKind::Mount),
             (first, then, ResourceKind::Device),
@@ -261,6 +266,7 @@ fn lone_addresses<'v, 'c>(
     let (Some(server), None) = (servers.next(), servers.next()) else {
         return Vec::new();
     };
+
     let lone: Vec<&Member<'_, '_>> = partition
         .sets
         .iter()
@@ -270,6 +276,7 @@ fn lone_addresses<'v, 'c>(
     let [address] = lone[..] else {
         return Vec::new();
     };
+
     vec![Uncolocated {
         partners: address_of(cluster, address.resource, server.resource),
         reason: ApartReason::Alone,

@@ -52,6 +52,7 @@ pub fn unordered_within_limit<'v, 'c>(
     if !knows_dependencies(cluster) {
         return (Vec::new(), false);
     }
+
     let mut pairs = cluster.colocations();
     pairs.retain(ColocatedPair::is_together);
     let partition = Partition::new(cluster, &pairs);
@@ -61,6 +62,7 @@ pub fn unordered_within_limit<'v, 'c>(
         .iter()
         .map(|it| (it.dependent().at, it.thing.name))
         .collect();
+
     let mut found = Vec::new();
     let mut is_over_limit = false;
     for set in &partition.sets {
@@ -69,6 +71,7 @@ pub fn unordered_within_limit<'v, 'c>(
             mounts if mounts.is_empty() => (providers(ResourceKind::Device), facts::DEVICE),
             mounts => (mounts, facts::MOUNT),
         };
+
         for (kind, (providers, thing)) in [
             (ResourceKind::Service, storage),
             (
@@ -88,6 +91,7 @@ pub fn unordered_within_limit<'v, 'c>(
                 is_over_limit = true;
                 continue;
             }
+
             let mut reported = HashSet::default();
             let gaps = unordered_in(cluster, &partition, &orders, dependents, &providers);
             found.extend(gaps.into_iter().filter(|gap| {
@@ -99,6 +103,7 @@ pub fn unordered_within_limit<'v, 'c>(
             }));
         }
     }
+
     let reported: HashSet<_> = found
         .iter()
         .map(|it| it.dependent)
@@ -166,6 +171,7 @@ pub fn unordered_stops<'n, 'v, 'c>(
     if !cluster.cib.orders().any(is_asymmetrical) {
         return Vec::new();
     }
+
     let orders = OrderGraph::new(cluster);
     let unclear = unclear_constraints(cluster);
     let storage = needs.iter().filter(|it| it.thing.nested && it.is_met());
@@ -267,6 +273,7 @@ fn providers_for<'v, 'c>(
     if set.has(kind) {
         return set.of(kind).iter().take(MAX_CHECKED + 1).copied().collect();
     }
+
     let neighbours = set.neighbours.iter().map(|it| &partition.sets[*it]);
     // A clone does not use the storage or address of a single service that follows it.
     let shared = neighbours.filter(|neighbour| {

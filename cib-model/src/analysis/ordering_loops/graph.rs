@@ -54,6 +54,7 @@ impl Graph {
             if ordering.with_itself().is_some() || turns || !sides().all(happens) {
                 continue;
             }
+
             for side in sides() {
                 graph.add_implicit_edges(cluster, side.resource, &mut known);
             }
@@ -76,6 +77,7 @@ impl Graph {
             self.add(first, then, Some(at));
             return;
         }
+
         for first in &ordering.first {
             // With `require-all="false"`, an action counts as soon as it begins.
             let first = if ordering.needs_all {
@@ -85,6 +87,7 @@ impl Graph {
             };
             self.add(first, Event::Junction(at), Some(at));
         }
+
         for then in &ordering.then {
             let then = Event::Begins(then.resource.at, then.action);
             self.add(Event::Junction(at), then, Some(at));
@@ -106,6 +109,7 @@ impl Graph {
             self.add_promotion_edges(cluster, resource);
             return;
         }
+
         let ordered = crate::cluster::is_ordered(cluster, resource);
         let mut before: Option<usize> = None;
         for member in cluster.members_of(resource) {
@@ -114,6 +118,7 @@ impl Graph {
                 self.add(Event::Begins(resource.at, action), of_member, None);
                 self.add(of_member, Event::Done(resource.at, action), None);
             }
+
             if let Some(before) = before.filter(|_| ordered) {
                 let event = |at, action| Event::Begins(at, action);
                 let start = OrderAction::Start;

@@ -84,6 +84,7 @@ impl Search {
                 self.pop_component(vertex);
                 continue;
             };
+
             match self.state(to) {
                 State { index: None, .. } => path.push(self.enter(to, edges(to))),
                 State {

@@ -96,6 +96,7 @@ impl<'c> Collector<'_, 'c> {
         let Some(conf) = confs.max_by_key(|it| it.token()) else {
             return self.chain.missing.push("corosync.conf");
         };
+
         let location = |name| conf.value(name).map(|it| (conf.file, it.value_span));
         let token = conf.token();
         let consensus = conf
@@ -136,12 +137,14 @@ impl<'c> Collector<'_, 'c> {
                 ),
                 (Timer::MessageWait, "`msgwait`", header.msgwait),
             ];
+
             for (timer, name, value) in timers {
                 if let Some((value, span)) = value {
                     self.add(timer, name, value, Some((header.file, span)));
                 }
             }
         }
+
         if hosts.sbd.is_empty() {
             self.chain.missing.push("/etc/sysconfig/sbd");
         }
@@ -151,6 +154,7 @@ impl<'c> Collector<'_, 'c> {
             self.chain.missing.push("the output of `sbd dump`");
         }
         let msgwait = self.chain.longest(Timer::MessageWait).map(|it| it.value);
+
         for config in &hosts.sbd {
             self.sbd_node(config, msgwait, hosts);
         }
@@ -177,6 +181,7 @@ impl<'c> Collector<'_, 'c> {
                 timeout.plus(timeout)
             });
         }
+
         let variable = config
             .timeout_variable()
             .filter(|_| self.cluster.sets_watchdog_timeout());
@@ -192,6 +197,7 @@ impl<'c> Collector<'_, 'c> {
                 self.add(timer, name, value, Some((config.file, span)));
             }
         }
+
         let (name, delay) = match (config.start_delay(), automatic) {
             (Some(StartDelay::Fixed(delay)), _) => ("`SBD_DELAY_START`", delay),
             (Some(StartDelay::Automatic), Some(delay)) => {
@@ -225,6 +231,7 @@ impl<'c> Collector<'_, 'c> {
         if timeouts.is_empty() {
             timeouts.push(default);
         }
+
         for timeout in timeouts {
             if timeout.is_some() {
                 self.unit_timeout(Timer::SbdStart, "sbd.service", timeout);
@@ -266,6 +273,7 @@ impl<'c> Collector<'_, 'c> {
         let Some((wait, setting)) = wait else {
             return;
         };
+
         let wait = match (wait, self.chain.longest(Timer::WatchdogVariable)) {
             (WatchdogTimeout::Fixed(wait), _) => wait,
             (WatchdogTimeout::Automatic, Some(watchdog)) => watchdog.value.plus(watchdog.value),
@@ -358,6 +366,7 @@ impl<'c> Collector<'_, 'c> {
                 self.add(Timer::FenceDelay, "the fencing delay", delay, place);
             }
         }
+
         for value in &mut self.chain.values[first..] {
             value.resource = Some(device.resource.id());
         }
@@ -367,6 +376,7 @@ impl<'c> Collector<'_, 'c> {
         if hosts.units.is_empty() {
             return;
         }
+
         let cluster = self.cluster;
         for primitive in cluster
             .primitives()
@@ -379,14 +389,17 @@ impl<'c> Collector<'_, 'c> {
                 self.unit_timeout(Timer::UnitStart, &name, unit.start_timeout());
                 self.unit_timeout(Timer::UnitStop, &name, unit.stop_timeout());
             }
+
             if self.chain.values.len() > first {
                 self.operation(Timer::StartOperation, primitive, "start");
                 self.operation(Timer::StopOperation, primitive, "stop");
             }
+
             for value in &mut self.chain.values[first..] {
                 value.resource = Some(primitive.id());
             }
         }
+
         let mut is_changed = false;
         for unit in hosts.units_named("pacemaker.service") {
             let timeout = unit
@@ -396,6 +409,7 @@ impl<'c> Collector<'_, 'c> {
                 .unit_timeout(Timer::PacemakerStop, &unit.name, timeout)
                 .is_some();
         }
+
         let resources = cluster
             .primitives()
             .iter()

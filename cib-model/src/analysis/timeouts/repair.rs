@@ -46,6 +46,7 @@ impl<'c> TimeoutRepair<'c> {
         if link.longer.value >= needed || is_optional_delay {
             return;
         }
+
         let percent = 100 + link.inequality.margin;
         let milliseconds = needed.milliseconds().saturating_mul(percent) / 100;
         // SBD and most agents accept only whole seconds.
@@ -53,6 +54,7 @@ impl<'c> TimeoutRepair<'c> {
             &link.longer,
             Duration::from_seconds(milliseconds.div_ceil(1000)),
         );
+
         for term in &link.terms {
             if self.raised.contains_key(&term.name) {
                 let dependents = self.dependents.entry(term.name.clone()).or_default();

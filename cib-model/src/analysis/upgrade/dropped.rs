@@ -88,9 +88,11 @@ impl<'c> RemovalCollector<'c> {
                         self.visit_container("group", id, group.place, &group.primitives, upgrade);
                     left += usize::from(!dropped);
                 }
+
                 for primitive in &clone.primitives {
                     left += usize::from(!self.visit_primitive(primitive, upgrade));
                 }
+
                 if left == 0 && resource.primitives().next().is_some() {
                     let tag = match resource {
                         Resource::Master(_) => "master",
@@ -169,6 +171,7 @@ impl<'c> RemovalCollector<'c> {
         let Some(constraints) = configuration.and_then(|c| c.constraints.as_ref()) else {
             return;
         };
+
         for location in &constraints.locations {
             let id = location.id();
             let references = [location.rsc.as_ref(), None];
@@ -180,12 +183,14 @@ impl<'c> RemovalCollector<'c> {
                 &location.resource_sets,
             );
         }
+
         for colocation in &constraints.colocations {
             let id = colocation.id();
             let references = [colocation.rsc.as_ref(), colocation.with_rsc.as_ref()];
             let sets = &colocation.resource_sets;
             self.visit_constraint("rsc_colocation", id, colocation.place, references, sets);
         }
+
         for order in &constraints.orders {
             let id = order.id();
             let references = [order.first.as_ref(), order.then.as_ref()];
@@ -197,6 +202,7 @@ impl<'c> RemovalCollector<'c> {
                 &order.resource_sets,
             );
         }
+
         for ticket in &constraints.tickets {
             let id = ticket.id();
             let references = [ticket.rsc.as_ref(), None];
@@ -224,6 +230,7 @@ impl<'c> RemovalCollector<'c> {
             self.found.push(DroppedWith { tag, id, reason });
             return;
         }
+
         let is_gone = |set: &ResourceSet<'_>| {
             let mut members = set
                 .references
@@ -236,11 +243,13 @@ impl<'c> RemovalCollector<'c> {
             self.found.push(DroppedWith { tag, id, reason });
             return;
         }
+
         for set in sets {
             let members = set
                 .references
                 .iter()
                 .filter_map(|member| member.id.as_ref());
+
             for member in members.filter(|member| self.dropped.contains(member.as_str())) {
                 self.found.push(DroppedWith {
                     tag: "resource_ref",

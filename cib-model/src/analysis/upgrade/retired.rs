@@ -87,6 +87,7 @@ pub fn current_effect(cluster: &Cluster<'_>, retired: &Retired) -> Option<Upgrad
     if is_rewritten {
         return None;
     }
+
     let reached = |release: &Version| *release <= running;
     let unread = retired.removed.filter(reached).map(UpgradeEffect::Unread);
     unread.or_else(|| {

@@ -60,9 +60,11 @@ fn resource(resource: Element<'_>, keeps_ids: bool) -> Result<Statement> {
     } else if children == ["operations"] {
         head.extend([" ", &Crm.agent(resource)?]);
     }
+
     for member in members(resource) {
         head.extend([" ", &Crm.word(member, "id")?]);
     }
+
     let description = Crm.options(resource, &ATTRIBUTES[..4])?;
     with_children(clause(&head, description), resource, keeps_ids)
 }
@@ -74,6 +76,7 @@ fn with_children(head: Vec<String>, parent: Element<'_>, keeps_ids: bool) -> Res
         None => Ok(String::new()),
     };
     let is_node = parent.tag() == "node";
+
     let parameters = if is_node { "attributes" } else { "params" };
     let mut statement = vec![head];
     for (tag, keyword) in SETS.into_iter().zip([parameters, "meta", "utilization"]) {
@@ -82,10 +85,12 @@ fn with_children(head: Vec<String>, parent: Element<'_>, keeps_ids: bool) -> Res
             statement.push(clause(&keyword, nvset(set)?));
         }
     }
+
     let mut lists = parent.children_named("operations");
     if let Some(list) = lists.find(|list| keeps_ids && list.id().is_some()) {
         return Err(list.inexpressible("`id`"));
     }
+
     for op in operations(parent)? {
         statement.push(vec![format!("op {}{}", Crm.operation(op)?, id(op)?)]);
     }
@@ -124,10 +129,12 @@ fn alert(alert: Element<'_>) -> Result<Statement> {
     );
     let mut statement = vec![clause(&head, Crm.options(alert, &["path"])?)];
     statement.extend(alert_sets(alert)?);
+
     for select in alert.children_named("select") {
         let kinds = select.children().map(selection).collect::<Result<_>>()?;
         statement.push(clause("select", kinds));
     }
+
     for recipient in alert.children_named("recipient") {
         recipient.allow_only(&["value"], &children[..2])?;
         let mut words = vec![Crm.word(recipient, "value")?];
@@ -172,6 +179,7 @@ fn topology(section: Element<'_>) -> Result<Statement> {
         });
         levels.push((level.required("index")?.parse().ok(), at, level));
     }
+
     levels.sort_by_key(|(index, ..)| *index);
     for (index, at, level) in levels {
         if index != Some(statement[at].len()) {

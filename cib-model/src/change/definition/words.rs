@@ -145,6 +145,7 @@ impl Tool {
         if tests.is_empty() {
             return Err(rule.inexpressible("a missing expression"));
         }
+
         let operator = self.quote(rule, rule.attribute("boolean-op").unwrap_or("and"))?;
         Ok(tests.join(&format!(" {operator} ")))
     }
@@ -225,11 +226,13 @@ fn crm_date(date: Element<'_>) -> Result<String> {
         "weekyears",
     ];
     date.allow_only(&["operation", "start", "end"], &["date_spec", "duration"])?;
+
     let mut fields = Tool::Crm.options(date, &["operation"])?;
     for parts in date.children() {
         parts.allow_only(&PARTS, &[])?;
         fields.extend(Tool::Crm.options(parts, &[])?);
     }
+
     match (date.required("operation")?, fields.len()) {
         ("lt", 1) => Ok(format!("date lt {}", Tool::Crm.word(date, "end")?)),
         ("gt", 1) => Ok(format!("date gt {}", Tool::Crm.word(date, "start")?)),

@@ -118,6 +118,7 @@ fn update(pair: ElementPair<'_>, difference: &Difference<'_>) -> Result<Vec<Stri
             commands.push(command.or_else(|| addition(owner, set, setting)));
         }
     }
+
     match commands.into_iter().collect() {
         Some(commands) if !has_other_attributes(pair) => Ok(commands),
         _ if matches!(
@@ -174,6 +175,7 @@ fn value_command(
     if owner.children_named(set.tag()).count() > 1 {
         return None;
     }
+
     let (command, subject) = match (owner.tag(), set.tag()) {
         ("node", "instance_attributes") => ("node attribute", "uname"),
         ("node", "utilization") => ("node utilization", "uname"),
@@ -200,6 +202,7 @@ fn operation_command(owner: Element<'_>, pair: ElementPair<'_>) -> Option<String
     let Some(new) = pair.after else {
         return cibadmin(pair);
     };
+
     let resource = owner.id()?;
     let action = new.attribute("name")?;
     if pair.before.is_none() {
@@ -215,6 +218,7 @@ fn operation_command(owner: Element<'_>, pair: ElementPair<'_>) -> Option<String
         );
         return (action == "monitor").then_some(command);
     }
+
     let is_unique = operations(owner)
         .ok()?
         .iter()

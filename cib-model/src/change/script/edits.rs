@@ -254,6 +254,7 @@ impl<'t> Difference<'t> {
                     .get(name)
                     .is_some_and(|old| !self.survives(*old))
         };
+
         let mut edits = Vec::new();
         for pair in section(self.configuration, "constraints").children() {
             if let Some(old) = pair.before

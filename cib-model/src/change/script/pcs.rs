@@ -40,6 +40,7 @@ pub fn pcs_script(configuration: ElementPair<'_>) -> Result<String> {
             .filter(|(_, it)| it.tag() == "primitive" && it.after.is_none());
         id.is_some() && removed.any(|(_, it)| it.before.and_then(Element::id) == id)
     };
+
     let [mut devices, mut locations, mut old_levels] = [const { Vec::new() }; 3];
     let [mut levels, mut options, mut removals] = [const { Vec::new() }; 3];
     for &(section, pair) in &objects {
@@ -76,6 +77,7 @@ pub fn pcs_script(configuration: ElementPair<'_>) -> Result<String> {
             _ => return Err(pair.inexpressible()),
         }
     }
+
     let commands = [devices, locations, old_levels, levels, options, removals].concat();
     let lines = commands.iter().map(|it| format!("pcs \"$@\" {it}\n"));
     Ok(lines.fold([HEADER, RELEASE_WORDS].concat(), |text, line| text + &line))
@@ -138,6 +140,7 @@ pub(super) fn update_primitive(before: Element<'_>, after: Element<'_>) -> Resul
     if !before.has_the_same_attributes(after) {
         return Err(before.inexpressible("attributes"));
     }
+
     let id = Pcs.word(after, "id")?;
     let (noun, operation) = if is_device(before) {
         ("stonith", "$operation")
@@ -146,6 +149,7 @@ pub(super) fn update_primitive(before: Element<'_>, after: Element<'_>) -> Resul
     };
     let mut changed = Vec::new();
     let mut commands = Vec::new();
+
     let mut parameters = Vec::new();
     let mut meta = Vec::new();
     let mut ops = Vec::new();
@@ -166,6 +170,7 @@ pub(super) fn update_primitive(before: Element<'_>, after: Element<'_>) -> Resul
             _ => return Err(pair.inexpressible()),
         }
     }
+
     let mut additions = Vec::new();
     for op in ops {
         if let (Some(old), Some(new)) = (op.before, op.after)
@@ -175,6 +180,7 @@ pub(super) fn update_primitive(before: Element<'_>, after: Element<'_>) -> Resul
             changed.push(new);
             continue;
         }
+
         if let Some(old) = op.before {
             commands.push(format!("{operation} delete {}", Pcs.word(old, "id")?));
         }
@@ -196,6 +202,7 @@ pub(super) fn update_primitive(before: Element<'_>, after: Element<'_>) -> Resul
             ));
         }
     }
+
     commands.append(&mut additions);
     if parameters.len() + changed.len() + meta.len() > 0 {
         let update = with_settings(format!("{noun} update {id}"), parameters, &changed, meta)?;

@@ -188,6 +188,7 @@ fn update(pair: ElementPair<'_>) -> Result<Vec<String>> {
     if let (Some(old), "primitive") = (pair.before, new.tag()) {
         return update_primitive(old, new);
     }
+
     let mut commands = Vec::new();
     for set in changed_settings(pair) {
         let defaults = |command: &str| {

@@ -144,6 +144,7 @@ impl<'a> AttributeSet<'a> {
         if self.has_each_name_once() {
             return Vec::new();
         }
+
         let mut counting: HashMap<&str, &NvPair<'_>> = HashMap::default();
         counting.reserve(self.pairs.len());
         let mut dropped = Vec::new();
@@ -151,6 +152,7 @@ impl<'a> AttributeSet<'a> {
             let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
                 continue;
             };
+
             if value.as_str().eq_ignore_ascii_case("#default") {
                 dropped.extend(counting.remove(name.as_str()).map(|unset| (unset, pair)));
             } else if let Some(first) = counting.get(name.as_str()) {

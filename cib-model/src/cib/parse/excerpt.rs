@@ -56,6 +56,7 @@ pub(super) fn read<'a>(found: Vec<Node<'_, 'a>>) -> Excerpt<'a> {
             cib.extra.elements.push(RawElement::read(node));
         }
     }
+
     Excerpt {
         cib,
         has_parts,

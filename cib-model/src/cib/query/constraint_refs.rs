@@ -46,6 +46,7 @@ impl Cib<'_> {
                 &location.resource_sets,
             ));
         }
+
         for colocation in self.colocations() {
             scoped.extend(scoped_sets(
                 "rsc_colocation",
@@ -54,6 +55,7 @@ impl Cib<'_> {
                 &colocation.resource_sets,
             ));
         }
+
         for order in self.orders() {
             scoped.extend(scoped_sets(
                 "rsc_order",
@@ -62,6 +64,7 @@ impl Cib<'_> {
                 &order.resource_sets,
             ));
         }
+
         for ticket in self.tickets() {
             scoped.extend(scoped_sets(
                 "rsc_ticket",
@@ -85,6 +88,7 @@ impl Cib<'_> {
                 location.role.as_ref(),
             ));
         }
+
         for colocation in self.colocations() {
             let id = colocation.id.as_ref();
             let ends = [
@@ -99,6 +103,7 @@ impl Cib<'_> {
                     .filter_map(|(end, role)| constraint_ref("rsc_colocation", id, end, role)),
             );
         }
+
         for order in self.orders() {
             let ends = [order.first.as_ref(), order.then.as_ref()];
             refs.extend(
@@ -106,6 +111,7 @@ impl Cib<'_> {
                     .filter_map(|end| constraint_ref("rsc_order", order.id.as_ref(), end, None)),
             );
         }
+
         for ticket in self.tickets() {
             refs.extend(constraint_ref(
                 "rsc_ticket",
@@ -114,6 +120,7 @@ impl Cib<'_> {
                 ticket.rsc_role.as_ref(),
             ));
         }
+
         for scoped in self.scoped_resource_sets() {
             let references = scoped.set.references.iter();
             let ids = references.filter_map(|it| it.id.as_ref());

@@ -55,6 +55,7 @@ impl Parsed<'_> {
             let own = node.attributes().find(|it| it.name == "id");
             let own = own.filter(|_| !REFERENCE_ELEMENTS.contains(&node.tag()));
             let owner = own.map_or(above, |id| id.value.into_owned());
+
             for attribute in node.attributes() {
                 let referenced_ids = referenced_ids(node, &attribute);
                 mentions.extend(referenced_ids.into_iter().map(|id| Mention {
@@ -64,6 +65,7 @@ impl Parsed<'_> {
                     span: attribute.value_span,
                 }));
             }
+
             ancestor_ids.resize(depth as usize, String::new());
             ancestor_ids.push(owner);
         }

@@ -201,6 +201,7 @@ impl<'a> Cib<'a> {
             all.add(&node.instance_attributes, SetKind::Instance, holder);
             all.add(&node.utilization, SetKind::Utilization, holder);
         }
+
         for template in self.templates() {
             let holder = Scope::Template(template);
             all.add(&template.meta_attributes, SetKind::Meta, holder);
@@ -208,9 +209,11 @@ impl<'a> Cib<'a> {
             all.add(&template.utilization, SetKind::Utilization, holder);
             all.add_operations(&template.operations);
         }
+
         for resource in self.resources() {
             all.add_resource(resource);
         }
+
         if let Some(configuration) = &self.configuration {
             let resources = configuration.rsc_defaults.iter();
             let sets = resources.flat_map(|section| &section.meta_attributes);
@@ -218,6 +221,7 @@ impl<'a> Cib<'a> {
             let operations = configuration.op_defaults.iter();
             let sets = operations.flat_map(|section| &section.meta_attributes);
             all.add(sets, SetKind::Meta, Scope::OpDefaults);
+
             let alerts = configuration.alerts.iter();
             for alert in alerts.flat_map(|section| &section.alerts) {
                 all.add_alert(alert);

@@ -99,6 +99,7 @@ impl<'c> Cluster<'c> {
         if !self.knows_constraints() || self.nodes().is_none() {
             return Vec::new();
         }
+
         let mut pulled = None;
         let mut unplaceable = vec![false; self.resources().len()];
         for (at, resource) in self.resources().iter().enumerate() {
@@ -108,6 +109,7 @@ impl<'c> Cluster<'c> {
             if primitive.class() == "stonith" || self.is_stopped(primitive).is_some() {
                 continue;
             }
+
             // A resource that bans exclude everywhere also passes the test with all constraints.
             unplaceable[at] = self.is_excluded_everywhere(primitive, ExcludeBy::All)
                 && (self.is_excluded_everywhere(primitive, ExcludeBy::Bans)
@@ -145,12 +147,14 @@ impl<'c> Cluster<'c> {
                 left[self.outermost(resource).at] += 1;
             }
         }
+
         let mut reported = HashSet::default();
         let mut found = Vec::new();
         for resource in self.resources() {
             if !chosen.get(resource.at).is_some_and(|it| *it) {
                 continue;
             }
+
             let outermost = self.outermost(resource).at;
             let named = if left[outermost] == 0 {
                 outermost
@@ -210,6 +214,7 @@ impl<'c> Cluster<'c> {
         if self.allows_all_nodes(named_nodes.as_ref()) {
             return None;
         }
+
         let candidates = self.candidates(primitive);
         let is_excluded =
             |index: usize| ExcludeBy::Bans.excludes(&self.placement_on_node_index(&on, index));
@@ -226,6 +231,7 @@ impl<'c> Cluster<'c> {
             || candidates.indexes.clone(),
             |named| named.iter().copied().collect(),
         );
+
         for index in told_apart {
             if is_excluded(index) {
                 allowed.remove(index);
@@ -247,6 +253,7 @@ impl<'c> Cluster<'c> {
         if self.allows_all_nodes(named_nodes.as_ref()) {
             return false;
         }
+
         let is_excluded =
             |index: &usize| exclude_by.excludes(&self.placement_on_node_index(&on, *index));
         let Candidates { indexes, all } = self.candidates(primitive);
@@ -333,6 +340,7 @@ impl<'c> Cluster<'c> {
             .filter(fits)
             .map(|(index, _)| index)
             .collect();
+
         let mut all = NodeSet::empty(nodes.len());
         for index in &indexes {
             all.insert(*index);

@@ -91,12 +91,14 @@ impl<'c> Cluster<'c> {
         ) else {
             return;
         };
+
         let is_many =
             |target: &ConstraintTarget<'_, '_>| !matches!(target, ConstraintTarget::Resource(_));
         // Pacemaker ignores a constraint between two templates or tags.
         if is_many(&dependents) && is_many(&primaries) {
             return;
         }
+
         let score = parse_score(colocation.score.as_ref());
         for dependent in self.addressable_resources(&dependents) {
             for primary in self.addressable_resources(&primaries) {
@@ -149,10 +151,12 @@ impl<'c> Cluster<'c> {
             });
             pairs.len() < most
         };
+
         for set in &members {
             let score = parse_score(set.score.or(colocation.score.as_ref()));
             add_pairs_within_set(set, score, &mut add);
         }
+
         let score = parse_score(colocation.score.as_ref());
         for neighbours in members.windows(2) {
             if let [dependents, primaries] = neighbours {
@@ -174,12 +178,14 @@ impl<'c> Cluster<'c> {
             if resources.is_empty() {
                 return None;
             }
+
             all.extend(resources.into_iter().map(|resource| Colocated {
                 resource,
                 role: parse_role(set.role.as_ref()),
                 name,
             }));
         }
+
         let sequential = set.sequential.as_ref();
         let is_sequential = sequential.is_none_or(|it| Boolean::read(it.as_str()) == Ok(true));
         Some(ColocationSet {
@@ -204,6 +210,7 @@ fn add_pairs_within_set<'v, 'c>(
     if !set.is_sequential {
         return;
     }
+
     let is_apart = score.is_some_and(|score| score < Score::ZERO);
     for (at, dependent) in set.all.iter().enumerate() {
         let first = if is_apart { 0 } else { at.saturating_sub(1) };
@@ -240,6 +247,7 @@ fn add_pairs_between_sets<'v, 'c>(
     };
     let last = last.and_then(|last| primaries.all.get(last..));
     let last = last.unwrap_or_default();
+
     for dependent in first.unwrap_or_default() {
         for primary in last {
             if !add(*dependent, *primary, score) {

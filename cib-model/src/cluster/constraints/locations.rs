@@ -23,6 +23,7 @@ impl<'c> Locations<'c> {
         let mut locations = Self::default();
         let with_pattern = cib.locations().filter(|it| it.rsc_pattern.is_some());
         locations.patterns.reserve(with_pattern.count());
+
         for location in cib
             .locations()
             .filter(|location| applies_to_start(location))
@@ -32,15 +33,18 @@ impl<'c> Locations<'c> {
             locations
                 .all
                 .push((location, sets.all(|set| set.score.is_none())));
+
             let in_sets = started_role_references(&location.resource_sets);
             for name in location.rsc.iter().chain(in_sets) {
                 locations.by_name.entry(name.as_str()).or_default().push(at);
             }
+
             if let Some(pattern) = &location.rsc_pattern {
                 let pattern = Pattern::from_rsc_pattern(pattern.as_str());
                 locations.patterns.add(at, pattern);
             }
         }
+
         for ticket in cib
             .tickets()
             .filter(|ticket| is_started_role(ticket.rsc_role.as_ref()))
@@ -110,10 +114,12 @@ impl Cluster<'_> {
         if let Some(why) = pattern::pattern_refusal(pattern) {
             return PatternMatch::Refused(why);
         }
+
         let pattern = Pattern::from_rsc_pattern(pattern);
         if matches!(pattern, Pattern::Unsupported) || !self.knows_resources() {
             return PatternMatch::Unknown;
         }
+
         let resources = match &pattern {
             Pattern::Name(name) => self.resources_with_id(name),
             _ => self.resources().iter().collect(),

@@ -222,6 +222,7 @@ impl<'c> Cluster<'c> {
             // `then-action` defaults to `first-action`.
             let then = read(&order.then_action);
             let default = first.map_or(OrderAction::Start, |(action, _)| action);
+
             for (name, action) in [(&order.first, first), (&order.then, then)] {
                 names.extend(name.as_ref().map(|name| OrderedName {
                     name,
@@ -230,6 +231,7 @@ impl<'c> Cluster<'c> {
                 }));
             }
         }
+
         for set in &order.resource_sets {
             names.extend(ordered_names_in_set(self.resource_set(set)));
         }
@@ -263,6 +265,7 @@ impl<'c> Cluster<'c> {
             let [first, then] = &names[..] else {
                 return None;
             };
+
             // A template or tag acts like a non-sequential set of its resources.
             let [first, then] =
                 [self.resolve_actions(first)?, self.resolve_actions(then)?].map(|actions| {
@@ -278,6 +281,7 @@ impl<'c> Cluster<'c> {
             orderings.add_between_sets(&first, &then);
             return Some(orderings.all);
         }
+
         let mut before: Option<OrderSet<'_, 'c>> = None;
         for set in &order.resource_sets {
             let set = self.resolved_order_set(order, self.resource_set(set))?;
@@ -299,6 +303,7 @@ impl<'c> Cluster<'c> {
         for name in ordered_names_in_set(set) {
             actions.extend(self.resolve_actions(&name)?);
         }
+
         let kind = set.kind.as_ref().map(|kind| parse_kind(kind.as_str()));
         let is_sequential = set.sequential.as_ref();
         // An order that pcs may have invented must not cause a finding.

@@ -120,11 +120,13 @@ impl Patterns {
         if self.others.is_empty() {
             return by_literal_name.collect();
         }
+
         // The cache stays consistent after a panic: at worst an entry is missing.
         let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(known) = cache.get(name) {
             return known.clone();
         }
+
         let others = self
             .others
             .iter()
@@ -335,6 +337,7 @@ mod tests {
         ] {
             assert!(posix_regex_error(refused).is_some(), "{refused}");
         }
+
         for accepted in [
             "",
             "A)",

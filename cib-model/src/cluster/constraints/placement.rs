@@ -56,6 +56,7 @@ impl<'c> ResourceConstraints<'c> {
         if self.locations.len() <= LINEAR_SCAN_LIMIT {
             return Cow::Borrowed(&self.locations);
         }
+
         let by_node = self.by_node.get_or_init(|| {
             let mut by_node: HashMap<_, Vec<_>> = HashMap::default();
             for (at, (location, _)) in self.locations.iter().enumerate() {
@@ -130,6 +131,7 @@ impl<'c> Cluster<'c> {
         if self.locations.is_empty() {
             return ResourceConstraints::default();
         }
+
         let names = self.referring_ids(primitive);
         let locations = self
             .locations
@@ -174,6 +176,7 @@ impl<'c> Cluster<'c> {
                 reasons.push(LocationScore { location, score });
             }
         }
+
         let mut placement = PlacementScore {
             score: None,
             reasons,
@@ -335,12 +338,14 @@ impl<'c> Cluster<'c> {
                 .is_named(name.as_str())
                 .then(|| read_score(location.score.as_ref()));
         }
+
         let mut sum = None;
         for rule in &location.rules {
             let rule = self.references.rule(rule);
             if is_for_another_role(rule) {
                 continue;
             }
+
             match self.evaluate_rule(rule, node, attributes) {
                 Some(false) => {}
                 Some(true) => {

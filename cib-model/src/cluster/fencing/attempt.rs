@@ -291,6 +291,7 @@ impl<'c> Cluster<'c> {
         if devices.is_empty() {
             return Some(Vec::new());
         }
+
         Some(vec![FencingStep {
             level: None,
             index: None,

@@ -235,9 +235,11 @@ impl<'c> Cluster<'c> {
 
         let mut counts = Counts::default();
         *counts.for_answer(default) = members.len() - by_node.len();
+
         for answer in by_node.values() {
             *counts.for_answer(*answer) += 1;
         }
+
         Executors {
             by_node,
             default,

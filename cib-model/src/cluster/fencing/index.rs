@@ -40,6 +40,7 @@ impl<'c> DeviceIndex<'c> {
             ..Self::default()
         };
         device_index.by_id.reserve(cluster.devices.len());
+
         for (at, device) in cluster.devices.iter().enumerate() {
             device_index.by_id.entry(device.id()).or_insert(at);
             device_index.plugs.push(PlugTable::new(cluster, device));

@@ -37,17 +37,20 @@ pub(in crate::cluster) fn find<'c>(
     if devices.is_empty() {
         return Vec::new();
     }
+
     let located: Vec<_> = cib
         .locations()
         .filter_map(|location| location.node.as_ref())
         .map(|node| (node.as_str(), node.span()))
         .collect();
     let located_names = located.iter().map(|(name, _)| *name).collect();
+
     for device in devices.iter_mut() {
         if let Some(targets) = placeholder_targets(device, &located_names) {
             device.targets = Targets::Known(targets);
         }
     }
+
     let targets = devices.iter().flat_map(FenceDevice::known_targets);
     let mut names: Vec<_> = targets.map(|target| (target.name, target.span)).collect();
     let target_names: HashSet<_> = names.iter().map(|(name, _)| *name).collect();
@@ -62,6 +65,7 @@ pub(in crate::cluster) fn find<'c>(
     {
         return Vec::new();
     }
+
     names.extend(located);
     without_namesakes(names)
 }
@@ -104,6 +108,7 @@ fn placeholder_targets<'c>(
     {
         return None;
     }
+
     let mut lists: Vec<_> = ["pcmk_host_map", "pcmk_host_list"]
         .into_iter()
         .filter_map(parameter)
@@ -111,6 +116,7 @@ fn placeholder_targets<'c>(
     if lists.is_empty() {
         lists.push(parameter(device.known?.targets?.name)?);
     }
+
     let mut targets: Vec<Target<'c>> = Vec::new();
     let mut seen = HashSet::default();
     for list in lists {
@@ -125,6 +131,7 @@ fn placeholder_targets<'c>(
             if !is_one_node {
                 return None;
             }
+
             if seen.insert(target.name) {
                 targets.push(target);
             }
@@ -144,6 +151,7 @@ fn entries(list: Setting<'_>) -> Option<Vec<(Target<'_>, bool)>> {
     };
     // With escapes, as in `<node>`, only the whole list has a span. The mask before it is not part of the input.
     let whole = list.value.span().part(&(at..usize::MAX));
+
     let mut entries = Vec::new();
     while at < text.len() {
         let end = end_of_word(text, at, " \t,;:=");

@@ -129,6 +129,7 @@ impl<'c> Cluster<'c> {
         let Some(steps) = self.fencing_steps(target) else {
             return (None, None);
         };
+
         let can = any(stopping_steps(&steps).map(|step| step.works_for_subset(by, self)));
         let first =
             stopping_steps(&steps).find(|step| step.works_for_subset(by, self) == Some(true));

@@ -47,18 +47,21 @@ impl<'c> Topology<'c> {
         let levels = cib.fencing_levels().count();
         topology.by_device.reserve(levels);
         topology.by_target_key.reserve(levels);
+
         for level in cib.fencing_levels() {
             topology.has_placeholder |= has_placeholder_target(level)
                 || level
                     .index
                     .as_ref()
                     .is_some_and(|index| is_unknown(index.as_str()));
+
             for (name, _) in level.device_names() {
                 let levels = topology.by_device.entry(name).or_default();
                 if levels.last().is_none_or(|last| !std::ptr::eq(*last, level)) {
                     levels.push(level);
                 }
             }
+
             let next = topology.target_groups.len();
             let at = *topology
                 .by_target_key
@@ -74,6 +77,7 @@ impl<'c> Topology<'c> {
             let Some(entry) = topology.entry(level) else {
                 continue;
             };
+
             entry.retain(|(other, _)| *other != index);
             entry.push((index, level));
             entry.sort_by_key(|(index, _)| *index);
@@ -97,6 +101,7 @@ impl<'c> Topology<'c> {
                     .or_default(),
             );
         };
+
         let pattern = pattern.as_str();
         let at = *self.by_pattern.entry(pattern).or_insert_with(|| {
             let at = self.pattern_entries.len();
@@ -193,6 +198,7 @@ impl<'c> Cluster<'c> {
         if self.topology.has_placeholder && self.parsed().is_script {
             return None;
         }
+
         let levels = |entry: &TargetLevels<'c>| entry.iter().map(|(_, level)| *level).collect();
         if let Some(entry) = self.topology.by_name.get(&*lowercase_key(&node.name)) {
             return Some(levels(entry));
@@ -206,11 +212,13 @@ impl<'c> Cluster<'c> {
         {
             return None;
         }
+
         let patterns = &self.topology.patterns;
         let matching = patterns.matching(&node.name);
         if !patterns.unsupported().is_empty() || matching.len() > 1 {
             return None;
         }
+
         let matching = matching.first();
         let mut found = matching.and_then(|at| self.topology.pattern_entries.get(*at));
         for listed in self.permanent_attributes(node) {
@@ -221,6 +229,7 @@ impl<'c> Cluster<'c> {
                 }
                 continue;
             };
+
             let other = found.replace(entry);
             if other.is_some_and(|other| !std::ptr::eq(other, entry)) {
                 return None;
@@ -282,6 +291,7 @@ impl<'c> Cluster<'c> {
                 self.has_permanent_attribute(node, name, value)
             });
         };
+
         match Pattern::from_regex(pattern.as_str()) {
             // Patterns are case-sensitive, unlike node names.
             Pattern::Name(name) => {

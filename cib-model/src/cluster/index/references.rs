@@ -24,6 +24,7 @@ impl<'c> References<'c> {
             sets.extend(&node.instance_attributes);
             sets.extend(&node.utilization);
         }
+
         for template in cib.templates() {
             if let Some(id) = &template.id {
                 references.templates.entry(id.as_str()).or_insert(template);
@@ -33,6 +34,7 @@ impl<'c> References<'c> {
             sets.extend(&template.utilization);
             references.add_operations(&template.operations, &mut sets);
         }
+
         for resource in cib.resources() {
             sets.extend(resource.meta_attributes());
             sets.extend(resource.instance_attributes());
@@ -42,6 +44,7 @@ impl<'c> References<'c> {
                     sets.extend(&group.instance_attributes);
                 }
             }
+
             for primitive in resource.primitives() {
                 sets.extend(&primitive.meta_attributes);
                 sets.extend(&primitive.instance_attributes);
@@ -49,6 +52,7 @@ impl<'c> References<'c> {
                 references.add_operations(&primitive.operations, &mut sets);
             }
         }
+
         references.add_sets(&sets);
         for location in cib.locations() {
             for rule in &location.rules {
@@ -57,11 +61,13 @@ impl<'c> References<'c> {
                 }
             }
         }
+
         for set in cib.resource_sets() {
             if let Some(id) = &set.id {
                 references.resource_sets.entry(id.as_str()).or_insert(set);
             }
         }
+
         for tag in cib.tags() {
             let Some(id) = &tag.id else { continue };
             for member in tag

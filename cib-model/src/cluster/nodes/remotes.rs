@@ -76,6 +76,7 @@ fn remote_host<'v, 'c>(
     if address.as_ref().is_some_and(is_unknown) || port.as_ref().is_some_and(is_unknown) {
         return None;
     }
+
     let (address, address_span) =
         address.map_or((name, span), |it| (it.value.as_str(), it.value.span()));
     let port = match port {

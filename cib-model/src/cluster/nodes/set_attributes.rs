@@ -123,6 +123,7 @@ impl<'c> Cluster<'c> {
         if in_rules.is_empty() || !self.knows_resources() {
             return Vec::new();
         }
+
         let setters = self
             .primitives()
             .iter()
@@ -134,6 +135,7 @@ impl<'c> Cluster<'c> {
         if unused.is_empty() {
             return Vec::new();
         }
+
         let set = self.set_attributes.get_or_init(|| SetAttributes::new(self));
         let nodes = self.nodes().unwrap_or_default();
         let is_unset = |name: &str| {

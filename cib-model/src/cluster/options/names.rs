@@ -13,6 +13,7 @@ impl Cluster<'_> {
         if is_known || facts::retired_option(name, "").is_some() {
             return None;
         }
+
         // Never suggest a removed option.
         let is_gone = |name: &str| {
             facts::retired_option(name, "").is_some_and(|retired| retired.removed.is_some())

@@ -58,6 +58,7 @@ fn replicas(bundle: &Bundle<'_>) -> Option<Vec<Replica>> {
     if bundle.replicas() > MAX_REPLICAS || (bundle.primitive.is_some() && !bundle.is_reached()) {
         return None;
     }
+
     let network = bundle.network.as_ref();
     let mut address = match network.and_then(|it| it.ip_range_start.as_ref()) {
         Some(start) => Some(start.as_str().parse::<Ipv4Addr>().ok()?),

@@ -31,6 +31,7 @@ impl<'c> Cluster<'c> {
                 (_, Some(setting)) => extract_parts(piece, setting.value.as_str()),
                 (_, None) => return Vec::new(),
             };
+
             let mut longer = Vec::with_capacity(texts.len() * parts.len());
             for (text, named) in &texts {
                 let all = parts.iter();

@@ -97,11 +97,13 @@ impl<'c> Cluster<'c> {
         let Some(agent) = of.known_agent() else {
             return Vec::new();
         };
+
         let mut known: Vec<KnownParameter<'_, '_>> = Vec::new();
         for setting in of.all_parameters() {
             let Some(written) = agent.parameter_for(setting.name) else {
                 continue;
             };
+
             let parameter = agent.present(written);
             let mut same = known.iter_mut();
             match same.find(|it| std::ptr::eq(it.parameter, parameter)) {
@@ -112,6 +114,7 @@ impl<'c> Cluster<'c> {
                 }),
             }
         }
+
         // The definitions are all in one slice, so their addresses give the metadata order.
         known.sort_by_key(|it| std::ptr::from_ref(it.parameter));
         known

@@ -75,14 +75,17 @@ impl<'c> Cluster<'c> {
         let mut unmet = Vec::new();
         let mut formats = Formats::default();
         let in_rules = LazyCell::new(|| self.attributes_in_rules());
+
         for resource in self.resources() {
             let Some(primitive) = self.resolved(resource).filter(|it| it.class() == "ocf") else {
                 continue;
             };
+
             for requirement in primitive.facts.requirements {
                 if self.applies(requirement, resource, primitive) != Some(true) {
                     continue;
                 }
+
                 let verdict = match requirement.demand {
                     Demand::LocationRule => self
                         .is_attribute_used(primitive, &in_rules)
@@ -128,6 +131,7 @@ impl<'c> Cluster<'c> {
             let Some(setting) = primitive.parameter(name) else {
                 return Some(false);
             };
+
             let value = setting.value.as_str();
             let matches = |wanted: &&str| match *wanted {
                 "*" => !value.is_empty(),
@@ -165,6 +169,7 @@ impl<'c> Cluster<'c> {
         {
             return None;
         }
+
         let meta = |name| self.meta_of(&top, name);
         Some(match demand {
             Demand::Promotable => {

@@ -193,6 +193,7 @@ impl<'c> ResourceTree<'c> {
                 }
             }
         }
+
         for tag in cib.tags() {
             if let Some(id) = &tag.id {
                 tree.tags.entry(id.as_str()).or_insert(tag);
@@ -362,6 +363,7 @@ impl<'c> Cluster<'c> {
         if in_force.is_empty() {
             return Vec::new();
         }
+
         let sets = self.scoped_sets();
         let metas = sets.filter(|held| held.kind == SetKind::Meta && held.holder.is_resource());
         let found =

@@ -121,6 +121,7 @@ impl<'c> Cluster<'c> {
         let ScopedRule::Set(_, set) = held else {
             return !matches!(condition, Condition::Resource(_) | Condition::Operation(_));
         };
+
         let is_outside = matches!(
             set.holder,
             Scope::Cluster | Scope::Node(_) | Scope::Alert(_) | Scope::Recipient(_)
@@ -341,10 +342,12 @@ fn find_conflicting_pair<'c>(
         let Condition::Expression(expression) = condition else {
             continue;
         };
+
         let predicate = Predicate::from_expression(expression).and_then(&read);
         let (Some(attribute), Some(predicate)) = (&expression.attribute, predicate) else {
             continue;
         };
+
         let known = known.entry(attribute.as_str()).or_default();
         if let Some(other) = known.add(predicate, condition) {
             return Some((other, condition));

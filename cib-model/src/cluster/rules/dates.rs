@@ -159,6 +159,7 @@ impl<'a> DateParts<'a> {
                 days.any(|day| allows("monthdays", day))
             });
         }
+
         let years = self.years();
         // Forty consecutive years include every combination of year length and first weekday.
         let last = years.1.min(years.0.saturating_add(40));

@@ -42,6 +42,7 @@ fn describe(rule: &Rule<'_>) -> String {
             if operation.ends_with("defined") {
                 return format!("{operation} {attribute}");
             }
+
             // crmsh omits the type `string`. It matters only in an ordering comparison with a number.
             let is_numeric = !matches!(operation, "eq" | "ne")
                 && text(expression.value.as_ref()).parse::<f64>().is_ok();

@@ -65,6 +65,7 @@ impl<'c> Cluster<'c> {
             .is_empty()
             .then_some(Undecided::Unsupported(rule.place.tag));
         let any = rule.is_any();
+
         for condition in &rule.conditions {
             match self.evaluate_condition(condition, environment) {
                 Ok(holds) if holds == any => return Ok(any),
@@ -114,12 +115,14 @@ impl<'c> Cluster<'c> {
         let (Some(name), Some(operation)) = (&expression.attribute, &expression.operation) else {
             return Err(Undecided::Unsupported(expression.place.tag));
         };
+
         let unsupported = Undecided::Unsupported(name.span());
         let operation = operation.as_str().to_ascii_lowercase();
         let tests_presence = matches!(&*operation, "defined" | "not_defined");
         if self.is_strict_with_rules() && tests_presence == expression.value.is_some() {
             return Ok(false);
         }
+
         // `%1` is a part of the resource's id, and `#role` is not a node attribute.
         let has_submatch = name
             .as_str()
@@ -135,6 +138,7 @@ impl<'c> Cluster<'c> {
         if has_submatch || has_variable || name.as_str() == "#role" {
             return Err(unsupported);
         }
+
         let actual = match lookup(name.as_str()) {
             AttributeValue::Is(value) => Some(value),
             AttributeValue::Undefined => None,
@@ -143,6 +147,7 @@ impl<'c> Cluster<'c> {
         if tests_presence {
             return Ok(actual.is_some() == (operation == "defined"));
         }
+
         let wanted = match &expression.value {
             Some(_) => Some(
                 expression
@@ -166,6 +171,7 @@ impl<'c> Cluster<'c> {
             // Undefined equals only itself, and is neither greater nor less.
             return Ok(!is_ordered && accepts(actual.cmp(&wanted)));
         };
+
         let kind = expression.kind.as_ref().map(Attr::as_str);
         compare([actual, wanted], kind, is_ordered, self.version)
             .map(accepts)

@@ -84,6 +84,7 @@ impl<'c> Cluster<'c> {
         if is_missing {
             return AttributeValue::Undefined;
         }
+
         self.certain_attribute_value(name, node, attributes)
             .map_or(AttributeValue::Unknown, AttributeValue::Is)
     }
@@ -130,6 +131,7 @@ impl<'c> Cluster<'c> {
         if !self.is_transient_somewhere(attribute) {
             return false;
         }
+
         let states = self
             .cib
             .status

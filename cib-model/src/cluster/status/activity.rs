@@ -50,6 +50,7 @@ impl<'c> Cluster<'c> {
             .filter(|it| it.is_active())
             .map(|it| it.id)
             .collect();
+
         let mut active = Vec::new();
         let mut arriving = Vec::new();
         for history in &histories {
@@ -63,6 +64,7 @@ impl<'c> Cluster<'c> {
             if is_removed || (is_offline && !is_fenced) {
                 continue;
             }
+
             let mut replay = history.replay(Some(now.epoch_seconds()));
             if let Some(target) = replay.migration_target() {
                 let there = by_place.get(&(history.id, target)).copied();
@@ -89,6 +91,7 @@ impl<'c> Cluster<'c> {
             }
             active.extend(replay.is_active.then(|| self.instance(history, &replay)));
         }
+
         let places: HashSet<_> = active.iter().map(|it| (it.resource, it.node)).collect();
         arriving.retain(|it| !places.contains(&(it.resource, it.node)));
         active.extend(arriving);

@@ -48,10 +48,12 @@ impl<'c> Cluster<'c> {
             let Some(primitive) = history.of.filter(|it| it.class() != "stonith") else {
                 continue;
             };
+
             for &result in history.results() {
                 let Some(found) = self.slow_operation(&history, primitive, result) else {
                     continue;
                 };
+
                 let key = (found.resource, result.task(), result.interval_ms());
                 let place = *places.entry(key).or_insert(slow.len());
                 match slow.get_mut(place) {
@@ -102,6 +104,7 @@ impl<'c> Cluster<'c> {
         if milliseconds < 500 || result.is_pending() || result.severity().is_some() {
             return None;
         }
+
         let (timeout, configured, _) = self.timeout_of_result(primitive, result)?;
         let is_slow = milliseconds * 100 >= timeout.milliseconds().saturating_mul(SLOW_PERCENT);
         (is_slow && timeout > Duration::ZERO).then(|| SlowOperation {

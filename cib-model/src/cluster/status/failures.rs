@@ -74,6 +74,7 @@ impl<'c> Cluster<'c> {
         let by_operation = self.counts_by_operation();
         let mut counts: Vec<FailCount<'c>> = Vec::new();
         let last = self.last_failures(by_operation);
+
         let mut places: HashMap<(*const NodeState<'c>, &str), usize> = HashMap::default();
         for (node, pair) in self.failure_counters() {
             let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
@@ -85,6 +86,7 @@ impl<'c> Cluster<'c> {
             ) else {
                 continue;
             };
+
             let resource = self.fail_count_id(resource);
             let key = (std::ptr::from_ref(node.state), resource);
             let place = *places.entry(key).or_insert(counts.len());
@@ -128,11 +130,13 @@ impl<'c> Cluster<'c> {
                 let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
                     continue;
                 };
+
                 let resource =
                     resource_in_counter_name(name.as_str(), "last-failure-", by_operation);
                 let (Some(resource), Ok(time)) = (resource, value.as_str().parse()) else {
                     continue;
                 };
+
                 let resource = self.fail_count_id(resource);
                 let known = last.entry((std::ptr::from_ref(node.state), resource));
                 let known = known.or_insert(time);
@@ -164,10 +168,12 @@ impl<'c> Cluster<'c> {
         if expiry.is_some_and(|(last, timeout)| latest_time(now) > last.saturating_add(timeout)) {
             return None;
         }
+
         let threshold = self.migration_threshold(resolved)?;
         if count.total < threshold {
             return None;
         }
+
         let operations = self.operations(resolved);
         let may_ignore = |operation, task| {
             matches!(

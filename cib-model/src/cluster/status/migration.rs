@@ -66,6 +66,7 @@ impl<'c> Replay<'c> {
             return (migrate_from.is_none() && target_may_run && !on_target.is_empty())
                 .then_some(Migration::FailedOnTarget);
         }
+
         Some(match migrate_from.filter(|it| !it.is_pending()) {
             Some(result) if result.has_succeeded() => Migration::Dangling,
             _ if !target_may_run => Migration::Aborted,

@@ -59,6 +59,7 @@ impl<'c> Cluster<'c> {
             .filter(|it| self.reached_threshold(it, Some(now)).is_some())
             .map(|it| (it.resource, it.node.name))
             .collect();
+
         let mut recorded = Vec::new();
         for history in self.histories() {
             let is_at_threshold =

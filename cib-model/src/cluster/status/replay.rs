@@ -142,6 +142,7 @@ impl<'c> History<'_, 'c> {
         // Pacemaker records the last failure twice.
         let result =
             |it: &'c LrmOperation<'c>| (it.key(), it.time(), it.execution(), it.exit_status());
+
         let copies = self
             .results()
             .chunk_by(|one, other| one.call() == other.call() && result(one) == result(other));
@@ -149,6 +150,7 @@ impl<'c> History<'_, 'c> {
             if matches!(operation.task(), "notify" | "meta-data") {
                 continue;
             }
+
             let reported = operation.reported();
             let severity = operation.severity();
             match (reported, severity) {

@@ -147,6 +147,7 @@ impl LrmOperation<'_> {
                 _ => Some(FailureBan::Nowhere),
             };
         };
+
         match code {
             exit::SUCCESS | exit::NOT_RUNNING | exit::PROMOTED => {
                 // A probe may find anything, except that an instance has lost its promotion.

@@ -62,6 +62,7 @@ impl<'c> Cluster<'c> {
             if state.is_some_and(|it| !is_true(it.standby.as_ref())) {
                 continue;
             }
+
             let sets = constraint.resource_sets.iter();
             let in_sets = sets.map(|it| self.resource_set(it)).flat_map(|set| {
                 let names = set.references.iter().filter_map(|it| it.id.as_ref());
@@ -69,6 +70,7 @@ impl<'c> Cluster<'c> {
             });
             let own = constraint.rsc.iter().map(|it| (it, &constraint.rsc_role));
             let stops = constraint.loss_policy.as_ref().map(Attr::as_str) == Some("stop");
+
             for (name, role) in own.chain(in_sets) {
                 let role = role.as_ref().and_then(|it| it.get().ok());
                 let target = self.resolve_constraint_target(name.as_str());

@@ -20,6 +20,7 @@ impl<'c> Relations<'c> {
             changes: BTreeMap::new(),
             neighbors: BTreeMap::new(),
         };
+
         for (index, change) in changes.iter().enumerate() {
             let names: Vec<_> = match change.object {
                 object if object.is_resource() => {
@@ -30,6 +31,7 @@ impl<'c> Relations<'c> {
                 }
                 _ => continue,
             };
+
             for cluster in clusters {
                 let targets = names
                     .iter()
@@ -43,6 +45,7 @@ impl<'c> Relations<'c> {
                 }
             }
         }
+
         relations.connect(clusters[1]);
         relations
     }
@@ -59,6 +62,7 @@ impl<'c> Relations<'c> {
                 }
             }
         }
+
         for pair in cluster.colocations() {
             let id = pair.colocation.id();
             let verb = if pair.score < Some(Score::ZERO) {
@@ -66,6 +70,7 @@ impl<'c> Relations<'c> {
             } else {
                 "runs with"
             };
+
             let ends = [pair.primary.resource, pair.dependent.resource];
             // The preferences of the dependent also move the primary.
             for [from, to] in [ends, [ends[1], ends[0]]] {
@@ -77,6 +82,7 @@ impl<'c> Relations<'c> {
                 );
             }
         }
+
         for ordering in cluster
             .orderings()
             .iter()
@@ -121,6 +127,7 @@ impl<'c> Relations<'c> {
         if located.len() < changes.len() {
             return None;
         }
+
         let mut both_ways: HashMap<_, Vec<_>> = HashMap::default();
         for (from, neighbors) in &self.neighbors {
             for (to, _) in neighbors {
@@ -128,6 +135,7 @@ impl<'c> Relations<'c> {
                 both_ways.entry(*to).or_default().push(*from);
             }
         }
+
         let mut open: Vec<_> = self.changed_resources().chain(others).collect();
         let mut reached = HashSet::default();
         while let Some(next) = open.pop() {
@@ -153,6 +161,7 @@ fn primitives<'c>(cluster: &'c Cluster<'c>, resources: &[&ClusterResource<'c>]) 
                 .and_then(|it| it.own_meta("remote-node"));
             ids.extend(guest.map(|it| it.value.as_str()));
         }
+
         for replica in cluster.replicas_of(resource).unwrap_or_default() {
             let parts = [
                 Some(&replica.container),

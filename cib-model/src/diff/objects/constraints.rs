@@ -122,6 +122,7 @@ impl<'c> Builder<'_, 'c> {
             .then_action
             .as_ref()
             .map_or(first_action, Attr::as_str);
+
         let mut steps = Vec::new();
         for (name, action, resource) in [
             ("first", first_action, &order.first),
@@ -133,6 +134,7 @@ impl<'c> Builder<'_, 'c> {
                 steps.push(step);
             }
         }
+
         object.summary =
             steps.join(", then ") + &self.define_sets(&mut object, &order.resource_sets);
         let kind = match order.binding() {
@@ -195,6 +197,7 @@ impl<'c> Builder<'_, 'c> {
             words.extend(
                 self.refer_to_all(object, set.references.iter().map(|it| text(it.id.as_ref()))),
             );
+
             for (name, flag) in [
                 ("sequential", &set.sequential),
                 ("require-all", &set.require_all),
@@ -203,6 +206,7 @@ impl<'c> Builder<'_, 'c> {
                     words.push(format!("{name}=false"));
                 }
             }
+
             let options = [
                 ("action", text(set.action.as_ref()).to_owned(), "start"),
                 ("role", normalize_role(text(set.role.as_ref())), "Started"),
@@ -223,6 +227,7 @@ impl<'c> Builder<'_, 'c> {
             words.extend(options.map(|(name, value, _)| format!("{name}={value}")));
             described.push(words.join(" "));
         }
+
         let described = described.join(", ");
         object.define(
             "sets",

@@ -25,6 +25,7 @@ impl Builder<'_, '_> {
             } else {
                 PropertyKind::Meta
             };
+
             for (name, default) in META_DEFAULTS {
                 if object
                     .properties
@@ -35,6 +36,7 @@ impl Builder<'_, '_> {
                 }
             }
         }
+
         for object in &mut self.objects {
             if object.kind.is_resource() {
                 let parents = std::iter::successors(cluster.resource(&object.id), |it| {
@@ -46,6 +48,7 @@ impl Builder<'_, '_> {
                         .extend(overridden.get(id).into_iter().flatten());
                 }
             }
+
             for ((kind, name), value) in &mut object.properties {
                 value.is_default = match (object.kind, kind) {
                     (ObjectKind::Node, PropertyKind::Parameter) => {

@@ -83,6 +83,7 @@ impl Builder<'_, '_> {
                 }
             }
         }
+
         for ((owner, name, detail), mut values) in details {
             values.sort();
             let texts: Vec<_> = values.iter().map(|(text, _)| text.as_str()).collect();
@@ -111,6 +112,7 @@ fn uncovered(node: Node<'_, '_>, is_object: bool) -> Vec<(String, Detail, String
             node.tag_span(),
         )];
     };
+
     let mut properties = Vec::new();
     for attribute in node.attributes() {
         let name = attribute.name;

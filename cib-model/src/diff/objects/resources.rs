@@ -18,6 +18,7 @@ impl<'c> Builder<'_, 'c> {
             .map(|it| it.name.as_str())
             .collect();
         self.add_templates();
+
         for resource in cluster.resources() {
             let object = match resource.element {
                 ResourceElement::Primitive(_) => cluster
@@ -168,6 +169,7 @@ impl<'c> Builder<'_, 'c> {
                 .or_default()
                 .push(self.operation_settings(operation));
         }
+
         for (name, mut values) in by_name {
             values.sort_by(|one, other| one.text.cmp(&other.text));
             let joined = values.into_iter().reduce(|one, other| Value {
@@ -206,12 +208,14 @@ impl<'c> Builder<'_, 'c> {
             ("record-pending", text(operation.record_pending.as_ref())),
             ("requires", text(operation.requires.as_ref())),
         ];
+
         for (name, value) in attributes
             .into_iter()
             .filter(|(_, value)| !value.is_empty())
         {
             settings.insert(name, normalize(ObjectKind::Primitive, name, value));
         }
+
         settings.remove("interval");
         let mut words = vec![format!("interval={}", operation.period())];
         words.extend(
@@ -253,12 +257,14 @@ fn define_bundle(object: &mut Object, bundle: &Bundle<'_>) {
         object.define_attribute("network", container.network.as_ref());
         object.define_attribute("options", container.options.as_ref());
     }
+
     if let Some(network) = &bundle.network {
         object.define_attribute("ip-range-start", network.ip_range_start.as_ref());
         object.define_attribute("host-interface", network.host_interface.as_ref());
         object.define_attribute("host-netmask", network.host_netmask.as_ref());
         object.define_attribute("control-port", network.control_port.as_ref());
         object.define_attribute("add-host", network.add_host.as_ref());
+
         for mapping in &network.port_mappings {
             let port = format!(
                 "{}{}",
@@ -272,6 +278,7 @@ fn define_bundle(object: &mut Object, bundle: &Bundle<'_>) {
             object.define(&format!("port {port}"), internal, mapping.place.tag);
         }
     }
+
     for mapping in bundle.storage.iter().flat_map(|it| &it.storage_mappings) {
         let source = match &mapping.source_dir_root {
             Some(root) => format!("{}/REPLICA", root.as_str()),

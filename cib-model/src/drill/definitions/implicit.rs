@@ -33,6 +33,7 @@ fn parameters<'v>(cluster: &'v Cluster<'_>, id: &str) -> Option<Vec<Option<&'v s
                 .map(|it| vec![replica.address.as_deref(), text(it.control_port.as_ref())]);
         }
     }
+
     let mut machines = cluster.primitives().iter();
     let machine = machines.find(|machine| {
         machine
@@ -72,6 +73,7 @@ fn container_parameters<'v>(
                 .filter_map(|it| it.address.as_deref())
                 .map(Some),
         );
+
         for mapping in &network.port_mappings {
             values.extend([
                 text(mapping.port.as_ref()),
@@ -80,6 +82,7 @@ fn container_parameters<'v>(
             ]);
         }
     }
+
     for mapping in bundle.storage.iter().flat_map(|it| &it.storage_mappings) {
         values.extend(
             [

@@ -98,11 +98,13 @@ impl<'v> Explainer<'_, 'v> {
             let words = "Pacemaker does not manage it, and leaves it as it is";
             return Some(remark(words, None, None));
         }
+
         let is_cloned = self.model.clone_of(unit).is_some();
         if is_there || !is_cloned {
             let blocker = self.after.blockers.get(&unit);
             return blocker.map(|blocker| self.formatter(unit, node).describe_blocker(*blocker));
         }
+
         let mut units = self.units.iter();
         let are_placed = units.all(|it| self.after.decision.nodes[*it].is_some());
         are_placed.then(|| {
@@ -158,6 +160,7 @@ impl<'v> Explainer<'_, 'v> {
             for reason in &mut reasons {
                 reason.score = Score::ZERO;
             }
+
             let least = Score::new(1);
             let sum = later.iter().fold(least, |sum, it| sum.plus(it.score));
             let first = reasons.first_mut().filter(|_| sum == score);

@@ -34,6 +34,7 @@ impl<'v> ReasonFormatter<'_, 'v> {
         let Some((first, action)) = first else {
             return remark("an order keeps it from starting", None, None);
         };
+
         let id = order.order.id.as_ref();
         let does = match action {
             OrderAction::Promote => "has to be promoted first, and is not",

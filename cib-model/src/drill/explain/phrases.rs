@@ -151,6 +151,7 @@ impl<'v> ReasonFormatter<'_, 'v> {
                 self.relative_clause(reason)
             );
         }
+
         let is_cloned = self.model.clone_of(reason.unit).is_some();
         let is_asked = unit.id == self.resource || (is_cloned && reason.colocations.is_empty());
         // All members of a group run on the same node, so stickiness need not name a member.
@@ -176,6 +177,7 @@ impl<'v> ReasonFormatter<'_, 'v> {
         let Some(first) = colocations.next() else {
             return format!("which {must} run with it");
         };
+
         let is_dependent = self.is_within(self.unit, first.dependent);
         let role = if is_dependent {
             first.dependent_role
@@ -318,6 +320,7 @@ impl<'v> ReasonFormatter<'_, 'v> {
             }
             return format!("its group {does} {place}");
         }
+
         let role = self
             .colocations(reason)
             .find(|colocation| colocation.constraint.is_some());

@@ -53,6 +53,7 @@ impl<'d, 'v> Reasons<'d, 'v> {
             let entries = placing.entry((location.unit, location.node)).or_default();
             entries.push((location.score, Cause::Location(Some(location.location))));
         }
+
         let add = |changes: &mut ScoreChanges<'v>, recorded: &[ScoreChange<'v>]| {
             for change in recorded {
                 let entries = changes.entry((change.unit, change.node)).or_default();
@@ -90,6 +91,7 @@ impl<'d, 'v> Reasons<'d, 'v> {
         if score.is_ban() {
             return Some((score, self.most_direct_bans(changes, instance, node)));
         }
+
         let mut reasons = self.expand_changes(changes, instance, node);
         let own = reasons.iter().filter(|it| it.colocations.is_empty());
         // Colocated resources have no influence if the instance's own priority is negative.
@@ -218,6 +220,7 @@ impl<'d, 'v> Reasons<'d, 'v> {
             }
             return bans;
         }
+
         let sum = direct
             .iter()
             .fold(Score::ZERO, |sum, (own, _)| sum.plus(*own));
@@ -267,6 +270,7 @@ impl<'d, 'v> Reasons<'d, 'v> {
                 score,
             });
         }
+
         for reason in &mut after {
             reason.colocations.insert(0, at);
         }

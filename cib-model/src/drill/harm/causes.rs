@@ -51,6 +51,7 @@ impl<'v> Drill<'v, '_> {
         if !is_move && let Some(harm) = self.by_removable_ban(&harm, scores) {
             return harm;
         }
+
         let best = scores.iter().map(|it| it.score).max();
         let parts = scores.iter().flat_map(|node| {
             let is_chosen = is_move && Some(node.score) == best;
@@ -105,6 +106,7 @@ impl<'v> Drill<'v, '_> {
                 ..harm.clone()
             });
         }
+
         bans.any(|part| part.setting == Some(HEALTH))
             .then(|| self.by_setting(harm.clone(), harm.subject, HEALTH))
     }

@@ -49,6 +49,7 @@ impl<'m, 'v> Intent<'m, 'v> {
             node_providers: BTreeSet::new(),
         };
         intent.add_locations(cluster);
+
         for rule in &model.dynamic_locations {
             let mut scores = rule.cases.iter().flatten();
             if scores.any(|(_, score)| *score >= Score::ZERO) {
@@ -56,6 +57,7 @@ impl<'m, 'v> Intent<'m, 'v> {
                 intent.placed_by_state.extend(units);
             }
         }
+
         for (at, node) in model.nodes.indexed() {
             if !model.is_bundle_node(at) {
                 let providers = node.connection.into_iter().chain(node.container);
@@ -81,10 +83,12 @@ impl<'m, 'v> Intent<'m, 'v> {
                 self.placed_by_state.insert(unit);
             }
         };
+
         for entry in &model.location_scores {
             let key = (entry.unit, entry.node, InstanceRole::Started);
             add(key, entry.score, entry.location);
         }
+
         for (at, unit) in model.units.indexed() {
             for (node, score, location) in &unit.promotion {
                 add((at, *node, InstanceRole::Promoted), *score, location);
@@ -113,6 +117,7 @@ impl<'m, 'v> Intent<'m, 'v> {
             if let Some(id) = self.ban(state, unit, node, role) {
                 return Some(Exclusion::Constraint(id));
             }
+
             let ancestry = self.ancestry(model.placed_unit(unit));
             for at in ancestry.flat_map(|unit| &model.units[unit].as_dependent) {
                 let colocation = &model.colocations[*at];
@@ -127,6 +132,7 @@ impl<'m, 'v> Intent<'m, 'v> {
                     let id = constraint.id();
                     return Some(Exclusion::Constraint(id));
                 }
+
                 if colocation.score == Score::INFINITY {
                     let primary = self.primaries(colocation).last();
                     pending.extend(primary.map(|leaf| (*leaf, primary_role(colocation))));
@@ -154,6 +160,7 @@ impl<'m, 'v> Intent<'m, 'v> {
             let is_banned = |other| self.ban(state, unit, other, role).is_some();
             return there >= Some(primary_role(colocation)) && model.machines().any(is_banned);
         }
+
         // The address of a replica does not follow its promotion.
         colocation.score == Score::INFINITY
             && colocation.primary_role == Some(Role::Unpromoted)
@@ -188,6 +195,7 @@ impl<'m, 'v> Intent<'m, 'v> {
         if placed == unit {
             return find(unit, node, role);
         }
+
         // In a bundle, the promotion depends on the node that the container provides.
         let instances = model.instances_of(model.units[unit].id).iter();
         let replica = instances

@@ -66,6 +66,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             );
             return Err(NotKnown::new(reason).at(resource.span()));
         };
+
         let count = |number: Option<i64>| {
             number
                 .and_then(|it| usize::try_from(it).ok())
@@ -89,6 +90,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             .map(|_| self.model.units[at].clone())
             .map(|unit| self.push(unit))
             .transpose()?;
+
         let mut replicas = Vec::new();
         for (number, ids) in (0..).zip(ids) {
             let mut replica = self.add_replica(ids, at, number)?;
@@ -105,6 +107,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             }
             replicas.push(replica);
         }
+
         if let Some(inner) = inner {
             let promoted = match count(bundle.promoted()) {
                 None if cluster.is_promotable(resource) == Some(true) => Some(
@@ -235,6 +238,7 @@ impl Model<'_> {
                 }
             }
         }
+
         for bundle in &self.bundles {
             let Some(inner) = bundle.inner else { continue };
             self.units[inner].base = Scores::uniform(nodes, None);

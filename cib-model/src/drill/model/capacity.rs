@@ -17,6 +17,7 @@ pub(super) fn add_utilization<'v>(
     let Some(setting) = cluster.option("placement-strategy") else {
         return;
     };
+
     model.strategy = match setting.value.as_str() {
         "utilization" => PlacementStrategy::Utilization,
         "balanced" => PlacementStrategy::Balanced,
@@ -38,10 +39,12 @@ pub(super) fn add_utilization<'v>(
         }
         amounts
     };
+
     for node in model.nodes.iter_mut() {
         let capacities = cluster.node(node.name).map(|it| cluster.capacities(it));
         node.capacity = amounts(capacities.unwrap_or_default());
     }
+
     for resource in cluster.resources() {
         let Some(resolved) = cluster.resolved(resource) else {
             continue;
@@ -51,6 +54,7 @@ pub(super) fn add_utilization<'v>(
             model.units[*unit].utilization.clone_from(&utilization);
         }
     }
+
     // A container takes the utilization of its primitive from the host.
     for replica in model.bundles.iter().flat_map(|it| &it.replicas) {
         if let Some(primitive) = replica.primitive {
@@ -58,6 +62,7 @@ pub(super) fn add_utilization<'v>(
                 std::mem::take(&mut model.units[primitive].utilization);
         }
     }
+
     let kinds = kinds.len();
     for node in model.nodes.iter_mut() {
         node.capacity.resize(kinds, 0);

@@ -85,6 +85,7 @@ impl<'v, 'c> Meta<'v, 'c> {
         let Some(first) = setting.filter(|it| it.conditional) else {
             return unconditional_value(setting);
         };
+
         let environment = Environment {
             clock: self.clock.map(|it| (it.now, it.zone)),
             subject: Subject::Resource(self.resource),
@@ -97,6 +98,7 @@ impl<'v, 'c> Meta<'v, 'c> {
         let Some(alternatives) = values().remove(first.name) else {
             return unconditional_value(setting);
         };
+
         for alternative in alternatives {
             let results = alternative.rules.iter().map(holds);
             match results.collect::<Option<Vec<_>>>() {

@@ -74,6 +74,7 @@ fn location_targets<'v, 'c>(
     if let Some(name) = &location.rsc {
         add(name.as_str(), role, None);
     }
+
     for set in &location.resource_sets {
         let set = cluster.resource_set(set);
         let own = role_of(set.role.as_ref()).or(role);
@@ -82,6 +83,7 @@ fn location_targets<'v, 'c>(
             add(name.as_str(), own, score);
         }
     }
+
     if let Some(pattern) = &location.rsc_pattern {
         let Some(matched) = cluster.matched_by(pattern.as_str()) else {
             return Err(NotKnown::new(
@@ -106,6 +108,7 @@ fn add_location<'v, 'c>(
             NotKnown::new("a location constraint holds for a limited time").at(lifetime.place.tag),
         );
     }
+
     let exclusive = ExclusiveNodes::from_location(cluster, location);
     for (resource, role, own) in location_targets(cluster, location)? {
         let mut role_scores = Vec::new();
@@ -118,6 +121,7 @@ fn add_location<'v, 'c>(
                 role_scores.push((role, vec![(node, score)]));
             }
         }
+
         for rule in &location.rules {
             let rule = cluster.resolved_rule(rule);
             let own_role = rule.role.as_ref();
@@ -131,6 +135,7 @@ fn add_location<'v, 'c>(
                 let reason = "a rule with `resource-discovery=\"exclusive\"` uses an attribute that a resource sets";
                 return Err(NotKnown::new(reason).at(rule.place.tag));
             }
+
             for unit in unit_map.get(&resource.at()).into_iter().flatten() {
                 let (units, list) = match as_role {
                     Some(Role::Promoted) => (
@@ -146,6 +151,7 @@ fn add_location<'v, 'c>(
                 });
             }
         }
+
         for (role, scores) in role_scores {
             for unit in unit_map.get(&resource.at()).into_iter().flatten() {
                 match role {
@@ -197,6 +203,7 @@ fn apply_location_scores<'v>(
                 location,
             });
         }
+
         if let Some(first) = exclusive {
             let exclusive = model.units[unit]
                 .exclusive
@@ -230,10 +237,12 @@ fn add_colocations<'v, 'c>(
         let ([dependent], [primary]) = (&dependent[..], &primary[..]) else {
             continue;
         };
+
         let score = pair.score.unwrap_or(Score::ZERO);
         if score == Score::ZERO || dependent == primary {
             continue;
         }
+
         let is_any = lacks_role(model, *primary, pair.primary.role);
         let is_clone = model.is_clone(*primary);
         // Pacemaker ignores a colocation with an impossible role, unless the primary is a clone: then any instance
@@ -241,6 +250,7 @@ fn add_colocations<'v, 'c>(
         if lacks_role(model, *dependent, pair.dependent.role) || (is_any && !is_clone) {
             continue;
         }
+
         let attribute = colocation.node_attribute.as_ref();
         let attribute = match attribute.filter(|it| it.as_str() != "#uname") {
             None => None,
@@ -307,6 +317,7 @@ fn add_implicit_colocations(model: &mut Model<'_>) {
             }));
         }
     }
+
     for &(first, then) in &model.containment {
         let unit = &model.units[then];
         implicit.push(match unit.container {
@@ -316,6 +327,7 @@ fn add_implicit_colocations(model: &mut Model<'_>) {
             Some(_) => (then, first, Score::INFINITY, true),
         });
     }
+
     for (dependent, primary, score, influence) in implicit {
         model.colocations.push(ModelColocation {
             dependent,
@@ -350,6 +362,7 @@ fn sort_colocations(model: &mut Model<'_>) {
     let keys: PerUnit<_> = keys.collect();
     let mut colocations: Vec<usize> = (0..model.colocations.len()).collect();
     colocations.sort_by_key(|at| (keys[model.colocations[*at].primary], std::cmp::Reverse(*at)));
+
     let mut rank = 0;
     let mut last = None;
     for at in &colocations {
@@ -358,6 +371,7 @@ fn sort_colocations(model: &mut Model<'_>) {
         colocation.ranks.0 = rank;
         model.units[colocation.dependent].as_dependent.push(*at);
     }
+
     colocations.sort_by_key(|at| {
         (
             keys[model.colocations[*at].dependent],
@@ -365,6 +379,7 @@ fn sort_colocations(model: &mut Model<'_>) {
         )
     });
     last = None;
+
     for at in &colocations {
         let colocation = &mut model.colocations[*at];
         rank += usize::from(last.replace(colocation.dependent) != Some(colocation.dependent));
@@ -385,6 +400,7 @@ fn add_orderings<'v>(model: &mut Model<'v>, cluster: &'v Cluster<'_>, unit_map: 
             OrderAction::Start | OrderAction::Stop => (unit, ordered.action),
         })
     };
+
     let mut orderings = Vec::new();
     // The reverse of an earlier start order takes the place of a stop order.
     let is_stop = |it: &OrderedAction<'_, '_>| it.action == OrderAction::Stop;

@@ -71,12 +71,14 @@ pub(super) fn add_health_scores<'v>(
     let Some(strategy) = Strategy::read(cluster)? else {
         return Ok(());
     };
+
     let mut scores = Vec::new();
     for (at, node) in model.nodes.indexed() {
         let values = health_attributes(cluster, node.name)?.into_values();
         let score = values.fold(strategy.base, |sum, it| sum.plus(strategy.score(it)));
         scores.extend((score != Score::ZERO).then_some((at, score)));
     }
+
     for top in model.top.clone() {
         let name = "allow-unhealthy-nodes";
         let setting = match cluster.resource(model.units[top].id) {
@@ -85,6 +87,7 @@ pub(super) fn add_health_scores<'v>(
         };
         let is_exempt = cluster.version >= ALLOWS_UNHEALTHY_NODES
             && unconditional_value(setting)?.is_some_and(|it| Boolean::read(it) == Ok(true));
+
         for (unit, counts) in location_scope(model, top) {
             for (node, score) in scores
                 .iter()
@@ -116,6 +119,7 @@ pub(in crate::drill) fn health_attributes<'v>(
         names.filter_map(|it| cluster.transient_attribute(status, it.as_str()))
     });
     let permanent = cluster.node(name).map(|it| cluster.node_attributes(it));
+
     let settings = transient.chain(permanent.unwrap_or_default());
     let mut values = BTreeMap::new();
     for setting in settings.filter(|it: &Setting<'_>| it.name.starts_with("#health")) {

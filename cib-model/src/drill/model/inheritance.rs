@@ -28,6 +28,7 @@ fn collect(model: &Model<'_>, unit: UnitId, side: Side) -> Vec<usize> {
         }
         return list;
     }
+
     for ancestor in std::iter::successors(parent, |it| model.units[*it].parent) {
         let more = model.own_colocations(ancestor, side);
         if list.is_empty() {
@@ -39,6 +40,7 @@ fn collect(model: &Model<'_>, unit: UnitId, side: Side) -> Vec<usize> {
             }
         }
     }
+
     let members = group.into_iter().flat_map(|it| model.children(it));
     let of_members = members
         .filter(|it| **it != unit)

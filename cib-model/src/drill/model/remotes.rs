@@ -17,6 +17,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             .resources()
             .iter()
             .filter_map(|it| Some((it, cluster.resolved(it)?)));
+
         let mut local = Vec::new();
         for (resource, primitive) in primitives.clone() {
             let units = self
@@ -34,6 +35,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
                     );
                     return Err(NotKnown::new(reason).at(resource.span()));
                 };
+
                 match guest {
                     Some(name) => self.add_guest(name.value.as_str(), primitive, unit)?,
                     None => self.add_remote(primitive, unit)?,
@@ -43,9 +45,11 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
                 local.extend(units);
             }
         }
+
         for (resource, _) in primitives {
             self.link_container(resource)?;
         }
+
         let model = &mut *self.model;
         local.extend(model.nodes.iter().filter_map(|it| it.connection));
         for (at, node) in model.nodes.indexed_mut() {
@@ -57,6 +61,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
                 model.units[*unit].base.ban(at);
             }
         }
+
         model.reserve_bundle_nodes();
         Ok(())
     }
@@ -86,6 +91,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             let reason = format!("the guest node `{name}` has the name of a resource");
             return Err(NotKnown::new(reason).at(machine.span()));
         }
+
         let flag = |name| {
             machine
                 .own_meta(name)
@@ -127,12 +133,14 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
         let Some(name) = name.filter(|it| *it != resource.id()) else {
             return Ok(());
         };
+
         let model = &mut *self.model;
         let configured = self.cluster.resource(name);
         let container = model.units.find_id(|it| it.id == name);
         let Some(container) = container else {
             return Ok(());
         };
+
         let is_simple = |resource: &ClusterResource<'c>| {
             self.cluster.resolved(resource).is_some() && !self.cluster.is_instance(resource)
         };
@@ -150,6 +158,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             self.connect(unit, Some(container));
             return Ok(());
         }
+
         model.units[unit].container = Some(container);
         match model
             .nodes

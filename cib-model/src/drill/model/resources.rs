@@ -28,6 +28,7 @@ pub(super) fn add_nodes<'v>(model: &mut Model<'v>, cluster: &'v Cluster<'_>) {
     let mut names: Vec<&str> = nodes.clone().map(|node| &*node.name).collect();
     names.sort_unstable();
     let ranks: HashMap<&str, usize> = names.into_iter().zip(0..).collect();
+
     for node in nodes {
         let is_on = |setting: Option<Setting<'_>>| {
             setting.is_some_and(|it| Boolean::read(it.value.as_str()) == Ok(true))
@@ -100,12 +101,14 @@ pub(super) fn add_resources<'v>(
         clock,
         unit_map: UnitMap::new(),
     };
+
     for resource in cluster.resources() {
         if cluster.container_of(resource).is_none() {
             let unit = reader.add(resource, TreePosition::default())?;
             reader.model.top.push(unit);
         }
     }
+
     reader.link_remote_nodes()?;
     reader.find_promotion_scores();
     Ok(reader.unit_map)
@@ -198,6 +201,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             );
             return Err(NotKnown::new(reason).at(resource.span()));
         }
+
         let at = self.push(unit)?;
         self.unit_map.entry(resource.at()).or_default().push(at);
         let kind = if let ResourceElement::Bundle(bundle) = resource.element {
@@ -266,6 +270,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
                 NotKnown::new("it is not known whether a clone is promotable").at(resource.span()),
             );
         };
+
         let max_count = number(self, &["clone-max"], nodes.max(1))?;
         let max_per_node = if is_unique {
             number(self, &["clone-node-max"], 1)?
@@ -284,6 +289,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
         let Some(inner) = self.cluster.members_of(resource).next() else {
             return Err(NotKnown::new("a clone is empty").at(resource.span()));
         };
+
         let mut instances = Vec::new();
         for instance in 0..max_count {
             let number = u32::try_from(instance).unwrap_or(u32::MAX);
@@ -297,6 +303,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
                 },
             )?);
         }
+
         let clone_min = number(self, &["clone-min"], 0)?;
         Ok(UnitKind::Clone {
             clone_min,

@@ -70,6 +70,7 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
                 }
             }
         }
+
         Self {
             cluster,
             transient,
@@ -185,6 +186,7 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
         if let Some(value) = self.changed_value(name, node) {
             return Ok(value.as_deref());
         }
+
         if !self.transient.is_empty() {
             let key = (node.name.to_ascii_lowercase(), name);
             if let Some((_, value)) = self.transient.get_key_value(&key as &(String, &str)) {
@@ -242,10 +244,12 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
             let Some(node) = self.cluster.node(node.name) else {
                 continue;
             };
+
             let named = |why| with_rule_id(why, rule);
             if !self.rule_matches(rule, node).map_err(named)? {
                 continue;
             }
+
             let score = match &rule.score_attribute {
                 None => rule.score.as_ref().and_then(|it| it.get().ok()),
                 Some(name) => match self.value(name.as_str(), node).map_err(named)? {
@@ -295,6 +299,7 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
                 "a rule asks for many attributes that resources set",
             ));
         }
+
         let mut cases = Vec::new();
         for case in 0..1_usize << used_setters.len() {
             let active = (0..used_setters.len()).filter(|bit| case >> bit & 1 == 1);
@@ -302,6 +307,7 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
                 .replace(active.map(|bit| used_setters[bit]).collect());
             cases.push(self.scores(nodes, rule)?);
         }
+
         self.active.take();
         let setters = used_setters
             .iter()

@@ -70,6 +70,7 @@ fn read_setter<'c>(
             recorded_on: recorded_on(),
         });
     }
+
     let (default_name, targets) = if is("ping") || is("pingd") {
         let hosts = parameter("host_list", "").split_whitespace().count();
         (PING_ATTRIBUTE.to_owned(), hosts.max(1))
@@ -104,6 +105,7 @@ pub(super) fn changed_values(origin: &Cluster<'_>, cluster: &Cluster<'_>) -> Cha
         setters.collect::<Vec<_>>()
     });
     let stops_orphans = cluster.switched_off("stop-orphan-resources").is_none();
+
     let mut changed = ChangedValues::new();
     for old in &before {
         let new = after.iter().find(|new| new.name == old.name);

@@ -36,6 +36,7 @@ pub(super) fn add_missing_tickets<'v>(
         {
             continue;
         }
+
         // Losing the ticket only demotes promoted instances, unless `loss-policy` is `stop`.
         let policy = ticket.loss_policy.as_ref().map(Attr::as_str);
         let is_strict = policy == Some("stop");
@@ -43,6 +44,7 @@ pub(super) fn add_missing_tickets<'v>(
             let Some(meant) = cluster.resolve_constraint_target(name) else {
                 continue;
             };
+
             for resource in meant.resources() {
                 for unit in unit_map.get(&resource.at()).into_iter().flatten() {
                     let only_promotion = role == Some(Role::Promoted) && !is_strict;

@@ -40,6 +40,7 @@ pub(super) fn check_supported<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKno
     if cluster.nodes().is_none() || cluster.members().is_none_or(|it| it.is_empty()) {
         return Err(NotKnown::new("the configuration lists no nodes"));
     }
+
     for (is_known, objects) in [
         (cluster.knows_resources(), "resources"),
         (cluster.knows_constraints(), "constraints"),
@@ -49,11 +50,13 @@ pub(super) fn check_supported<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKno
             return Err(NotKnown::new(format!("the input may lack some {objects}")));
         }
     }
+
     if hides_set_order(cluster.parsed()) {
         return Err(NotKnown::new(
             "pcs may have sorted the resources of an order set",
         ));
     }
+
     check_role_names(cluster)?;
     // Later releases can stop such a resource when they convert the schema.
     let resources = cluster.resources().iter();
@@ -80,6 +83,7 @@ fn check_role_names(cluster: &Cluster<'_>) -> Result<(), NotKnown<'static>> {
     {
         return Ok(());
     }
+
     let mut roles = cluster
         .cib
         .locations()
@@ -105,6 +109,7 @@ pub(super) fn check_implicit_references<'v>(
     if implicit.peek().is_none() {
         return Ok(());
     }
+
     let named = cluster.named_in_constraints();
     implicit
         .find(|id| named.contains(**id))

@@ -69,6 +69,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
                 step: own.map_or(0, |(step, _)| *step),
             });
         }
+
         Checkpoint {
             steps,
             state: self.latest().initial_state().as_ref().ok().cloned(),
@@ -92,6 +93,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         let Some(state) = &saved.state else {
             return Ok(self);
         };
+
         let first = self.before.cluster;
         let cluster = |step| configurations.get(step).unwrap_or(first);
         let mut after = drill(cluster(&saved.steps), self.now, Some(first))?;

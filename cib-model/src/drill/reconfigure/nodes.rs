@@ -27,10 +27,12 @@ pub(super) fn start<'v>(
             "several nodes are offline, and the command does not say which one it starts",
         ));
     }
+
     for node in offline {
         state.nodes[node] = model.nodes[node].online_state();
         state.forget_node(model, node);
     }
+
     let all: Vec<_> = members(model).map(|it| model.nodes[it].name).collect();
     // Two nodes usually have `two_node`, which implies `wait_for_all`.
     let waits = cluster.waits_for_all().unwrap_or(all.len() == 2);
@@ -54,6 +56,7 @@ pub(super) fn stop<'v>(
             "`shutdown-lock` ties resources to the node that stops",
         ));
     }
+
     let before = online_members(model, state);
     for name in names {
         let node = failing_node(model, name)?;
@@ -101,6 +104,7 @@ pub(super) fn end_transient_standby(
             .collect::<Vec<_>>()
     };
     let remaining = in_standby(new);
+
     for node in in_standby(old) {
         if state.is_online(node) && !remaining.contains(&node) {
             state.nodes[node] = model.nodes[node].online_state();

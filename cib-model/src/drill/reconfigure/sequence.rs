@@ -17,6 +17,7 @@ impl Reconfiguration<'_, '_> {
                 depths.extend(start_depths(model, drill.cluster));
             }
         }
+
         let mut indexes: Vec<_> = (0..self.actions.len()).collect();
         indexes.sort_by_cached_key(|at| {
             let action = &self.actions[*at];
@@ -32,6 +33,7 @@ impl Reconfiguration<'_, '_> {
                 action.kind,
             )
         });
+
         let mut positions = vec![0; indexes.len()];
         for (position, at) in indexes.into_iter().enumerate() {
             positions[at] = position;
@@ -55,11 +57,13 @@ fn start_depths<'v>(model: &Model<'v>, cluster: &Cluster<'_>) -> HashMap<&'v str
             }
         }
     };
+
     for unit in model.units.iter() {
         if let UnitKind::Group { members } = &unit.kind {
             members.windows(2).for_each(|pair| add(pair[0], pair[1]));
         }
     }
+
     for ordering in model
         .orderings
         .iter()
@@ -69,6 +73,7 @@ fn start_depths<'v>(model: &Model<'v>, cluster: &Cluster<'_>) -> HashMap<&'v str
             add(*first, ordering.then);
         }
     }
+
     // The model lacks optional orders, because they do not affect the placement.
     let unit = |step: &OrderedAction<'_, '_>| {
         let primitive = cluster
@@ -78,6 +83,7 @@ fn start_depths<'v>(model: &Model<'v>, cluster: &Cluster<'_>) -> HashMap<&'v str
         std::iter::successors(Some(leaf), |unit| model.units[*unit].parent)
             .find(|unit| model.units[*unit].id == step.resource.id())
     };
+
     for ordering in cluster
         .orderings()
         .iter()
@@ -91,15 +97,18 @@ fn start_depths<'v>(model: &Model<'v>, cluster: &Cluster<'_>) -> HashMap<&'v str
                 .for_each(|then| add(first, then));
         }
     }
+
     for (first, then) in &model.containment {
         add(*first, *then);
     }
+
     let mut ready: Vec<_> = model
         .primitives
         .keys()
         .copied()
         .filter(|id| !waiting.contains_key(id))
         .collect();
+
     let mut depths = HashMap::default();
     while let Some(first) = ready.pop() {
         let depth = *depths.entry(first).or_insert(0) + 1;

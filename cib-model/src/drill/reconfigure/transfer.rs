@@ -22,6 +22,7 @@ pub(super) fn carry_over<'v>(
         .iter()
         .map(|it| model.node_index(it.name))
         .collect();
+
     for (old, new) in nodes.indexed() {
         // A state that the old configuration does not explain comes from the status section, and lasts.
         if let Some(new) =
@@ -38,6 +39,7 @@ pub(super) fn carry_over<'v>(
             .filter_map(|it| Some((&old_model.units[*it], old_state.running[*it]?)))
             .collect();
         running.sort_by_key(|(_, it)| old_model.nodes[it.node].status_position);
+
         let mut orphans = Vec::new();
         for (unit, old) in &running {
             let successor = nodes[old.node]
@@ -110,11 +112,13 @@ fn stop_orphans<'v>(
     {
         return;
     }
+
     let is_in_maintenance = |name: &str| {
         model
             .node_index(name)
             .is_some_and(|node| model.nodes[node].in_maintenance)
     };
+
     // To Pacemaker, all anonymous instances of a removed primitive are one resource, with one role.
     let is_one = orphans
         .first()

@@ -32,6 +32,7 @@ pub(super) fn apply<'v>(
             devices[node].get_or_insert(device.id());
         }
     }
+
     if model.fencing_enabled
         && definitions.old.fencing_enabled() == Some(false)
         && let Some(device) = first_unfencing_device(cluster)
@@ -47,6 +48,7 @@ pub(super) fn apply<'v>(
         let Some(device) = running.and_then(|it| devices[it.node]) else {
             continue;
         };
+
         if unit.id == device
             || definitions
                 .both(unit.id)
@@ -56,6 +58,7 @@ pub(super) fn apply<'v>(
             steps.unfenced_by.insert(index, device);
         }
     }
+
     let nodes = model.nodes.iter().zip(devices.iter().copied());
     Ok(nodes
         .filter_map(|(node, device)| Some((node.name, device?)))
@@ -116,9 +119,11 @@ fn unfenced_nodes<'v>(
         ))
         .of(device));
     };
+
     let is_unfencing_new = !provides_unfencing(definitions.old, old);
     let has_new_monitor =
         monitor_timeout(definitions.old, old) != monitor_timeout(definitions.new, new);
+
     // No node has been unfenced by a new provider, so each resource that needs unfencing asks for it.
     let mut is_needed = model.nodes.with_each(false);
     for (index, unit) in model.units.indexed().filter(|_| is_unfencing_new) {
@@ -126,6 +131,7 @@ fn unfenced_nodes<'v>(
             is_needed[running.node] |= requires_unfencing(definitions.new, new);
         }
     }
+
     let mut nodes = Vec::new();
     for (index, node) in model.nodes.indexed() {
         let mut instances = model.instances_of(device).iter();

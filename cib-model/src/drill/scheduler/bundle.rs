@@ -21,6 +21,7 @@ impl Scheduler<'_, '_> {
         else {
             return;
         };
+
         self.assign_state[bundle.unit] = AssignState::Assigning;
         self.distribute_instances(bundle.unit, instances, *max_per_node);
         for replica in &bundle.replicas {
@@ -32,6 +33,7 @@ impl Scheduler<'_, '_> {
                 self.assign(connection, None);
             }
         }
+
         if let Some(inner) = bundle.inner {
             self.assign(inner, None);
         }
@@ -58,6 +60,7 @@ impl Scheduler<'_, '_> {
         let Some(bundle) = model.units[container].parent.map(|it| &model.units[it]) else {
             return;
         };
+
         for &at in bundle.as_dependent.iter().chain(&bundle.as_primary) {
             let colocation = &model.colocations[at];
             let before = self.priorities[instance];
@@ -109,6 +112,7 @@ impl Scheduler<'_, '_> {
         if self.assign_state[bundle.unit] != AssignState::Assigned {
             return;
         }
+
         if self.model.is_clone(colocation.dependent) {
             // The promotion of the dependent looks only at a replica that has the required role.
             let mut beside = bundle
@@ -129,6 +133,7 @@ impl Scheduler<'_, '_> {
                         .is_some_and(|it| self.roles[it] == InstanceRole::Promoted)
             };
             let replicas = bundle.replicas.iter().filter(has_role);
+
             let hosts: Vec<_> = replicas.filter_map(|it| self.nodes[it.container]).collect();
             for node in self.model.nodes.ids().filter(|it| !hosts.contains(it)) {
                 self.scores[unit].ban(node);

@@ -91,6 +91,7 @@ impl AssignmentCache {
         if !is_separable || model.units.len() > MAX_UNITS {
             return cache;
         }
+
         cache.is_used = true;
         for &top in &model.top {
             let mut units = Vec::new();
@@ -99,6 +100,7 @@ impl AssignmentCache {
                 if cache.component_of[unit].is_some() {
                     continue;
                 }
+
                 cache.component_of[unit] = Some(cache.components.len());
                 units.push(unit);
                 let resource = &model.units[unit];
@@ -116,6 +118,7 @@ impl AssignmentCache {
                         .map(|it| model.colocations[*it].dependent),
                 );
             }
+
             match units[..] {
                 [] => {}
                 [lone] => cache.component_of[lone] = None,
@@ -182,6 +185,7 @@ impl Scheduler<'_, '_> {
         let is_usable = self.traced.queried.is_empty() && self.state.strays.is_empty();
         let components = cache.components.iter().filter(|_| is_usable);
         let nodes = Arc::from(&*self.state.nodes);
+
         let mut progress: Vec<_> = components
             .map(|it| it.look_up(self.input_of(it, &nodes)))
             .collect();
@@ -191,6 +195,7 @@ impl Scheduler<'_, '_> {
                 self.assign(unit, None);
                 continue;
             };
+
             match progress {
                 Progress::Replaying(result, done) => {
                     self.replay(&result.turns[*done]);
@@ -205,6 +210,7 @@ impl Scheduler<'_, '_> {
                 }
             }
         }
+
         for (component, progress) in cache.components.iter().zip(progress) {
             if let (Progress::Recording(result), 1..) = (progress, self.steps) {
                 let mut results = component.results();

@@ -17,6 +17,7 @@ impl Scheduler<'_, '_> {
         if self.model.strategy == PlacementStrategy::Default {
             return None;
         }
+
         let own = self.model.units[unit].utilization.clone();
         let mut all = own.clone();
         for other in self.unassigned_colocated(unit) {
@@ -25,6 +26,7 @@ impl Scheduler<'_, '_> {
                 .zip(utilization)
                 .for_each(|(sum, it)| *sum += it);
         }
+
         let has_room = |node: NodeId, utilization: &[i64]| {
             let mut pairs = self.free[node].iter().zip(utilization);
             pairs.all(|(free, needed)| free >= needed)
@@ -42,9 +44,11 @@ impl Scheduler<'_, '_> {
             .filter(|node| !has_room(*node, &utilization))
             .collect();
         let before = self.snapshot_scores(unit);
+
         for node in full {
             self.scores[unit].ban(node);
         }
+
         self.record_changes(unit, before, Cause::Capacity);
         roomiest
     }
@@ -57,6 +61,7 @@ impl Scheduler<'_, '_> {
             at += 1;
             let as_dependent = self.colocations_as_dependent(one);
             let as_primary = self.colocations_as_primary(one);
+
             let primaries = as_dependent
                 .iter()
                 .map(|at| (*at, self.model.colocations[*at].primary));
@@ -68,6 +73,7 @@ impl Scheduler<'_, '_> {
                 if is_clone || self.model.colocations[colocation].score != Score::INFINITY {
                     continue;
                 }
+
                 // A group has no utilization of its own, but it can have colocations.
                 for one in self.model.leaves(other).iter().copied().chain([other]) {
                     if self.assign_state[one] == AssignState::Unassigned && !found.contains(&one) {
@@ -110,6 +116,7 @@ impl Scheduler<'_, '_> {
         if self.model.strategy == PlacementStrategy::Default {
             return top;
         }
+
         let mut nodes: Vec<NodeId> = Vec::new();
         for node in self.model.nodes.ids() {
             let rank = |it: NodeId| self.model.nodes[it].rank;
@@ -122,6 +129,7 @@ impl Scheduler<'_, '_> {
             let at = nodes.iter().position(comes_after).unwrap_or(nodes.len());
             nodes.insert(at, node);
         }
+
         let mut keys = self.model.units.with_each(None);
         for unit in &top {
             let scores = self.scores_with_primaries(*unit);
@@ -143,6 +151,7 @@ impl Scheduler<'_, '_> {
                 all,
             ));
         }
+
         top.sort_by(|one, other| keys[*one].cmp(&keys[*other]));
         top
     }
@@ -161,10 +170,12 @@ impl Scheduler<'_, '_> {
         // Where the first member does not have the colocations of the group yet, they follow.
         let group = Some(unit).filter(|_| from != unit && !self.has(Change::StaticInheritance));
         (self.is_propagating[unit], self.is_propagating[from]) = (true, true);
+
         for dependent in std::iter::once(from).chain(group) {
             if !self.has_allowed_node(&scores) {
                 break;
             }
+
             for &at in &*self.colocations_as_dependent(dependent) {
                 let propagation = Propagation {
                     towards_primaries: true,
@@ -173,6 +184,7 @@ impl Scheduler<'_, '_> {
                 self.propagate_scores(self.model.colocations[at].primary, &mut scores, propagation);
             }
         }
+
         (self.is_propagating[unit], self.is_propagating[from]) = (false, false);
         scores
     }

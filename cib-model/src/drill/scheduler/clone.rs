@@ -26,16 +26,19 @@ impl Scheduler<'_, '_> {
         else {
             return;
         };
+
         if promoted.is_some() {
             self.add_promotion_scores(instances);
         }
         self.assign_state[clone] = AssignState::Assigning;
+
         for &at in &*self.colocations_as_dependent(clone) {
             self.assign(self.model.colocations[at].primary, None);
         }
         for &at in &*self.colocations_as_primary(clone) {
             self.add_dependent_scores(clone, at);
         }
+
         self.distribute_instances(clone, instances, *max_per_node);
         if let Some(limits) = promoted {
             self.promote(clone, instances, *limits);
@@ -64,11 +67,13 @@ impl Scheduler<'_, '_> {
         };
         let sorted = self.sort_instances(instances, instances.len(), |_, _| ());
         self.sorted[clone].clone_from(&sorted);
+
         let mut unplaced = instances.len();
         for &instance in &sorted {
             let Some(node) = self.state.node_of(self.model, instance) else {
                 continue;
             };
+
             // A group does not count as failed here, even if a member has failed.
             let has_failed =
                 self.state.running[instance].is_some_and(|it| it.condition.is_failed());
@@ -83,6 +88,7 @@ impl Scheduler<'_, '_> {
                 unplaced -= 1;
             }
         }
+
         for &instance in &sorted {
             if self.assign_state[instance] == AssignState::Unassigned {
                 self.attempts[instance] += 1;
@@ -110,6 +116,7 @@ impl Scheduler<'_, '_> {
         if self.has(Change::KeepInstances) {
             return self.keep_unless_needed_elsewhere(instance, node, distribution, unplaced);
         }
+
         self.ban_occupied_nodes(instance, distribution);
         let before = self.scores[instance].clone();
         let trace_len = self.trace.placing.len();
@@ -136,6 +143,7 @@ impl Scheduler<'_, '_> {
         let before: Vec<(UnitId, Scores)> =
             units.map(|it| (*it, self.scores[*it].clone())).collect();
         let trace_len = self.trace.placing.len();
+
         let mut reserved = std::borrow::Cow::Borrowed(distribution);
         for _ in 0..unplaced {
             self.ban_occupied_nodes(instance, &reserved);
@@ -143,15 +151,18 @@ impl Scheduler<'_, '_> {
             if placed == Some(node) {
                 return true;
             }
+
             self.discard_records(instance, trace_len);
             for (unit, scores) in &before {
                 self.scores[*unit].clone_from(scores);
             }
+
             let Some(better) = placed else {
                 // The members of a group stay without a node.
                 self.assign_state[instance] = AssignState::Unassigned;
                 break;
             };
+
             reserved.to_mut().per_node[better] += 1;
             self.unassign(instance);
         }

@@ -33,6 +33,7 @@ impl Scheduler<'_, '_> {
         if !self.count_step() || self.assign_state[primary] != AssignState::Assigned {
             return;
         }
+
         match &self.model.units[primary].kind {
             UnitKind::Group { members } => {
                 let member = if colocation.score == Score::INFINITY {
@@ -62,6 +63,7 @@ impl Scheduler<'_, '_> {
         {
             return;
         }
+
         let before = (!colocation.is_mandatory()).then(|| self.scores[unit].clone());
         let against = Score::new(-i64::from(colocation.score.number()));
         for node in self.model.nodes.ids() {
@@ -75,6 +77,7 @@ impl Scheduler<'_, '_> {
                 (Some(_), _) => {}
             }
         }
+
         if let Some(before) = before.filter(|_| !self.has_allowed_node(&self.scores[unit])) {
             self.scores[unit] = before;
         }
@@ -110,6 +113,7 @@ impl Scheduler<'_, '_> {
         else {
             return;
         };
+
         let place = self.nodes[primary];
         let is_there = place.is_some_and(|place| {
             self.model
@@ -173,6 +177,7 @@ impl Scheduler<'_, '_> {
             {
                 is_used[node] = true;
             }
+
             for node in is_used.ids().filter(|it| !is_used[*it]) {
                 self.scores[unit].ban(node);
             }
@@ -201,6 +206,7 @@ impl Scheduler<'_, '_> {
         // Between two promoted roles, the promotion priority decides later.
         let is_for_promotion =
             role == Role::Promoted && colocation.dependent_role == Some(Role::Promoted);
+
         for node in self.model.nodes.ids() {
             if colocation.score != Score::INFINITY {
                 for _ in instances.iter().filter(|(_, at)| {

@@ -41,6 +41,7 @@ impl<'p> Scheduler<'p, '_> {
         else {
             return list;
         };
+
         if !model.is_group_member(unit) {
             let applies_to_each = |at: &&usize| {
                 let score = model.colocations[**at].score;
@@ -48,6 +49,7 @@ impl<'p> Scheduler<'p, '_> {
                     || score < Score::ZERO
                     || (side == Side::Dependent && score == Score::INFINITY)
             };
+
             for _ in 0..self.attempts[unit] {
                 for at in model
                     .own_colocations(parent, side)
@@ -74,6 +76,7 @@ impl<'p> Scheduler<'p, '_> {
             if list.is_empty() && more.len() == 1 {
                 return more;
             }
+
             for at in &*more {
                 model.insert_colocation(list.to_mut(), *at, side);
             }

@@ -31,6 +31,7 @@ impl Scheduler<'_, '_> {
             );
             keyed.push((key, node, Reverse(Score::ZERO), instance));
         }
+
         keyed.sort_by_key(|it| it.0);
         // Evaluating all colocations is expensive, so do it only to break ties.
         let mut sorted = 0;
@@ -40,10 +41,12 @@ impl Scheduler<'_, '_> {
             if !is_needed || tie.len() == 1 || tie[0].1.is_none() {
                 continue;
             }
+
             for (_, node, score, instance) in &mut *tie {
                 *score =
                     Reverse(node.map_or(Score::ZERO, |it| self.colocation_score(*instance, it)));
             }
+
             let number = |instance: UnitId| self.model.units[instance].number;
             if self.has(Change::NumericInstanceOrder) {
                 tie.sort_by_key(|(.., score, instance)| (*score, number(*instance)));
@@ -76,12 +79,14 @@ impl Scheduler<'_, '_> {
         let mut scores = Scores::uniform(self.model.nodes.len(), None);
         scores[node] = Some(Score::ZERO);
         let as_dependent = self.colocations_as_dependent(unit);
+
         let as_primary = self.colocations_as_primary(unit);
         let primaries = as_dependent.iter().map(|at| (*at, false));
         for (at, is_dependent) in primaries.chain(as_primary.iter().map(|at| (*at, true))) {
             if is_dependent && !self.has_influence_on(at, instance) {
                 continue;
             }
+
             let colocation = &self.model.colocations[at];
             let other = if is_dependent {
                 colocation.dependent

@@ -91,13 +91,16 @@ impl Scheduler<'_, '_> {
         if !self.traced.contains(unit) || !self.model.units[unit].is_managed {
             return;
         }
+
         let score = self.scores[unit][node];
         let current = self.state.running[unit].map(|it| it.node);
         let stays = current == Some(node) && score > Some(Score::ZERO);
+
         for other in self.model.nodes.ids() {
             if other == node || !self.is_up(other) || self.scores[unit][other] != score {
                 continue;
             }
+
             let tie_breaker = if stays || preferred == Some(node) {
                 TieBreaker::Current
             } else if self.compare_free_capacity(node, other).is_ne() {

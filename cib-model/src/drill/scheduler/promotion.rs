@@ -83,17 +83,20 @@ impl Scheduler<'_, '_> {
                 self.apply_bundle_colocations(instance, node);
             }
             let node = self.nodes[instance];
+
             for &unit in self.model.leaves(instance).iter().chain([&instance]) {
                 if self.nodes[unit].is_some() {
                     self.roles[unit] = InstanceRole::Unpromoted;
                 }
             }
+
             candidates.push((
                 instance,
                 node,
                 node.map_or(Score::MINUS_INFINITY, |_| self.priorities[instance]),
             ));
         }
+
         self.add_colocated_priorities(clone, &mut candidates);
         let priorities: BTreeMap<_, _> = candidates
             .iter()
@@ -118,6 +121,7 @@ impl Scheduler<'_, '_> {
             },
         );
         self.sorted[clone].clone_from(&sorted);
+
         let mut taken = self.model.nodes.with_each(0);
         for instance in sorted {
             let score = priorities[&instance];
@@ -127,9 +131,11 @@ impl Scheduler<'_, '_> {
             if left == 0 || score < Score::ZERO {
                 continue;
             }
+
             left -= 1;
             taken[node] += 1;
             self.roles[instance] = InstanceRole::Promoted;
+
             for &leaf in self.model.leaves(instance) {
                 self.roles[leaf] = InstanceRole::Promoted;
             }
@@ -161,9 +167,11 @@ impl Scheduler<'_, '_> {
         if let Some(fixed) = self.fixed_promotion_priority(instance, node) {
             return fixed;
         }
+
         let known = self.promotion_score(score_keys, node);
         let mut score = known.unwrap_or(Score::new(-1));
         self.record_promotion_change(place, score, Cause::Promotion);
+
         for (more, location) in self.promotion_locations(clone, node) {
             score = score.plus(more);
             self.record_promotion_change(place, more, Cause::Location(location));
@@ -180,6 +188,7 @@ impl Scheduler<'_, '_> {
         if first != instance && !self.has(Change::CountPromotionColocationOnce) {
             return;
         }
+
         for &at in &*self.colocations_as_dependent(instance) {
             let colocation = &self.model.colocations[at];
             let before = self.priorities[instance];
@@ -209,6 +218,7 @@ impl Scheduler<'_, '_> {
                 self.scores[clone].add(node, *score);
             }
         }
+
         self.is_propagating[clone] = true;
         for &at in &*self.colocations_as_dependent(clone) {
             let colocation = &self.model.colocations[at];
@@ -223,6 +233,7 @@ impl Scheduler<'_, '_> {
                 self.record_propagated_priorities(candidates);
             }
         }
+
         for &at in &*self.colocations_as_primary(clone) {
             let colocation = &self.model.colocations[at];
             if colocation.primary_role == Some(Role::Promoted) && self.has_influence(at) {
@@ -234,6 +245,7 @@ impl Scheduler<'_, '_> {
                 self.record_propagated_priorities(candidates);
             }
         }
+
         self.is_propagating[clone] = false;
         for (instance, node, score) in candidates {
             let Some(node) = *node else { continue };

@@ -83,6 +83,7 @@ impl Scheduler<'_, '_> {
         if self.is_propagating[from] || !self.count_step() {
             return;
         }
+
         self.is_propagating[from] = true;
         match &self.model.units[from].kind {
             UnitKind::Group { members } => {
@@ -116,6 +117,7 @@ impl Scheduler<'_, '_> {
         let is_plain =
             group.is_none() && colocation.attribute.is_none() && self.traced.queried.is_empty();
         let from_scores = &self.scores[from];
+
         for node in self.propagated_nodes(propagation) {
             // Most scores are 0, which changes nothing.
             if is_plain && from_scores[node] == Some(Score::ZERO) && self.is_up(node) {
@@ -124,6 +126,7 @@ impl Scheduler<'_, '_> {
             let Some(score) = to[node].filter(|_| !self.clamped_nodes.contains(&node)) else {
                 continue;
             };
+
             let own = self.best_score_by_attribute((from, group), node, colocation.attribute);
             // Two negative scores do not make a node attractive, unless the dependent has nowhere else to go.
             if propagation.factor < 0.0
@@ -132,6 +135,7 @@ impl Scheduler<'_, '_> {
             {
                 continue;
             }
+
             let scaled = scale_score(own, propagation.factor);
             let new = score.plus(scaled);
             if !propagation.keep_non_negative || new >= Score::ZERO || score < Score::ZERO {
@@ -144,6 +148,7 @@ impl Scheduler<'_, '_> {
                     .add(node, Score::MINUS_INFINITY, from, own);
             }
         }
+
         let is_allowed = |node: NodeId| {
             sum.allows(node) && self.is_up(node) && !self.clamped_nodes.contains(&node)
         };
@@ -154,6 +159,7 @@ impl Scheduler<'_, '_> {
             self.trace.propagation_log.truncate(logged);
             return;
         }
+
         for node in self.clamped_nodes.drain(..) {
             sum[node] = Some(Score::new(1));
         }
@@ -177,6 +183,7 @@ impl Scheduler<'_, '_> {
         } else {
             propagation.factor.signum()
         };
+
         for &at in &*colocations {
             let colocation = &self.model.colocations[at];
             let other = if propagation.towards_primaries {

@@ -20,19 +20,23 @@ impl<'v> Scheduler<'_, 'v> {
                 .filter(|_| model.is_anonymous(unit))
                 .unwrap_or(unit)
         };
+
         for (unit, node) in &state.failed {
             self.ban_recursively(whole(*unit), *node, Cause::Failed);
         }
+
         for (unit, _) in &state.stopped {
             for node in nodes.clone() {
                 self.ban_recursively(whole(*unit), node, Cause::Stopped);
             }
         }
+
         for (unit, own) in &state.locks {
             for node in nodes.clone().filter(|it| it != own) {
                 self.ban_recursively(*unit, node, Cause::Locked(*own));
             }
         }
+
         for (unit, running) in state.running.indexed() {
             let Some(running) = running else { continue };
             if !state.is_managed(model, unit) {
@@ -45,6 +49,7 @@ impl<'v> Scheduler<'_, 'v> {
                 }
             }
         }
+
         for (unit, node, score) in &model.health {
             self.add_score(*unit, *node, *score, Cause::Health);
         }
@@ -87,6 +92,7 @@ impl<'v> Scheduler<'_, 'v> {
             .promotion
             .iter()
             .filter(|(at, ..)| *at == node);
+
         let mut scores: Vec<_> = fixed
             .map(|(_, score, location)| (*score, Some(*location)))
             .collect();

@@ -21,6 +21,7 @@ impl Dependents {
             .bundles
             .iter()
             .filter_map(|it| Some((it.unit, it.inner?)));
+
         let colocated = model.colocations.iter().filter(|it| it.score > Score::ZERO);
         for (one, other) in nested
             .chain(bundled)
@@ -29,6 +30,7 @@ impl Dependents {
             dependents[one].push(other);
             dependents[other].push(one);
         }
+
         for ordering in model
             .orderings
             .iter()
@@ -38,6 +40,7 @@ impl Dependents {
                 dependents[*first].push(ordering.then);
             }
         }
+
         for rule in model
             .dynamic_locations
             .iter()
@@ -63,6 +66,7 @@ impl Dependents {
             if std::mem::replace(&mut is_reached[unit], true) {
                 continue;
             }
+
             pending.extend(&self.0[unit]);
             if let Some(node) = model.units[unit].connects_to {
                 pending.extend(

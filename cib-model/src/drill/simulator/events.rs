@@ -21,6 +21,7 @@ impl<'v> Drill<'v, '_> {
         let (Ok(model), Ok(initial_state)) = (&self.model, self.initial_state()) else {
             return events;
         };
+
         for (index, node) in model
             .nodes
             .indexed()
@@ -37,6 +38,7 @@ impl<'v> Drill<'v, '_> {
                 Event::NodeStandby(node.name),
             ]);
         }
+
         events.extend(self.hypervisor_events(model));
         let running = placement(model, initial_state)
             .instances
@@ -193,6 +195,7 @@ impl<'v> Drill<'v, '_> {
                 else {
                     return Err(NotKnown::new(format!("`{resource}` does not run there")));
                 };
+
                 apply_reaction(model, &mut state, (unit, node), reaction?)?;
                 let expires = matches!(event, Event::StartFailsOnce { .. })
                     && model.units[unit].recovery.failure_timeout.is_some();

@@ -42,6 +42,7 @@ impl<'v> Drill<'v, '_> {
         let Some(hypervisor) = self.hypervisors().iter().find(|it| it.host == host) else {
             return Vec::new();
         };
+
         let mut lost: Vec<_> = hypervisor.guests.iter().map(|guest| &*guest.name).collect();
         // The host may also run the quorum device.
         lost.push(host);

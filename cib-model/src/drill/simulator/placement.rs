@@ -19,6 +19,7 @@ pub(in crate::drill) fn placement<'v>(model: &Model<'v>, state: &ClusterState) -
         let is_container = bundle.replicas.iter().any(|it| it.container == unit);
         (is_container && bundle.inner.is_none()).then(|| model.units[bundle.unit].id)
     };
+
     let mut instances = Vec::new();
     for (resource, units) in &model.primitives {
         let bundle = bundle(units);
@@ -49,10 +50,12 @@ pub(in crate::drill) fn placement<'v>(model: &Model<'v>, state: &ClusterState) -
             });
         }
     }
+
     let strays = state
         .strays
         .iter()
         .filter(|it| !matches!(it.kind, StrayKind::MigrationSource(_)));
+
     for stray in strays {
         let (resource, number) = stray.name(model);
         let mut units = model

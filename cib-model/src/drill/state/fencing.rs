@@ -145,6 +145,7 @@ impl ClusterState {
             }
         };
         let nodes = self.to_fence.keys().copied();
+
         let stuck: Vec<_> = nodes
             .filter(|node| !manages_any || !can_fence(*node))
             .collect();

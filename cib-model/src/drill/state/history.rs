@@ -50,6 +50,7 @@ pub(in crate::drill) fn read<'v>(
     if cluster.node_statuses().is_empty() {
         return Ok(None);
     }
+
     let mut state = ClusterState::idle(model);
     state.no_quorum = no_quorum;
     nodes::read_node_states(model, cluster, &mut state);
@@ -73,6 +74,7 @@ pub(in crate::drill) fn apply_lost_tickets(
         if is_granted(cluster, ticket) {
             continue;
         }
+
         for &leaf in model.leaves(*unit) {
             let running = state.running[leaf]
                 .filter(|it| !only_promotion || it.role == InstanceRole::Promoted);

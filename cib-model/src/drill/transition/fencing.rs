@@ -17,6 +17,7 @@ pub(super) fn nodes_to_fence(
     if !state.can_fence_lost_nodes(model) {
         return fenced;
     }
+
     for (at, node) in model
         .nodes
         .indexed()

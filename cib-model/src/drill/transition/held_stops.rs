@@ -19,6 +19,7 @@ impl Actions<'_, '_> {
         if !model.units.ids().any(is_stuck) {
             return false;
         }
+
         let stops = |leaf: &UnitId| {
             let leaves_node = |node| {
                 !self.starts[*leaf] || self.nodes[*leaf] != Some(node) || restarts[*leaf].is_some()
@@ -34,6 +35,7 @@ impl Actions<'_, '_> {
             .filter(|(_, then)| is_stuck(*then))
             .map(|(first, _)| first)
             .collect();
+
         for order in &model.orderings {
             let first = order.first.iter();
             if order.is_symmetrical
@@ -52,6 +54,7 @@ impl Actions<'_, '_> {
                 }
             }
         }
+
         waiting.retain(stops);
         for leaf in &waiting {
             self.starts[*leaf] = false;

@@ -56,14 +56,17 @@ impl<'v> TransitionLog<'v> {
         if self.first.is_empty() {
             self.first.clone_from(&state.running);
         }
+
         for (unit, running) in state.running.indexed() {
             let Some(node) = running.map(|it| it.node) else {
                 continue;
             };
+
             let stays = next.running[unit].is_some_and(|it| it.node == node);
             if stays && restarts[unit].is_none() {
                 continue;
             }
+
             if model.clone_of(unit).is_none() {
                 self.left.insert((model.units[unit].id, node));
             }
@@ -72,6 +75,7 @@ impl<'v> TransitionLog<'v> {
             let instance_key = instance_key(model, unit, node);
             self.stopped.entry(instance_key).or_insert_with(cause);
         }
+
         for (unit, running) in next.running.indexed() {
             let promoted = running.filter(|it| it.role == InstanceRole::Promoted);
             if let Some(there) = promoted.filter(|_| state.running[unit] != *running) {

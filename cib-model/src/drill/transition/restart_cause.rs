@@ -62,12 +62,14 @@ impl RestartCause {
                 _ => break,
             };
         }
+
         orderings.reverse();
         let old = state.running[cause].map(|it| it.node);
         let new = next.running[cause].map(|it| it.node);
         if cause == unit {
             return Self::from_move(model, next, (unit, old?, new?));
         }
+
         let action = match orderings.first().map(|it| model.orderings[*it].then_action) {
             _ if restarts[cause].is_some() && old == new => CausingAction::Fail,
             Some(OrderAction::Stop) => CausingAction::Stop,
@@ -99,6 +101,7 @@ impl RestartCause {
         if old == new {
             return None;
         }
+
         let is_replaced = model
             .instances_of(model.units[unit].id)
             .iter()

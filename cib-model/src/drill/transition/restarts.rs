@@ -98,6 +98,7 @@ impl Actions<'_, '_> {
                 && !is_new(leaf)
                 && state.is_managed(self.model, leaf)
         };
+
         // Marks group members restarted by a stop ordering. These do not restart resources ordered after their group.
         let mut quiet = self.starts.with_each(false);
         let mut changed = true;
@@ -108,6 +109,7 @@ impl Actions<'_, '_> {
                 restarts[leaf].get_or_insert(after);
                 quiet[leaf] = self.model.is_group_member(leaf);
             }
+
             for (first, then) in self.model.group_neighbors() {
                 let is_forced = is_new(first) || restarts[first].is_some();
                 if is_forced && stays(then) && restarts[then].is_none() {
@@ -116,6 +118,7 @@ impl Actions<'_, '_> {
                     changed = true;
                 }
             }
+
             for (first, then) in self.contained() {
                 if (is_new(first) || restarts[first].is_some())
                     && stays(then)
@@ -125,17 +128,20 @@ impl Actions<'_, '_> {
                     changed = true;
                 }
             }
+
             let orderings = self
                 .model
                 .orderings
                 .iter()
                 .enumerate()
                 .filter(|(_, it)| self.propagates_restarts(it));
+
             for (at, order) in orderings {
                 for &leaf in self.model.leaves(order.then) {
                     if !stays(leaf) || restarts[leaf].is_some() {
                         continue;
                     }
+
                     let first = order.first.iter().find_map(|(unit, action)| {
                         let mut first = self.model.leaves(*unit).iter().copied();
                         // To what is no clone, only the instance on its own node matters.
@@ -187,11 +193,13 @@ impl Actions<'_, '_> {
         let machine = |leaf: UnitId| {
             state.running[leaf].map(|it| ClusterState::machine(&state.running, self.model, it.node))
         };
+
         let mut found = Vec::new();
         for (at, order) in self.model.orderings.iter().enumerate() {
             if order.then_action != OrderAction::Stop || !order.is_symmetrical {
                 continue;
             }
+
             let then = self.model.leaves(order.then).iter().copied();
             for leaf in then.filter(|it| stays(it) && restarts[*it].is_none()) {
                 let mut stopped = order

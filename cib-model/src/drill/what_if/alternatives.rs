@@ -39,6 +39,7 @@ impl<'v> Drill<'v, '_> {
             else {
                 continue;
             };
+
             let differs = |it: &Settled<'v>| it.state.running != other.state.running;
             if differs(usual) && found.iter().all(|(_, it)| differs(it)) {
                 found.push((assumptions, other));
@@ -94,6 +95,7 @@ impl<'v> Drill<'v, '_> {
         {
             return Vec::new();
         }
+
         // When a node returns, the promotion happened earlier, at its failure, so it is not in the log.
         elected.extend(promoted(model, &usual.state).difference(&promoted(model, initial_state)));
         let nodes = promotion_candidates(model, &usual.state, &elected);
@@ -158,6 +160,7 @@ pub(in crate::drill) fn alternatives<'v>(
     if others.is_empty() {
         return Vec::new();
     }
+
     let summary = |state| (promoted(model, state), running(model, state));
     let (chosen, runs) = summary(usual);
     let others: Vec<_> = others.iter().map(|(_, it)| summary(&it.state)).collect();
@@ -176,6 +179,7 @@ pub(in crate::drill) fn alternatives<'v>(
                 rescued.extend(runs_then.difference(&runs));
             }
         }
+
         (!nodes.is_empty()).then(|| Alternative {
             resource,
             node: model.nodes[node].name,
@@ -213,6 +217,7 @@ pub(in crate::drill) fn uncertainty_reason<'v>(
         else {
             continue;
         };
+
         let name = instances.first().map(|it| model.units[*it].id);
         let differs = |leaf: &UnitId| {
             let mut others = others.iter();
@@ -221,6 +226,7 @@ pub(in crate::drill) fn uncertainty_reason<'v>(
         differing.extend(name.filter(|_| model.leaves(at).iter().any(differs)));
         all.extend(name);
     }
+
     let blamed = if differing.is_empty() { all } else { differing };
     let (who, s) = match &blamed[..] {
         [one] => (format!("agent of `{one}`"), "s"),

@@ -39,6 +39,7 @@ impl<'v> Drill<'v, '_> {
         if moved.is_empty() || is_sticky() || *event == Event::Now {
             return Vec::new();
         }
+
         let sticky = Assumptions {
             force_stickiness: true,
             ..assumptions
@@ -47,6 +48,7 @@ impl<'v> Drill<'v, '_> {
         else {
             return Vec::new();
         };
+
         moved.retain(|it| node(&other.state, *it) == old(*it));
         moved.into_iter().map(|it| model.units[it].id).collect()
     }

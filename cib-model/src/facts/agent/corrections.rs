@@ -40,6 +40,7 @@ impl Agent {
         {
             self.get_or_add_parameter(name);
         }
+
         for (old, new) in correction.renamed {
             // This version of the agent may predate the new name.
             let is_renamed = self.parameter(new).is_some();
@@ -49,6 +50,7 @@ impl Agent {
                 old.replaced_by = vec![Cow::Borrowed(new)];
             }
         }
+
         for parameter in &mut self.parameters {
             let name = parameter.name.as_ref();
             if correction.optional.contains(&name) {
@@ -65,6 +67,7 @@ impl Agent {
                 parameter.refuses = values.refused;
             }
         }
+
         self.one_of.extend(correction.one_of.iter().map(to_cow_vec));
         self.unique.retain(|group| {
             let mut names = group.iter();
@@ -95,11 +98,13 @@ impl Agent {
                 .unimplemented_actions
                 .contains(&action.name.as_ref())
         });
+
         for action in &mut self.actions {
             if correction.untimed_actions.contains(&action.name.as_ref()) {
                 (action.timeout, action.interval) = (None, None);
             }
         }
+
         for name in correction.unadvertised_actions {
             if !self.can(name) {
                 self.actions.push(AgentAction {

@@ -48,6 +48,7 @@ impl Agent {
                 span: Span::new(0, 0),
             });
         }
+
         let document = Document::parse_with_type_declaration(printed)?;
         let root = document.root();
         if root.tag() != "resource-agent" {
@@ -58,16 +59,19 @@ impl Agent {
                 span: root.tag_span(),
             });
         }
+
         let mut agent = Self {
             name: Cow::Owned(name.to_owned()),
             ..Self::default()
         };
+
         let mut groups = Vec::new();
         let mut places = HashMap::new();
         for node in grandchildren(root, "parameters", "parameter") {
             let Some(name) = attribute(node, "name") else {
                 continue;
             };
+
             match places.entry(name.clone()) {
                 Entry::Occupied(_) => continue,
                 Entry::Vacant(free) => free.insert(agent.parameters.len()),
@@ -80,6 +84,7 @@ impl Agent {
             }
             agent.parameters.push(parse_parameter(node, name));
         }
+
         agent.unique = collect_unique_groups(groups);
         for node in grandchildren(root, "parameters", "parameter") {
             if let (Some(new), Some(old)) = (attribute(node, "name"), attribute(node, "obsoletes"))
@@ -92,6 +97,7 @@ impl Agent {
                 }
             }
         }
+
         let actions = grandchildren(root, "actions", "action");
         agent.actions = actions.filter_map(parse_action).collect();
         Ok(agent)

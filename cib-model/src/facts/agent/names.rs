@@ -129,6 +129,7 @@ impl Agent {
         {
             return None;
         }
+
         let lower_name = name.to_lowercase();
         let written: String = normalized_chars(&lower_name).collect();
         let is_same = |own: &str| equals_normalized(own, &written);
@@ -138,6 +139,7 @@ impl Agent {
         if let Some((same, _)) = of_cluster().find(|(_, end)| is_same(end)) {
             return Some(same);
         }
+
         let lower: Vec<_> = own()
             .map(str::to_lowercase)
             .filter(|own| is_likely_typo(&lower_name, own))

@@ -48,6 +48,7 @@ impl AgentSuggestion {
         if name.len() > MAX_NAME_LEN || is_known() || facts::former_agent(name).is_some() {
             return None;
         }
+
         let written = AgentName::new(name);
         let known = || facts::agent_names().map(|name| (name, AgentName::new(name)));
         let all = |is_meant: &dyn Fn(AgentName<'_>) -> bool| -> Option<Vec<_>> {
@@ -98,10 +99,12 @@ pub fn similar_fence_agents(written: &str, parameters: &[&str]) -> Vec<&'static 
     if parameters.is_empty() || facts::former_agent(&format!("stonith:{written}")).is_some() {
         return similar;
     }
+
     for name in facts::agent_names() {
         let Some(kind) = name.strip_prefix("stonith:") else {
             continue;
         };
+
         let is_shortened = written.len() >= MIN_LENGTH && kind.starts_with(written);
         if (is_shortened || facts::fence_values::is_mistaken_name(written, kind))
             && let Some(agent) = facts::agent(name)
@@ -265,6 +268,7 @@ mod tests {
         ] {
             assert_eq!(AgentSuggestion::by(name), None, "{name}");
         }
+
         let long = format!("ocf:heartbeat:{}", "IPaddr2".repeat(1000));
         assert_eq!(AgentSuggestion::by(&long), None);
     }

@@ -25,6 +25,7 @@ pub(super) fn invalid_hosts(resource: &Statement<'_>) -> Option<SyntaxError> {
         .filter_map(|it| it.option("hosts"))
         .map(|it| it.values.clone())
         .collect();
+
     let lists = [hosts.clone(), ids.collect(), addresses.collect()];
     for list in lists.iter().chain(&meshes) {
         let mut seen = HashSet::new();
@@ -39,6 +40,7 @@ pub(super) fn invalid_hosts(resource: &Statement<'_>) -> Option<SyntaxError> {
             ));
         }
     }
+
     let connections = resource.children().filter(|it| it.is_connection());
     let connected: Vec<_> = connections.flat_map(Statement::connected_hosts).collect();
     if let Some(word) = connected
@@ -51,6 +53,7 @@ pub(super) fn invalid_hosts(resource: &Statement<'_>) -> Option<SyntaxError> {
         );
         return Some(word.error(message, "use the name from the `on` section"));
     }
+
     // drbdadm numbers the hosts itself only if it also connects them.
     let has_id = |host: &Statement<'_>| host.option("node-id").is_some();
     if !connected.is_empty()
@@ -65,6 +68,7 @@ pub(super) fn invalid_hosts(resource: &Statement<'_>) -> Option<SyntaxError> {
                 .error(message, "give each host its own `node-id`"),
         );
     }
+
     // Only two hosts are connected implicitly. A section with several names is one host.
     let needs_connections = resource.sections("on").count() > 2 || !connected.is_empty();
     let is_connected = |host: &Statement<'_>| {

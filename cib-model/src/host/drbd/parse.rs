@@ -43,6 +43,7 @@ fn parse_body<'c>(
             _ => statements.push(parse_statement(keyword, tokens, depth)?),
         }
     }
+
     match section {
         Some(section) => Err(section.error("the section is not closed", "add the missing `}`")),
         None => Ok((statements, 0)),
@@ -60,6 +61,7 @@ fn parse_statement<'c>(
         extent: keyword.span,
         body: None,
     };
+
     while let Some((token, starts_line)) = tokens.next() {
         match token.text {
             ";" | "{" => {

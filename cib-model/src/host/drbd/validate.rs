@@ -70,6 +70,7 @@ fn validate(section: &Statement<'_>, is_version_9: bool, errors: &mut Vec<Syntax
         other => other,
     };
     let keywords = facts::drbd_keywords_in(kind);
+
     let mut seen = HashSet::new();
     // `drbdsetup show` prints keywords that start with `_`.
     let is_checked = |statement: &&Statement<'_>| {
@@ -96,6 +97,7 @@ fn validate(section: &Statement<'_>, is_version_9: bool, errors: &mut Vec<Syntax
             ));
             continue;
         };
+
         if known.once && !seen.insert((known.name, statement.body.is_some())) {
             errors.push(refused(
                 keyword,

@@ -17,6 +17,7 @@ pub(super) fn section(scope: &Scope) -> Option<Element> {
         }
         section.push(role);
     }
+
     for (key, tag) in [("acl_users", "acl_target"), ("acl_groups", "acl_group")] {
         for item in acls.list(key) {
             let mut target = element(tag, item, &["id"]);

@@ -16,6 +16,7 @@ pub(crate) fn comments(text: &str) -> Vec<Comment<'_>> {
             *covers = Span::from_range(&(covers.range().start..end));
         }
     };
+
     for line in text.split_inclusive('\n') {
         let end = offset + line.trim_end().len();
         let content = line.trim_start_matches('\u{feff}').trim();
@@ -30,6 +31,7 @@ pub(crate) fn comments(text: &str) -> Vec<Comment<'_>> {
             while let Some((at, _)) = open.pop_if(|(_, outer)| indent <= *outer) {
                 close(&mut comments, at, last_end);
             }
+
             for (at, comment) in comments.iter_mut().enumerate().skip(waiting) {
                 comment.covers = Some(Span::from_range(&(start..end)));
                 open.push((at, indent));
@@ -38,6 +40,7 @@ pub(crate) fn comments(text: &str) -> Vec<Comment<'_>> {
         }
         offset += line.len();
     }
+
     for (at, _) in open {
         close(&mut comments, at, last_end);
     }

@@ -32,6 +32,7 @@ pub(super) fn commands(scope: &Scope, diagnostics: &mut Diagnostics) -> Vec<Comm
                 None => commands.push(relation(kind, keys, item)),
             }
         }
+
         for item in sets {
             for key in keys {
                 report_ignored(
@@ -109,6 +110,7 @@ fn location(item: &Node, diagnostics: &mut Diagnostics) -> Option<Command> {
         );
         return None;
     };
+
     if let Some(role) = resource.entry("role").filter(|it| it.value.is_truthy()) {
         let what = "`role` in a constraint with `node`: the score applies to all roles";
         let help = format!(
@@ -124,6 +126,7 @@ fn location(item: &Node, diagnostics: &mut Diagnostics) -> Option<Command> {
         let command = with_resource(command.keywords("add").value(id));
         return Some(command.value(Some(node)).word(score).pairs(others));
     }
+
     if let Some(name) = others.next().and_then(|it| it.get("name")) {
         let problem = "a constraint with `node` and an option other than `score` has no `id`";
         diagnostics.fail(name.span, problem, "add an `id` to the constraint");
@@ -146,11 +149,13 @@ fn relation(kind: &str, keys: &[&str], item: &Node) -> Command {
     if kind == "ticket" {
         command = command.value(item.get("ticket"));
     }
+
     for (at, resource) in keys.iter().filter_map(|key| item.get(key)).enumerate() {
         let detail = resource.given(if kind == "order" { "action" } else { "role" });
         command = command.keywords(if at == 0 { "" } else { separator });
         command = command.value(detail).value(resource.get("id"));
     }
+
     // As an argument of its own, the score also becomes part of the generated id.
     let options = item.list("options");
     let score = value_named(options, "score").filter(|score| {
@@ -180,6 +185,7 @@ fn with_sets(kind: &str, item: &Node) -> Command {
             command = command.pair(name.text(), &value);
         }
     }
+
     command
         .keywords("setoptions")
         .prefixed("ticket=", item.get("ticket").filter(|_| kind == "ticket"))

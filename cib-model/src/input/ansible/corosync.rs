@@ -18,6 +18,7 @@ pub(super) fn write(scope: &Scope, nodes: &Nodes<'_>) -> Option<SpannedText> {
     if !has_settings || VARIABLES.iter().any(|it| scope.is_partial(it)) {
         return None;
     }
+
     let quorum = scope.get("quorum");
     let mut members = nodes.members.iter();
     let has_disk = members.any(|it| it.get("sbd_devices").is_some_and(Node::is_truthy));

@@ -32,12 +32,14 @@ pub(super) fn report(scope: &Scope, nodes: &Nodes<'_>, diagnostics: &mut Diagnos
             diagnostics.fail(name.span, &problem, help);
         }
     }
+
     let has_sbd = scope
         .get("sbd_enabled")
         .is_some_and(|it| it.is_truthy() && !it.is_unknown());
     if !has_sbd || !nodes.are_complete {
         return;
     }
+
     let disks = |node: &Member<'_>| match node.get("sbd_devices") {
         Some(devices) if devices.is_unknown() => None,
         devices => Some(devices.map_or(0, |it| it.items().len())),

@@ -47,6 +47,7 @@ impl<'s> Nodes<'s> {
                 });
             }
         }
+
         let names = members.iter().map(|it| it.name.as_str());
         let positions: HashMap<_, _> = names.zip(0_usize..).collect();
         let mut strangers = Vec::new();
@@ -54,6 +55,7 @@ impl<'s> Nodes<'s> {
             let Some(name) = item.get("node_name") else {
                 continue;
             };
+
             match positions
                 .get(name.as_str())
                 .and_then(|at| members.get_mut(*at))
@@ -66,6 +68,7 @@ impl<'s> Nodes<'s> {
                 }),
             }
         }
+
         is_partial |= members
             .iter()
             .chain(&strangers)

@@ -26,6 +26,7 @@ pub(super) fn commands(scope: &Scope, diagnostics: &mut Diagnostics) -> Vec<Comm
         let member = item.get("resource_id").map(Node::as_str);
         bundles.extend(member.zip(item.get("id")));
     }
+
     for item in scope.list("resource_primitives") {
         let bundle = item.get("id").and_then(|id| bundles.get(id.as_str()));
         commands.push(primitive(item, bundle.copied()));
@@ -33,11 +34,13 @@ pub(super) fn commands(scope: &Scope, diagnostics: &mut Diagnostics) -> Vec<Comm
         commands.push(utilization.pairs(first_set(item.list("utilization"))));
         report_empty_parameters(item, diagnostics);
     }
+
     for item in scope.list("resource_groups") {
         let command = |keywords| Command::new(keywords, item.span).value(item.get("id"));
         commands.push(command("resource group add").values(item.list("resource_ids")));
         commands.push(command("resource meta").pairs(first_set(item.list("meta_attrs"))));
     }
+
     commands.extend(scope.list("resource_clones").iter().map(|it| clone(it)));
     report_undefined_members(scope, diagnostics);
     commands
@@ -58,11 +61,13 @@ fn bundle(item: &Node, diagnostics: &mut Diagnostics) -> Command {
         .value(container.and_then(|it| it.get("type")))
         .pairs(container.map_or(&[][..], |it| it.list("options")));
     let network = item.list("network_options").iter().cloned();
+
     let (dropped, network): (Vec<_>, Vec<_>) = network.partition(|it| name_of(it) == "add-host");
     for name in dropped.iter().filter_map(|it| it.get("name")) {
         let what = "the network option `add-host`: pcs does not support it";
         diagnostics.ignore(name.span, what, "remove `add-host`");
     }
+
     command = command.section("network", &network);
     for (key, keyword) in [("port_map", "port-map"), ("storage_map", "storage-map")] {
         for mapping in item.list(key) {
@@ -93,10 +98,12 @@ fn primitive(item: &Node, bundle: Option<&Node>) -> Command {
         let provides = SpannedText::synthetic("provides=unfencing");
         command = command.keywords("meta").word(provides);
     }
+
     for operation in item.list("operations") {
         command = command.keywords("op").value(operation.get("action"));
         command = command.pairs(operation.list("attrs"));
     }
+
     match bundle {
         Some(_) => command.keywords("bundle").value(bundle),
         None => command,
@@ -144,12 +151,14 @@ fn report_undefined_members(scope: &Scope, diagnostics: &mut Diagnostics) {
         scope.is_partial("resource_primitives") || scope.is_partial("resource_groups");
     let grouped = items("resource_groups").flat_map(|it| it.list("resource_ids"));
     let cloned = items("resource_clones").filter_map(|it| it.get("resource_id"));
+
     let bundled = items("resource_bundles").filter_map(|it| it.get("resource_id"));
     let members = grouped.map(|it| &**it).chain(cloned).map(|it| (it, true));
     for (member, is_fatal) in members.chain(bundled.map(|it| (it, false))) {
         if is_reported || defined.contains(member.as_str()) {
             continue;
         }
+
         let name = quote_value(member.as_str());
         let help = "correct the id, or add the resource to `ha_cluster_resource_primitives`";
         if !is_certain {

@@ -50,10 +50,12 @@ pub(super) fn write(scope: &Scope, nodes: &Nodes<'_>) -> Option<SpannedText> {
         node.and_then(|it| it.get("sbd_watchdog")),
         HIDDEN,
     );
+
     for (variable, given, default) in options.into_iter().chain([watchdog]) {
         text.push(&SpannedText::synthetic(format!("\"\n{variable}=\"")));
         text.push(&given.map_or_else(|| SpannedText::synthetic(default), value));
     }
+
     text.push(&SpannedText::synthetic("\"\nSBD_PACEMAKER=yes\n"));
     Some(text)
 }

@@ -123,6 +123,7 @@ pub(super) fn choose(scopes: Vec<Scope>, diagnostics: &mut Diagnostics) -> Scope
     let by_size = scopes.iter().rev();
     let chosen = by_size.max_by_key(|it| it.cluster_variables().count());
     let chosen = chosen.cloned().unwrap_or_default();
+
     for other in scopes {
         let is_own = |variable: &&Variable| {
             chosen
@@ -163,6 +164,7 @@ impl Finder<'_> {
             "rescue",
             "always",
         ];
+
         for step in steps {
             let facts = module(step, "set_fact");
             if let Some(facts) = facts.filter(|_| step.get("when").is_some()) {
@@ -185,10 +187,12 @@ impl Finder<'_> {
                 self.scopes.push(scope);
                 continue;
             }
+
             let before = self.scopes.len();
             for key in NESTED {
                 self.visit_steps(step.list(key), &mut scope);
             }
+
             // Another role or task file passes the variables on, and may add to them.
             if self.scopes.len() == before && has_variables && (is_play || scope.pattern.is_none())
             {
@@ -230,10 +234,12 @@ impl Finder<'_> {
         let mut scope = outer.clone();
         let mut has_variables = scope.define(group.get("vars"), self.diagnostics);
         let before = self.scopes.len();
+
         let children = group.get("children").map_or(&[][..], Node::entries);
         for child in children {
             self.visit_group(child.key.as_str(), &child.value, &scope);
         }
+
         let hosts = group.get("hosts").map_or(&[][..], Node::entries);
         let mut own = scope.clone();
         // The role builds the CIB with the variables of the first host, so define those last.
@@ -245,6 +251,7 @@ impl Finder<'_> {
                 settings: own.variables.remove("ha_cluster"),
             });
         }
+
         own.hosts.reverse();
         if has_variables && self.scopes.len() == before {
             // A group can also contain other hosts, and `node[1:3]` is a range.

@@ -24,6 +24,7 @@ pub(super) fn commands(scope: &Scope, diagnostics: &mut Diagnostics) -> Vec<Comm
             .map_or(&[][..], |it| it.list("meta_attrs"));
         commands.extend(sets.iter().map(|set| defaults(keywords, set, diagnostics)));
     }
+
     let levels = scope.list("stonith_levels").iter();
     commands.extend(levels.filter_map(|it| level(it, diagnostics)));
     for alert in scope.list("alerts") {

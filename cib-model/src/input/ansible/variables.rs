@@ -34,6 +34,7 @@ pub(super) fn read(map: &Node, diagnostics: &mut Diagnostics) -> Vec<Variable> {
         {
             continue;
         }
+
         if let Some(key) = all().find(|key| key.name == name) {
             variables.push(read_variable(entry, key, diagnostics));
         } else if name.contains("cluster_")
@@ -245,6 +246,7 @@ impl Validator<'_> {
             Some(_) => map.get(key.name).is_none() && !matches!(key.name, "value" | "description"),
             None => true,
         });
+
         let mut is_usable = missing.is_empty();
         for entry in map.entries() {
             let name = entry.key.as_str();
@@ -254,6 +256,7 @@ impl Validator<'_> {
                 is_usable &= self.check_entry(entry, key, secret_name);
                 continue;
             }
+
             let meant = suggest(name, keys.iter().map(|key| key.name));
             // In `{name: password, value: a,b}`, the second half of the password is a key.
             let is_shown = meant.is_some() || !pair_name.is_some_and(facts::is_secret);
@@ -272,6 +275,7 @@ impl Validator<'_> {
                 self.diagnostics.ignore(entry.key.span, &what, help);
             }
         }
+
         if let Some(key) = missing.first() {
             let problem = format!("`{}` is missing in `{}`", key.name, parent.as_str());
             self.diagnostics

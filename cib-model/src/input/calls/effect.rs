@@ -262,6 +262,7 @@ fn look_up_effect(table: &'static [Subcommand], others: &'static str, words: &[&
                 Effect::Acts
             };
         }
+
         let known = table.iter().map(|it| it.name).chain(["configure"]);
         return Effect::Unknown {
             has_known_subcommand: false,
@@ -272,6 +273,7 @@ fn look_up_effect(table: &'static [Subcommand], others: &'static str, words: &[&
     let [verb, rest @ ..] = rest else {
         return Effect::Reads;
     };
+
     if is_listed(QUERIES, verb) || is_query(verb, rest) {
         Effect::Reads
     } else if is_listed(subcommand.acts, verb) {

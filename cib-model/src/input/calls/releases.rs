@@ -34,6 +34,7 @@ impl CallText {
                 operands.push(word.clone());
             }
         }
+
         Self {
             program,
             text: SpannedText::join(operands.iter().chain(&options)),

@@ -289,12 +289,14 @@ fn parse_options(tool: &Tool, mut rest: &[SpannedText]) -> Option<Vec<(char, Spa
     let has_node = rest
         .iter()
         .any(|it| is_listed("-N -U", it.text()) || it.text().starts_with("--node"));
+
     let mut options = Vec::new();
     while let [word, after @ ..] = rest {
         rest = after;
         if is_listed(IGNORED, word.text()) {
             continue;
         }
+
         let (name, attached) = word.split_once('=').unzip();
         let name = name.as_ref().unwrap_or(word).text();
         let (letter, spellings) = tool.options.iter().find(|it| is_listed(it.1, name))?;

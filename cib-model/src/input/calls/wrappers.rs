@@ -54,6 +54,7 @@ impl Wrappers {
             else {
                 break;
             };
+
             let first_operand = skip_options(words, found.length + 1, with_value);
             let options = &words[found.length + 1..first_operand];
             let has_flag = |flag| {
@@ -65,6 +66,7 @@ impl Wrappers {
             if matches!(name, "command" | "sudo") && options.iter().any(|it| it.text() == "-v") {
                 break;
             }
+
             found.resets_environment |= matches!(name, "doas" | "env" | "ssh" | "sudo");
             found.runs_file |= matches!(name, "bash" | "sh") && !has_flag('c');
             if name == "ssh" {

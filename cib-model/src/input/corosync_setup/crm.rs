@@ -59,10 +59,12 @@ fn new_device(words: &[SpannedText]) -> Option<QuorumDevice> {
     let span = name.span();
     // The user is only for the login during the set-up.
     let host = host.split_once('@').map_or(host, |(_, host)| host);
+
     let mut model_options = vec![(name, host)];
     for (flag, setting) in NET_OPTIONS {
         model_options.extend(option(words, flag, setting));
     }
+
     let default = |name, value| (SpannedText::synthetic(name), SpannedText::synthetic(value));
     update(
         &mut model_options,

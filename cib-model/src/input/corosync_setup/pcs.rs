@@ -101,6 +101,7 @@ fn new_cluster(arguments: &Arguments) -> CorosyncSetup {
     if arguments.options().all(is_understood) {
         setup.nodes = nodes(node_words);
     }
+
     for option in arguments.options() {
         if is_listed(OLD_QUORUM_OPTIONS, option.text())
             && let Some(value) = arguments.value(option.text())
@@ -109,10 +110,12 @@ fn new_cluster(arguments: &Arguments) -> CorosyncSetup {
             setup.quorum.push((name, value.clone()));
         }
     }
+
     let mut totem = Totem {
         cluster_name: name.cloned(),
         ..Totem::default()
     };
+
     for (keyword, words) in sections {
         match keyword.text() {
             "quorum" => setup.quorum = pairs(words),
@@ -123,6 +126,7 @@ fn new_cluster(arguments: &Arguments) -> CorosyncSetup {
             totem.transport = words.first().cloned();
         }
     }
+
     let is_open = rest.iter().any(|word| values::is_open(word.text()));
     setup.totem = (!is_old && !is_open).then_some(totem);
     setup
@@ -135,6 +139,7 @@ fn nodes(words: &[SpannedText]) -> Vec<Node> {
         if values::is_open(word.text()) {
             return Vec::new();
         }
+
         if let Some((option, value)) = word.split_once('=') {
             if option.text() == "addr"
                 && let Some(node) = nodes.last_mut()

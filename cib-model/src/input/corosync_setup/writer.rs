@@ -55,11 +55,13 @@ impl Writer {
         let is_known = !totem.crypto.iter().any(|(_, value)| is_unknown(value));
         let crypto = if is_known { &totem.crypto[..] } else { &[] };
         self.pairs("crypto_", crypto);
+
         for (name, default) in [("cipher", "aes256"), ("hash", "sha256")] {
             if is_knet && value_of(crypto, name).is_none() {
                 self.line(&format!("crypto_{name}: {default}"));
             }
         }
+
         self.pairs("", &totem.options);
         self.interfaces(&totem.links, is_knet);
     }
@@ -69,12 +71,14 @@ impl Writer {
         const LINKS: u8 = 8;
         let number = |link: &[Pair]| value_of(link, "linknumber")?.parse().ok();
         let taken: Vec<u8> = links.iter().filter_map(|(_, link)| number(link)).collect();
+
         let mut free = (0..LINKS).filter(|number| !taken.contains(number));
         for (span, link) in links {
             self.open("interface", *span);
             if is_knet && value_of(link, "linknumber").is_none() {
                 self.line(&format!("linknumber: {}", free.next().unwrap_or(LINKS)));
             }
+
             for pair in link {
                 match (pair.0.text(), pair.1.text()) {
                     ("broadcast", "1") => self.line("broadcast: yes"),

@@ -65,6 +65,7 @@ impl ConfigBuilder {
             self.merged.insert(key);
             return;
         }
+
         let id = key.1.clone();
         let span = first_word_span(written);
         let earlier = self.written.insert(key, written.clone());
@@ -92,6 +93,7 @@ impl ConfigBuilder {
         if self.is_call_sequence {
             return self.add_alternative(old, &earlier);
         }
+
         self.unread.push(SyntaxError::new(
             first_word_span(&earlier),
             format!(
@@ -216,6 +218,7 @@ impl ConfigBuilder {
         for key in std::mem::take(&mut self.merged) {
             self.nvset(&key).map(Element::keep_last_pairs);
         }
+
         self.nest_members();
         let start = self.written.values().map(first_word_span).min();
         let mut sections = self.store.into_sections();
@@ -230,6 +233,7 @@ impl ConfigBuilder {
                 (None, None) => {}
             }
         }
+
         tree::unwrap(&mut configuration);
         (configuration, [self.unread, self.undefined])
     }
@@ -239,6 +243,7 @@ impl ConfigBuilder {
         for id in std::mem::take(&mut self.inside_xml) {
             self.store.take_top_level(&id);
         }
+
         let mut parents: Vec<_> = std::mem::take(&mut self.members).into_iter().collect();
         // Fill groups first, because a group can itself be moved into a clone.
         parents.sort_by_cached_key(|(id, (span, _))| {
@@ -250,6 +255,7 @@ impl ConfigBuilder {
                 id.clone(),
             )
         });
+
         for (parent, (_, members)) in parents {
             let mut is_empty = true;
             for member in members {
@@ -268,6 +274,7 @@ impl ConfigBuilder {
                     None => self.report_missing(&parent, &member),
                 }
             }
+
             // Drop a container without members, because its contents are unknown.
             if is_empty {
                 self.store.take_anywhere(&parent);

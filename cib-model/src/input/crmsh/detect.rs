@@ -66,6 +66,7 @@ fn is_unambiguous_command(line: &str) -> bool {
     let [command, id, ref rest @ ..] = words[..] else {
         return false;
     };
+
     // A definition that ends after its id is treated as continued.
     let third = rest.first().copied().unwrap_or("\\");
     let fourth = rest.get(1).copied();

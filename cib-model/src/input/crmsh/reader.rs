@@ -31,6 +31,7 @@ pub(in crate::input) fn read(
     if parts.is_empty() {
         return Vec::new();
     }
+
     let has_calls = texts().count() < parts.len() || texts().any(|it| it.trust == Trust::Input);
     let is_output = texts().any(CrmText::is_output);
     let is_old = |line: &SpannedText| {
@@ -53,6 +54,7 @@ pub(in crate::input) fn read(
         has_complete_options: false,
         doubts: Vec::new(),
     };
+
     for part in parts {
         match part {
             Part::Call(call) => reader.read_call(call),
@@ -60,11 +62,13 @@ pub(in crate::input) fn read(
             Part::PcsOutput(_) => {}
         }
     }
+
     let is_excerpt = if contents.is_structured {
         !is_output || (parts.len() > 1 && !texts().any(CrmText::is_dump))
     } else {
         has_calls && !is_output
     };
+
     let mut alternatives = reader.builder.alternatives.take();
     let mut drafts = vec![reader.finish(is_excerpt)];
     while let Some(mut builder) = alternatives {
@@ -107,9 +111,11 @@ impl Reader<'_> {
         for error in &commands.unread {
             self.doubt_line(text, error);
         }
+
         self.draft.commands.extend(commands.rejected);
         self.draft.output.extend(commands.actions);
         let is_in_prose = text.trust == Trust::Prose;
+
         for (at, command) in commands.all.iter().enumerate() {
             // In a guide, a command that a missing backslash cuts short is not a second error.
             let next = commands
@@ -124,6 +130,7 @@ impl Reader<'_> {
             });
             self.read_command(command, is_in_prose || (is_cut && !text.may_be_truncated));
         }
+
         let errors = if is_in_prose {
             &mut self.draft.ignored
         } else {
@@ -204,6 +211,7 @@ impl Reader<'_> {
             self.builder.add_raw(raw, command);
             return Ok(());
         }
+
         let mut words = if let Some(words) = words {
             words.to_vec()
         } else {
@@ -237,6 +245,7 @@ impl Reader<'_> {
         let Some(first) = cursor.next() else {
             return Ok(());
         };
+
         let span = first.span();
         let keyword = first.text().to_ascii_lowercase();
         let context = Context {
@@ -271,6 +280,7 @@ impl Reader<'_> {
             self.builder.add(definition, command);
             return Ok(());
         }
+
         match &*keyword {
             "monitor" => {
                 let (resource, operation) = parse_monitor(&mut cursor, span)?;
@@ -305,6 +315,7 @@ impl Reader<'_> {
         if is_applied || is_reset {
             return;
         }
+
         self.doubt(&SpannedText::join(words));
         self.draft.ignored.push(SyntaxError::new(
             words[0].span(),
@@ -374,12 +385,14 @@ impl Reader<'_> {
         if self.has_complete_options && self.doubts.is_empty() {
             errors.extend(undefined);
         }
+
         let mut gaps = vec![Gap::Ids, Gap::Schema];
         for gap in self.doubts {
             if !gaps.contains(&gap) {
                 gaps.push(gap);
             }
         }
+
         if !self.has_complete_options {
             gaps.extend(unapplied::ANYTHING);
         }

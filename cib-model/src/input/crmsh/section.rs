@@ -66,6 +66,7 @@ impl Section {
         if let Some(section) = Self::ALL.into_iter().find(|section| section.tag() == tag) {
             return Some((section, true));
         }
+
         let section = match tag {
             "cluster_property_set" => Self::Options,
             "node" => Self::Nodes,

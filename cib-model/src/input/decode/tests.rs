@@ -60,6 +60,7 @@ fn uses_declared_encoding_without_bom() {
             assert_eq!(round_trip(&document), (expected, name));
         }
     }
+
     let marked = "\u{feff}<?xml version='1.0' encoding='ISO-8859-1'?><a>é</a>";
     assert_eq!(round_trip(marked.as_bytes()), (marked.to_owned(), "UTF-8"));
     assert_eq!(

@@ -61,6 +61,7 @@ impl OtherFormat {
         if translation::has_xml(text) {
             return None;
         }
+
         let kinds = [
             (Self::Status, is_status(text)),
             (Self::Crm, crmsh::is_crm_text(content_lines(text))),
@@ -129,6 +130,7 @@ fn detect_xml_format(text: &str) -> Option<OtherFormat> {
         return Some(OtherFormat::WebPage)
             .filter(|_| !text.contains("<cib") && !text.contains("&lt;cib"));
     }
+
     Some(match root_tag(text)? {
         "crm_mon" => OtherFormat::StatusInXml,
         "pacemaker-result" if root::configuration_in(text).is_some() => return None,

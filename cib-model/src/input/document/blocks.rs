@@ -102,6 +102,7 @@ impl Reader<'_> {
         let mut order = CallOrder::new(syntax, may_call);
         let hash_is_prompt =
             !is_script && self.kind != BlockKind::Data && is_hash_a_prompt(text, self.kind);
+
         let mut others = Vec::new();
         let mut script = Vec::new();
         let mut at = 0;
@@ -164,6 +165,7 @@ impl Reader<'_> {
                     }
                     continue;
                 }
+
                 // The line can still be a jump.
                 order.advance(line.commands);
                 scanner.discard_after(end);
@@ -171,6 +173,7 @@ impl Reader<'_> {
             others.extend(paste::lines(&block.slice(at..end)));
             at = end;
         }
+
         self.contents.errors.extend(scanner.limit_error());
         let mut commands = order.advance(script);
         commands.extend(order.finish(&mut self.contents.errors));
@@ -192,6 +195,7 @@ impl Reader<'_> {
             }
             return;
         }
+
         let outer = (self.kind, self.is_optional, self.depth);
         (self.kind, self.is_optional, self.depth) =
             (kind, self.is_optional || is_optional, self.depth + 1);

@@ -57,6 +57,7 @@ impl Contents {
         let Some(changes) = self.unpushed.remove(copy) else {
             return;
         };
+
         // The copy lacks what has changed in the cluster meanwhile.
         for conditions in &mut self.conditions[changes[0]..] {
             if !matches!(
@@ -66,6 +67,7 @@ impl Contents {
                 conditions.push(Condition::NotOverwritten);
             }
         }
+
         for index in changes {
             if !self.parts[index].is_in_scope(scope) {
                 self.unpushed
@@ -74,6 +76,7 @@ impl Contents {
                     .push(index);
                 continue;
             }
+
             let conditions = &mut self.conditions[index];
             conditions.retain(|it| !matches!(it, Condition::Pushed(_)));
             conditions.extend_from_slice(of_push);
@@ -147,12 +150,14 @@ impl Contents {
                 let uncertain = known.flat_map(|it| it.extract_if(.., |it| !implies(it, own)));
                 branches.extend(uncertain.filter(|it| listed.insert(*it)));
             }
+
             // `erase` removes everything.
             for name in names.into_iter().chain(["erase"]) {
                 let known = earlier.entry(name).or_default();
                 known.extend(Some(&own[..]).filter(|it| known.last() != Some(it)));
             }
         }
+
         branches.into_iter().map(move |branch| {
             let kept = parts().filter(|(part, own)| implies(branch, own) || !part.replaces());
             kept.map(|(part, _)| part).collect()

@@ -31,17 +31,20 @@ pub(super) fn join_arguments(
     if command.input.is_some() || program.effect(&command.words[at + 1..]) != Effect::Changes {
         return;
     }
+
     let own = &text[start..line.end];
     // Guides and mail wrap long commands. If the author used no backslash at all, none is missing.
     let is_wrapped = !own.contains("\\\n")
         && (matches!(kind, BlockKind::Code | BlockKind::Prose)
             || (kind == BlockKind::Plain && program == Program::Crm));
+
     let mut following = Vec::new();
     while line.end < text.len() && following.is_empty() {
         let next = &text[line.end..line_end(text, line.end)];
         if !is_arguments(next, indent(next) > indent(own), kind) {
             break;
         }
+
         let span = block
             .slice(line.end..line.end + next.len())
             .trimmed()
@@ -96,6 +99,7 @@ fn is_arguments(line: &str, is_indented: bool, kind: BlockKind) -> bool {
                 || (is_indented && (is_text || is_lower_case))
                 || (is_text && is_lower_case && !is_open));
     }
+
     let is_agent = ["ocf:", "stonith:", "systemd:", "lsb:"]
         .iter()
         .any(|it| first.starts_with(it));

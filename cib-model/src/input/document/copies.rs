@@ -28,6 +28,7 @@ impl Contents {
         if self.unpushed.is_empty() {
             return;
         }
+
         let mut used: Vec<_> = calls::used_copies(words).collect();
         used.retain(|copy| self.unpushed.contains_key(copy));
         // A function or a pipe can pass the copy under another name.
@@ -36,6 +37,7 @@ impl Contents {
         }
         self.used_copies.extend(used);
         let scope = calls::pushed_scope(words);
+
         for copy in calls::pushed_copies(words) {
             self.record_push(&copy, scope, of_command);
         }
@@ -55,11 +57,13 @@ impl Contents {
             || parts.any(|(part, own)| matches!(part, Part::Call(_)) && !is_on_copy(own));
         let mut unpushed: Vec<_> = self.unpushed.iter().collect();
         unpushed.sort_by_key(|(_, parts)| parts.first());
+
         let mut copies = Vec::new();
         for (name, parts) in unpushed {
             let (Some(first), Some(last)) = (parts.first(), parts.last()) else {
                 continue;
             };
+
             let rest = source.text().get(self.parts[*last].span().range().end..);
             // A guide can name the push in a sentence.
             let is_told = self.is_guide && rest.is_some_and(|rest| rest.contains("push"));

@@ -13,6 +13,7 @@ pub(super) fn take_sections(lines: &mut Vec<SpannedText>) -> Vec<Span> {
     {
         return Vec::new();
     }
+
     let mut spans = Vec::new();
     let mut depth = 0_usize;
     lines.retain(|line| {
@@ -23,6 +24,7 @@ pub(super) fn take_sections(lines: &mut Vec<SpannedText>) -> Vec<Span> {
         if depth == 0 && !opened.is_some_and(|name| !name.is_empty() && is_section(name)) {
             return true;
         }
+
         depth = depth + usize::from(opened.is_some()) - usize::from(text.starts_with('}'));
         spans.extend(Some(line.trimmed().span()).filter(|_| !text.is_empty()));
         false

@@ -36,6 +36,7 @@ pub(super) fn sections(blocks: &[Block], format: Format, is_wanted: fn(&str) -> 
         format,
         underlines: Vec::new(),
     };
+
     // The level and start of each such section that has not ended yet.
     let (mut open, mut sections): (Vec<(usize, u32)>, _) = (Vec::new(), Vec::new());
     for block in blocks.iter().filter(|block| block.kind == BlockKind::Prose) {
@@ -55,6 +56,7 @@ pub(super) fn sections(blocks: &[Block], format: Format, is_wanted: fn(&str) -> 
             at += line.len();
         }
     }
+
     let spans = blocks.iter().map(|block| block.text.span());
     let end = spans.fold(Span::NONE, Span::union).end();
     sections.extend(
@@ -79,6 +81,7 @@ impl Headings {
         {
             return Some(level as usize);
         }
+
         let sign = if self.format == Format::AsciiDoc {
             '='
         } else {
@@ -88,10 +91,12 @@ impl Headings {
         if title.len() < line.len() && title.starts_with(' ') && !is_call(title) {
             return Some(line.len() - title.len());
         }
+
         let underline = next.chars().next().filter(|sign| "=-~^".contains(*sign))?;
         if line.is_empty() || next.len() < "---".len() || next.chars().any(|c| c != underline) {
             return None;
         }
+
         if !self.underlines.contains(&underline) {
             self.underlines.push(underline);
         }
@@ -146,11 +151,13 @@ impl Contents {
         let mut indexes: Vec<_> = copies.iter().flat_map(|copy| copy.parts.clone()).collect();
         let forced = pushes.iter().filter(|push| push.is_forced);
         indexes.extend(forced.flat_map(|push| &push.parts));
+
         for (index, part) in self.parts.iter().enumerate() {
             if self.is_example(part.span()) {
                 indexes.push(index);
             }
         }
+
         indexes.sort_unstable();
         indexes.dedup();
         if indexes.len() == self.parts.len() {

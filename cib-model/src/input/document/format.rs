@@ -33,6 +33,7 @@ impl Format {
             {
                 return is_xml_template(text).then_some(Self::Plain);
             }
+
             let has_code = ["<pre", "<screen", "<programlisting"]
                 .iter()
                 .any(|it| text.contains(it));
@@ -40,6 +41,7 @@ impl Format {
                 .filter(|it| it.is_guide())
                 .or(has_code.then_some(Self::Html));
         }
+
         if shell::has_shebang(text) {
             let interpreter = text.lines().next().unwrap_or_default();
             if interpreter.split_whitespace().any(|it| it.ends_with("sh")) {

@@ -23,6 +23,7 @@ pub(super) fn blocks(text: &SpannedText) -> Vec<Block> {
         let Some(end) = all[start + length..].find(&format!("</{name}>")) else {
             break;
         };
+
         at = start + length + end + format!("</{name}>").len();
         code.push((
             start..at,
@@ -79,6 +80,7 @@ fn markup(text: &str) -> Option<(usize, String)> {
         };
         return Some((name.len() + "&;".len(), replacement));
     }
+
     let (name, length) = tag(text).filter(|_| text.starts_with('<'))?;
     let replacement = match name.trim_start_matches('/') {
         own if PLACEHOLDER_TAGS.contains(&own) && own == name => "<",

@@ -15,6 +15,7 @@ pub(super) fn read(mut lines: Vec<SpannedText>, kind: BlockKind, contents: &mut 
     if lines.iter().all(|line| line.text().trim().is_empty()) {
         return;
     }
+
     let sections = corosync::take_sections(&mut lines);
     contents
         .corosync

@@ -21,6 +21,7 @@ pub(super) fn restructured_text_blocks(text: &SpannedText) -> Vec<Block> {
         if !starts_block {
             continue;
         }
+
         // The first line of the block sets its indentation, because a list item is indented further than its marker.
         let mut least = None;
         let mut end = range.end;
@@ -69,6 +70,7 @@ pub(super) fn asciidoc_blocks(text: &SpannedText) -> Vec<Block> {
             lines = before;
             continue;
         }
+
         let last = last.map_or(text.text().len()..text.text().len(), |(last, _)| last);
         let end = if is_rule(b'/') { range.end } else { last.start };
         code.push((range.start..last.end, text.slice(range.end..end)));

@@ -24,6 +24,7 @@ pub(super) fn blocks(text: &SpannedText) -> Vec<Block> {
             _ => {}
         }
     }
+
     let split_html = |block: Block| match block.kind {
         BlockKind::Prose => html::blocks(&block.text),
         _ => vec![block],

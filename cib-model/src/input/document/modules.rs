@@ -50,6 +50,7 @@ pub(super) fn command(
         report();
         return None;
     }
+
     let module = name.rsplit('.').next()?;
     let (_, subject) = module
         .split_once('_')
@@ -218,6 +219,7 @@ impl<'n> Task<'n> {
             self.list("", arguments, "resource_clone_id");
             return Some(self.list("meta", arguments, "resource_clone_meta"));
         }
+
         let kind = arguments.get(&format!("{subject}_type"))?;
         let parts = ["resource_standard", "resource_provider", "resource_name"];
         let parts = parts.iter().filter_map(|it| kind.get(it)).chain([kind]);
@@ -228,6 +230,7 @@ impl<'n> Task<'n> {
             }
             agent.push(part);
         }
+
         self.words.push(agent);
         self.list("", arguments, &format!("{subject}_option"));
         let operations = ["resource_operation", "stonith_operations"].map(|it| arguments.list(it));
@@ -235,6 +238,7 @@ impl<'n> Task<'n> {
             self.list("op", operation, "operation_action")
                 .list("", operation, "operation_option");
         }
+
         self.list("meta", arguments, &format!("{subject}_meta"));
         if let Some(argument) = arguments.get(&format!("{subject}_argument")) {
             let action = argument.get("argument_action")?.as_str();
@@ -343,6 +347,7 @@ impl<'n> Task<'n> {
                         .extend([node, score]);
                     return Some(self.option("resource-discovery", "resource_discovery"));
                 }
+
                 self.word("constraint location")
                     .required("resource")?
                     .word("prefers")

@@ -86,12 +86,14 @@ impl Play {
                 found.extend(read(repository, path, &inventory, is_secret));
             }
         }
+
         for path in repository
             .paths()
             .filter(|path| only.is_none() && is_main_file(path))
         {
             found.extend(read(repository, path, &Sources::default(), is_secret));
         }
+
         let included: BTreeSet<_> = found
             .iter()
             .flat_map(|(_, play)| &play.files[1..])
@@ -169,6 +171,7 @@ fn read(
     {
         return None;
     }
+
     play.blocks = playbook::task_blocks(&tasks, &mut play.errors, &mut play.skipped).0;
     play.files = files.parts;
     play.invalid_files = files.invalid;
@@ -178,6 +181,7 @@ fn read(
     if !has_tasks && !play.contents().has_configuration() {
         return None;
     }
+
     let mut source = SourceFile::new(path.to_string_lossy(), files.text);
     source.is_translated = true.into();
     Some((source, play))

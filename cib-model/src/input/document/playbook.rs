@@ -69,6 +69,7 @@ pub(super) fn blocks(
     {
         return None;
     }
+
     let (blocks, mut read) = task_blocks(&roots, errors, skipped);
     read.extend(comments(text));
     skipped.extend(find_mentions(text, read, false));
@@ -143,6 +144,7 @@ impl<'y> Walker<'y> {
             self.read.push(command.span());
             return self.push(&command, Usage::Command, repeated);
         }
+
         let first = self.blocks.len();
         let walk = |used, item: &'y Rc<Node>| self.walk(item, usage, repeated) | used;
         let is_used = items.iter().fold(false, walk);
@@ -173,18 +175,21 @@ impl<'y> Walker<'y> {
         let conditions = self.tasks.enter(node);
         let mut is_used = false;
         let first = self.blocks.len();
+
         for entry in node.entries() {
             let key = entry.key.as_str();
             let value = &entry.value;
             if LOOP_KEYS.contains(&key) {
                 continue;
             }
+
             let module = modules::command(entry, node, self.skipped);
             if let Some(command) = module.or_else(|| salt_id(entry)) {
                 self.read.push(command.span());
                 is_used |= self.push(&command, Usage::Shell, repeated);
                 continue;
             }
+
             let usage = match key.rsplit('.').next().unwrap_or_default() {
                 "command" | "argv" => Usage::Command,
                 "cmd" | "name" | "names" if outer != Usage::Other => outer,
@@ -207,6 +212,7 @@ impl<'y> Walker<'y> {
                 }
             }
         }
+
         if let Some(list) = list.filter(|_| !is_used) {
             is_used = self.walk(list, Usage::Other, None);
         }
@@ -228,6 +234,7 @@ impl<'y> Walker<'y> {
             self.blocks.push(block(text.clone(), usage));
             return false;
         };
+
         let mut is_used = false;
         for item in items {
             let expanded = substitute(text, |it| look_up(it, variable, item), &mut self.read);
@@ -312,6 +319,7 @@ fn substitute<'y>(
         else {
             continue;
         };
+
         let is_only = copied == 0 && all[at + length..].trim().is_empty();
         if is_only
             && value.text().split_whitespace().count() >= all[..at].split_whitespace().count()
@@ -322,6 +330,7 @@ fn substitute<'y>(
             read.push(value.span());
             return expanded;
         }
+
         let name = all[..at].trim_end().rsplit(' ').next().unwrap_or_default();
         let is_secret = [name, &all[at..at + length], value.text()]
             .into_iter()
@@ -336,6 +345,7 @@ fn substitute<'y>(
             ));
         }
     }
+
     expanded.push(&text.slice(copied..all.len()));
     expanded
 }
@@ -353,6 +363,7 @@ fn block(text: SpannedText, usage: Usage) -> Block {
             ..Block::new(text, kind)
         };
     }
+
     let mut script = SpannedText::default();
     let mut at = 0;
     for word in text.text().split_inclusive([' ', '\n']) {

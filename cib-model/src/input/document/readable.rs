@@ -27,6 +27,7 @@ pub(in crate::input) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
     if other == Some(OtherFormat::Diff) || is_host_file() || (format == Format::Plain && is_xml()) {
         return None;
     }
+
     let variants = split(source, format);
     let has_cib = format.is_guide() && (text.contains("<cib") || text.contains("&lt;cib"));
     let is_corosync_conf = source.name().ends_with("corosync.conf");

@@ -39,6 +39,7 @@ impl Contents {
         let Some(saved) = self.saved_copies.get_mut(&copy) else {
             return;
         };
+
         let since = std::mem::replace(saved, self.parts.len());
         let scope = calls::pushed_scope(words);
         let is_overwritten = |index: &usize| {

@@ -36,6 +36,7 @@ impl TaskConditions {
             .take_if(|_| task.get("hosts").is_some() && task.get("tasks").is_some());
         let mut conditions = Vec::from_iter(self.early_end.map(Condition::Branch));
         let start = task.span.start();
+
         for entry in task.entries() {
             let key = entry.key.as_str();
             let value = &entry.value;
@@ -61,6 +62,7 @@ impl TaskConditions {
                 _ => {}
             }
         }
+
         self.record_effects(task);
         conditions
     }

@@ -55,6 +55,7 @@ impl<'t> Template<'t> {
         let conditions = conditions(text, &tags);
         let mut statements = Vec::new();
         let end = text.text().len();
+
         let unclosed = std::iter::repeat_n((end..end, Control::Close), MAX_DEPTH);
         for (range, control) in tags.into_iter().chain(unclosed) {
             nodes.push(Node::Text(at..range.start));
@@ -77,6 +78,7 @@ impl<'t> Template<'t> {
                 (Control::Statement, _) => statements.push(range),
             }
         }
+
         Some(Self {
             text,
             body: nodes,
@@ -184,6 +186,7 @@ fn tags(text: &str) -> Vec<(Range<usize>, Control)> {
         let Some((length, control)) = parse_tag(&text[start..]) else {
             continue;
         };
+
         let before = text[done..start].trim_end_matches([' ', '\t']);
         let end = start + length;
         let after = text[end..].trim_start_matches([' ', '\t', '\r']);

@@ -90,6 +90,7 @@ impl SpannedText {
             text: text.to_owned(),
             pieces: Vec::new(),
         };
+
         // Use a binary search, because a command can have thousands of lines and is sliced once for each word.
         let after = self
             .pieces
@@ -101,6 +102,7 @@ impl SpannedText {
             if piece.start > range.end {
                 break;
             }
+
             let end = self.piece_end(at);
             let is_touched = piece.start < range.end && range.start < end;
             let contains_empty_range =
@@ -108,6 +110,7 @@ impl SpannedText {
             if !is_touched && !contains_empty_range {
                 continue;
             }
+
             let skipped = range.start.saturating_sub(piece.start);
             let kept = range.end.min(end).saturating_sub(piece.start);
             let span = if piece.is_verbatim {

@@ -22,6 +22,7 @@ pub(in crate::input) fn gaps_of(statement: &str) -> &'static [Gap] {
             leading.push(word);
         }
     }
+
     let starts_with = |keywords| leading.iter().any(|word| is_listed(keywords, word));
     let mentions = |parts: &[&str]| parts.iter().any(|part| statement.contains(part));
     let sets_fencing_option =

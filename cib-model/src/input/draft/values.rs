@@ -61,6 +61,7 @@ pub(crate) fn without_braces(written: &SpannedText) -> SpannedText {
             copied = end + 1;
         }
     }
+
     plain.push(&written.slice(copied..text.len()));
     plain
 }

@@ -93,6 +93,7 @@ impl Writer {
             let id = SpannedText::replaced(self.unique_id(wanted), element.span);
             self.write_attribute("id", element.span, &id);
         }
+
         for Attribute {
             name,
             name_span,
@@ -101,9 +102,11 @@ impl Writer {
         {
             self.write_attribute(name, *name_span, value);
         }
+
         if element.children.is_empty() {
             return self.write_markup("/>");
         }
+
         self.write_markup(">");
         for child in &element.children {
             match child {
@@ -114,6 +117,7 @@ impl Writer {
                 }
             }
         }
+
         self.start_line(depth);
         self.write_markup(&format!("</{}>", element.tag));
     }
@@ -153,6 +157,7 @@ impl Writer {
                 self.write_piece(with, Origin::new(within(at, after), false));
                 done = after;
             }
+
             let rest = if part.is_verbatim {
                 part.span.part(&(done..part.text.len()))
             } else {

@@ -35,6 +35,7 @@ pub(super) fn decode(line: &SpannedText, repairs: &mut Repairs) -> SpannedText {
         }
         at = end;
     }
+
     if at > 0 {
         repairs.note(Repair::Entities, line.span());
     }

@@ -13,6 +13,7 @@ pub(super) fn strip_controls(line: &SpannedText) -> SpannedText {
     if text.chars().all(is_plain) && !text.contains(['[', '^']) {
         return line.clone();
     }
+
     // `cat -v` writes escapes as `^[` and carriage returns as `^M`.
     let has_carets = text.contains("^[[");
     let mut kept: Vec<Range<usize>> = Vec::new();
@@ -38,12 +39,14 @@ pub(super) fn strip_controls(line: &SpannedText) -> SpannedText {
             at += skipped;
             continue;
         }
+
         match kept.last_mut().filter(|run| run.end == at) {
             Some(run) => run.end = end,
             None => kept.push(at..end),
         }
         at = end;
     }
+
     let mut rest = SpannedText::default();
     for run in kept {
         rest.push(&line.slice(run));

@@ -169,9 +169,11 @@ impl DraftBuilder {
                 self.add_gap(Gap::NodeCapacities);
             }
         }
+
         for node in std::mem::take(&mut self.nodes).finish() {
             self.store.add_to_section("nodes", node);
         }
+
         Draft {
             ignored: self.ignored,
             commands: self.commands,

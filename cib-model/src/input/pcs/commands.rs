@@ -54,6 +54,7 @@ fn apply_command(call: &Arguments, state: &mut DraftBuilder) -> bool {
     let [subject, verb, rest @ ..] = words else {
         return false;
     };
+
     match (subject.text(), verb.text()) {
         ("property", _) if verb.text().contains('=') => {
             settings::set_options(subject, &words[1..], state);

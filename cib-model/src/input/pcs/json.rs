@@ -60,6 +60,7 @@ pub(in crate::input) fn translate(source: &SourceFile) -> Translation {
             state.report_unreadable(&document, "a whole document in JSON");
         }
     }
+
     let mut builder = state;
     // Each command shows only part of the configuration, so record what may be missing.
     builder.add_gap(Gap::Nodes);
@@ -77,6 +78,7 @@ fn read_other_sections(document: &Object<'_, '_>, state: &mut DraftBuilder) {
         let set = sets::read(&set, "cluster_property_set", "cib-bootstrap-options");
         state.store.add_to_section("crm_config", set);
     }
+
     // The JSON does not label defaults as resource or operation defaults, so guess from their content.
     if !document.has("id") && !document.has("primitives") {
         for set in document.objects("meta_attributes") {
@@ -90,6 +92,7 @@ fn read_other_sections(document: &Object<'_, '_>, state: &mut DraftBuilder) {
                 .add_to_section(section, sets::read(&set, "meta_attributes", section));
         }
     }
+
     for kind in ["target_node", "target_regex", "target_attribute"] {
         for level in document.objects(kind) {
             let mut element = Element::new("fencing-level", level.span());
@@ -99,6 +102,7 @@ fn read_other_sections(document: &Object<'_, '_>, state: &mut DraftBuilder) {
             state.store.add_to_section("fencing-topology", element);
         }
     }
+
     for tag in document.objects("tags") {
         let mut element = Element::new("tag", tag.span());
         tag.set_attributes(&mut element, &[]);

@@ -27,6 +27,7 @@ pub(super) fn merge(commands: DraftBuilder, output: &mut DraftBuilder) {
     store
         .existing_section("nodes")
         .map(|it| it.extract_if(|_| true));
+
     for section in &mut shown {
         let known = store.section(section.tag(), section.span());
         known.set_span(section.span());

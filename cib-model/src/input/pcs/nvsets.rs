@@ -40,6 +40,7 @@ pub(super) fn read(entry: &Entry, owner: &str, builder: &mut DraftBuilder) -> Op
         );
         set.set("id", first.span(), first);
     }
+
     for line in &entry.children {
         if rules::is_rule(line) {
             set.push(rules::read(line, &id, builder));
@@ -84,6 +85,7 @@ pub(super) fn push_pairs(
         }
         set.push(element);
     }
+
     if let Some(rest) = rest {
         builder.report_unreadable(&rest, "`NAME=VALUE`");
     }

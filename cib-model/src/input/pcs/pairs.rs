@@ -49,17 +49,20 @@ fn unquoted(written: &SpannedText) -> SpannedText {
     if !is_in('"') && !is_in('\'') {
         return written.clone();
     }
+
     let inner = written.slice(1..text.len() - 1);
     // pcs escapes quotes only in a value that contains both kinds.
     if !inner.text().contains("\\\"") || !inner.text().contains('\'') {
         return inner;
     }
+
     let mut plain = SpannedText::default();
     let mut at = 0;
     for (escaped, _) in inner.text().match_indices("\\\"") {
         plain.push(&inner.slice(at..escaped));
         at = escaped + 1;
     }
+
     plain.push(&inner.slice(at..inner.text().len()));
     plain
 }
@@ -135,6 +138,7 @@ mod tests {
                 &[("options", "--log-driver=journald")],
             ),
         ];
+
         for (text, expected) in cases {
             let expected: Vec<_> = expected
                 .iter()

@@ -116,6 +116,7 @@ fn always_produces_well_formed_xml() {
                 let source = SourceFile::new("pcs", format!("{heading}:\n{line}"));
                 assert!(Translation::of(&source).is_none_or(|it| it.parse().is_ok()));
             }
+
             let command =
                 format!("pcs resource create {line} op {name} {name}={name} meta {line}\n");
             let source = SourceFile::new("pcs", command);

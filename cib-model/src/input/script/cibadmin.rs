@@ -52,6 +52,7 @@ impl Call {
                 _ => return None,
             }
         }
+
         if let Some(xpath) = &call.xpath {
             let is_deletion = call.verb == Some(Verb::Delete) && call.xml.is_none();
             call.xml = Some(element_at(xpath).filter(|_| is_deletion)?);
@@ -80,6 +81,7 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
             _ => Ok(()),
         };
     }
+
     let call = Call::parse(invocation).unwrap_or_default();
     let scope = call.scope.as_ref().map(SpannedText::text);
     let (verb, xml) = match (call.verb, call.xml, call.file) {
@@ -153,6 +155,7 @@ fn apply(store: &mut Store, verb: Verb, scope: Option<&str>, new: &Element) -> O
     let Some(id) = new.text("id") else {
         return not_one_element(span);
     };
+
     let section = Section::for_element(new.tag(), "").map(|(section, _)| section.tag());
     match (verb, section) {
         (Verb::Create, Some(section)) if Some(section) == scope => {
@@ -206,6 +209,7 @@ fn merge(known: &mut Element, new: &Element) -> Outcome {
     if new.raw_xml().next().is_some() {
         return Hazard::Tool.refuse(Span::new(new.span().start(), new.span().start()));
     }
+
     for attribute in new.attributes.iter().filter(|it| it.name != "id") {
         known.set(
             &attribute.name,
@@ -213,6 +217,7 @@ fn merge(known: &mut Element, new: &Element) -> Outcome {
             attribute.value.clone(),
         );
     }
+
     for child in new.elements() {
         let existing = known.elements_mut().find(|it| is_same(it, child));
         if let Some(existing) = existing {

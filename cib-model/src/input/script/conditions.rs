@@ -69,6 +69,7 @@ impl Run<'_> {
         let Some(number) = invocation.test.filter(|_| !self.files.is_edited()) else {
             return;
         };
+
         let words: Vec<_> = invocation.words.iter().map(SpannedText::text).collect();
         let exists = match (invocation.name(), words.get(1..).unwrap_or_default()) {
             (_, [.., id]) if id.contains(['$', '*', ':']) || id.starts_with('-') => None,

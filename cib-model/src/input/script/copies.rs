@@ -109,6 +109,7 @@ impl Run<'_> {
         if self.is_conditional {
             return refusal::conditional(span);
         }
+
         self.use_files()?;
         self.files.push(copy)?;
         let is_lost = |section: &&Element| {
@@ -122,6 +123,7 @@ impl Run<'_> {
             let problem = format!("its scope leaves out the changes to {name}");
             return refuse(span, &problem, "push the whole configuration");
         }
+
         self.commit(span);
         Ok(())
     }
@@ -150,9 +152,11 @@ pub(super) fn run_crm_shadow(invocation: &Invocation, run: &mut Run<'_>) -> Outc
             _ => words.push(word.clone()),
         }
     }
+
     let [verb, name] = &words[..] else {
         return unsupported(span);
     };
+
     let shadow = files::shadow(name);
     match verb.text() {
         "-c" | "--create" | "-r" | "--reset" if is_batch => run.save(&shadow),

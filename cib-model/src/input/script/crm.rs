@@ -83,6 +83,7 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
             _ => return unsupported(option.span()),
         }
     }
+
     if let [level, verb, method, file] = words
         && [level.text(), verb.text(), method.text()] == ["configure", "load", "update"]
         && let Some(text) = text_of(file, input.clone(), run)?
@@ -104,6 +105,7 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
             "pass the commands in a here-document",
         );
     };
+
     session.command(words, run)?;
     session.read(&input, run);
     Ok(())
@@ -145,11 +147,13 @@ fn lines(text: &SpannedText) -> Vec<SpannedText> {
         if content.trim_start().starts_with('#') {
             continue;
         }
+
         open.push(&text.slice(start..start + content.trim_end_matches('\\').len()));
         if !content.ends_with('\\') {
             lines.push(std::mem::take(&mut open));
         }
     }
+
     lines.push(open);
     lines.retain(|it| !it.text().trim().is_empty());
     lines
@@ -329,6 +333,7 @@ fn set_role(words: &[SpannedText], run: &mut Run<'_>) -> Outcome {
         let problem = "the resource has no promoted role";
         return refuse(id.span(), problem, "name a promotable clone");
     }
+
     let role = if verb.text() == "promote" {
         "Promoted"
     } else {
@@ -365,6 +370,7 @@ fn change_node(words: &[SpannedText], run: &mut Run<'_>) -> Outcome {
         run.is_changed = false;
         return run.set_transient(words, &nodes, &change.pair);
     }
+
     update(run, change.pair.clone())?;
     other.inspect(|pair| run.record_attribute(&nodes, pair));
     Ok(())

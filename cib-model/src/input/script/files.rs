@@ -138,6 +138,7 @@ impl Files {
                 "a copy of the CIB has changes that are not pushed yet",
             );
         }
+
         match file {
             Some(file)
                 if (self.uses_cluster || file.text().starts_with(SHADOW))

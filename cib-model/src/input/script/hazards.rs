@@ -68,11 +68,13 @@ impl Hazard {
         if invocation.is_script_file {
             return Some(Self::Script);
         }
+
         let name = invocation.name();
         let direct = of_program(&words).or_else(|| of_name(&words));
         if direct.is_some() || (ignores_arguments(name) && name != "awk") {
             return direct;
         }
+
         let is_code = name == "awk" || is_listed(INTERPRETERS, name);
         let is_runner = is_wrapper(name) || is_listed(RUNNERS, name);
         let input = invocation.input.iter().filter(|_| is_runner);
@@ -208,6 +210,7 @@ fn calls_tool(words: &[&str], may_run: bool) -> bool {
     let Some((path, arguments)) = words.split_first() else {
         return false;
     };
+
     let name = base_name(path);
     let effect = match Program::from_name(name) {
         Some(_) if arguments.is_empty() => return may_run,

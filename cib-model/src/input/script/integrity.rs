@@ -28,6 +28,7 @@ pub(super) fn check(old: &Element, new: &Element, span: Span) -> Outcome {
     let Some(problem) = new.difference(&old).next() else {
         return Ok(());
     };
+
     let (before, id, after, help) = match *problem {
         Problem::RepeatedId(id) => (
             "the id ",
@@ -80,11 +81,13 @@ fn problems(configuration: &Element) -> BTreeSet<Problem<'_>> {
             ids.extend(writer::ids_in(xml.text()));
         }
     }
+
     // The ids of nodes and ACL targets are plain text in the schema.
     let defining = all.iter().filter(|element| {
         !REFERENCE_ELEMENTS.contains(&element.tag())
             && !matches!(element.tag(), "node" | "acl_target")
     });
+
     for id in defining.filter_map(|it| it.text("id")) {
         if !ids.insert(id.to_owned()) {
             problems.insert(Problem::RepeatedId(id));
@@ -93,6 +96,7 @@ fn problems(configuration: &Element) -> BTreeSet<Problem<'_>> {
             problems.insert(Problem::InvalidId(id));
         }
     }
+
     for element in all {
         let dangling = references(element)
             .into_iter()

@@ -46,6 +46,7 @@ impl Run<'_> {
                 "remove the option for the role",
             );
         }
+
         let places = (self.locate)(&self.steps, command.resource.text());
         let current = match places.as_ref().map(|it| &it.nodes[..]) {
             Some([node]) => Some(SpannedText::replaced(node.as_str(), span)),
@@ -63,6 +64,7 @@ impl Run<'_> {
                 "remove the command, or name another node",
             );
         }
+
         let leaves = command.node.is_none() || (command.is_forced && !command.is_ban && !is_there);
         if leaves && places.is_none() {
             return refuse(
@@ -78,6 +80,7 @@ impl Run<'_> {
                 "name the node",
             );
         }
+
         self.assumptions
             .extend(command.has_lifetime.then_some(LIFETIME));
         self.change(words, |store| {
@@ -116,6 +119,7 @@ impl Run<'_> {
                 "check that the resource is enabled, managed and allowed on that node",
             );
         }
+
         if let Some(node) = &command.node {
             // The move has replaced an earlier one, and has lifted a ban from its node.
             self.change(words, |store| {

@@ -42,6 +42,7 @@ pub(super) fn is_harmless(invocation: &Invocation) -> bool {
     if written_files(invocation).any(is_setting) {
         return false;
     }
+
     // `((n++))` and `nodes+=(a)` are no programs.
     let is_assignment = name.starts_with("((") || (name.contains('=') && !is_cib_variable(name));
     is_assignment
@@ -80,6 +81,7 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
     if is_harmless(invocation) {
         return Ok(());
     }
+
     let writes_node_file = written_files(invocation).any(is_node_file);
     match Hazard::of(invocation).or(writes_node_file.then_some(Hazard::Power)) {
         Some(Hazard::Power) if is_local_reboot(invocation) && is_stopped(invocation, run) => {

@@ -212,6 +212,7 @@ fn reports_commands_that_cannot_be_applied() {
         let [error] = applied.unread() else {
             panic!("{script}: {:?}", applied.unread());
         };
+
         assert!(
             error.message.contains(problem),
             "{script}: {}",

@@ -94,6 +94,7 @@ impl Run<'_> {
                 .iter_mut()
                 .rev()
                 .filter_map(|call| call.stop.as_mut());
+
             for stop in earlier
                 .filter(|stop| stop.kind == kind)
                 .take_while(|stop| !stop.is_undone)

@@ -51,6 +51,7 @@ impl Conditions {
             }
             self.awaits_then = false;
         }
+
         // The last of several tests decides.
         if self.awaits_then && !command.words.is_empty() {
             self.decide(None);
@@ -108,6 +109,7 @@ pub(super) fn evaluate(words: &[SpannedText]) -> Option<bool> {
     {
         return None;
     }
+
     let number = |word: &str| word.parse::<i64>().ok();
     match *operands {
         [operator @ ("-n" | "-z"), text] => Some(text.is_empty() == (operator == "-z")),

@@ -78,6 +78,7 @@ impl Variables {
             }
             at += length;
         }
+
         expanded.push(&script.slice(copied..range.end));
         expanded
     }

@@ -98,6 +98,7 @@ impl CallOrder {
                 self.define(&name, command);
                 continue;
             }
+
             self.exits_on_error = errexit_setting(&command).unwrap_or(self.exits_on_error);
             let called = self.by_name.get(command.name()).copied();
             let body = take_body(&mut command);
@@ -116,6 +117,7 @@ impl CallOrder {
                 previous = None;
                 continue;
             }
+
             let indirect = self.indirect_call(&command);
             let start = command.start();
             previous = Some(self.ordered.len());

@@ -27,6 +27,7 @@ pub(in crate::input) fn mark_error_handlers(commands: &mut [Command]) {
         let Some(branch) = last.branches.first().filter(|_| is_fatal) else {
             continue;
         };
+
         for command in earlier.iter_mut().rev() {
             // After a jump in the branch, the script may go on.
             let reaches_exit = last.jumps.iter().all(|jump| command.jumps.contains(jump));
@@ -84,9 +85,11 @@ impl Jumps {
             .take_while(|(open, own)| open.construct == Some(**own))
             .count();
         self.leave(first + shared);
+
         for construct in &command.scopes[shared..] {
             self.enter(Some(*construct), false);
         }
+
         command.jumps = self.scopes.iter().filter_map(|it| it.jump).collect();
         if let Some(target) = self.target(command, previous) {
             self.serial += 1;

@@ -21,6 +21,7 @@ pub(in crate::input) fn length(line: &str) -> Option<usize> {
     if sign == '\n' || before.contains(['=', '"', '\'', '*', '`']) || before.starts_with("crm(") {
         return None;
     }
+
     let is_apart = typed.is_empty() || typed.starts_with(char::is_whitespace);
     let calls_tool = ["pcs ", "crm ", "sudo "]
         .iter()

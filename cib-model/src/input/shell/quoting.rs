@@ -9,6 +9,7 @@ pub(super) fn enclosed_length(text: &str) -> Option<usize> {
     let mut at = usize::from(text.starts_with('$'));
     let mut open = vec![*bytes.get(at)?];
     at += 1;
+
     while let Some(&innermost) = open.last() {
         let byte = *bytes.get(at)?;
         let next = bytes.get(at + 1).copied();
@@ -18,6 +19,7 @@ pub(super) fn enclosed_length(text: &str) -> Option<usize> {
             at += length;
             continue;
         }
+
         match (innermost, byte, next) {
             (b'\'', b'\'', _)
             | (b'"', b'"', _)

@@ -152,21 +152,25 @@ impl<'t> Scanner<'t> {
             if line.repeats {
                 return line;
             }
+
             if rest.starts_with(')') {
                 self.drop_patterns(&mut line);
             }
             self.nesting.pass_operator(rest, offset);
             self.variables.leave_branches(&self.nesting);
         }
+
         let end = command.span.map_or(0, Span::end);
         self.finish(command, end, &mut line);
         if line.repeats {
             return line;
         }
+
         self.at = self.text.len().min(self.at + 1);
         for document in documents {
             self.read_document(&document, &mut line);
         }
+
         line.commands.retain(|it| !it.is_empty());
         line.end = self.at;
         line
@@ -205,6 +209,7 @@ impl<'t> Scanner<'t> {
             let Some(escaped) = rest.strip_prefix('\\') else {
                 return;
             };
+
             let next = escaped.trim_start_matches(is_space);
             let has_spaces = next.len() < escaped.len();
             if next.starts_with('\n') && has_spaces {
@@ -284,6 +289,7 @@ impl<'t> Scanner<'t> {
         if let Some(length) = found.filter(|it| self.is_plausible(&rest[..*it])) {
             return length;
         }
+
         self.lookahead = self
             .lookahead
             .saturating_sub(found.unwrap_or(searched.len()));
@@ -330,6 +336,7 @@ impl<'t> Scanner<'t> {
         if let Some(items) = self.variables.array(written) {
             return items;
         }
+
         let substitutions = &mut command.substitutions;
         let word = self
             .variables
@@ -362,6 +369,7 @@ impl<'t> Scanner<'t> {
         if target.is_empty() || target.starts_with(['\n', ';', '|', '&', '(', ')', '#']) {
             return None;
         }
+
         let range = self.read_word(command);
         let is_quoted = self.text[range.clone()].contains(['"', '\'', '\\']);
         let target = self.fields(range, command).into_iter().next()?;
@@ -384,6 +392,7 @@ impl<'t> Scanner<'t> {
         if self.syntax == Syntax::Mixed && self.lookahead == 0 {
             return;
         }
+
         let lines = self.rest().split_inclusive('\n');
         let lines = lines.take_while(|it| it.trim() != document.delimiter);
         let range = self.at..self.at + lines.map(str::len).sum::<usize>();
@@ -391,6 +400,7 @@ impl<'t> Scanner<'t> {
             self.lookahead = self.lookahead.saturating_sub(range.len());
             return;
         }
+
         self.at = self.text.len().min(line_end(self.text, range.end) + 1);
         if let Some(command) = line.commands.get_mut(document.command) {
             command.input = Some(if document.is_quoted {
@@ -415,6 +425,7 @@ impl<'t> Scanner<'t> {
             (line.end, line.repeats) = (body, true);
             return;
         }
+
         let mut items = None;
         if let Some(assignments) = &mut self.assignments {
             assignments.add(&command.words);

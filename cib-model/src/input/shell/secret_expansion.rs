@@ -76,6 +76,7 @@ mod tests {
         ] {
             assert!(expands_literal(value), "{value}");
         }
+
         for value in [
             "'Pa$$w0rd'",
             "\"Pa\\$\\$w0rd\"",

@@ -19,6 +19,7 @@ pub(super) fn rest_of_list(
     if !values::NODE_LISTS.contains(&name) && name != "pcmk_delay_base" {
         return None;
     }
+
     let after = &script.text()[word.end..];
     let end = after.find(|c: char| c.is_whitespace() || "&|()<>\\\"'`".contains(c));
     let rest = after[..end.unwrap_or(after.len())].trim_end_matches(';');
@@ -26,6 +27,7 @@ pub(super) fn rest_of_list(
     if second.is_empty() || is_listed(COMMANDS, second) || first.contains(['"', '\'', '\\']) {
         return None;
     }
+
     let error = SyntaxError::new(
         script.slice(word.end..word.end + 1).span(),
         format!("the shell ends the command at this `;`: `{name}` gets only its first entry"),

@@ -29,6 +29,7 @@ impl Assignments {
         if let Some([_, variable, ..]) = loops::head(words) {
             self.loop_variables.insert(variable.text().to_owned());
         }
+
         let mut sets_names = false;
         // The arguments of crm and pcs look like assignments.
         for word in words
@@ -86,6 +87,7 @@ impl Variables {
         }) else {
             return;
         };
+
         for word in words.iter().map(SpannedText::text) {
             if let Some((name, value)) = word.split_once('=')
                 && all.counts.get(name) == Some(&1)

@@ -118,6 +118,7 @@ impl WordSplitter<'_> {
         let open = self.at;
         // Start a word even if the quotes are empty.
         self.push(open + 1, open + 1);
+
         let mut start = open + 1;
         let mut characters = self.text[start..].char_indices();
         while let Some((at, c)) = characters.next() {
@@ -137,6 +138,7 @@ impl WordSplitter<'_> {
                 self.at = at + 1;
                 return Ok(());
             }
+
             if c == '\\' && quote == '"' {
                 let next = characters.next().map(|(_, c)| c);
                 if matches!(next, Some('"' | '\\')) {
@@ -145,6 +147,7 @@ impl WordSplitter<'_> {
                 }
             }
         }
+
         Err(SyntaxError::new(
             self.command.slice(open..open + 1).span(),
             "the closing quote is missing",

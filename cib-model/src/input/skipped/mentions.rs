@@ -24,6 +24,7 @@ pub(in crate::input) fn find_mentions(
         *last = if overlaps { last.union(*next) } else { *last };
         overlaps
     });
+
     let text = block.text();
     let mut skipped = Vec::new();
     let mut done = 0;
@@ -36,6 +37,7 @@ pub(in crate::input) fn find_mentions(
         if !is_alias || word.start < done {
             continue;
         }
+
         let start = block.slice(word.clone()).span().start();
         let next = read.get(read.partition_point(|it| it.end() <= start));
         if next.is_some_and(|it| it.start() <= start) {
@@ -44,10 +46,12 @@ pub(in crate::input) fn find_mentions(
         let Some((program, arguments, effect)) = classify(text, &word) else {
             continue;
         };
+
         let written = &text[arguments.clone()];
         let Some(reason) = reason(text_before(text, word.start), written, effect, is_guide) else {
             continue;
         };
+
         let last = calls::operands(program, written).take(2).last();
         done = last.map_or(word.end, |operand| {
             operand.as_ptr().addr() - text.as_ptr().addr() + operand.len()
@@ -163,6 +167,7 @@ fn extend_arguments(
     if text[arguments.clone()].starts_with('(') {
         return None;
     }
+
     let mut start = arguments.end + 1;
     for whole in rest.split('\n').take(MAX_LINES) {
         // Stop at a backtick, which ends inline code that spans several lines.
@@ -170,6 +175,7 @@ fn extend_arguments(
         if !line.contains('=') && is_sentence(line.trim_end_matches(',')) {
             return None;
         }
+
         let end = start + line.len();
         if line.contains('=') {
             let is_change =

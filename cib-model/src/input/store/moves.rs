@@ -38,9 +38,11 @@ impl Store {
         } else {
             (format!("cli-prefer-{resource}"), "INFINITY")
         };
+
         for id in [&ban, &id] {
             self.remove_constraints(id, |it| has_id(it, id));
         }
+
         let location = Element::new("rsc_location", span)
             .with_default_id(id)
             .with("rsc", command.resource.clone())

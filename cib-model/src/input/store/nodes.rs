@@ -58,6 +58,7 @@ impl Store {
             }
             self.add_to_section("nodes", node);
         }
+
         let nodes = self.existing_section("nodes").into_iter();
         for node in nodes
             .flat_map(Element::elements_mut)

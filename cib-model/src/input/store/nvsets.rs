@@ -47,6 +47,7 @@ pub(in crate::input) fn replace_pairs(set: &mut Element, pairs: &[Pair]) {
             known.set("value", name.span(), value.clone());
             continue;
         }
+
         set.extract_if(|known| {
             let known = known.value("name").map(SpannedText::text);
             known == Some(name.text())

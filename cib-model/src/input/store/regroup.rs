@@ -80,6 +80,7 @@ impl Store {
         if is_refused {
             return Vec::new();
         }
+
         let ids = ids.iter().map(SpannedText::text);
         ids.filter_map(|id| self.take_anywhere(id)).collect()
     }
@@ -121,12 +122,15 @@ impl Store {
                 .into_iter()
                 .for_each(|member| self.add_member(group.text(), member));
         }
+
         for member in &new {
             self.resources.index(member, slot);
         }
+
         let Some(known) = self.resource(group.text()) else {
             return;
         };
+
         let mut members = known.extract_if(is_resource);
         let position =
             |id: &SpannedText| members.iter().position(|member| has_id(member, id.text()));
@@ -137,6 +141,7 @@ impl Store {
         };
         let at = at.unwrap_or(members.len());
         members.splice(at..at, new);
+
         for member in members {
             known.push(member);
         }

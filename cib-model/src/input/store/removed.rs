@@ -65,6 +65,7 @@ impl Store {
                 .for_each(|inner| self.add(inner));
             return self.remove_references(&clone);
         }
+
         let clone = self
             .resources
             .top_level_mut(id)

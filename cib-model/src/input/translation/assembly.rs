@@ -27,6 +27,7 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     let mut secrets = Vec::new();
     let is_template = variants.len() > 1;
     let mut call_texts = Vec::new();
+
     let mut operations = Vec::new();
     let mut has_commands = false;
     let mut has_setup = false;
@@ -44,10 +45,12 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
         blocks.append(&mut contents.blocks);
         corosync.append(&mut contents.corosync);
     }
+
     let corosync = embedded::corosync_files(source, corosync, is_template, &mut notes);
     for (_, draft) in &mut drafts {
         notes.take_notes(draft);
     }
+
     let mut known = HashSet::default();
     let mut translations = drafts
         .into_iter()
@@ -58,19 +61,23 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     if translations.next().is_some() {
         notes.unread.push(limit_error());
     }
+
     let mut notes = Translation::new(source, Language::Pcs, notes);
     for errors in [&mut notes.unread, &mut notes.ignored] {
         errors.dedup_by_key(|it| it.span);
     }
+
     notes.mistakes.sort_by_key(|(_, error)| error.span);
     notes.mistakes.dedup_by_key(|(_, error)| error.span);
     notes.statements.dedup();
     branches.sort_unstable();
     blocks.sort_unstable();
     blocks.dedup();
+
     for block in blocks {
         summarize_errors(block, &mut notes);
     }
+
     if let Some(main) = main {
         (notes.source, notes.source_map) = (main.source, main.source_map);
         (notes.gaps, notes.language) = (main.gaps, main.language);
@@ -195,15 +202,18 @@ fn read_configurations(
     let language = drafts
         .first()
         .map_or(Language::Crm, |(language, _)| *language);
+
     for text in &contents.role_variables {
         drafts.extend(ansible::read_example(text).map(|draft| (Language::Pcs, draft)));
     }
     for xml in &contents.xml {
         drafts.extend(embedded::cib_fragment(xml, notes).map(|draft| (language, draft)));
     }
+
     let Some(((_, main), others)) = drafts.split_first_mut() else {
         return drafts;
     };
+
     for (_, other) in others
         .iter_mut()
         .filter(|(_, it)| it.kind != DraftKind::Dump)
@@ -214,6 +224,7 @@ fn read_configurations(
             other.kind = DraftKind::Example;
         }
     }
+
     if main.kind != DraftKind::Dump && !others.is_empty() {
         main.gaps.extend(Gap::OF_EXCERPT);
     }
@@ -245,11 +256,13 @@ fn read_earlier_values(contents: &Contents, notes: &mut Draft) -> Vec<(Language,
             .may_skip_fence_device()
             .then_some(Gap::FenceDevices),
     );
+
     for (count, parts) in contents.without_uncertain_changes().enumerate() {
         if count == MAX_CONFIGURATIONS {
             notes.unread.push(limit_error());
             break;
         }
+
         for (language, draft) in read_parts(parts, contents, &mut Repairs::default()) {
             // The first reading has all diagnostics.
             let bare = Draft {
@@ -347,6 +360,7 @@ fn summarize_errors(block: Span, translation: &mut Translation) {
     if count < MIN_BLOCK_ERRORS || count * 2 <= to - from {
         return;
     }
+
     // The first error remains the example. The other statements are no longer shown, because only an error makes
     // the masking of their secrets cautious enough.
     let others: Vec<_> = unread

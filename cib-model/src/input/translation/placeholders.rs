@@ -19,16 +19,19 @@ pub(super) fn mark_unknown_nodes(draft: &mut Draft) {
     if !has_unknown_node && !tree::section(configuration, "constraints").any(is_open) {
         return;
     }
+
     let keeps_nodes = has_nodes && !has_unknown_node;
     if !keeps_nodes {
         draft.gaps.push(Gap::Nodes);
     }
     let sections = configuration.elements_mut();
+
     let constraints = sections.filter(|section| section.tag() == "constraints");
     for location in constraints.flat_map(Element::elements_mut) {
         if !is_open(location) {
             continue;
         }
+
         let node = location
             .value("node")
             .map(values::without_braces)

@@ -38,6 +38,7 @@ pub(super) fn complete(
     if draft.kind == DraftKind::Dump || !is_one_cluster {
         return;
     }
+
     let nodes = if has_setup {
         nodes
     } else {
@@ -125,14 +126,17 @@ fn doubts(source: &SourceFile, contents: &Contents, draft: &Draft, rest: &Rest<'
     {
         return unapplied::ANYTHING.to_vec();
     }
+
     let mut gaps = Vec::new();
     for statement in unapplied_statements(source, contents, draft) {
         gaps.extend(statement.map_or(&unapplied::ANYTHING[..], unapplied::gaps_of));
     }
+
     let ids = unknown_ids::defined_in(draft);
     for other in &rest.alternatives {
         gaps.extend(gaps_of_alternative(other, &ids));
     }
+
     if all
         .iter()
         .any(|element| values::is_unknown(element.effective_id()))
@@ -171,9 +175,11 @@ pub(super) fn unapplied_statements<'s>(
             _ => statements.push(is_call.then_some(text)),
         }
     }
+
     let mut spans: Vec<_> = draft.commands.iter().chain(&draft.output).collect();
     spans.sort_unstable();
     let unknown_ids: HashSet<_> = draft.unknown_ids.iter().map(SpannedText::span).collect();
+
     for error in draft
         .unread
         .iter()
@@ -198,6 +204,7 @@ fn gaps_of_alternative(other: &Draft, ids: &HashSet<&str>) -> Vec<Gap> {
     if !other.unread.is_empty() || !other.ignored.is_empty() {
         gaps.extend(unapplied::ANYTHING);
     }
+
     for element in tree::walk(&other.configuration) {
         for xml in element.raw_xml() {
             gaps.extend(match xml {
@@ -208,6 +215,7 @@ fn gaps_of_alternative(other: &Draft, ids: &HashSet<&str>) -> Vec<Gap> {
                 _ => &[Gap::Services, Gap::Constraints],
             });
         }
+
         let is_new = !ids.contains(element.effective_id());
         let is_device = element.text("class") == Some("stonith");
         gaps.extend(match element.tag() {
@@ -230,9 +238,11 @@ fn add_sections(draft: &mut Draft, nodes: Vec<SpannedText>) {
         .or(draft.commands.first().copied())
         .unwrap_or(draft.configuration.span());
     draft.configuration.set_span(span);
+
     for section in ["crm_config", "constraints", "fencing-topology"] {
         draft.configuration.child_or_new(section, span);
     }
+
     for name in nodes {
         if let Some(section) = draft.configuration.child_or_new("nodes", span)
             && !section
@@ -250,6 +260,7 @@ pub(super) fn is_followed(source: &SourceFile, contents: &Contents) -> bool {
     if let Some(play) = &contents.play {
         return play.is_followed;
     }
+
     let text = source.text();
     let setup = contents.setups().next().map(|call| call.span.range().start);
     let (before, after) = text

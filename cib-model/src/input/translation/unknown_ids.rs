@@ -38,6 +38,7 @@ pub(super) fn report(
     let elsewhere = Elsewhere::new(source, contents, draft, rest);
     let has_open_id = ids.iter().any(|id| values::is_unknown(id));
     let constraints = tree::section(&draft.configuration, "constraints");
+
     let referenced = constraints.flat_map(references).chain(&draft.unknown_ids);
     let mut gaps = Vec::new();
     let mut errors = Vec::new();
@@ -53,6 +54,7 @@ pub(super) fn report(
             errors.push(error("resource", id, similar.flatten()));
         }
     }
+
     let is_node = |name: &str| nodes.iter().any(|node| node.text() == name) || ids.contains(name);
     for name in tree::section(&draft.configuration, "nodes").filter_map(|it| it.value("uname")) {
         if !nodes.is_empty() && !is_node(name.text()) && !elsewhere.contains(name.text()) {
@@ -60,6 +62,7 @@ pub(super) fn report(
             errors.push(error("node", name, similar));
         }
     }
+
     reject(draft, Mistake::UnknownId, errors);
     gaps
 }

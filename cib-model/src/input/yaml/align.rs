@@ -17,6 +17,7 @@ pub(super) fn align(value: &str, written: &SpannedText, style: ScalarStyle) -> S
             text.find('\n').map_or(text.len(), |end| end + 1)
         }
     };
+
     let mut aligned = SpannedText::default();
     let mut start = at;
     for c in value.chars() {
@@ -27,6 +28,7 @@ pub(super) fn align(value: &str, written: &SpannedText, style: ScalarStyle) -> S
                 at += c.len_utf8();
                 break;
             }
+
             aligned.push(&written.slice(start..at));
             let (length, is_consumed) = match (escape, rest.chars().next()) {
                 (Some(length), _) => (length, !rest[1..].starts_with(['\r', '\n'])),
@@ -42,6 +44,7 @@ pub(super) fn align(value: &str, written: &SpannedText, style: ScalarStyle) -> S
             }
         }
     }
+
     aligned.push(&written.slice(start..at));
     aligned
 }

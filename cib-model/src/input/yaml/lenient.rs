@@ -26,10 +26,12 @@ pub(super) fn repair(source: &SpannedText) -> Option<SpannedText> {
         let Some(error) = Parser::new_from_str(content).find_map(Result::err) else {
             return Some(repaired);
         };
+
         parsed_bytes += text.len();
         if parsed_bytes > MAX_PARSED_BYTES || last_error.as_ref() == Some(&error) {
             return None;
         }
+
         let at = Offsets::new(text, content).of(*error.marker());
         let lines = match error.info() {
             "invalid indentation in quoted scalar" => at..at + 1 + unquote(&text[at..]).len(),

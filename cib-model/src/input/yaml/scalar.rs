@@ -81,6 +81,7 @@ impl Scalar {
             let value = Value::Null;
             return Node { span, value };
         }
+
         let is_opaque = tag.starts_with("vault") 
             || value.starts_with("$ANSIBLE_VAULT;")
             // The mark of SOPS.
@@ -154,6 +155,7 @@ fn python_text(value: &str) -> Option<String> {
     if !digits.starts_with(|c: char| c.is_ascii_digit()) || digits.contains(['+', '-']) {
         return None;
     }
+
     let digits = digits.replace('_', "");
     let number = if digits.contains('.') {
         let is_decimal = digits.chars().all(|c| c.is_ascii_digit() || c == '.');

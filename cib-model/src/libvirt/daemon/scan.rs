@@ -141,12 +141,14 @@ impl<'c> Scanner<'c> {
         if name.is_empty() {
             return Err((DaemonProblemKind::Name, self.word_range()));
         }
+
         self.at += name.len();
         let name_span = Span::from_range(&(start..self.at));
         self.skip_while(is_blank);
         if !self.rest().starts_with('=') {
             return Err((DaemonProblemKind::Assignment, start..start + name.len()));
         }
+
         self.at += 1;
         self.skip_while(is_blank);
         let (value, range) = self.scan_value(0)?;
@@ -240,6 +242,7 @@ impl<'c> Scanner<'c> {
         let mut items = Vec::new();
         self.in_list = true;
         self.at += 1;
+
         loop {
             self.skip_while(|c| is_blank(c) || is_line_end(c));
             let item = self.at;
@@ -256,6 +259,7 @@ impl<'c> Scanner<'c> {
                 Some(_) => return Err((DaemonProblemKind::Comma, self.word_range())),
             }
         }
+
         self.at += 1;
         self.in_list = depth > 0;
         Ok((DaemonValue::List(items), start..self.at))

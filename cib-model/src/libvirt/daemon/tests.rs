@@ -88,6 +88,7 @@ fn detects_only_daemon_config_files() {
     ] {
         assert!(recognises(text), "{text}");
     }
+
     for text in [
         "",
         "# nothing",

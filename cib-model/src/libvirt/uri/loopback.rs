@@ -28,6 +28,7 @@ pub fn is_loopback(host: &str) -> bool {
     if NAMES.iter().any(|name| host.eq_ignore_ascii_case(name)) {
         return true;
     }
+
     // Strip the IPv6 zone, which follows a `%` (`%25` in URIs).
     let address = host.split('%').next().unwrap_or(host);
     let address = address.parse().ok().or_else(|| short_ipv4(address));
@@ -51,11 +52,13 @@ pub(crate) fn short_ipv4(text: &str) -> Option<IpAddr> {
     if first.len() > 3 || text.matches('.').count() != first.len() {
         return None;
     }
+
     let mut address = 0;
     for (place, part) in first.iter().enumerate() {
         let byte = u8::try_from(number(part)?).ok()?;
         address |= u32::from(byte) << (24 - 8 * place);
     }
+
     let rest = number(last)?;
     let room = u32::MAX >> (8 * first.len());
     (rest <= room).then(|| IpAddr::V4(Ipv4Addr::from_bits(address | rest)))

@@ -167,6 +167,7 @@ fn recognizes_loopback_names_and_addresses() {
     ] {
         assert!(is_loopback(host), "{host}");
     }
+
     for host in [
         "",
         "h",

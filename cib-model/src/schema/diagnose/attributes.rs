@@ -12,9 +12,11 @@ impl<'a> Diagnoser<'_, '_, 'a> {
         self.check_values();
         let mut missing = self.form.required & !self.reading.present;
         let before = self.diagnosis.violations.len();
+
         for attribute in self.reading.unknown_attributes() {
             self.report_unknown_attribute(attribute, &mut missing);
         }
+
         if missing != 0 {
             let missing_names = self.attribute_names(missing);
             let later = self.diagnosis.violations.iter_mut().skip(before);
@@ -51,6 +53,7 @@ impl<'a> Diagnoser<'_, '_, 'a> {
                 };
                 self.report(self.reading.node.tag_span(), problem);
             }
+
             for at in self.reading.mismatches(self.form).collect::<Vec<_>>() {
                 let narrowed = self
                     .form
@@ -114,6 +117,7 @@ impl<'a> Diagnoser<'_, '_, 'a> {
                 },
             );
         }
+
         let all = self.reading.revision.attributes;
         let absent = all
             .iter()
@@ -162,6 +166,7 @@ impl<'a> Diagnoser<'_, '_, 'a> {
         if excluded == 0 {
             return false;
         }
+
         let mut wrong = self
             .reading
             .attributes
@@ -170,6 +175,7 @@ impl<'a> Diagnoser<'_, '_, 'a> {
         let Some((Some(at), first)) = wrong.next() else {
             return false;
         };
+
         let companions = self
             .reading
             .revision
@@ -198,10 +204,12 @@ impl<'a> Diagnoser<'_, '_, 'a> {
             others,
             missing: self.attribute_names(missing),
         };
+
         let mut violation = self.violation(first.name_span, self.reading.node, problem);
         for (_, other) in wrong {
             violation.add_related(RelatedRole::Other, other.name_span);
         }
+
         self.diagnosis.violations.push(violation);
         true
     }

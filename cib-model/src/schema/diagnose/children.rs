@@ -15,6 +15,7 @@ impl<'d, 'a> Diagnoser<'_, 'd, 'a> {
             OpenSlots::new(content, &self.reading.children, self.path, self.schema);
         let mut first: Vec<Option<Node<'d, 'a>>> = vec![None; content.particles.len()];
         let mut last = 0;
+
         let mut is_ordered = true;
         let mut has_unexpected_child = false;
         let mut stray = None;
@@ -39,12 +40,14 @@ impl<'d, 'a> Diagnoser<'_, 'd, 'a> {
                 self.diagnosis.violations.push(violation);
                 continue;
             }
+
             seen.get_or_insert(child.node);
             if content.ordered && at < last && std::mem::take(&mut is_ordered) {
                 self.report_out_of_order(child.node, first.get(at + 1..).unwrap_or_default());
             }
             last = last.max(at);
         }
+
         for (particle, seen) in content.particles.iter().zip(&first) {
             if particle.required && seen.is_none() && !has_unexpected_child {
                 let names = particle.tags().map(grammar::name);
@@ -99,6 +102,7 @@ impl<'d, 'a> Diagnoser<'_, 'd, 'a> {
             self.report_child(node, problem);
             return self.treat_as(meant, open_slots);
         };
+
         let element = grammar::element(tag, self.path, self.schema);
         if self.form.content.allows(tag) {
             let meant = element.and_then(|element| open_slots.guess_for_repeated(node, element));
@@ -108,6 +112,7 @@ impl<'d, 'a> Diagnoser<'_, 'd, 'a> {
             self.report_wrong_name(node, meant);
             return self.treat_as(Some(meant), open_slots);
         }
+
         let forms = self.reading.revision.forms.iter();
         let others = forms.filter(|form| form.content.allows(tag));
         let excluded = |form: &&Form| (self.reading.present & !form.allowed).count_ones();
@@ -138,6 +143,7 @@ impl<'d, 'a> Diagnoser<'_, 'd, 'a> {
             self.report_wrong_name(node, meant);
             return self.treat_as(Some(meant), open_slots);
         }
+
         *stray = Some(self.report_misplaced(node, tag, before));
         (None, None)
     }

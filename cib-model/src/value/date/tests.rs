@@ -16,6 +16,7 @@ fn parses_all_iso_date_forms() {
     ] {
         assert_eq!(utc(text).as_deref(), Some("2026-07-15T00:00:00Z"), "{text}");
     }
+
     assert_eq!(utc("epoch").as_deref(), Some("1970-01-01T00:00:00Z"));
     for text in [
         "",
@@ -47,6 +48,7 @@ fn parses_times_with_utc_offsets() {
     ] {
         assert_eq!(utc(text).as_deref(), noon, "{text}");
     }
+
     assert_eq!(
         utc("2026-07-15T24:00").as_deref(),
         Some("2026-07-16T00:00:00Z")
@@ -78,6 +80,7 @@ fn date_with_ignored_text_is_not_plain() {
     ] {
         assert!(plain(text), "{text}");
     }
+
     for text in [
         "20260715T1200",
         "2026-07-15 12:00:00 +02:00",
@@ -86,6 +89,7 @@ fn date_with_ignored_text_is_not_plain() {
     ] {
         assert!(plain(text), "{text}");
     }
+
     for text in [
         "2026-07",
         "26-07-15",

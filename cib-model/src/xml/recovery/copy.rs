@@ -33,6 +33,7 @@ impl EditedCopy {
             });
         };
         segment(copy_offset, source_offset, true);
+
         for edit in edits {
             copy_offset += edit.span.start().saturating_sub(source_offset);
             segment(copy_offset, edit.span.start(), false);
@@ -40,6 +41,7 @@ impl EditedCopy {
             source_offset = edit.span.end();
             segment(copy_offset, source_offset, true);
         }
+
         Self {
             source: SourceFile::new(original.name(), apply_edits(original.text(), edits)),
             segments,

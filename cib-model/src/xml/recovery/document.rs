@@ -20,6 +20,7 @@ pub(super) fn read(text: &str) -> Findings {
     let Some(root) = start_of_root(text) else {
         return found;
     };
+
     let start = start_of_document(text, root);
     let before = text[..start].trim_start_matches('\u{feff}');
     if !before.trim().is_empty() {
@@ -94,6 +95,7 @@ impl Reader<'_> {
             let Some(next) = self.text[self.at..].find('<') else {
                 return self.report_truncated();
             };
+
             let content = self.at..self.at + next;
             quoted::escape(self.text, content, &mut self.found);
             self.at += next;
@@ -144,6 +146,7 @@ impl Reader<'_> {
             self.found.report(Cause::UnclosedComment, open);
             return None;
         };
+
         let words = open.end..open.end + length;
         self.at = words.end + "-->".len();
         let inside = &self.text[words.clone()];
@@ -153,6 +156,7 @@ impl Reader<'_> {
                 .report(Cause::CommentInComment, inner..inner + "<!--".len());
             return None;
         }
+
         if let Some(first) = inside
             .find("--")
             .or_else(|| inside.ends_with('-').then(|| length - 1))
@@ -174,6 +178,7 @@ impl Reader<'_> {
         if !words.starts_with(DECLARATION) {
             return Some(());
         }
+
         let odd = words
             .char_indices()
             .find(|(_, c)| quoted::is_typographic_quote(*c) || is_special_space(*c));
@@ -211,10 +216,12 @@ impl Reader<'_> {
                 return;
             }
         }
+
         let after = self.at..self.text.len();
         if after.is_empty() {
             return;
         }
+
         self.found.replace(&after, "");
         let first = first_line(self.text, after);
         // In a web page, other tags surround the document.

@@ -63,6 +63,7 @@ fn read_ascii_quoted(reader: &mut Reader<'_>, quote: char) -> Option<()> {
         reader.found.report(Cause::UnclosedQuote, open);
         return None;
     };
+
     let value = &rest[..length];
     let after = &rest[length + 1..];
     let is_apart =
@@ -84,6 +85,7 @@ fn read_ascii_quoted(reader: &mut Reader<'_>, quote: char) -> Option<()> {
     if try_close_with_typographic_quote(reader, quote, value) {
         return Some(());
     }
+
     if has_tag || value.trim_end().ends_with('=') {
         reader.found.report(Cause::UnclosedQuote, open);
     } else {
@@ -111,6 +113,7 @@ fn try_close_with_typographic_quote(reader: &mut Reader<'_>, quote: char, rest: 
     let Some((length, close)) = close else {
         return false;
     };
+
     let end = start + length;
     escape(reader.text, start..end, &mut reader.found);
     reader.at = end + close.len_utf8();
@@ -141,12 +144,14 @@ fn read_typographic_quoted(reader: &mut Reader<'_>, quote: char) -> Option<()> {
         reader.found.report(Cause::QuoteInValue, value);
         return None;
     }
+
     escape(reader.text, value.clone(), &mut reader.found);
     reader.at = value.end + close.len_utf8();
     let range = value.end..reader.at;
     if close == '"' {
         return Some(());
     }
+
     reader
         .found
         .report_and_replace(Cause::TypographicQuote(close), range, "\"");
@@ -161,6 +166,7 @@ pub(super) fn escape(text: &str, range: Range<usize>, found: &mut Findings) {
     if !words.contains('&') && !words.contains('<') {
         return;
     }
+
     for (at, c) in words.match_indices(['&', '<']) {
         let start = range.start + at;
         let here = start..start + 1;
@@ -168,6 +174,7 @@ pub(super) fn escape(text: &str, range: Range<usize>, found: &mut Findings) {
             found.report_and_replace(Cause::LessThan, here, "&lt;");
             continue;
         }
+
         let rest = &words[at + 1..];
         let end = rest
             .find(|c: char| !c.is_ascii_alphanumeric() && c != '#')
@@ -180,6 +187,7 @@ pub(super) fn escape(text: &str, range: Range<usize>, found: &mut Findings) {
         if is_closed && (is_number || KNOWN.contains(&name)) {
             continue;
         }
+
         if is_closed {
             found.report(Cause::UndefinedEntity, start..start + 1 + end + 1);
         } else if is_number || KNOWN.iter().any(|known| name.starts_with(known)) {

@@ -36,6 +36,7 @@ impl<'s> Repair<'s> {
             repair.record_parser_error(error);
             return repair;
         }
+
         for undo in [
             unescape::strip_color_codes,
             unescape::unescape_html,
@@ -44,6 +45,7 @@ impl<'s> Repair<'s> {
             let found = undo(repair.text().text());
             repair.apply_findings(found);
         }
+
         let found = document::read(repair.text().text());
         repair.apply_findings(found);
         if repair.is_reliable
@@ -90,6 +92,7 @@ impl<'s> Repair<'s> {
                 None => flaws.push((cause, span, BTreeSet::from([line]))),
             }
         }
+
         let flaws = flaws.into_iter().map(|(cause, span, lines)| {
             SyntaxError::new(
                 span,

@@ -23,6 +23,7 @@ pub(super) fn read(reader: &mut Reader<'_>) -> Option<TagEnd> {
     if name == 0 {
         return None;
     }
+
     reader.at += name;
     // Words after an unquoted value may be part of that value.
     let mut follows_unquoted_value = false;
@@ -52,6 +53,7 @@ pub(super) fn read(reader: &mut Reader<'_>) -> Option<TagEnd> {
         if length == 0 {
             return None;
         }
+
         let name = start..start + length;
         if !has_blank {
             reader.found.replace(&(start..start), " ");
@@ -79,6 +81,7 @@ pub(super) fn read(reader: &mut Reader<'_>) -> Option<TagEnd> {
             follows_unquoted_value = true;
             continue;
         }
+
         reader.at += 1;
         skip_whitespace(reader);
         follows_unquoted_value = !quoted::read(reader)?;

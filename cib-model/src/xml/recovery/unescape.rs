@@ -44,6 +44,7 @@ pub(super) fn unescape_html(text: &str) -> Findings {
     if start_of_root(text).is_some() {
         return found;
     }
+
     let escaped = text.match_indices("&lt;").find(|(at, lt)| {
         let tag = &text[at + lt.len()..];
         let tag = tag
@@ -54,6 +55,7 @@ pub(super) fn unescape_html(text: &str) -> Findings {
     let Some((start, lt)) = escaped else {
         return found;
     };
+
     found.report(Cause::Escaped, start..start + lt.len());
     for (at, _) in text.match_indices('&') {
         let escape = ESCAPES
@@ -71,6 +73,7 @@ pub(super) fn strip_line_prefixes(text: &str) -> Findings {
     let Some(root) = start_of_root(text) else {
         return Findings::default();
     };
+
     let line = text[..root].rfind('\n').map_or(0, |end| end + 1);
     let before = text[line..root].trim();
     let kind = if !before.is_empty() && before.chars().all(|c| matches!(c, '>' | ' ')) {
@@ -80,6 +83,7 @@ pub(super) fn strip_line_prefixes(text: &str) -> Findings {
     } else {
         return Findings::default();
     };
+
     let mut found = Findings::default();
     let mut last = None;
     for (start, line) in lines_with_offsets(text) {
@@ -103,6 +107,7 @@ pub(super) fn strip_line_prefixes(text: &str) -> Findings {
             found.replace(&(start..start + length), "");
         }
     }
+
     let places = || found.edits.iter().map(|edit| edit.span.range());
     let is_marked = |range: Range<usize>| {
         range.start == line
@@ -114,6 +119,7 @@ pub(super) fn strip_line_prefixes(text: &str) -> Findings {
     if found.edits.len() < 2 || !places().any(is_marked) {
         return Findings::default();
     }
+
     let first = places().next().unwrap_or_default();
     found.report(kind, first);
     found

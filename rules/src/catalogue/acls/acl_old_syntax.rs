@@ -73,15 +73,18 @@ fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade.filter(affected) else {
         return;
     };
+
     let configuration = cx.cluster.cib.configuration.as_ref();
     let Some(acls) = configuration.and_then(|c| c.acls.as_ref()) else {
         return;
     };
+
     for role in &acls.roles {
         for (kind, right) in rights_with_kinds(&role.read, &role.write, &role.deny) {
             cx.report(permission_finding(upgrade, kind, right));
         }
     }
+
     for user in &acls.users {
         cx.report(user_finding(upgrade, user));
         let own = rights_with_kinds(&user.read, &user.write, &user.deny);
@@ -116,6 +119,7 @@ fn user_finding(upgrade: Upgrade, user: &AclUser<'_>) -> Finding {
             quote_value(id)
         )
     };
+
     let mut finding = Finding::new(Subject::new("acl_user", id), user.place.tag, message)
         .severity(severity(upgrade))
         .help(HELP);
@@ -142,6 +146,7 @@ fn permission_finding(upgrade: Upgrade, kind: &'static str, right: &AclRight<'_>
             .severity(Severity::Warning)
             .help("before the upgrade, select the attribute with `xpath` instead of `attribute`");
     }
+
     let message = if upgrade.transforms(NEW_SYNTAX_SCHEMA) {
         format!(
             "the upgrade replaces the permission {} with an `<acl_permission>`",

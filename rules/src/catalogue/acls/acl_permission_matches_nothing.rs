@@ -80,6 +80,7 @@ fn check_permission(permission: &AclPermission<'_>) -> Option<Finding> {
             Finding::new(subject, kind.span(), message).help(element_name_help(name))
         });
     }
+
     let xpath = permission.xpath.as_ref()?;
     let text = xpath.as_str();
     if let Some(problem) = xpath_problem(text) {
@@ -91,6 +92,7 @@ fn check_permission(permission: &AclPermission<'_>) -> Option<Finding> {
         let help = "start the XPath with `/` or `//`, and test it with `cibadmin --query --xpath`";
         return Some(Finding::new(subject, place, message).help(help));
     }
+
     let steps = xpath_steps(text)?;
     let (name, part) = steps
         .into_iter()

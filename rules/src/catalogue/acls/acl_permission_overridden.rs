@@ -56,6 +56,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(acls) = configuration.and_then(|it| it.acls.as_ref()) else {
         return;
     };
+
     let mut findings = Vec::new();
     for role in &acls.roles {
         let kind = |it: &AclPermission<'_>| it.kind.as_ref().map(|kind| kind.as_str().to_owned());
@@ -68,6 +69,7 @@ fn check(cx: &mut Context<'_>) {
             .permissions
             .iter()
             .filter(|it| kind(it).as_deref() != Some("deny"));
+
         for permission in allowing {
             let (Some(kind), Some(denial)) = (
                 &permission.kind,
@@ -75,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
             ) else {
                 continue;
             };
+
             let id = role.id();
             let message = format!(
                 "the ACL role {} allows and denies {} access to the same element: the denial wins",
@@ -89,6 +92,7 @@ fn check(cx: &mut Context<'_>) {
             );
         }
     }
+
     for finding in findings {
         cx.report(finding);
     }

@@ -52,12 +52,14 @@ fn check(cx: &mut Context<'_>) {
     let Some(acls) = configuration.and_then(|it| it.acls.as_ref()) else {
         return;
     };
+
     for subject in acls.targets.iter().chain(&acls.groups) {
         let mut seen = HashMap::new();
         for role in subject.roles.iter().filter_map(|role| role.id.as_ref()) {
             let Some(first) = seen.insert(role.as_str(), role.span()) else {
                 continue;
             };
+
             let user = subject.name.as_ref().or(subject.id.as_ref());
             let user = user.map_or("", Attr::as_str);
             let message = format!(

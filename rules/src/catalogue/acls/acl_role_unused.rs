@@ -47,6 +47,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(acls) = configuration.and_then(|it| it.acls.as_ref()) else {
         return;
     };
+
     let references = acls
         .targets
         .iter()
@@ -61,10 +62,12 @@ fn check(cx: &mut Context<'_>) {
     if used.is_empty() {
         return;
     }
+
     for role in &acls.roles {
         let Some(id) = role.id.as_ref().filter(|id| !used.contains(id.as_str())) else {
             continue;
         };
+
         let message = format!(
             "the ACL role {} is not assigned to any user or group",
             quote_value(id.as_str())

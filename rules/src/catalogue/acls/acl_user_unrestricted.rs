@@ -46,11 +46,13 @@ fn check(cx: &mut Context<'_>) {
     let Some(acls) = configuration.and_then(|it| it.acls.as_ref()) else {
         return;
     };
+
     for target in &acls.targets {
         let name: Option<&Attr<'_>> = target.name.as_ref().or(target.id.as_ref());
         let Some(name) = name.filter(|name| UNRESTRICTED.contains(&name.as_str())) else {
             continue;
         };
+
         let message = format!(
             "the ACL roles of {} have no effect: ACLs do not restrict this user",
             quote_value(name.as_str())

@@ -51,6 +51,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(acls) = configuration.and_then(|it| it.acls.as_ref()) else {
         return;
     };
+
     let roles: HashMap<_, _> = acls
         .roles
         .iter()
@@ -62,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
             && role.write.is_empty()
             && role.deny.is_empty()
     };
+
     for (subjects, kind) in [(&acls.targets, "acl_target"), (&acls.groups, "acl_group")] {
         // All entries for a user apply together.
         let mut rights: HashMap<&str, (bool, cib_model::Span)> = HashMap::new();
@@ -70,6 +72,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(id) = subject.name.as_ref().or(subject.id.as_ref()) else {
                 continue;
             };
+
             let mut names = subject.roles.iter().filter_map(|role| role.id.as_ref());
             // Another rule reports roles that do not exist.
             let has = names.any(|name| roles.get(name.as_str()).is_none_or(|role| !empty(role)));
@@ -79,10 +82,12 @@ fn check(cx: &mut Context<'_>) {
             });
             entry.0 |= has;
         }
+
         for name in order {
             let Some((false, span)) = rights.get(name) else {
                 continue;
             };
+
             let message = format!(
                 "{} has no ACL role with permissions: all cluster commands fail with \"Permission denied\"",
                 quote_value(name)

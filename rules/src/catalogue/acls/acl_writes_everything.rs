@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(acls) = configuration.and_then(|it| it.acls.as_ref()) else {
         return;
     };
+
     let mut users: HashMap<&str, &Attr<'_>> = HashMap::new();
     for subject in acls.targets.iter().chain(&acls.groups) {
         let roles = subject.roles.iter().filter_map(|role| role.id.as_ref());
@@ -72,21 +73,25 @@ fn check(cx: &mut Context<'_>) {
             }
         }
     }
+
     let mut findings = Vec::new();
     for role in &acls.roles {
         let Some(id) = &role.id else { continue };
         let Some(user) = users.get(id.as_str()) else {
             continue;
         };
+
         let denied = denied_elements(role);
         for permission in &role.permissions {
             let Some(what) = root_equivalent_write(permission) else {
                 continue;
             };
+
             let is_kept = denied.contains("resources") && denied.contains("acls");
             if is_kept || denied.contains(what.1) {
                 continue;
             }
+
             let message = format!(
                 "the ACL role {} can write {}, which gives root access on every node",
                 quote_value(id.as_str()),
@@ -103,6 +108,7 @@ fn check(cx: &mut Context<'_>) {
             );
         }
     }
+
     for finding in findings {
         cx.report(finding);
     }

@@ -61,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(acls) = configuration.and_then(|it| it.acls.as_ref()) else {
         return;
     };
+
     let mut subjects = acls.targets.iter().chain(&acls.groups);
     let Some(first) = subjects
         .find(|it| !it.roles.is_empty())
@@ -68,11 +69,13 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     let option = cluster.option("enable-acl");
     let is_on = |value: &str| Boolean::read(value) == Ok(true);
     if option.is_some_and(|it| it.conditional || is_on(it.value.as_str())) {
         return;
     }
+
     let place = option.map_or(first.place.tag, |it| it.value.span());
     let state = match option {
         Some(option) => format!("is {}", quote_value(option.value.as_str())),

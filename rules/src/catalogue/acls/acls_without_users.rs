@@ -62,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(option) = cluster.option("enable-acl").filter(|it| !it.conditional) else {
         return;
     };
+
     let configuration = cluster.cib.configuration.as_ref();
     let lists = configuration.and_then(|it| it.acls.as_ref());
     let has_users = lists.is_some_and(|acls| {
@@ -71,6 +72,7 @@ fn check(cx: &mut Context<'_>) {
     if has_users || Boolean::read(option.value.as_str()) != Ok(true) {
         return;
     }
+
     let message = "`enable-acl` is `true`, but no user has an ACL role: only `root` and `hacluster` can \
                    still read the configuration";
     cx.report(

@@ -55,6 +55,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(select) = &alert.select else {
             continue;
         };
+
         let id = alert.id();
         let subject = Subject::new("alert", id);
         let all = [&select.fencing, &select.nodes, &select.resources];

@@ -60,11 +60,13 @@ fn check(cx: &mut Context<'_>) {
         if held.kind != SetKind::Meta || !is_alert {
             continue;
         }
+
         for pair in &held.set.pairs {
             let Some(name) = &pair.name else { continue };
             if facts::alert_options().contains(&name.as_str()) {
                 continue;
             }
+
             let help = match suggest(name.as_str(), facts::alert_options().iter().copied()) {
                 Some(known) => format!("did you mean {}?", quote_value(known)),
                 None => format!(

@@ -51,6 +51,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let id = alert.id();
         let message = match path.as_str() {
             "" => format!(

@@ -42,6 +42,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(value) = value.filter(|value| value.as_str().trim().is_empty()) else {
             continue;
         };
+
         let id = recipient.id();
         let message = format!(
             "the alert recipient {} is empty: the program does not know which address to notify",

@@ -51,6 +51,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(first) = seen.insert(value.as_str(), value.span()) else {
                 continue;
             };
+
             let id = alert.id();
             let message = format!(
                 "the alert {} has the same recipient twice: every message is sent twice",

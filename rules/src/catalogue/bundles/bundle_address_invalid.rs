@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(network) = &bundle.network else {
             continue;
         };
+
         if let Some(start) = &network.ip_range_start
             && let Some(message) = ip_range_problem(resource.id(), start.as_str(), bundle)
         {
@@ -103,6 +104,7 @@ fn ip_range_problem(id: &str, start: &str, bundle: &Bundle<'_>) -> Option<String
             quote_value(start)
         ));
     };
+
     let [.., last] = address.octets();
     let room = MAX_LAST_OCTET - i64::from(last) + 1;
     (replicas > room.max(1)).then(|| {

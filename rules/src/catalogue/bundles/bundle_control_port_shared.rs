@@ -75,6 +75,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let port = bundle.control_port();
         let id = quote_value(resource.id());
         let (other, message) = if let Some(other) = taken.get(&port).copied() {
@@ -93,6 +94,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
+
             let message = format!(
                 "the bundle {id} cannot run on the remote node {}: both listen on the port {port}",
                 quote_value(remote.id())

@@ -57,11 +57,13 @@ fn check(cx: &mut Context<'_>) {
         let ports = bundle.network.iter().flat_map(|it| &it.port_mappings);
         let control = bundle.control_port();
         let id = quote_value(resource.id());
+
         for mapping in ports {
             let inner = mapping.internal_port.as_ref().or(mapping.port.as_ref());
             let Some(port) = inner.filter(|port| port.get().ok() == Some(control)) else {
                 continue;
             };
+
             let message = format!(
                 "the bundle {id} maps the control port {}, which Pacemaker maps itself",
                 quote_value(port.as_str())
@@ -71,11 +73,13 @@ fn check(cx: &mut Context<'_>) {
                     .help("remove the mapping, or set another `control-port`"),
             );
         }
+
         let mut taken: HashMap<&str, Span> = HashMap::new();
         for mapping in bundle.storage.iter().flat_map(|it| &it.storage_mappings) {
             let Some(target) = &mapping.target_dir else {
                 continue;
             };
+
             let dir = target.as_str().trim_end_matches('/');
             let message = if facts::reserved_dirs().contains(&dir) {
                 format!(

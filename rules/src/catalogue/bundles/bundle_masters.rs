@@ -116,6 +116,7 @@ fn finding(
     if too_old || container.promoted_max.is_some() {
         return Some(finding);
     }
+
     let mut edits = cluster.edits();
     edits.rename_attribute(masters, "promoted-max");
     let safety = if cluster.surely_runs(RENAMED_IN) {

@@ -48,6 +48,7 @@ fn check(cx: &mut Context<'_>) {
         if network.ip_range_start.is_some() || !bundle.is_reached() {
             continue;
         }
+
         let interface = network
             .host_interface
             .as_ref()
@@ -63,6 +64,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((name, span)) = interface.or(mask).or(add_host) else {
             continue;
         };
+
         let message = format!(
             "`{name}` of the bundle {} has no effect without `ip-range-start`",
             quote_value(resource.id())

@@ -61,11 +61,13 @@ fn check(cx: &mut Context<'_>) {
         let Some(container) = bundle.container() else {
             continue;
         };
+
         let numbers = [
             ("replicas", &container.replicas, 1),
             ("replicas-per-host", &container.replicas_per_host, 1),
             ("promoted-max", &container.promoted_max, 0),
         ];
+
         for (name, attr, least) in numbers {
             let Some(attr) = attr else { continue };
             if attr.get().is_ok_and(|number| number < least) {
@@ -80,6 +82,7 @@ fn check(cx: &mut Context<'_>) {
                 );
             }
         }
+
         let number = |attr: &Option<Attr<'_, Integer>>| attr.as_ref()?.get().ok();
         let replicas = number(&container.replicas);
         let promoted = number(&container.promoted_max);

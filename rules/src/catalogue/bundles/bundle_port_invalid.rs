@@ -51,6 +51,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(network) = &bundle.network else {
             continue;
         };
+
         let mappings = network.port_mappings.iter();
         let ports = mappings
             .clone()
@@ -60,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
                 cx.report(finding(resource, port.span(), port.as_str(), "port"));
             }
         }
+
         for range in mappings.filter_map(|it| it.range.as_ref()) {
             if !is_port_range(range.as_str()) {
                 cx.report(finding(

@@ -55,6 +55,7 @@ fn check(cx: &mut Context<'_>) {
         if bundle.primitive.is_none() || has_addresses || !bundle.is_reached() {
             continue;
         }
+
         let message = format!(
             "the containers of the bundle {} have no addresses: Pacemaker treats `replicas-per-host` as 1",
             quote_value(resource.id())

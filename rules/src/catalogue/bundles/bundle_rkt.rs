@@ -59,10 +59,12 @@ fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade.filter(|upgrade| upgrade.reaches(DEPRECATED)) else {
         return;
     };
+
     for resource in cx.cluster.cib.resources() {
         let Resource::Bundle(bundle) = resource else {
             continue;
         };
+
         let Some(rkt) = &bundle.rkt else { continue };
         let id = bundle.id();
         let (severity, message) = if upgrade.transforms(SCHEMA) {

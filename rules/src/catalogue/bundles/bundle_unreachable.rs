@@ -70,6 +70,7 @@ fn check(cx: &mut Context<'_>) {
             );
             continue;
         }
+
         let network = bundle.container().and_then(|it| it.network.as_ref());
         if let Some(network) = network.filter(|network| network.as_str() == "none") {
             let message = format!(

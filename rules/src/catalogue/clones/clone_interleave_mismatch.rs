@@ -67,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some(name), Some(with)) = (&colocation.rsc, &colocation.with_rsc) else {
             continue;
         };
+
         let clone = |name: &str| {
             cluster
                 .resource(name)
@@ -87,6 +88,7 @@ fn check(cx: &mut Context<'_>) {
         if own == other {
             continue;
         }
+
         let message = format!(
             "the clones {} and {} cannot be interleaved: they run {own} and {other} instances per node",
             quote_value(dependent.id()),

@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
+
             let found = cluster.clone_number(resource, limit);
             // An unknown or invalid value is not compared.
             if found.is_none() && cluster.meta_of(resource, limit).is_some() {
@@ -77,6 +78,7 @@ fn check(cx: &mut Context<'_>) {
             if number <= most || most == 0 || (name.starts_with("promoted") && !is_promotable) {
                 continue;
             }
+
             let message = format!(
                 "`{}={number}` of {} exceeds `{limit}={most}`: the clone can never reach it",
                 setting.name,

@@ -51,6 +51,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((number, setting)) = cluster.clone_number(resource, "clone-node-max") else {
             continue;
         };
+
         let unique = cluster.meta_of(resource, "globally-unique");
         let whenever = match cluster.is_globally_unique(resource) {
             Some(false) if number > 1 => "",

@@ -74,10 +74,12 @@ fn check(cx: &mut Context<'_>) {
                 .then_some(order.first.as_ref()?.as_str())
         })
         .collect();
+
     for order in cluster.cib.orders() {
         let (Some(first), Some(then)) = (&order.first, &order.then) else {
             continue;
         };
+
         let clone = |name: &str| {
             cluster
                 .resource(name)
@@ -86,6 +88,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some(before), Some(clone)) = (clone(first.as_str()), clone(then.as_str())) else {
             continue;
         };
+
         let needs_all =
             waits_for_all_instances(order) && cluster.meta_of(before, "clone-min").is_none();
         if !needs_all
@@ -94,6 +97,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let message = format!(
             "the clone {} is not interleaved: each instance waits for those of {} on all nodes",
             quote_value(clone.id()),

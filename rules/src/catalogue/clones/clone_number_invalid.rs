@@ -57,15 +57,18 @@ fn check(cx: &mut Context<'_>) {
         .filter(|known| known.value == OptionKind::NonnegativeInteger)
         .filter(|known| known.kinds.contains(&MetaKind::Clone))
         .collect();
+
     for held in cluster.scoped_sets() {
         let is_for_clones = held.holder.is_resource();
         if held.kind != SetKind::Meta || !is_for_clones {
             continue;
         }
+
         for pair in &held.set.pairs {
             let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
                 continue;
             };
+
             let text = value.as_str();
             let is_number = numbers.iter().any(|known| known.name == name.as_str());
             let digits = text.trim_start().trim_start_matches('+');
@@ -73,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
             if !is_number || is_plain || text.ends_with("INFINITY") || is_default_or_masked(text) {
                 continue;
             }
+
             let read = Integer::read(text).unwrap_or(0).max(0);
             let message = format!(
                 "`{}` of {} is {}: Pacemaker reads it as {read}",

@@ -68,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
         if Integer::read(setting.value.as_str()) != Ok(0) {
             continue;
         }
+
         let message = format!(
             "`{}` of {} is {}: no instance ever runs",
             setting.name,

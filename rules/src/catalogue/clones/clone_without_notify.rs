@@ -72,6 +72,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let message = format!(
             "the clone {} sends no notifications: the agent of {} requires them",
             quote_value(clone.id()),

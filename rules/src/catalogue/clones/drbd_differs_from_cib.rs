@@ -65,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
     if resources.is_empty() {
         return;
     }
+
     let defined: HashSet<_> = resources.iter().map(|it| it.0.name()).collect();
     let undefined: Vec<_> = cluster
         .drbd_primitives()
@@ -84,12 +85,14 @@ fn check(cx: &mut Context<'_>) {
             finding.managed_by((primitive, name.value.span())).help("use the same name in `drbd_resource` and in the file")
         }));
     }
+
     for (resource, manager) in &resources {
         if let Some(manager) = *manager {
             found.extend(hosts(cluster, resource, manager.0).map(|it| it.managed_by(manager)));
             found.extend(primaries(cluster, resource, manager.0));
         }
     }
+
     found.extend(mounts(cluster, &resources, undefined.is_empty()));
     cx.report_distinct(found);
 }
@@ -183,6 +186,7 @@ fn primaries<'c>(
                 );
                 return Some(at((file, protocol.span()), message).help("set `protocol C`"));
             }
+
             let message = format!(
                 "the DRBD resource {name} allows two primaries, but {id} needs only one: a second mount can destroy the data"
             );
@@ -214,6 +218,7 @@ fn mounts<'c>(
             );
         }
     }
+
     let order = cluster.start_order();
     let mounts = cluster
         .primitives()

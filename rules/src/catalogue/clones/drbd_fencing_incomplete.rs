@@ -76,11 +76,13 @@ fn check(cx: &mut Context<'_>) {
         if manager.is_none() && cluster.knows_resources() {
             continue;
         }
+
         let mistakes = [
             policy(cluster, &weakest_connection(cluster, resource), manager),
             handlers(&resource),
             quorum(&resource),
         ];
+
         for (location, problem, help) in mistakes.into_iter().flatten() {
             let message = format!(
                 "the DRBD resource {} {problem}",
@@ -156,6 +158,7 @@ fn policy<'c>(
                 help,
             ));
         }
+
         let problem = match handler {
             _ if is_partial && written.is_none() => "has a connection without a `fencing` policy: Pacemaker can promote outdated data",
             Some(_) => "has a `fence-peer` handler, but no `fencing` policy: DRBD never calls the handler",
@@ -163,6 +166,7 @@ fn policy<'c>(
         };
         return Some((location, problem, HELP));
     };
+
     let freezes = policy.1.text() == "resource-and-stonith";
     let (problem, help) = if handler.is_none() {
         (
@@ -195,6 +199,7 @@ fn handlers(resource: &DrbdResource<'_, '_>) -> Option<Mistake> {
         let problem = "calls the unfence script as `fence-peer`: the peer is never fenced";
         return Some((at(swapped), problem, "use `crm-fence-peer.9.sh` here"));
     }
+
     let fence = runs("fence-peer", "crm-fence-peer")?;
     let unfence = ["unfence-peer", "after-resync-target"]
         .into_iter()
@@ -207,6 +212,7 @@ fn handlers(resource: &DrbdResource<'_, '_>) -> Option<Mistake> {
             "add `crm-unfence-peer.9.sh` as `unfence-peer`",
         ));
     };
+
     let both = [fence, unfence];
     let mut sections = [resource.section]
         .into_iter()

@@ -80,21 +80,25 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.knows_constraints() {
         return;
     }
+
     let placed_otherwise = LazyCell::new(|| indirectly_placed_resources(cluster));
     let members = LazyCell::new(|| {
         let mut members = cluster.members().unwrap_or_default();
         members.retain(|node| !is_in_standby(cluster, node));
         members
     });
+
     for clone in cluster.resources().iter().filter(|it| it.is_clone()) {
         let Some((instances, setting)) = cluster.clone_number(clone, "clone-max") else {
             continue;
         };
+
         let within = cluster.primitives_within(clone);
         let mut within = within.iter().filter_map(|member| cluster.resolved(member));
         let Some(drbd) = within.find(|it| it.is_agent("ocf", Some("linbit"), "drbd")) else {
             continue;
         };
+
         let allowed = members
             .iter()
             .filter(|node| cluster.placement(drbd, node).is_allowed() == Some(true))
@@ -104,6 +108,7 @@ fn check(cx: &mut Context<'_>) {
         if instances < 2 || is_limited || placed_otherwise.contains(&clone.number()) {
             continue;
         }
+
         let message = format!(
             "{} has `clone-max={instances}`, but is allowed on {allowed} nodes: it cannot start on a node without the DRBD resource",
             quote_value(clone.id())

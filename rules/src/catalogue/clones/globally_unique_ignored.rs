@@ -50,6 +50,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(member) = cluster.forces_anonymous(resource) else {
             continue;
         };
+
         let class = cluster
             .resolved(member)
             .map_or("", |primitive| primitive.class());

@@ -65,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
         if may_force_clones(cluster, primitive) {
             continue;
         }
+
         let message = format!(
             "{} cannot start: {} is for one node at a time, and the clone {} mounts it on several",
             quote_value(resource.id()),

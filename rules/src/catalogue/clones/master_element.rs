@@ -77,10 +77,12 @@ fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade.filter(|upgrade| upgrade.reaches(DEPRECATED)) else {
         return;
     };
+
     for resource in cx.cluster.cib.resources() {
         let Resource::Master(master) = resource else {
             continue;
         };
+
         let id = master.id();
         let message = if upgrade.transforms(REMOVED_IN_SCHEMA) {
             format!(

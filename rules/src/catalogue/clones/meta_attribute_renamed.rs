@@ -61,12 +61,14 @@ fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade else {
         return;
     };
+
     let cluster = cx.cluster;
     let mut is_unused = HashMap::new();
     for held in cluster.scoped_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_resource() {
             continue;
         }
+
         for pair in &held.set.pairs {
             let Some(name) = &pair.name else {
                 continue;
@@ -77,6 +79,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(new) = old.to.filter(|_| upgrade.reaches(old.deprecated)) else {
                 continue;
             };
+
             let message = format!(
                 "{} of {} is deprecated: it was renamed to {} in Pacemaker {}",
                 quote_value(old.name),

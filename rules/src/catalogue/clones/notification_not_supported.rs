@@ -61,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(agent) = agent_without_notify(cluster, clone) else {
             continue;
         };
+
         let message = format!(
             "notifications of the clone {} have no effect: its agent {} does not support them",
             quote_value(clone.id()),

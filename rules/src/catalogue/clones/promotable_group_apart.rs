@@ -62,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((false, setting)) = cluster.meta_flag(resource, "collocated") else {
             continue;
         };
+
         let message = format!(
             "the members of the group {} need not run together: no instance is ever promoted",
             quote_value(resource.id())

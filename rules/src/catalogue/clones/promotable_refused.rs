@@ -61,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
         if is_inner || cluster.is_promotable(resource) != Some(true) {
             continue;
         }
+
         for member in cluster.primitives_within(resource) {
             let class = cluster
                 .resolved(member)
@@ -69,6 +70,7 @@ fn check(cx: &mut Context<'_>) {
             if matches!(class, "" | "ocf" | "stonith") {
                 continue;
             }
+
             let message = format!(
                 "the resource {} has the class {}, which cannot be promoted: Pacemaker does not run it",
                 quote_value(member.id()),

@@ -68,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(primitive) = cluster.resolved(resource) else {
             continue;
         };
+
         let outermost = cluster.outermost(resource);
         if primitive.class() != "ocf" || cluster.is_promotable(resource) != Some(true) {
             continue;
@@ -75,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(monitor) = cluster.recurring_monitor(primitive) else {
             continue;
         };
+
         let promotes_none = cluster.clone_number(&outermost, "promoted-max");
         let operations = cluster.operations(primitive);
         if promotes_none.is_some_and(|(number, _)| number == 0)
@@ -82,6 +84,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let message = format!(
             "the resource {} has no monitor for the role Promoted: its promoted instance is not monitored",
             quote_value(resource.id())

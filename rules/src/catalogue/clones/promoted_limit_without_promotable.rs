@@ -67,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(setting) = cluster.promotion_limit(resource) else {
             continue;
         };
+
         let message = format!(
             "`{}` of {} has no effect: the clone is not promotable",
             setting.name,

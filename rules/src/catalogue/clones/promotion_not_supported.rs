@@ -62,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(agent) = agent_without_promote(cluster, clone) else {
             continue;
         };
+
         let message = format!(
             "the {} {} cannot be promoted: its agent {} has no actions promote and demote",
             clone.kind(),
@@ -85,10 +86,12 @@ fn check(cx: &mut Context<'_>) {
             prose_list(names.iter().map(|it| quote_value(it)), "and")
         ));
         let among = ChangeTarget::MetaAttributes(clone.id().to_owned());
+
         // A `<master>` stays promotable without the meta-attribute.
         for name in names.into_iter().filter(|_| clone.tag() != "master") {
             finding = finding.change(Change::unset(among.clone(), name));
         }
+
         if let Some(member) = cluster.primitives_within(clone).first() {
             finding = finding.related(member.span(), "has this agent");
         }

@@ -71,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade.filter(|upgrade| upgrade.reaches(RELEASE)) else {
         return;
     };
+
     for place in roles_in_attributes(cx.cluster.cib)
         .into_iter()
         .chain(roles_in_nvsets(cx.cluster.cib))
@@ -118,6 +119,7 @@ fn roles_in_attributes<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
             operation.role.as_ref(),
         ));
     }
+
     for location in cib.locations() {
         all.extend(role_occurrence(
             "rsc_location",
@@ -125,6 +127,7 @@ fn roles_in_attributes<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
             location.role.as_ref(),
         ));
     }
+
     for held in cib.scoped_rules() {
         let rule = held.rule();
         all.extend(role_occurrence(
@@ -133,6 +136,7 @@ fn roles_in_attributes<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
             rule.role.as_ref(),
         ));
     }
+
     for colocation in cib.colocations() {
         let id = colocation.id.as_ref();
         all.extend(role_occurrence(
@@ -146,6 +150,7 @@ fn roles_in_attributes<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
             colocation.with_rsc_role.as_ref(),
         ));
     }
+
     for ticket in cib.tickets() {
         all.extend(role_occurrence(
             "rsc_ticket",
@@ -153,6 +158,7 @@ fn roles_in_attributes<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
             ticket.rsc_role.as_ref(),
         ));
     }
+
     for set in cib.resource_sets() {
         all.extend(role_occurrence(
             "resource_set",
@@ -184,6 +190,7 @@ fn roles_in_nvsets<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
         if held.kind != SetKind::Meta || !held.holder.is_resource() {
             continue;
         }
+
         for pair in held
             .set
             .pairs

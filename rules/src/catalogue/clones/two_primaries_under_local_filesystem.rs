@@ -85,6 +85,7 @@ fn check(cx: &mut Context<'_>) {
     if !needs.iter().any(|need| need.is_promoted) {
         return;
     }
+
     // A clone or a live migration needs both primaries.
     let mut with_reason = HashSet::default();
     for pair in cx
@@ -103,6 +104,7 @@ fn check(cx: &mut Context<'_>) {
             with_reason.insert(cluster.outermost(pair.primary.resource).number());
         }
     }
+
     let mut reported = HashSet::default();
     for need in needs.iter().filter(|need| need.is_promoted) {
         let clone = cluster.outermost(need.provider());
@@ -112,6 +114,7 @@ fn check(cx: &mut Context<'_>) {
         ) else {
             continue;
         };
+
         let runs_once = || {
             !with_reason.contains(&clone.number())
                 && !cluster.outermost(need.dependent()).is_clone()
@@ -125,6 +128,7 @@ fn check(cx: &mut Context<'_>) {
         if !reported.insert(clone.id()) {
             continue;
         }
+
         let message = format!(
             "{} is promoted on {} nodes, but {} on it is for one node: the second primary puts the data at risk",
             quote_value(clone.id()),

@@ -69,6 +69,7 @@ fn check(cx: &mut Context<'_>) {
         if primitive.class() != "ocf" || cluster.is_promotable(resource) != Some(true) {
             continue;
         }
+
         let operations = cluster.operations(primitive);
         let monitors: Vec<_> = operations
             .into_iter()
@@ -77,10 +78,12 @@ fn check(cx: &mut Context<'_>) {
         let [first, ..] = monitors[..] else {
             continue;
         };
+
         let is_for_promoted = |it: &&Operation<'_>| it.for_role() == Some(Role::Promoted);
         if !monitors.iter().all(is_for_promoted) {
             continue;
         }
+
         let message = format!(
             "the resource {} has a monitor for the role Promoted only: unpromoted instances are not monitored",
             quote_value(resource.id())

@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(default) = misplaced_default(cluster, name.as_str()) else {
             continue;
         };
+
         let message = format!(
             "{} is not a cluster option: {}",
             quote_value(name.as_str()),
@@ -114,6 +115,7 @@ fn misplaced_default(cluster: &Cluster<'_>, name: &str) -> Option<MisplacedDefau
             },
         });
     }
+
     // The remaining operation attributes identify an operation, and cannot have defaults.
     let option = facts::operation_option(name).filter(|option| !option.only_attribute)?;
     Some(MisplacedDefault {

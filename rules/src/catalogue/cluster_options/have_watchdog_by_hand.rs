@@ -50,6 +50,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(pair) = set.pair("have-watchdog").filter(|_| !is_own) else {
             continue;
         };
+
         let Some(name) = &pair.name else { continue };
         let message = format!(
             "this value of {} has no effect: Pacemaker sets the option itself",

@@ -62,11 +62,13 @@ fn check(cx: &mut Context<'_>) {
         let Some(default) = option.default_in(release) else {
             continue;
         };
+
         let text = setting.value.as_str();
         let value = option.read(text, release);
         if value.is_none() || value == option.read(default, release) || setting.is_hidden() {
             continue;
         }
+
         let name = quote_value(setting.name);
         let message = format!(
             "{name} is {} instead of the default `{default}`: clusters rarely need another value",

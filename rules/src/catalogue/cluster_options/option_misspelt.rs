@@ -65,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(meant) = cluster.suggest_option(name.as_str()) else {
             continue;
         };
+
         let setting = cluster.option(meant.name);
         let current = match setting {
             Some(setting) if setting.is_hidden() => None,

@@ -144,6 +144,7 @@ fn add_changes(
     if !option.set.rules.is_empty() {
         return finding;
     }
+
     let removal = Change::unset(ChangeTarget::ClusterOptions, option.name.as_str());
     let mut finding = finding.fix_by(removal);
     if to
@@ -152,6 +153,7 @@ fn add_changes(
     {
         return finding;
     }
+
     let is_read = option
         .retired
         .removed

@@ -86,6 +86,7 @@ fn report_underscores(cx: &mut Context<'_>) {
     if !is_pacemaker_2 || cluster.cib.validate_with.is_some() || cx.upgrade.is_some() {
         return;
     }
+
     let pairs = cluster.cib.property_sets().flat_map(|set| &set.pairs);
     for name in pairs.filter_map(|pair| pair.name.as_ref()) {
         let new = name.as_str().replace('_', "-");

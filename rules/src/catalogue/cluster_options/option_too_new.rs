@@ -70,15 +70,18 @@ fn check(cx: &mut Context<'_>) {
         let Some(option) = option.filter(|option| !option.is_known_to(cluster.version)) else {
             continue;
         };
+
         let former = former_option(cluster, option);
         if former.is_none() && may_be_supported(option, cluster.version) {
             continue;
         }
+
         let set = former.and_then(|former| cluster.option(former.name));
         let value = pair.value.as_ref().map_or("", Attr::as_str);
         if former.is_some_and(|former| is_in_effect(cluster, former, value)) {
             continue;
         }
+
         let effect = match former {
             Some(former) => {
                 let current = match set {

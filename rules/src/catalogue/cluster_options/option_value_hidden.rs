@@ -58,6 +58,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((winner, winning_set)) = value.hidden_by else {
             continue;
         };
+
         // Two references to one pair are one value. Another rule reports options that Pacemaker writes.
         let is_same = std::ptr::eq(winner.pair, value.setting.pair);
         if is_same
@@ -66,12 +67,14 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let name = quote_value(value.setting.name);
         let is_same_name = winner.name == value.setting.name;
         let is_same_set = std::ptr::eq(winning_set, value.set);
         if is_reported_by_upgrade_rule(cx, is_same_name, is_same_set) {
             continue;
         }
+
         let id = winning_set.id();
         let what = if value.setting.is_hidden() {
             format!("this value of {name}")

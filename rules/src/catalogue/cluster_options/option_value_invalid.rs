@@ -83,6 +83,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(default) = option.default_in(cluster.version) else {
             continue;
         };
+
         let name = quote_value(setting.name);
         let later = option.values.iter().find(|known| known.name == value);
         let message = match later {

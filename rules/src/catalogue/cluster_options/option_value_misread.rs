@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
         if option.setting.is_hidden() || read == cib_model::cluster::OptionValue::Number(-1) {
             continue;
         }
+
         let message = format!(
             "{} is {}, but Pacemaker reads it as `{read}`",
             quote_value(option.setting.name),

@@ -69,6 +69,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
             continue;
         };
+
         let retired = facts::retired_option_value(name.as_str(), value.as_str());
         let Some(retired) = retired else { continue };
         let fate = match cx.upgrade {
@@ -78,6 +79,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some(fate), Some(new)) = (fate, retired.new_value) else {
             continue;
         };
+
         let option = quote_value(name.as_str());
         let old = quote_value(value.as_str());
         let (severity, message) = match fate {

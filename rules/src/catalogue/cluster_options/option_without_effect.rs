@@ -59,6 +59,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(needs) = option.option.needs.filter(|_| option.hidden_by.is_none()) else {
             continue;
         };
+
         let text = option.setting.value.as_str();
         let release = cluster.version;
         let default = option.option.default_in(release);
@@ -71,10 +72,12 @@ fn check(cx: &mut Context<'_>) {
         let Some(other) = cluster.known_option(needs.option) else {
             continue;
         };
+
         let set = cluster.option(other.name);
         if set.is_some_and(|set| set.conditional || set.is_hidden()) {
             continue;
         }
+
         let default = || other.read(other.default_in(release)?, release);
         let value = set.and_then(|set| other.read(set.value.as_str(), release));
         let Some(value) = value.or_else(default).map(|value| value.to_string()) else {
@@ -83,11 +86,13 @@ fn check(cx: &mut Context<'_>) {
         if needs.values.contains(&value.as_str()) {
             continue;
         }
+
         let name = quote_value(option.setting.name);
         let message = format!("{name} has no effect: `{}` is `{value}`", other.name);
         let Some(at) = &option.setting.pair.name else {
             continue;
         };
+
         let mut finding = Finding::for_option(&option.setting, message).help(format!(
             "set `{}` to {}, or remove {name}",
             other.name,

@@ -68,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
+
     let timeouts = TimeoutAdvice::new(cx);
     for mut advice in recommendations.for_topic(Topic::Option) {
         let recommended = advice.row.name;

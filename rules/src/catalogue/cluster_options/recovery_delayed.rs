@@ -57,6 +57,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(setting) = cx.cluster.option(name) else {
             continue;
         };
+
         let text = setting.value.as_str();
         if Duration::read(text).is_ok_and(|delay| delay > Duration::ZERO) {
             let message = format!(

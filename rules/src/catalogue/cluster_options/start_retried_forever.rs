@@ -60,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(setting) = cluster.switched_off("start-failure-is-fatal") else {
         return;
     };
+
     let is_unlimited = |primitive: &&ResolvedPrimitive<'_>| {
         let threshold = cluster.meta(primitive, "migration-threshold");
         primitive.class() != "stonith"
@@ -70,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(first) = unlimited.next() else {
         return;
     };
+
     let more = match unlimited.count() {
         0 => " has".to_owned(),
         1 => " and one more resource have".to_owned(),

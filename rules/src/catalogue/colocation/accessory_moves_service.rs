@@ -85,10 +85,12 @@ fn check(cx: &mut Context<'_>) {
     if pairs.is_empty() {
         return;
     }
+
     let Some(drill) = drill(cx) else { return };
     let Some(before) = placement_after(&drill, &Event::Now) else {
         return;
     };
+
     for pair in pairs {
         let own = cluster.outermost(pair.dependent.resource);
         let culprit = non_essential_primitives(cluster, &own).find_map(|accessory| {

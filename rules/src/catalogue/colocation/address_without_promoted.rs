@@ -74,6 +74,7 @@ fn check(cx: &mut Context<'_>) {
         };
         dependency.colocation()
     };
+
     for AddressApart { address, promotion } in analysis::addresses_apart(cluster) {
         let [id, clone] = [address, promotion.resource].map(|it| quote_value(it.id()));
         let message = format!(
@@ -89,6 +90,7 @@ fn check(cx: &mut Context<'_>) {
                 .fix_by(colocate(address, promotion.resource)),
         );
     }
+
     let mut by_primary = None;
     for apart in cx.uncolocated().filter(|it| it.partners.is_promoted) {
         let address = apart.partners.dependent;
@@ -107,6 +109,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report(finding.help(help).change(colocate(address, service)));
             continue;
         };
+
         let by_primary: &HashMap<_, _> = by_primary.get_or_insert_with(|| {
             let pairs = cx.colocations();
             pairs

@@ -90,6 +90,7 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     if let Err(unknown) = drill.placement_after(&Event::Now)
         && !unknown.never_settles()
     {
@@ -108,6 +109,7 @@ fn check(cx: &mut Context<'_>) {
     let Some((event, resource)) = endless else {
         return;
     };
+
     let when = match event {
         Event::NodeFails(node) => format!("after {} fails", quote_value(node)),
         _ => "after a cold start".to_owned(),

@@ -67,11 +67,13 @@ fn check(cx: &mut Context<'_>) {
         let Some(score) = &colocation.score else {
             continue;
         };
+
         let is_apart = score.get().is_ok_and(|score| score < Score::ZERO);
         let Some((one, other)) = unseparated_pair(&colocation.resource_sets).filter(|_| is_apart)
         else {
             continue;
         };
+
         let id = colocation.id();
         let message = format!(
             "the colocation {} does not keep all resources apart: {} and {} can run on one node",
@@ -110,6 +112,7 @@ fn unseparated_pair<'c>(sets: &'c [ResourceSet<'c>]) -> Option<(ResourceRef<'c>,
     if has_reference {
         return None;
     }
+
     let ones = members(first);
     let others = members(second);
     if is_ordered(first) && ones.len() > 1 {
@@ -118,6 +121,7 @@ fn unseparated_pair<'c>(sets: &'c [ResourceSet<'c>]) -> Option<(ResourceRef<'c>,
     if is_ordered(second) && others.len() > 1 {
         return Some((ones.first()?, others.first()?));
     }
+
     let third = members(rest.first()?);
     Some((ones.first()?, third.first()?))
 }

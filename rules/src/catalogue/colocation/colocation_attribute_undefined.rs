@@ -72,11 +72,13 @@ fn check(cx: &mut Context<'_>) {
     if hides_node_attributes(cluster.parsed()) {
         return;
     }
+
     let mut has: HashMap<&str, bool> = HashMap::new();
     for colocation in cluster.cib.colocations() {
         let Some(attribute) = &colocation.node_attribute else {
             continue;
         };
+
         let name = attribute.as_str();
         let is_known = *has.entry(name).or_insert_with(|| {
             let listed = |node: &ClusterNode<'_>| cluster.node_attribute(node, name).is_some();
@@ -87,6 +89,7 @@ fn check(cx: &mut Context<'_>) {
         if is_known {
             continue;
         }
+
         let id = colocation.id();
         let score = colocation.score.as_ref().and_then(|score| score.get().ok());
         let then = if score.is_some_and(Score::is_ban) {

@@ -96,6 +96,7 @@ fn check(cx: &mut Context<'_>) {
             }
             ColocationConflict::Opposite(_) => continue,
         };
+
         for (id, ban) in bans {
             finding = finding.related(ban.place.tag, format!("bans {}", quote_value(id)));
         }

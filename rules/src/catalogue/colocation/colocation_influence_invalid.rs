@@ -51,6 +51,7 @@ fn check(cx: &mut Context<'_>) {
         if influence.get().is_ok() {
             continue;
         }
+
         let id = colocation.id();
         let message = format!(
             "`influence` of the colocation {1} is {0}, which is not a boolean: Pacemaker uses the default",

@@ -55,6 +55,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some(rsc), Some(with)) = (&colocation.rsc, &colocation.with_rsc) else {
             continue;
         };
+
         let stands_for_some = |name: &Attr<'_, IdRef>| {
             let meant = cluster.resolve_constraint_target(name.as_str());
             meant.is_some_and(|meant| {
@@ -64,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
         if !stands_for_some(rsc) || !stands_for_some(with) {
             continue;
         }
+
         let id = colocation.id();
         let message = format!(
             "the colocation {} has templates or tags on both sides, {} and {}: Pacemaker ignores it",

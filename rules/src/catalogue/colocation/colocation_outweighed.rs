@@ -107,6 +107,7 @@ fn check_positive_scores(cx: &mut Context<'_>) {
         ) else {
             continue;
         };
+
         let dependent = cluster.outermost(pair.dependent.resource);
         let sum = stickiness
             .entry(dependent.number())
@@ -116,6 +117,7 @@ fn check_positive_scores(cx: &mut Context<'_>) {
         let Some(sum) = sum.filter(|it| *it >= score && is_single) else {
             continue;
         };
+
         let message = format!(
             "{} stays behind when {} moves or is promoted elsewhere: its stickiness of {sum} is not below the score {score}",
             quote_value(dependent.id()),
@@ -140,6 +142,7 @@ fn follower_stickiness<'c>(cluster: &Cluster<'c>, of: &ClusterResource<'c>) -> O
     {
         return None;
     }
+
     let members = cluster.primitives_within(of).into_iter();
     let scores = members.filter_map(|member| {
         Score::read(
@@ -167,16 +170,19 @@ fn check_negative_scores(cx: &mut Context<'_>) {
     if pairs.is_empty() {
         return;
     }
+
     let Some(drill) = drill(cx) else { return };
     let started = match drill.placement_after(&Event::Start) {
         Ok(started) => started,
         Err(unknown) => return skip_unknown(cx, unknown),
     };
+
     for pair in pairs {
         let resources = [pair.dependent.resource, pair.primary.resource];
         let Some(ends) = first_primitive_ids(cluster, resources) else {
             continue;
         };
+
         let nodes = ends.map(|id| {
             running_instances(&started, id)
                 .first()
@@ -189,6 +195,7 @@ fn check_negative_scores(cx: &mut Context<'_>) {
         if one == other {
             continue;
         }
+
         let are_together = |after: &Placement<'_>| {
             let nodes = ends.map(|id| running_instances(after, id).first().map(|(node, _)| *node));
             let shared = nodes[0].filter(|_| nodes[0] == nodes[1]);

@@ -61,12 +61,14 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     for colocation in cx.cluster.cib.colocations() {
         let id = colocation.id();
         let attributes = [
             ("score-attribute", &colocation.score_attribute),
             ("score-attribute-mangle", &colocation.score_attribute_mangle),
         ];
+
         for (name, attr) in attributes {
             let Some(attr) = attr else { continue };
             let message = format!(

@@ -65,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
         if set.id_ref.is_some() {
             continue;
         }
+
         let names = set.references.iter().filter_map(|it| it.id.as_ref());
         let meant = names.filter_map(|name| cluster.resolve_constraint_target(name.as_str()));
         let count: usize = meant.map(|meant| meant.resources().len()).sum();

@@ -57,11 +57,13 @@ fn check(cx: &mut Context<'_>) {
         let ends = [&colocation.rsc, &colocation.with_rsc]
             .into_iter()
             .flatten();
+
         let mut first: HashMap<&str, &Attr<'_, IdRef>> = HashMap::new();
         let names: Vec<_> = ends.chain(in_sets).collect();
         for name in &names {
             first.entry(name.as_str()).or_insert(name);
         }
+
         let mut seen = HashSet::new();
         for name in &names {
             let group = cluster.resource(name.as_str());

@@ -62,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
                 colocation.score.is_some(),
             ));
         }
+
         let others = sets
             .iter()
             .filter(|set| set.references.len() > 1 && !is_unordered(set));

@@ -60,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
         let ColocationConflict::Opposite(AntiColocationConflict { pair, ties }) = conflict else {
             continue;
         };
+
         let colocation = pair.colocation;
         let id = colocation.id();
         let message = format!(
@@ -74,6 +75,7 @@ fn check(cx: &mut Context<'_>) {
             .find_map(|set| set.score.as_ref());
         let score = colocation.score.as_ref().or(set_score);
         let place = score.map_or(colocation.place.tag, Attr::span);
+
         let mut finding = Finding::new(Subject::new("rsc_colocation", id), place, message);
         for tie in ties.into_iter().take(MAX_RELATED_CONSTRAINTS) {
             finding = match tie {

@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     let (severity, then) = if upgrade.reaches(Version::new(3, 0, 0)) {
         (
             Severity::Warning,
@@ -72,6 +73,7 @@ fn check(cx: &mut Context<'_>) {
         (Severity::Info, "this is deprecated since Pacemaker 2.1.5")
     };
     let cib = cx.cluster.cib;
+
     let colocations = cib
         .colocations()
         .map(|c| ("rsc_colocation", c.id.as_ref(), &c.extra));

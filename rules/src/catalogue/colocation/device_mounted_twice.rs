@@ -91,11 +91,13 @@ fn check(cx: &mut Context<'_>) {
                 .help("correct the device of one resource"),
         );
     }
+
     for MountedTwice { first, second } in analysis::sources_mounted_twice(cx.cluster) {
         let [(one, known), (other, device)] = [first, second];
         if reported.contains(&other.number()) {
             continue;
         }
+
         let message = format!(
             "{} and {} mount {} on different directories: both directories show the same files",
             quote_value(one.id()),

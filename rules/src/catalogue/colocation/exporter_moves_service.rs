@@ -59,6 +59,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let id = pair.colocation.id();
         let message = format!(
             "if {} fails, it can move {} to another node: the colocation {} is mandatory",

@@ -101,9 +101,11 @@ fn check(cx: &mut Context<'_>) {
             finding(cluster, &need),
         ));
     }
+
     for finding in only_preferred(cx) {
         cx.report(finding);
     }
+
     // `address-without-promoted` reports the others.
     for apart in cx.uncolocated().filter(|it| !it.partners.is_promoted) {
         let dependency = direction(cx, &apart);
@@ -229,6 +231,7 @@ fn finding<'v, 'c>(cluster: &'v Cluster<'c>, need: &Need<'v, 'c>) -> Finding {
     if let Some(finding) = dependencies::never_promoted_finding(cluster, need) {
         return finding;
     }
+
     let ends = dependencies::constraint_ends(cluster, need);
     let [dependent, provider] = ends.map(|it| quote_value(it.id()));
     let promoted = if need.is_promoted {
@@ -247,6 +250,7 @@ fn finding<'v, 'c>(cluster: &'v Cluster<'c>, need: &Need<'v, 'c>) -> Finding {
             .help(help)
             .fix_by_all(require_promoted(cluster, colocation, ends[1].id()));
     }
+
     let colocate = format!(
         "add a colocation constraint: {dependent} with {promoted}{provider}, score `INFINITY`"
     );
@@ -262,6 +266,7 @@ fn finding<'v, 'c>(cluster: &'v Cluster<'c>, need: &Need<'v, 'c>) -> Finding {
             .help(colocate)
             .fix_by_all(colocation);
     }
+
     let action = if need.is_promoted { "promote" } else { "start" };
     let help =
         format!("{colocate}; and an order constraint: {action} {provider}, then start {dependent}");

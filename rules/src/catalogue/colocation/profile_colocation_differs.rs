@@ -70,16 +70,19 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     let mut by_first: HashMap<&str, Vec<&Colocation<'_>>> = HashMap::new();
     for colocation in cluster.cib.colocations() {
         if let Some(rsc) = &colocation.rsc {
             by_first.entry(rsc.as_str()).or_default().push(colocation);
         }
     }
+
     let has_sets = cluster
         .cib
         .colocations()
         .any(|it| !it.resource_sets.is_empty());
+
     for advice in recommendations.constraints(ConstraintKind::Colocation) {
         let all = |whose: &[&str]| -> Vec<ClusterResource<'_>> {
             whose
@@ -93,6 +96,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some(first), false) = (these.first(), others.is_empty()) else {
             continue;
         };
+
         let found: Vec<_> = these
             .iter()
             .filter_map(|it| by_first.get(it.id()))
@@ -124,6 +128,7 @@ fn check(cx: &mut Context<'_>) {
             let subject = Subject::for_resource(first);
             cx.report(Finding::new(subject, first.span(), message).help(help));
         }
+
         for colocation in found {
             cx.report_if(check_colocation(&advice, colocation));
         }
@@ -159,12 +164,14 @@ fn check_colocation(
         let help = format!("set the score to {wanted}; see {see}");
         return Some(Finding::new(subject, score.span(), message).help(help));
     }
+
     let wanted = advice.row.with_role?;
     let role = colocation.with_rsc_role.as_ref();
     let is = role.and_then(|role| role.get().ok());
     if is.is_some_and(|role| role == Role::Promoted) {
         return None;
     }
+
     let with = colocation.with_rsc.as_ref()?;
     let span = role.map_or(with.span(), Attr::span);
     let asks = asks.replace("{}", &quote_value(wanted));

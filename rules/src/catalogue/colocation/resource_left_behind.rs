@@ -94,16 +94,19 @@ fn check(cx: &mut Context<'_>) {
     let (Some(drill), Some(members)) = (drill(cx), cluster.members()) else {
         return;
     };
+
     let returns = members.iter().map(|node| Event::NodeReturns(&node.name));
     let events = std::iter::once(Event::Start).chain(returns);
     // Simulate each event at most once.
     let events: Vec<_> = events.map(|event| (event, OnceCell::new())).collect();
+
     for pair in pairs {
         let dependent = cluster.first_primitive(pair.dependent.resource);
         let primary = cluster.first_primitive(pair.primary.resource);
         let (Some(dependent), Some(primary)) = (dependent, primary) else {
             continue;
         };
+
         let left = events.iter().find_map(|(event, known)| {
             let after = known
                 .get_or_init(|| placement_after(&drill, event))

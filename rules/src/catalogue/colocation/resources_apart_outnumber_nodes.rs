@@ -72,6 +72,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cluster.nodes().map(<[_]>::len) else {
         return;
     };
+
     let mut apart: HashMap<*const Colocation<'_>, (&Colocation<'_>, HashSet<&str>)> =
         HashMap::new();
     let mut order = Vec::new();
@@ -80,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
         if !pair.is_apart() || !is_one_set {
             continue;
         }
+
         let (_, resources) = apart.entry(pair.colocation).or_insert_with(|| {
             order.push(std::ptr::from_ref(pair.colocation));
             (pair.colocation, HashSet::new())
@@ -87,11 +89,13 @@ fn check(cx: &mut Context<'_>) {
         let ends = [pair.dependent.resource, pair.primary.resource];
         resources.extend(ends.iter().map(|resource| resource.id()));
     }
+
     for (colocation, resources) in order.iter().filter_map(|at| apart.get(at)) {
         let count = resources.len();
         if count <= nodes {
             continue;
         }
+
         let id = colocation.id();
         let message = format!(
             "the colocation {} keeps {count} resources apart, but the cluster has only {nodes} nodes",

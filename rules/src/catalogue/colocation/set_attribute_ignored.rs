@@ -67,11 +67,13 @@ fn check(cx: &mut Context<'_>) {
             if used_in.contains(&held.tag) || is_default(name, value) {
                 continue;
             }
+
             // Another constraint may reference the set and use the attribute.
             let id = held.set.id();
             if cluster.refers_to(id) {
                 continue;
             }
+
             let message = format!(
                 "the resource set {} has {}, which has an effect only in {} constraints",
                 quote_value(id),

@@ -63,11 +63,13 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     let sets = cx
         .cluster
         .cib
         .colocations()
         .flat_map(|colocation| &colocation.resource_sets);
+
     for set in sets {
         let Some(ordering) = &set.ordering else {
             continue;
@@ -75,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
         if ordering.as_str().eq_ignore_ascii_case("group") {
             continue;
         }
+
         let id = set.id();
         let message = format!(
             "the `ordering` of the resource set {} is {}, which is deprecated since Pacemaker 2.1.7",

@@ -56,15 +56,18 @@ fn check(cx: &mut Context<'_>) {
     let Some(conf) = corosync_confs(cx).first().copied() else {
         return;
     };
+
     let named = conf.value("totem.cluster_name");
     let (Some(setting), Some(entry)) = (cx.cluster.option("cluster-name"), named) else {
         return;
     };
+
     let is_unknown =
         setting.conditional || setting.is_hidden() || entry.value.is_empty() || entry.is_hidden();
     if is_unknown || setting.value.as_str() == entry.value {
         return;
     }
+
     let message = format!(
         "the cluster name is {} in the CIB, but {} in corosync.conf",
         quote_value(setting.value.as_str()),

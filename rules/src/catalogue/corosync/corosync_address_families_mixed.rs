@@ -79,6 +79,7 @@ fn check(cx: &mut Context<'_>) {
                 let Ok(own) = address.value.parse::<IpAddr>() else {
                     continue;
                 };
+
                 let mut before = members
                     .iter()
                     .take(at)
@@ -92,6 +93,7 @@ fn check(cx: &mut Context<'_>) {
                 if own.is_ipv4() == known.is_ipv4() {
                     continue;
                 }
+
                 let message = format!(
                     "the addresses {} and {} mix IPv4 and IPv6 on one link: corosync refuses to \
                      start",

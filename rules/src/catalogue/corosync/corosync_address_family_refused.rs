@@ -62,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(allowed) = Family::only_allowed_family(conf) else {
             continue;
         };
+
         let addresses = used_address_entries(conf).into_iter();
         let mut refused = addresses.filter(|address| {
             let family = address.value.parse().map(Family::from_address);
@@ -70,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(first) = refused.next() else {
             continue;
         };
+
         let written = conf.value("totem.ip_version");
         let reason = if written.is_some() {
             "`ip_version`"

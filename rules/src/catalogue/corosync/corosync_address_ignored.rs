@@ -64,6 +64,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(reason) = addresses.reason_ignored(conf, entry) else {
                 continue;
             };
+
             let is_certain = conf.generation() != Generation::Unknown;
             let scope = if is_certain { "" } else { " with corosync 3" };
             let message = format!(

@@ -53,6 +53,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(entry) = conf.value("totem.consensus") else {
             continue;
         };
+
         let token = conf.token();
         let least = token.saturating_mul(12).div_ceil(10);
         // Corosync computes with a 32-bit fraction, and tolerates 1 ms less.
@@ -62,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let message = format!(
             "`consensus` is {consensus} ms, but should be at least {least} ms: 1.2 times the token \
              timeout of {token} ms"

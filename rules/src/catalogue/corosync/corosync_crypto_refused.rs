@@ -71,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(entry) = value("crypto_hash").or_else(|| value("crypto_cipher")) else {
                 continue;
             };
+
             let help = "set `crypto_hash: sha256`";
             // Corosync 2 signs messages by default.
             if value("crypto_hash").or_else(|| value("secauth")).is_none() {

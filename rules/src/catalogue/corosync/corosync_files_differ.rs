@@ -95,6 +95,7 @@ fn shared_settings<'a, 'c>(conf: &'a ConfFile<'c>) -> BTreeMap<(String, usize), 
         let Some(section) = conf.section_of(entry) else {
             continue;
         };
+
         let top = section.path.split('.').next().unwrap_or_default();
         // These settings are specific to one node.
         let is_own = matches!(entry.key, "bindnetaddr" | "ringnumber")
@@ -102,6 +103,7 @@ fn shared_settings<'a, 'c>(conf: &'a ConfFile<'c>) -> BTreeMap<(String, usize), 
         if !SHARED_SECTIONS.contains(&top) || is_own {
             continue;
         }
+
         let is_listed = matches!(section.path.as_str(), "nodelist.node" | "totem.interface");
         let same = conf.sections_at(&section.path).filter(|_| is_listed);
         let place = same.take_while(|(id, _)| *id != entry.section).count();
@@ -137,6 +139,7 @@ fn first_difference(
             return Some(finding.related_in(first.file, other.value_span, "the other value"));
         }
     }
+
     let missing =
         |(key, _): &(&(String, usize), _)| !found.contains_key(*key) && has_section(conf, &key.0);
     let (key, entry) = expected.iter().find(missing)?;

@@ -72,16 +72,19 @@ fn check(cx: &mut Context<'_>) {
         if conf.generation() == Generation::Older {
             continue;
         }
+
         let transport = conf.transport();
         let owners = [
             ("ttl", Transport::Udp),
             ("knet_link_priority", Transport::Knet),
         ];
+
         for (key, _) in owners.into_iter().filter(|(_, owner)| *owner != transport) {
             for (id, _) in conf.sections_at("totem.interface") {
                 let Some(entry) = conf.value_in(id, key) else {
                     continue;
                 };
+
                 if entry.number().is_some_and(|number| number != 1) {
                     let message = format!(
                         "{} does not work with this transport: corosync 3 refuses to start",
@@ -98,6 +101,7 @@ fn check(cx: &mut Context<'_>) {
                 }
             }
         }
+
         if let (Transport::Udp, Some(finding)) = (transport, check_multicast(conf)) {
             cx.report(finding);
         }
@@ -120,10 +124,12 @@ fn check_multicast(conf: &ConfFile<'_>) -> Option<Finding> {
         return (!address.is_multicast())
             .then(|| finding.help("write an address from 224.0.0.0/4, or remove `mcastaddr`"));
     }
+
     let named = conf.value("totem.cluster_name");
     if named.is_some() {
         return None;
     }
+
     let transport = conf.value("totem.transport")?;
     let message =
         "the transport `udp` needs `cluster_name` or `mcastaddr`: corosync refuses to start";

@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
         if conf.transport() == Transport::Knet {
             continue;
         }
+
         for entry in conf.entries() {
             // `knet_link_priority` prevents corosync from starting, which another rule reports.
             let is_own = entry.key.starts_with("knet_") || entry.key == "link_mode";
@@ -70,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
             if !is_own || !is_known || entry.key == "knet_link_priority" {
                 continue;
             }
+
             let message = format!(
                 "{} has no effect: the transport is not `knet`",
                 quote_value(&entry_path(conf, entry))

@@ -74,6 +74,7 @@ fn check(cx: &mut Context<'_>) {
         if conf.transport() != Transport::Knet {
             continue;
         }
+
         let members = conf.members();
         let numbers = |member: &Member<'_, '_>| -> BTreeSet<u32> {
             member.links().iter().map(|link| link.number).collect()
@@ -85,6 +86,7 @@ fn check(cx: &mut Context<'_>) {
                 let Some(missing) = all.iter().find(|number| !own.contains(number)) else {
                     continue;
                 };
+
                 let message = format!(
                     "the node {} has no `ring{missing}_addr`, but other nodes have one: corosync \
                      refuses to start",
@@ -96,6 +98,7 @@ fn check(cx: &mut Context<'_>) {
                 );
             }
         }
+
         for (id, _) in conf.sections_at("totem.interface") {
             let number = conf.link_number(id);
             let is_known = all.iter().any(|link| u64::from(*link) == number);
@@ -106,6 +109,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(entry) = conf.value_in(id, "linknumber") else {
                 continue;
             };
+
             let message = format!(
                 "no node has a `ring{number}_addr` for this link: corosync refuses to start"
             );

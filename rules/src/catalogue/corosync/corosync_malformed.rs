@@ -65,10 +65,12 @@ fn check(cx: &mut Context<'_>) {
             .problems()
             .iter()
             .rfind(|it| it.kind == ProblemKind::Unclosed);
+
         for problem in conf.problems() {
             if problem.kind == ProblemKind::Unclosed && Some(problem) != unclosed {
                 continue;
             }
+
             let is_tolerated = conf.generation() == Generation::Older
                 && matches!(
                     problem.kind,

@@ -72,10 +72,12 @@ fn check(cx: &mut Context<'_>) {
             let Some(id) = member.value("nodeid").filter(|_| member.id().is_some()) else {
                 continue;
             };
+
             let mut before = members.iter().take(at);
             let Some(other) = before.find(|other| other.id() == member.id()) else {
                 continue;
             };
+
             let message = format!(
                 "the node {} has the same `nodeid` as {}: corosync refuses to start",
                 quote_value(member.label()),

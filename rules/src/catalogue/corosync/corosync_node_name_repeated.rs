@@ -76,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
             .iter()
             .filter_map(|member| Some((member, member.name().filter(|name| !name.is_hidden())?)))
             .collect();
+
         for (at, (member, name)) in names.iter().enumerate() {
             let mut before = names.iter().take(at);
             let Some((_, first)) =
@@ -83,6 +84,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
+
             let message = format!(
                 "two nodes have the name {}: Pacemaker treats them as one node",
                 quote_value(name.value)

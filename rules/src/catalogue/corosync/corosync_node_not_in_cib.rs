@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cluster.members() else {
         return;
     };
+
     for conf in corosync_confs(cx) {
         for member in conf.members() {
             let Some(name) = member
@@ -74,6 +75,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
+
             let namesake = nodes.iter().find(|node| node.is_namesake(name.value));
             let why = match namesake {
                 Some(_) => "it may have another name there",

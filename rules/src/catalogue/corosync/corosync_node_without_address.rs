@@ -83,9 +83,11 @@ fn check(cx: &mut Context<'_>) {
                         )),
                 );
             }
+
             if member.value("ring0_addr").is_some() {
                 continue;
             }
+
             let message = format!(
                 "the node {} has no `ring0_addr`: its vote does not count",
                 quote_value(member.label())

@@ -71,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
             if !needs || member.id().is_some() || id.is_some_and(|id| id.number().is_none()) {
                 continue;
             }
+
             let span = id.map_or(member.span(), |id| id.value_span);
             let message = format!(
                 "the node {} has no valid `nodeid`: {} refuses to start",

@@ -76,11 +76,13 @@ fn check(cx: &mut Context<'_>) {
             None if until.major < 3 => Some(true),
             None => is_corosync_3,
         };
+
         for (_, section) in conf.sections().skip(1) {
             let known = facts::corosync_section(&section.path);
             let Some((known, until)) = known.and_then(|known| Some((known, known.until?))) else {
                 continue;
             };
+
             let path = section.path.as_str();
             let subject = format!("the section {}", quote_value(path));
             let help = known.instead;
@@ -91,11 +93,13 @@ fn check(cx: &mut Context<'_>) {
                 );
             }
         }
+
         for entry in conf.entries() {
             let key = conf.known_key(entry);
             let Some((key, until)) = key.and_then(|key| Some((key, key.until?))) else {
                 continue;
             };
+
             let name = entry_path(conf, entry);
             let help = key.instead;
             let is_removed = is_removed(until);
@@ -103,6 +107,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
+
             let mut severity = Severity::Info;
             // A section without `linknumber` is for the first link.
             if is_removed == Some(true)

@@ -84,10 +84,12 @@ fn unknown_section(conf: &ConfFile<'_>, section: &Section<'_>) -> Option<Finding
     if facts::corosync_section(&section.path).is_some() {
         return None;
     }
+
     let (parent, own) = section.path.rsplit_once('.').unwrap_or(("", &section.path));
     if facts::corosync_section(parent).is_none_or(|parent| parent.open) {
         return None;
     }
+
     let siblings = facts::corosync_sections().iter().filter_map(|known| {
         let (path, name) = known.path.rsplit_once('.').unwrap_or(("", known.path));
         (path == parent).then_some(name)
@@ -118,6 +120,7 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
     if section.key(entry.key).is_some() || section.open || is_link_address_key(entry) {
         return None;
     }
+
     let names = section
         .keys
         .iter()

@@ -79,11 +79,13 @@ fn check(cx: &mut Context<'_>) {
         ("downcheck", MIN_TIMEOUT),
         ("max_network_delay", MIN_TIMEOUT),
     ];
+
     for conf in corosync_confs(cx) {
         for (key, least) in TIMES {
             let Some(entry) = conf.value(&format!("totem.{key}")) else {
                 continue;
             };
+
             let written = entry.number().filter(|time| *time > 0);
             // Use the effective token timeout, which grows with every node beyond two.
             let time = written.map(|time| if key == "token" { conf.token() } else { time });
@@ -98,6 +100,7 @@ fn check(cx: &mut Context<'_>) {
                 );
             }
         }
+
         if let Some((entry, message, help)) = check_timeout_relations(conf) {
             cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
         }
@@ -136,6 +139,7 @@ fn check_timeout_relations<'a, 'c>(
             "raise `token`, or lower `token_retransmits_before_loss_const`",
         ));
     }
+
     let join = conf.timeout("totem.join").unwrap_or(50);
     let entry = conf.value("totem.consensus");
     let consensus = entry

@@ -85,12 +85,14 @@ fn check(cx: &mut Context<'_>) {
             LAST_LINK => "number the links from 0 to 7",
             _ => "use the transport `knet`",
         };
+
         let mut beyond: Option<(u32, Finding)> = None;
         for member in conf.members() {
             let links = member.links();
             let Some(link) = links.iter().find(|link| link.number > last) else {
                 continue;
             };
+
             let span = link.address.key_span;
             // All nodes have the same links, so this is one mistake.
             beyond = Some(match beyond {
@@ -105,6 +107,7 @@ fn check(cx: &mut Context<'_>) {
                 }
             });
         }
+
         if let Some((_, finding)) = beyond {
             // Without `rrp_mode`, corosync 2 ignores the addresses of a ring that has no `interface`.
             if last == 0 && conf.section("totem.interface").is_some() {
@@ -113,6 +116,7 @@ fn check(cx: &mut Context<'_>) {
                 cx.report(finding);
             }
         }
+
         for (id, _) in conf.sections_at("totem.interface") {
             let number = conf.link_number(id);
             let Some(entry) = conf.value_in(id, "linknumber") else {

@@ -58,10 +58,12 @@ fn check(cx: &mut Context<'_>) {
         let Some(totem) = conf.section("totem") else {
             continue;
         };
+
         let can = conf.transport() == Transport::Knet || conf.generation() == Generation::Older;
         if conf.crypto() != ("none", "none") || !can {
             continue;
         }
+
         let mut written = ["crypto_cipher", "crypto_hash", "secauth"].into_iter();
         let written = written.find_map(|key| conf.value(&format!("totem.{key}")));
         let message = "the nodes neither encrypt nor sign their messages: others on the network \

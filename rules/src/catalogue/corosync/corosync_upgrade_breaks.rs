@@ -76,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
     }) {
         return;
     }
+
     for conf in corosync_confs(cx) {
         if conf.is_read_by_corosync_3() == Some(true) {
             continue;
@@ -98,6 +99,7 @@ fn check_nodes(conf: &ConfFile<'_>, udp: Option<&Entry<'_>>) -> Option<Finding> 
         let help = "add a `nodelist` with the `name`, `nodeid` and `ring0_addr` of every node";
         return Some(finding.in_file(conf.file).help(help));
     }
+
     let has_links = members.iter().any(|member| member.links().len() > 1);
     if let Some(udp) = udp {
         let message = format!(
@@ -108,6 +110,7 @@ fn check_nodes(conf: &ConfFile<'_>, udp: Option<&Entry<'_>>) -> Option<Finding> 
             "set `transport: knet` during the upgrade, and give every node a `name` and a `nodeid`";
         return has_links.then(|| Finding::for_corosync_value(conf, udp, message).help(help));
     }
+
     let missing_key = |member: &Member<'_, '_>| {
         let name = (has_links && member.value("name").is_none()).then_some("name");
         member.id().map_or(Some("nodeid"), |_| name)
@@ -137,6 +140,7 @@ fn check_crypto(conf: &ConfFile<'_>, udp: Option<&Entry<'_>>) -> Option<Finding>
             .help("set `transport: knet`, `crypto_cipher: aes256` and `crypto_hash: sha256` during the upgrade");
         return (!is_disabled && value("secauth").is_none()).then_some(finding);
     };
+
     let (entry, problem, help) = if udp.is_some() {
         (
             entry,

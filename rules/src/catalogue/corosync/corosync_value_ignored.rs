@@ -81,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
             if key.kind.allows(entry.value) {
                 continue;
             }
+
             let default = key.default.unwrap_or_default();
             let message = format!(
                 "{} cannot be {}: corosync uses the default, {}",

@@ -93,6 +93,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(key) = section.key(entry.key) else {
                 continue;
             };
+
             let is_counted = conf.counts(entry);
             let refused = match key.kind {
                 CorosyncValue::Number { .. } => true,
@@ -114,6 +115,7 @@ fn check(cx: &mut Context<'_>) {
             if section.reader.is_some() || !refused || key.kind.allows(entry.value) {
                 continue;
             }
+
             let message = format!(
                 "{} cannot be {}: corosync refuses to start",
                 quote_value(&entry_path(conf, entry)),

@@ -61,11 +61,13 @@ fn check(cx: &mut Context<'_>) {
     let Some(conf) = corosync_confs(cx).first().copied() else {
         return;
     };
+
     let members = conf.members();
     for node in cluster.cib.nodes() {
         let (Some(name), Some(id)) = (&node.uname, &node.id) else {
             continue;
         };
+
         let is_named = |other: &str| other.eq_ignore_ascii_case(name.as_str());
         let mut same = members
             .iter()
@@ -77,11 +79,13 @@ fn check(cx: &mut Context<'_>) {
         if entry.number().is_none_or(|number| number == written) {
             continue;
         }
+
         // Another rule reports an id that two nodes have.
         let owners = members.iter().filter(|it| it.id() == entry.number());
         if owners.count() > 1 {
             continue;
         }
+
         let message = format!(
             "the node {} has the id {} in the CIB, but {} in corosync.conf: when it joins, its settings are lost",
             quote_value(name.as_str()),

@@ -70,11 +70,13 @@ fn check(cx: &mut Context<'_>) {
     let Some(conf) = corosync_confs(cx).first().copied() else {
         return;
     };
+
     let members = conf.members();
     let names: Option<Vec<_>> = members.iter().map(Member::name).collect();
     let Some(names) = names.filter(|names| !names.is_empty()) else {
         return;
     };
+
     for node in nodes {
         if names.iter().any(|name| node.is_named(name.value)) {
             continue;
@@ -86,6 +88,7 @@ fn check(cx: &mut Context<'_>) {
         if is_listed_under_other_name(cx, &members, &node.name) {
             continue;
         }
+
         let message = format!(
             "the node {} is in the CIB, but not in corosync.conf: it cannot join",
             quote_value(&node.name)

@@ -82,6 +82,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
+
     let cluster = cx.cluster;
     let timeouts = TimeoutAdvice::new(cx);
     let with_dependents = |mut finding: Finding, name| {
@@ -90,6 +91,7 @@ fn check(cx: &mut Context<'_>) {
         }
         finding
     };
+
     for conf in corosync_confs(cx) {
         for advice in recommendations.for_topic(Topic::Corosync) {
             let name = advice.row.name;

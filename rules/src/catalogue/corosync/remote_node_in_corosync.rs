@@ -67,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(node) = cluster.node(name.value) else {
                 continue;
             };
+
             let kind = match node.kind {
                 NodeKind::Remote => "remote",
                 NodeKind::Guest => "guest",

@@ -54,6 +54,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.has_fence_agent(|agent| agent.through == Some(Through::Switch)) {
         return;
     }
+
     for level in cluster.cib.fencing_levels() {
         let through = |name: &str| cluster.fence_device(name)?.known?.through;
         let names: Vec<_> = level.device_names().collect();
@@ -63,6 +64,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some((switch, first)), Some((board, span))) = (switch, board) else {
             continue;
         };
+
         let id = level.id();
         let message = format!(
             "the fencing level {} uses the BMC {} after {} has cut its power: the level fails",

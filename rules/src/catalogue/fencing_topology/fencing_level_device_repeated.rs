@@ -47,6 +47,7 @@ fn check(cx: &mut Context<'_>) {
     for level in cx.cluster.cib.fencing_levels() {
         cx.report_if(repeated_outlet(cx.cluster, level));
     }
+
     let cluster = cx.cluster;
     for level in cluster.cib.fencing_levels() {
         let names: Vec<_> = level.device_names().collect();
@@ -55,6 +56,7 @@ fn check(cx: &mut Context<'_>) {
             let Some((_, first)) = before.iter().find(|(other, _)| other == name) else {
                 continue;
             };
+
             let id = level.id();
             let message = format!(
                 "the fencing level {} contains {} twice: it fails if only one node can use the device",
@@ -103,6 +105,7 @@ fn repeated_outlet<'c>(cluster: &Cluster<'c>, level: &'c FencingLevel<'c>) -> Op
         else {
             continue;
         };
+
         // Old guides have one device that switches an outlet off, and another that switches it on.
         let action = cluster.first_parameter(device, &["pcmk_reboot_action", "action"]);
         let plug = cluster.plug(device, node)?;
@@ -115,6 +118,7 @@ fn repeated_outlet<'c>(cluster: &Cluster<'c>, level: &'c FencingLevel<'c>) -> Op
         let Some(first) = outlets.insert(outlet, name).filter(|first| *first != name) else {
             continue;
         };
+
         let id = level.id();
         let message = format!(
             "{} and {} in the fencing level {} switch the same outlet: a second power supply stays on",

@@ -64,6 +64,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(action) = cluster.fencing_action() else {
         return;
     };
+
     let mut indices = cluster
         .cib
         .fencing_levels()
@@ -72,6 +73,7 @@ fn check(cx: &mut Context<'_>) {
     if indices.all(|index| Some(index) == first) {
         return;
     }
+
     let mut seen = HashSet::new();
     let nodes = fencing_nodes(cluster).unwrap_or_default().iter();
     let has_later_level =
@@ -92,6 +94,7 @@ fn check(cx: &mut Context<'_>) {
                     cx.report(finding(step.level, device, *spent, &fencing.node));
                 }
             }
+
             // Only the first device is certain to be used. The others run only if it succeeds.
             if let Some(first) = step.devices.first() {
                 used.entry((first.name, together)).or_insert(first.span);

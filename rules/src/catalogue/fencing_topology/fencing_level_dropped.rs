@@ -56,14 +56,17 @@ fn check(cx: &mut Context<'_>) {
     if cx.upgrade.is_none_or(|upgrade| !upgrade.transforms(SCHEMA)) {
         return;
     }
+
     let configuration = cx.cluster.cib.configuration.as_ref();
     let Some(topology) = configuration.and_then(|c| c.fencing_topology.as_ref()) else {
         return;
     };
+
     for level in &topology.levels {
         let Some(index) = level.index_too_high() else {
             continue;
         };
+
         let id = level.id();
         let message = format!(
             "the upgrade removes the fencing level {}: its index is {}, the highest is 9",

@@ -57,10 +57,12 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     for level in cluster.cib.fencing_levels() {
         let Some((name, span)) = level.device_names().next() else {
             continue;
         };
+
         let lies = |agent: &FenceAgent| agent.heuristic && !agent.confirms;
         let levels = cluster.levels_like(level);
         let is_first = levels

@@ -56,6 +56,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.has_fence_agent(|agent| agent.heuristic) {
         return;
     }
+
     for level in cluster.cib.fencing_levels() {
         let agent = |name: &str| cluster.fence_device(name).and_then(|device| device.known);
         let devices: Vec<_> = level
@@ -66,17 +67,20 @@ fn check(cx: &mut Context<'_>) {
             let indices = cluster.levels_like(level).iter();
             indices.filter_map(|level| level.valid_index()).min() < level.valid_index()
         };
+
         let mut found = Vec::new();
         for (at, (name, span, known)) in devices.iter().enumerate() {
             let Some(known) = known.filter(|agent| agent.heuristic) else {
                 continue;
             };
+
             let before = devices.get(..at).unwrap_or_default();
             let fences = |agent: Option<&FenceAgent>| agent.is_none_or(|agent| !agent.heuristic);
             // `nmi,kdump`: the first device crashes the node, and the second confirms that.
             if known.confirms && before.iter().any(|(name, ..)| sends_nmi(cluster, name)) {
                 continue;
             }
+
             let (wrong, words) = if known.confirms && devices.len() > 1 {
                 (true, "makes the level fail unless the node has crashed")
             } else if known.confirms {
@@ -95,6 +99,7 @@ fn check(cx: &mut Context<'_>) {
                 found.push((*name, *span, words, known.confirms));
             }
         }
+
         for (name, span, words, confirms) in found {
             let id = level.id();
             let message = format!(

@@ -158,12 +158,14 @@ fn incomplete_attempt(
     if all.len() < 2 {
         return None;
     }
+
     for step in steps {
         let together = if step.level.is_some() {
             step.devices.len().max(1)
         } else {
             1
         };
+
         for attempt in step.devices.chunks(together) {
             let used = devices_by_host(attempt.iter(), through);
             if let Some(device) = used.values().next()

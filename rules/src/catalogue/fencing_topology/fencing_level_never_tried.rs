@@ -46,14 +46,17 @@ fn check(cx: &mut Context<'_>) {
     if cx.upgrade.is_some_and(|upgrade| upgrade.transforms(SCHEMA)) {
         return;
     }
+
     for level in cluster.cib.fencing_levels() {
         let Some(index) = level.index_too_high() else {
             continue;
         };
+
         let mut violations = cx.judgement.violations.iter();
         if violations.any(|violation| violation.span == index.span()) {
             continue;
         }
+
         let id = level.id();
         let message = format!(
             "the fencing level {} is ignored: its index is {}, the highest is {}",

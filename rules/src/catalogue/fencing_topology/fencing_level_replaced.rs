@@ -53,14 +53,17 @@ fn check(cx: &mut Context<'_>) {
     if last.is_empty() {
         return;
     }
+
     for level in cluster.cib.fencing_levels() {
         let (Some(at), Some(index)) = (at(level), &level.index) else {
             continue;
         };
+
         let last = last.get(&at);
         let Some(later) = last.filter(|last| !std::ptr::eq(**last, level)) else {
             continue;
         };
+
         let id = level.id();
         let other = later.id();
         let message = format!(

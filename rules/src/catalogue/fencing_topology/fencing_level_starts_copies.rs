@@ -84,6 +84,7 @@ fn check(cx: &mut Context<'_>) {
     if cluster.fencing_action() != Some(FenceAction::Reboot) {
         return;
     }
+
     for level in cluster.cib.fencing_levels() {
         let mut hosts = level.device_names().filter_map(|(name, span)| {
             Some((starting_host(cluster, cluster.fence_device(name)?)?, span))

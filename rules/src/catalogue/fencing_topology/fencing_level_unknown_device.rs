@@ -72,6 +72,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.knows_fence_devices() {
         return;
     }
+
     let mut suggestions = SuggestionBudget::new();
     let primitives = LazyCell::new(|| -> HashSet<_> {
         cluster
@@ -80,12 +81,14 @@ fn check(cx: &mut Context<'_>) {
             .map(ResolvedPrimitive::id)
             .collect()
     });
+
     for level in cluster.cib.fencing_levels() {
         for (name, span) in level.device_names() {
             let is_watchdog = name == WATCHDOG && cluster.has_watchdog_fencing();
             if is_watchdog || cluster.fence_device(name).is_some() {
                 continue;
             }
+
             let what = if primitives.contains(name) {
                 "which is not a fence device"
             } else if name == WATCHDOG {

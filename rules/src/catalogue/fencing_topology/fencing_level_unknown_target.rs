@@ -52,6 +52,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cluster.nodes() else {
         return;
     };
+
     let mut suggestions = SuggestionBudget::new();
     for level in cluster.cib.fencing_levels() {
         let meant = cluster.meant_by(level);
@@ -61,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((place, words)) = describe_unmatched_target(level) else {
             continue;
         };
+
         let id = level.id();
         let message = match meant {
             Some(_) => {

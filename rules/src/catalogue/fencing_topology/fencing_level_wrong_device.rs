@@ -60,11 +60,13 @@ fn check(cx: &mut Context<'_>) {
         let Some(nodes) = cluster.meant_by(level) else {
             continue;
         };
+
         let id = level.id();
         for (name, span) in level.device_names() {
             let Some(device) = cluster.fence_device(name) else {
                 continue;
             };
+
             let unable = |node: &&&ClusterNode<'_>| device.can_fence(&node.name) == Some(false);
             let Some(node) = nodes
                 .iter()
@@ -73,6 +75,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
+
             let message = format!(
                 "the fencing level {} always fails: its device {} cannot fence {}",
                 quote_value(id),

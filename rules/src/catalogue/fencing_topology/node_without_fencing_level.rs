@@ -57,6 +57,7 @@ fn check(cx: &mut Context<'_>) {
     if cluster.cib.fencing_levels().next().is_none() {
         return;
     }
+
     let nodes = cluster.nodes().unwrap_or_default().iter();
     let fenced = nodes.filter(|node| matches!(node.kind, NodeKind::Member | NodeKind::Remote));
     let mut with = None;
@@ -68,14 +69,17 @@ fn check(cx: &mut Context<'_>) {
             None => {}
         }
     }
+
     let Some((other, level)) = with else {
         return;
     };
+
     for node in without {
         let devices = cluster.devices_for(&node.name).unwrap_or_default();
         if devices.len() < 2 {
             continue;
         }
+
         let message = format!(
             "the node {} has no fencing levels, unlike {}: Pacemaker considers it fenced after any one of its {} devices",
             quote_value(&node.name),

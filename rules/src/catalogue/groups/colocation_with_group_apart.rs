@@ -65,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(setting) = collocated_false_setting(cluster, name) else {
                 continue;
             };
+
             let message = format!(
                 "the colocation {} has no effect: the members of the group {} need not run together",
                 quote_value(id),
@@ -91,6 +92,7 @@ fn mandatory_primaries<'c>(colocation: &'c Colocation<'c>) -> Vec<(&'c str, Span
     if let Some(name) = colocation.with_rsc.as_ref().filter(|_| is_infinite(own)) {
         partners.push((name.as_str(), name.span()));
     }
+
     for set in &colocation.resource_sets {
         // Within a set, each member runs with the one before it.
         let mut members: Vec<_> = set

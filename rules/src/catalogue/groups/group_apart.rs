@@ -58,19 +58,23 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     let mut seen = HashSet::new();
     for resource in cluster.resources() {
         let ResourceElement::Group(group) = resource.element else {
             continue;
         };
+
         for name in ["ordered", "collocated"] {
             let Some(setting) = cluster.meta_of(resource, name) else {
                 continue;
             };
+
             let is_off = Boolean::read(setting.value.as_str()) == Ok(false);
             if !is_off || !seen.insert(std::ptr::from_ref(setting.pair)) {
                 continue;
             }
+
             let own = group.meta_attributes.iter().flat_map(|set| &set.pairs);
             let is_own = own.into_iter().any(|pair| std::ptr::eq(pair, setting.pair));
             let has = if is_own { "has" } else { "inherits" };

@@ -62,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         let ResourceElement::Group(_) = group.element else {
             continue;
         };
+
         // Walk the members in reverse, and remember the nearest critical one.
         let mut critical = None;
         let members: Vec<_> = cluster.members_of(group).collect();
@@ -73,6 +74,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(later_member) = critical else {
                 continue;
             };
+
             let message = format!(
                 "{} is not critical, but when it fails, {} after it in the group {} stops too",
                 quote_value(member.id()),

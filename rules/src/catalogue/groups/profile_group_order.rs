@@ -57,6 +57,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
+
     for advice in recommendations.for_topic(Topic::GroupOrder) {
         for group in recommendations.resources(advice.selector) {
             let mut last: Option<(usize, &str)> = None;
@@ -64,10 +65,12 @@ fn check(cx: &mut Context<'_>) {
                 let Some(agent) = recommendations.agent_of(member) else {
                     continue;
                 };
+
                 let kind = agent.rsplit(':').next().unwrap_or_default();
                 let Some(at) = advice.row.order.iter().position(|it| *it == kind) else {
                     continue;
                 };
+
                 match last {
                     Some((before, id)) if at < before => {
                         let message = format!(

@@ -53,11 +53,13 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.knows_resources() {
         return;
     }
+
     // The schema check already reports names that do not exist.
     let violations = cx.judgement.violations.iter();
     let reported: HashSet<_> = violations
         .flat_map(|it| it.related.iter().map(|it| it.span).chain([it.span]))
         .collect();
+
     for named in cluster.cib.constraint_refs() {
         // For a tag without resources, another rule reports its members.
         let (what, place) = match cluster.resolve_constraint_target(named.name.as_str()) {

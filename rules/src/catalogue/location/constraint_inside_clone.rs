@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
         if !cluster.is_instance(resource) {
             continue;
         }
+
         let outermost = cluster.outermost(resource);
         let then = if resource.is_group() {
             "Pacemaker ignores the constraint"

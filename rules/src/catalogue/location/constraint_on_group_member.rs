@@ -64,21 +64,25 @@ fn check(cx: &mut Context<'_>) {
     if !all.iter().any(|named| is_member(named.name.as_str())) {
         return;
     }
+
     let names: HashSet<_> = all
         .iter()
         .map(|it| (it.constraint, it.name.as_str()))
         .collect();
     let mut excused = conflicting_constraints(cx);
     excused.extend(attribute_based_locations(cluster));
+
     let mut reported = HashSet::new();
     for named in &all {
         let Some(resource) = cluster.resource(named.name.as_str()) else {
             continue;
         };
+
         let group = cluster.container_of(resource).filter(|it| it.is_group());
         let Some(group) = group.filter(|_| !cluster.is_instance(resource)) else {
             continue;
         };
+
         // An order constraint can make sense for a single member.
         let is_apart = cluster.own_meta_of(group, "collocated").is_some();
         // Another rule reports constraints between a group and its member.
@@ -89,6 +93,7 @@ fn check(cx: &mut Context<'_>) {
         if excused.contains(named.constraint) || !reported.insert((named.constraint, group.id())) {
             continue;
         }
+
         let message = format!(
             "the constraint {} names {}, a member of the group {}: it moves the whole group",
             quote_value(named.constraint),

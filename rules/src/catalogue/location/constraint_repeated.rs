@@ -69,6 +69,7 @@ fn check(cx: &mut Context<'_>) {
         if facts::left_by(id.as_str()).is_some() {
             continue;
         }
+
         match known.entry(key) {
             Entry::Vacant(first) => {
                 first.insert(location);
@@ -80,11 +81,13 @@ fn check(cx: &mut Context<'_>) {
             }
         }
     }
+
     let mut known: HashMap<_, &Colocation<'_>> = HashMap::new();
     for colocation in cib.colocations() {
         let (Some(key), Some(id)) = (colocation_key(colocation), &colocation.id) else {
             continue;
         };
+
         match known.entry(key) {
             Entry::Vacant(first) => {
                 first.insert(colocation);
@@ -96,6 +99,7 @@ fn check(cx: &mut Context<'_>) {
             }
         }
     }
+
     for (tag, id, first, scores) in found {
         if let Some(finding) = finding(tag, id, first, scores) {
             cx.report(finding);
@@ -116,6 +120,7 @@ fn finding(
     if (one == Score::INFINITY && other.is_ban()) || (one.is_ban() && other == Score::INFINITY) {
         return None;
     }
+
     let then = if sum == one {
         "it has no effect".to_owned()
     } else {

@@ -72,6 +72,7 @@ fn check(cx: &mut Context<'_>) {
             ));
         }
     }
+
     for location in cluster.cib.locations() {
         let Some(name) = &location.rsc else { continue };
         for rule in &location.rules {
@@ -88,6 +89,7 @@ fn check(cx: &mut Context<'_>) {
             }
         }
     }
+
     for ticket in cluster.cib.tickets() {
         check_ticket(cx, ticket);
     }
@@ -102,15 +104,18 @@ fn check_ticket(cx: &mut Context<'_>, ticket: &Ticket<'_>) {
     if is("stop") || (is("fence") && cx.cluster.fencing_enabled() == Some(false)) {
         return;
     }
+
     let alone = ticket.rsc.as_ref().zip(ticket.rsc_role.as_ref());
     let in_sets = ticket.resource_sets.iter().flat_map(|set| {
         let names = set.references.iter().filter_map(|it| it.id.as_ref());
         names.filter_map(|name| Some((name, set.role.as_ref()?)))
     });
+
     for (name, role) in alone.into_iter().chain(in_sets) {
         if !never_has_role(cx.cluster, name, role.as_str(), false) {
             continue;
         }
+
         let id = ticket.id();
         let message = format!(
             "the ticket constraint {} applies to {} in the role {}, which it never has: the \

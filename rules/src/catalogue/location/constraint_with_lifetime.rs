@@ -77,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     let cib = cx.cluster.cib;
     let gone = upgrade.reaches(Version::new(3, 0, 0));
     for location in cib.locations() {
@@ -94,6 +95,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report(finding.severity(severity).help(help));
         }
     }
+
     let colocations = cib
         .colocations()
         .map(|c| ("rsc_colocation", c.id.as_ref(), &c.lifetime));
@@ -104,6 +106,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(lifetime) = lifetime else {
             continue;
         };
+
         let (severity, then) = if gone {
             (
                 Severity::Warning,

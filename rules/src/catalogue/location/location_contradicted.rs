@@ -57,18 +57,21 @@ fn check(cx: &mut Context<'_>) {
     if !locations.any(|it| it.score.as_ref().is_some_and(is_must)) {
         return;
     }
+
     let mut bans: HashMap<(&str, String, bool), &Location<'_>> = HashMap::new();
     for location in cx.cluster.cib.locations() {
         if let Some((key, Score::MINUS_INFINITY)) = key_and_score(location) {
             bans.entry(key).or_insert(location);
         }
     }
+
     for location in cx.cluster.cib.locations() {
         let (Some((key, Score::INFINITY)), Some(score)) =
             (key_and_score(location), &location.score)
         else {
             continue;
         };
+
         let Some(ban) = bans.get(&key) else { continue };
         let id = location.id();
         let other = ban.id();

@@ -61,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
         let by_ban = confined.filter_map(|it| Some((it.ban?.place.whole, it)));
         by_ban.collect::<HashMap<_, _>>()
     });
+
     for location in cluster.cib.locations() {
         let Some(id) = &location.id else { continue };
         if is_drbd_constraint(id.as_str()) {
@@ -71,10 +72,12 @@ fn check(cx: &mut Context<'_>) {
         let Some(by) = facts::left_by(id.as_str()) else {
             continue;
         };
+
         let dates = location.rules.iter().flat_map(Conditions::date_expressions);
         if location.lifetime.is_some() || dates.into_iter().any(has_end_date) {
             continue;
         }
+
         let name = quote_value(id.as_str());
         let resource = quote_value(location.rsc.as_ref().map_or("", Attr::as_str));
         let is_chosen = cluster.parsed().is_script && id.as_str().starts_with("cli-ban-");

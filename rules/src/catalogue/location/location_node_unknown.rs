@@ -67,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cluster.nodes() else {
         return;
     };
+
     let mut suggestions = SuggestionBudget::new();
     for location in cluster.cib.locations() {
         let id = location.id();
@@ -74,11 +75,13 @@ fn check(cx: &mut Context<'_>) {
         if facts::left_by(id).is_some() {
             continue;
         }
+
         let named = location
             .node
             .iter()
             .map(|name| (name, "Pacemaker ignores the constraint"));
         let expressions = location.rules.iter().flat_map(Conditions::node_expressions);
+
         let compared = expressions
             .filter_map(compared_name)
             .map(|name| (name, "the comparison is the same on every node"));
@@ -86,6 +89,7 @@ fn check(cx: &mut Context<'_>) {
             if cluster.node(name.as_str()).is_some() {
                 continue;
             }
+
             let meant = suggestions.find(|| {
                 let similar = || suggest_name(name.as_str(), nodes.iter().map(|it| &*it.name));
                 let same = same_host(nodes, name.as_str());

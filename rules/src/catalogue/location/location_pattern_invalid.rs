@@ -60,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(why) = pattern_refusal(pattern.as_str()) else {
             continue;
         };
+
         let id = location.id();
         let message = format!(
             "the pattern {} of the location constraint {} is invalid ({why}): Pacemaker ignores the constraint",

@@ -60,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
         let PatternMatch::None(inner) = cluster.match_pattern(pattern.as_str()) else {
             continue;
         };
+
         let id = location.id();
         let message = format!(
             "the pattern {} of the location constraint {} matches no resource: it has no effect",

@@ -62,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some(role), false) = (&location.role, location.rules.is_empty()) else {
             continue;
         };
+
         let read = |text: &str| {
             Role::read(text)
                 .ok()
@@ -75,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
         if meant.is_none() || location.rules.iter().all(|rule| in_rule(rule) == meant) {
             continue;
         }
+
         let id = location.id();
         let message = format!(
             "the location constraint {} has a rule: Pacemaker ignores the role {} of the constraint",

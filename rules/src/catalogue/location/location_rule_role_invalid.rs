@@ -68,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
             if Role::read(role.as_str()).is_ok() {
                 continue;
             }
+
             let id = location.id();
             let message = format!(
                 "the role {} in a rule of the location constraint {} is invalid: Pacemaker ignores the rule",

@@ -55,6 +55,7 @@ fn check(cx: &mut Context<'_>) {
             if has || rule.id_ref.is_some() {
                 continue;
             }
+
             let id = location.id();
             let message = format!(
                 "a rule of the location constraint {} has no score: it has no effect",

@@ -58,6 +58,7 @@ fn check(cx: &mut Context<'_>) {
     if cluster.is_symmetric() == Some(false) {
         return;
     }
+
     let mut first: HashMap<&str, &Location<'_>> = HashMap::new();
     let mut reported = HashSet::new();
     for location in cluster.cib.locations() {
@@ -66,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let resource = cluster.resource(name.as_str());
         let is_one = resource.is_some_and(|resource| {
             matches!(
@@ -76,11 +78,13 @@ fn check(cx: &mut Context<'_>) {
         if score.get() != Ok(Score::INFINITY) || !is_one {
             continue;
         }
+
         let first = *first.entry(name.as_str()).or_insert(location);
         let is_same = |other: &Attr<'_>| other.as_str().eq_ignore_ascii_case(node.as_str());
         if first.node.as_ref().is_none_or(is_same) || !reported.insert(name.as_str()) {
             continue;
         }
+
         let message = format!(
             "the resource {} prefers both {} and {} with INFINITY: the choice is not predictable",
             quote_value(name.as_str()),

@@ -76,10 +76,12 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     for location in cx.cluster.cib.locations() {
         let [first, second, ..] = &location.rules[..] else {
             continue;
         };
+
         let then = if upgrade.transforms(Version::new(4, 0, 0)) {
             "the upgrade splits it into constraints with new ids"
         } else {

@@ -88,10 +88,12 @@ fn check(cx: &mut Context<'_>) {
         if !misnamed.insert(attribute.used.as_str()) {
             continue;
         }
+
         let message = format!(
             "a location rule uses the node attribute {used}, which nothing sets: {} sets {set}",
             quote_value(setter.id())
         );
+
         let mut edits = cluster.edits();
         for other in all
             .iter()
@@ -99,6 +101,7 @@ fn check(cx: &mut Context<'_>) {
         {
             edits.set(other.used, &attribute.set);
         }
+
         cx.report(
             Finding::new(
                 Subject::new("primitive", setter.id()),
@@ -114,6 +117,7 @@ fn check(cx: &mut Context<'_>) {
             )),
         );
     }
+
     for location in cluster.cib.locations() {
         for rule in &location.rules {
             let rule = cluster.resolved_rule(rule);
@@ -194,6 +198,7 @@ fn finding(cluster: &Cluster<'_>, location: &Location<'_>, attribute: &Attr<'_>)
         return Finding::new(subject, attribute.span(), message)
             .help("run a clone of `ocf:linbit:drbd-attr`, or remove the rule");
     }
+
     let message = format!(
         "the location constraint {} keeps {what} off all nodes: no node has the attribute {}",
         quote_value(id),

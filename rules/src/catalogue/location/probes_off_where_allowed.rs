@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
         .filter(|it| has_discovery(it, "exclusive"))
         .filter_map(resource_and_node)
         .collect();
+
     for location in cluster.cib.locations() {
         let Some(discovery) = &location.resource_discovery else {
             continue;
@@ -70,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some(name), Some(node)) = (&location.rsc, &location.node) else {
             continue;
         };
+
         // If several constraints cover the node, `exclusive` takes precedence.
         let is_outdone =
             resource_and_node(location).is_some_and(|place| exclusive.contains(&place));
@@ -82,6 +84,7 @@ fn check(cx: &mut Context<'_>) {
         ) else {
             continue;
         };
+
         let first = meant.resources().first();
         let primitive = first.and_then(|resource| cluster.first_primitive(resource));
         let Some(placement) = primitive.map(|of| cluster.placement(of, node)) else {
@@ -90,6 +93,7 @@ fn check(cx: &mut Context<'_>) {
         if placement.is_allowed() != Some(true) {
             continue;
         }
+
         let id = location.id();
         let message = format!(
             "the resource {} may run on {}, but is never probed there: it can run twice",

@@ -68,10 +68,12 @@ fn check(cx: &mut Context<'_>) {
     let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
+
     let configuration = cluster.cib.configuration.as_ref();
     let Some(section) = configuration.and_then(|it| it.constraints.as_ref()) else {
         return;
     };
+
     for advice in recommendations.constraints(ConstraintKind::Location) {
         let row = advice.row;
         let whose: Vec<_> = row
@@ -82,6 +84,7 @@ fn check(cx: &mut Context<'_>) {
         if whose.is_empty() && !row.rsc.is_empty() {
             continue;
         }
+
         let names: HashSet<_> = whose
             .iter()
             .flat_map(|it| [it.id(), cluster.outermost(it).id()])

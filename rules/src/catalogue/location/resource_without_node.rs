@@ -65,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
         if rules.any(|rule| has_always_true_pair(cluster, rule)) {
             continue;
         }
+
         let resource = stranded.resource;
         let kind = resource.kind();
         let id = quote_value(resource.id());
@@ -73,9 +74,11 @@ fn check(cx: &mut Context<'_>) {
             resource.span(),
             format!("no node may run the {kind} {id}: it stays stopped"),
         );
+
         for location in &stranded.reasons {
             finding = finding.related(location.place.tag, "excludes a node");
         }
+
         let mut ids = stranded
             .reasons
             .iter()
@@ -87,6 +90,7 @@ fn check(cx: &mut Context<'_>) {
             );
             continue;
         }
+
         let asymmetric = cluster.option("symmetric-cluster");
         let asymmetric = asymmetric.filter(|_| cluster.is_symmetric() == Some(false));
         // With several bans or nodes, the user must decide where the resource runs.

@@ -81,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(attribute) = &rule.score_attribute else {
                 continue;
             };
+
             let id = location.id();
             let mut lacking = None;
             let mut is_listed = false;
@@ -91,6 +92,7 @@ fn check(cx: &mut Context<'_>) {
                     lacking = lacking.or((holds && is_member).then_some(node));
                     continue;
                 };
+
                 is_listed = true;
                 let is_score = Score::read(setting.value.as_str()).is_ok();
                 let is_known = !setting.conditional && !setting.is_hidden();
@@ -99,6 +101,7 @@ fn check(cx: &mut Context<'_>) {
                     cx.report(invalid_score_finding(id, &node.name, value));
                 }
             }
+
             let bans = is_listed
                 && cluster.version < NO_BAN_SINCE
                 && !hides_node_attributes(cluster.parsed());

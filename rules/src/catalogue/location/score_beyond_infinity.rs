@@ -59,14 +59,17 @@ fn check(cx: &mut Context<'_>) {
         let own = rules.chain([location.score.as_ref()]).flatten();
         scores.extend(own.map(|score| ("rsc_location", location.id.as_ref(), score)));
     }
+
     for colocation in cib.colocations() {
         let own = colocation.score.iter();
         scores.extend(own.map(|score| ("rsc_colocation", colocation.id.as_ref(), score)));
     }
+
     let in_sets = cib
         .resource_sets()
         .filter_map(|set| Some((set, set.score.as_ref()?)));
     scores.extend(in_sets.map(|(set, score)| ("resource_set", set.id.as_ref(), score)));
+
     for (kind, id, score) in scores {
         let number = Integer::read(score.as_str()).unwrap_or_default();
         let largest = i64::from(Score::INFINITY.number());

@@ -60,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
         let name = cluster.resolved(entry.service)?.agent_name();
         name.split('@').next().map(str::to_owned)
     };
+
     let mut nodes_by_agent: HashMap<_, HashSet<&str>> = HashMap::default();
     for entry in &confined {
         nodes_by_agent
@@ -67,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
             .or_default()
             .insert(&entry.node.name);
     }
+
     let mut reported = HashSet::default();
     for entry in &confined {
         // Several nodes each have their own instance of this service.

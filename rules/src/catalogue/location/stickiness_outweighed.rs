@@ -89,6 +89,7 @@ fn check(cx: &mut Context<'_>) {
     });
     let mut preferences: Vec<_> = preferences.collect();
     preferences.sort_by_key(|(node, ..)| *node);
+
     for for_node in preferences.chunk_by(|one, other| one.0 == other.0) {
         let Some(drill) = drill(cx) else { return };
         let moves = harms(
@@ -96,6 +97,7 @@ fn check(cx: &mut Context<'_>) {
             &Event::NodeReturns(for_node[0].0),
             HarmKind::MovesAgain,
         );
+
         for (node, id, score, resource) in for_node {
             if moves
                 .iter()

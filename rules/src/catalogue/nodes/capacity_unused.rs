@@ -61,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
     if cluster.counts_utilization() != Some(true) || !cluster.knows_resources() {
         return;
     }
+
     let primitives = cluster.primitives().iter();
     let mut known: HashSet<&str> = primitives
         .flat_map(|primitive| cluster.demands(primitive))
@@ -73,12 +74,14 @@ fn check(cx: &mut Context<'_>) {
     if !known.is_subset(&offered) {
         return;
     }
+
     for node in nodes {
         for capacity in cluster.capacities(node) {
             // Each name is reported once.
             if !known.insert(capacity.name) {
                 continue;
             }
+
             let message = format!(
                 "the node {} has the capacity {}, but no resource needs it",
                 quote_value(&node.name),

@@ -76,19 +76,23 @@ fn check(cx: &mut Context<'_>) {
     if cluster.uses_node_health() != Some(true) || cluster.version < READ_SINCE {
         return;
     }
+
     for resource in cluster.resources() {
         let Some(primitive) = cluster.resolved(resource) else {
             continue;
         };
+
         let agent = primitive.agent().map_or("", |agent| agent.as_str());
         if !is_health_agent(agent) || primitive.provider() != Some("pacemaker") {
             continue;
         }
+
         let outermost = cluster.outermost(resource);
         let allows = cluster.meta_of(&outermost, "allow-unhealthy-nodes");
         if allows.is_some_and(|it| it.conditional || Boolean::read(it.value.as_str()) == Ok(true)) {
             continue;
         }
+
         let message = format!(
             "the health agent {} does not run on unhealthy nodes: Pacemaker does not notice when a node recovers",
             quote_value(primitive.id())

@@ -103,6 +103,7 @@ fn check(cx: &mut Context<'_>) {
     if hosts.is_empty() {
         return;
     }
+
     let mut of_reset = Copies::default();
     let mut copies = Copies::default();
     if cluster.uses_sbd(hosts) {
@@ -113,6 +114,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.volume_groups().is_empty() {
         add_lvm(hosts, &mut copies);
     }
+
     let managed = cluster.managed_units();
     for unit in hosts
         .units
@@ -129,6 +131,7 @@ fn check(cx: &mut Context<'_>) {
             }
         }
     }
+
     for finding in differences(of_reset) {
         cx.report(finding);
     }
@@ -143,6 +146,7 @@ fn differences(copies: Copies) -> Vec<Finding> {
         let Some(((value, (file, span)), others)) = all.split_first() else {
             continue;
         };
+
         if let Some((_, location)) = others.iter().find(|it| it.0 != *value) {
             let finding = Finding::on_host(
                 &name.replace('`', ""),
@@ -197,6 +201,7 @@ fn add_sbd_reset(hosts: &HostFiles<'_>, copies: &mut Copies) {
             at(config.value("SBD_PACEMAKER")),
         );
     }
+
     for header in &hosts.sbd_headers {
         for (name, time) in [
             ("the watchdog timeout", header.watchdog),
@@ -234,6 +239,7 @@ fn add_drbd(hosts: &HostFiles<'_>, copies: &mut Copies) {
                 copies.add(format!("`{keyword}` of {of}"), value, location);
             }
         }
+
         for (host, address) in resource.section.addresses() {
             copies.add(
                 format!("the address of {} in {of}", quote_value(host)),
@@ -241,6 +247,7 @@ fn add_drbd(hosts: &HostFiles<'_>, copies: &mut Copies) {
                 (resource.file, address.span),
             );
         }
+
         let volumes = resource.section.volumes();
         let minors: BTreeMap<_, _> = volumes.iter().filter_map(|it| it.minor).collect();
         if let Some(first) = minors.values().next() {

@@ -99,12 +99,14 @@ fn other_settings(cx: &Context<'_>) -> Vec<Finding> {
             found.push(Finding::for_host_error(conf.file, &error));
         }
     }
+
     for conf in &hosts.drbd {
         let doubts = conf.release_dependent_settings().into_iter();
         found.extend(
             doubts.map(|it| Finding::for_host_error(conf.file, &it).severity(Severity::Info)),
         );
     }
+
     found.extend(drbd_conflicts(cx));
     if !cluster.volume_groups().is_empty() {
         for conf in hosts.lvm.iter().chain(&hosts.lvm_local) {
@@ -117,6 +119,7 @@ fn other_settings(cx: &Context<'_>) -> Vec<Finding> {
     }
     let managed = cluster.managed_units();
     let names = managed.keys().map(String::as_str).chain(CLUSTER_UNITS);
+
     let units = names.flat_map(|name| hosts.units_named(name));
     for unit in units.filter(|it| !it.name.contains(".mount") && !it.name.contains(".socket")) {
         for file in &unit.files {
@@ -139,6 +142,7 @@ fn drbd_conflicts(cx: &Context<'_>) -> Vec<Finding> {
         let Some(hosts) = resource.section.hosts() else {
             continue;
         };
+
         let mut hosts: Vec<_> = hosts.iter().map(|it| it.text).collect();
         hosts.sort_unstable();
         let minors = resource
@@ -152,6 +156,7 @@ fn drbd_conflicts(cx: &Context<'_>) -> Vec<Finding> {
             .addresses()
             .chain(resource.section.disks())
             .map(|(host, word)| (vec![host], word.text.to_owned(), word));
+
         for (hosts, thing, word) in minors.chain(addresses).filter(|it| !it.2.is_unknown()) {
             let key = (resource.host, hosts, thing.clone());
             let (other, file, span) =

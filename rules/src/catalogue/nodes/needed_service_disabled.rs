@@ -71,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
             by_host.entry(state.host).or_default().insert(name, state);
         }
     }
+
     let mut found = Vec::new();
     for states in by_host.values() {
         let managed = cx.cluster.managed_units();

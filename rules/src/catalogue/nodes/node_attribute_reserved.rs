@@ -68,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
             if known.is_idle(value.as_str()) {
                 continue;
             }
+
             let message = format!(
                 "the node {} has the reserved attribute {}: {}",
                 quote_value(name),

@@ -53,6 +53,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     for node in cx.cluster.cib.nodes() {
         let name = node.uname.as_ref().map_or("", |name| name.as_str());
         let pairs = node.instance_attributes.iter().flat_map(|set| &set.pairs);

@@ -53,6 +53,7 @@ fn check(cx: &mut Context<'_>) {
         if setting.conditional || Boolean::read(setting.value.as_str()) == Ok(true) {
             continue;
         }
+
         let why = match node.kind {
             NodeKind::Member => "Pacemaker always probes cluster nodes",
             NodeKind::Remote if cluster.fencing_enabled() == Some(false) => {

@@ -43,12 +43,14 @@ fn check(cx: &mut Context<'_>) {
             known.insert(id.as_str(), node);
             continue;
         };
+
         let name = |node: &cib_model::cib::Node<'_>| {
             node.uname.as_ref().map_or("", Attr::as_str).to_owned()
         };
         if name(first).eq_ignore_ascii_case(&name(node)) {
             continue;
         }
+
         let message = format!(
             "the node {} has the id {}, which belongs to {}: Pacemaker confuses the two nodes",
             quote_value(&name(node)),

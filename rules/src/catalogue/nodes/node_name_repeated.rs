@@ -59,6 +59,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(first) = known.insert(lowercase_name(name.as_str()), name) else {
             continue;
         };
+
         let same = if first.as_str() == name.as_str() {
             String::new()
         } else {

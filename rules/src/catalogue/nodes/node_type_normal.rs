@@ -65,10 +65,12 @@ fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade.filter(|upgrade| upgrade.reaches(RELEASE)) else {
         return;
     };
+
     for node in cx.cluster.cib.nodes() {
         let Some(kind) = node.kind.as_ref().filter(|kind| kind.as_str() == "normal") else {
             continue;
         };
+
         let name = node.uname.as_ref().map_or("", |name| name.as_str());
         let mut edits = cx.cluster.edits();
         edits.set(kind, "member");

@@ -56,10 +56,12 @@ fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade.filter(|upgrade| upgrade.reaches(DEPRECATED)) else {
         return;
     };
+
     for node in cx.cluster.cib.nodes() {
         let Some(kind) = node.kind.as_ref().filter(|kind| kind.as_str() == "ping") else {
             continue;
         };
+
         let name = node.uname.as_ref().map_or("", |name| name.as_str());
         let shown = quote_value(name);
         let (severity, message) = if upgrade.transforms(SCHEMA) {

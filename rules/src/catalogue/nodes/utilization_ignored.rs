@@ -67,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     // Skip sets whose values are all masked: such a file does not reveal whether the nodes have utilization.
     let is_known = |held: &ScopedSet<'_>| {
         let mut values = held.set.pairs.iter().map(|pair| &pair.value);
@@ -80,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(first) = all.first() else {
         return;
     };
+
     let sets = match all.len() {
         1 => "a utilization set has".to_owned(),
         number => format!("{number} utilization sets have"),

@@ -72,11 +72,13 @@ fn check(cx: &mut Context<'_>) {
             let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
                 continue;
             };
+
             let text = value.as_str();
             let is_hidden = text.len() >= 4 && text.bytes().all(|byte| byte == b'*');
             if is_hidden || (Amount::is_literal(text) && !text.contains('-')) {
                 continue;
             }
+
             let (effect, severity) = describe_effect(text, version);
             // Mask the value if it is referenced: the referring pair may have the name of a secret.
             let is_taken = pair

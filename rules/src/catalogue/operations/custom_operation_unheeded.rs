@@ -77,6 +77,7 @@ fn finding<'c>(
     {
         return None;
     }
+
     let message = format!(
         "failures of the operation {} of {} are ignored in Pacemaker 3.0 and later",
         quote_value(name.as_str()),

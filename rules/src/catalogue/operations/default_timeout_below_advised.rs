@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
     let Some((default, setting)) = cluster.default_timeout() else {
         return;
     };
+
     let mut templates = HashSet::new();
     let mut findings = Vec::new();
     let mut longest = default;
@@ -76,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let short = actions_needing_more_time(cluster, resource, agent, default);
         // Report a mistake in a template only once.
         let template = primitive
@@ -89,6 +91,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let asked: Vec<_> = short
             .iter()
             .map(|(action, advised)| format!("{advised} for {action}"))
@@ -122,6 +125,7 @@ fn check(cx: &mut Context<'_>) {
         }
         findings.push(finding);
     }
+
     // Suggest the same default in all findings, long enough for every resource.
     for finding in findings {
         let timeout = longest.to_string();
@@ -154,6 +158,7 @@ fn actions_needing_more_time(
     if primitive.is_some_and(|it| it.class() == "stonith") {
         return Vec::new();
     }
+
     let operations = primitive
         .map(|it| cluster.operations(it))
         .unwrap_or_default();
@@ -172,6 +177,7 @@ fn actions_needing_more_time(
         ("migrate_to", migrates),
         ("migrate_from", migrates),
     ];
+
     let mut short = Vec::new();
     for (action, happens) in actions {
         let mut written = operations.iter().filter(|it| it.action() == action);
@@ -179,6 +185,7 @@ fn actions_needing_more_time(
         if !happens || (written.clone().next().is_some() && written.all(|it| says(it))) {
             continue;
         }
+
         let advised = agent.advised_timeout(action, None, None);
         short.extend(
             advised

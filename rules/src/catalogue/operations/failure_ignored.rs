@@ -70,11 +70,13 @@ fn check(cx: &mut Context<'_>) {
     let ignores = |value: &OperationValue<'_>| {
         facts::on_fail_value(value.text).is_some_and(|value| value.name == "ignore")
     };
+
     for (primitive, operation, value) in cluster.operations_with("on-fail") {
         // A fence device can be used whether it runs or not.
         if !ignores(&value) || primitive.class() == "stonith" || operation.is_off() {
             continue;
         }
+
         let is_stop = operation.action() == "stop";
         let watches_node = operation.action() == "monitor"
             && primitive.is_agent("ocf", Some("pacemaker"), "remote");
@@ -112,6 +114,7 @@ fn check(cx: &mut Context<'_>) {
             finding.not_core()
         });
     }
+
     if let Some(value) = cluster.operation_default("on-fail").filter(ignores) {
         let message = "failures of all operations are ignored: after a failed stop, a resource may \
                        start elsewhere while it still runs";

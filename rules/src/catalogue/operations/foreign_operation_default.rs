@@ -60,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
         if !matches!(held.holder, Scope::OpDefaults) || held.kind != SetKind::Meta {
             continue;
         }
+
         for pair in &held.set.pairs {
             let Some(name) = &pair.name else { continue };
             let word = name.as_str();

@@ -61,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let message = format!(
             "a monitor of {} is disabled: Pacemaker notices failures late or not at all",
             quote_value(primitive.id())

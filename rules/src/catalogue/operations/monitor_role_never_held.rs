@@ -62,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         if operation.action() != "monitor" || operation.period() == Duration::ZERO {
             continue;
         }
+
         let key = std::ptr::from_ref(operation);
         let entry = never.entry(key).or_insert_with(|| {
             order.push(key);
@@ -75,10 +76,12 @@ fn check(cx: &mut Context<'_>) {
             *entry = None;
         }
     }
+
     let places: Vec<_> = order
         .iter()
         .filter_map(|key| never.get(key)?.as_ref())
         .collect();
+
     // Several such monitors of one resource are reported once.
     for places in places.chunk_by(|one, other| std::ptr::eq(one.primitive, other.primitive)) {
         if let [first, others @ ..] = places {
@@ -122,6 +125,7 @@ fn finding(first: &RoleMonitor<'_, '_>, others: &[&RoleMonitor<'_, '_>]) -> Find
         role.map_or(String::new(), |role| quote_value(role.as_str()))
     );
     let span = role.map_or(first.operation.place.tag, Attr::span);
+
     let mut finding = Finding::for_operation(first.operation, span, message)
         .help("remove `role`, or write a role that the resource has");
     for other in others {

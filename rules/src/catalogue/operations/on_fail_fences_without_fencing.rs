@@ -60,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
     if cluster.fencing_enabled() != Some(false) {
         return;
     }
+
     let option = cluster.option("fencing-enabled");
     let complain = |subject, value: OperationValue<'_>| {
         let message =
@@ -72,11 +73,13 @@ fn check(cx: &mut Context<'_>) {
         }
     };
     let fences = |value: &OperationValue<'_>| value.text.eq_ignore_ascii_case("fence");
+
     for (_, operation, value) in cluster.operations_with("on-fail") {
         if fences(&value) {
             cx.report(complain(Subject::new("op", operation.id()), value));
         }
     }
+
     if let Some(value) = cluster.operation_default("on-fail").filter(fences) {
         cx.report(complain(Subject::new("op_defaults", "on-fail"), value));
     }

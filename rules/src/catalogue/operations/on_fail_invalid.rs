@@ -64,6 +64,7 @@ fn check(cx: &mut Context<'_>) {
         if held.kind != SetKind::Meta || !held.holder.is_operation() {
             continue;
         }
+
         for pair in held
             .set
             .pairs
@@ -75,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
             if facts::on_fail_value(text).is_some() || text == "#default" {
                 continue;
             }
+
             let message = format!(
                 "the `on-fail` {} of {} is invalid: Pacemaker uses the default",
                 quote_value(text),

@@ -65,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(value) = facts::on_fail_value(on_fail.text) else {
             continue;
         };
+
         let action = operation.action();
         let why = if value.is_refused_for(action) {
             ""
@@ -86,6 +87,7 @@ fn check(cx: &mut Context<'_>) {
                 .help("remove `on-fail`, or write a value that is allowed for the operation"),
         );
     }
+
     let default = cluster.operation_default("on-fail");
     if let Some(value) = default.filter(|it| it.text.eq_ignore_ascii_case("demote")) {
         let message = "`on-fail=demote` in the operation defaults has no effect on most operations";

@@ -65,6 +65,7 @@ fn finding<'c>(
     if operation.period() == Duration::ZERO || action.is_none_or(|action| action.recurs) {
         return None;
     }
+
     let message = format!(
         "the operation {} of {} cannot recur: Pacemaker ignores it and its timeout",
         quote_value(operation.action()),

@@ -94,6 +94,7 @@ impl<'v, 'c> FrequentMonitor<'v, 'c> {
         if agent.class() == "stonith" || !repeats || operation.is_off() {
             return None;
         }
+
         let depth = cluster.monitor_depth(operation);
         let advised = agent.advised_interval(operation.for_role(), depth);
         // Guides often use a slightly shorter interval, which is not known to cause problems.

@@ -81,6 +81,7 @@ fn finding<'c>(
     if facts::action(name.as_str()).is_some() || name.as_str() == "migrate" {
         return None;
     }
+
     let known = facts::actions().iter().map(|action| action.name);
     let meant = suggest(name.as_str(), known)?;
     let consequence = if meant == "monitor" && cluster.recurring_monitor(primitive).is_none() {

@@ -75,6 +75,7 @@ fn finding<'c>(
     let (Some(agent), Some(name)) = (primitive.known_agent(), &operation.name) else {
         return None;
     };
+
     let action = name.as_str();
     let repeats = operation.period() > Duration::ZERO;
     // Tools copy operations from the metadata, and those without an interval are harmless.
@@ -82,11 +83,13 @@ fn finding<'c>(
     if UNIVERSAL_ACTIONS.contains(&action) || agent.can(action) || operation.is_off() || is_idle() {
         return None;
     }
+
     // Another rule reports misspelt names.
     let known = facts::actions().iter().map(|known| known.name);
     if facts::action(action).is_none() && suggest(action, known).is_some() {
         return None;
     }
+
     let counts = cluster.version < Version::new(3, 0, 0);
     let (severity, consequence) = match (repeats, counts) {
         (true, true) => (Severity::Warning, "the resource restarts again and again"),

@@ -75,6 +75,7 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     let cluster = cx.cluster;
     let by_id = LazyCell::new(|| {
         let mut by_id = HashMap::new();
@@ -85,6 +86,7 @@ fn check(cx: &mut Context<'_>) {
         }
         by_id
     });
+
     for held in cluster.scoped_sets() {
         let Scope::Operation(operation) = held.holder else {
             continue;
@@ -92,14 +94,17 @@ fn check(cx: &mut Context<'_>) {
         if held.kind != SetKind::Instance {
             continue;
         }
+
         let reference = held.set.id_ref.as_ref();
         let shared = reference.and_then(|id| by_id.get(id.as_str()));
         cx.report_if(shared.and_then(|shared| check_shared_set(held, shared, upgrade)));
+
         for pair in &held.set.pairs {
             let name = pair.name.as_ref().map_or("", Attr::as_str);
             if !facts::was_operation_option(name) {
                 continue;
             }
+
             let (severity, then) = if upgrade.transforms(Version::new(3, 0, 0)) {
                 (Severity::Info, "the upgrade makes it a meta-attribute")
             } else {
@@ -183,6 +188,7 @@ fn move_to_meta_fix(
     if !counts || !set.rules.is_empty() || pair.value.is_none() {
         return None;
     }
+
     let id = operation.id.as_ref().map_or("op", Attr::as_str);
     let meta = AttributeSet {
         id: Some(Attr::new(

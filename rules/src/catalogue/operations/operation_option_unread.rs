@@ -67,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
         if !held.holder.is_operation() {
             continue;
         }
+
         if held.kind == SetKind::Instance {
             for pair in &held.set.pairs {
                 cx.report_if(check_agent_parameter(cluster, held, pair));
@@ -75,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
         if held.kind != SetKind::Meta {
             continue;
         }
+
         for pair in &held.set.pairs {
             let Some(name) = &pair.name else { continue };
             let word = name.as_str();
@@ -83,6 +85,7 @@ fn check(cx: &mut Context<'_>) {
                 let Some(unset) = option.unset.filter(|_| option.only_attribute) else {
                     continue;
                 };
+
                 let message = format!(
                     "{} of {whose} has no effect as a meta-attribute: {unset}",
                     quote_value(word)
@@ -122,6 +125,7 @@ fn check_agent_parameter(
     let Scope::Operation(operation) = held.holder else {
         return None;
     };
+
     let word = pair.name.as_ref()?.as_str();
     let (meant, unset) = suggest_option(word).filter(|(meant, _)| *meant != word)?;
     let mut users = cluster.operations_of_all();
@@ -134,6 +138,7 @@ fn check_agent_parameter(
     if !readings.all(|reads| reads == Some(false) || (is_hyphen && reads.is_none())) {
         return None;
     }
+
     let message = format!(
         "{} of {} is only passed to the agent: {unset}",
         quote_value(word),

@@ -77,10 +77,12 @@ fn check(cx: &mut Context<'_>) {
             let key = (operation.period(), operation.action());
             groups.entry(key).or_default().push(operation);
         }
+
         for ((interval, action), group) in groups {
             let (Some(last), [first, _, ..]) = (group.last(), group.as_slice()) else {
                 continue;
             };
+
             if reported.insert(std::ptr::from_ref(*last)) {
                 let finding = finding(primitive, interval, action, first, last);
                 let others = group.iter().filter(|it| !std::ptr::eq(**it, *last));
@@ -119,6 +121,7 @@ fn finding(
             .severity(Severity::Info)
             .help(format!("keep only one {} operation", quote_value(action)));
     }
+
     let message = format!(
         "the resource {id} has two operations {} every {interval}: Pacemaker ignores both",
         quote_value(action)

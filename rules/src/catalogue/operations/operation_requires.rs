@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade.filter(released) else {
         return;
     };
+
     let cluster = cx.cluster;
     for (holder, operation) in cluster.cib.scoped_operations() {
         let place = OperationWithRequires {
@@ -83,11 +84,13 @@ fn check(cx: &mut Context<'_>) {
             .meta_attributes
             .iter()
             .chain(&operation.instance_attributes);
+
         for pair in sets.flat_map(|set| &set.pairs) {
             let name = pair.name.as_ref();
             let Some(name) = name.filter(|name| name.as_str() == "requires") else {
                 continue;
             };
+
             let finding = place.finding(name.span());
             let id = pair.id.as_ref();
             let referred = id.is_some_and(|id| cluster.refers_to(id.as_str()));
@@ -95,6 +98,7 @@ fn check(cx: &mut Context<'_>) {
                 cx.report(finding);
                 continue;
             };
+
             let mut edits = cluster.edits();
             edits.remove(pair.place);
             cx.report(finding.fix(place.fix(cluster, value.as_str(), edits)));

@@ -62,6 +62,7 @@ fn finding<'c>(
     if action.is_none_or(|action| action.recurs) {
         return None;
     }
+
     let message = format!(
         "the `role` of the operation {} of {} has no effect: it applies only to recurring monitors",
         quote_value(operation.action()),

@@ -72,6 +72,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report(finding);
         }
     }
+
     for name in TIME_OPTIONS {
         let value = cluster.operation_default(name);
         let of = || "the operation defaults".to_owned();
@@ -105,6 +106,7 @@ fn findings<'c>(cluster: &Cluster<'c>, operation: &'c Operation<'c>) -> Vec<Find
                 .help(HELP),
         );
     }
+
     for name in TIME_OPTIONS {
         let value = cluster.operation_value(operation, name);
         let of = || quote_value(operation.id());
@@ -132,6 +134,7 @@ fn time_problem(
     if time.is_ok() && !is_none {
         return None;
     }
+
     let then = match name {
         // Tested with `crm_simulate`: 2.1.5 passes 0 through, and later releases use the default.
         "timeout" if is_none => "depending on the release, it means no limit or the default of 20s",

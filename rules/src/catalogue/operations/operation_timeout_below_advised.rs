@@ -156,9 +156,11 @@ fn finding(all: &[ShortTimeout<'_, '_>]) -> Option<Finding> {
     if !first.is_far_below() {
         finding = finding.severity(Severity::Info);
     }
+
     for other in others() {
         finding = finding.related(other.span, format!("at least {}", other.advice()));
     }
+
     for short in all {
         let advised = short.advised.to_string();
         finding = finding.fix_by(Change::operation(short.operation, "timeout", advised));

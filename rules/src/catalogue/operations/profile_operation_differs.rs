@@ -78,11 +78,13 @@ fn check(cx: &mut Context<'_>) {
     let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
+
     for advice in recommendations.for_topic(Topic::Operation) {
         for resource in recommendations.resources(advice.selector) {
             let Some(primitive) = cluster.resolved(&resource) else {
                 continue;
             };
+
             for operation in cluster.operations(primitive) {
                 let Some(name) = &operation.name else {
                     continue;
@@ -90,6 +92,7 @@ fn check(cx: &mut Context<'_>) {
                 if name.as_str() != advice.row.name || should_skip(operation, advice.row.field) {
                     continue;
                 }
+
                 let subject = Subject::new("op", operation.id());
                 let of = format!(
                     "{} of {}",
@@ -110,6 +113,7 @@ fn check(cx: &mut Context<'_>) {
                 let Some((value, span)) = effective_value(cluster, operation, field) else {
                     continue;
                 };
+
                 if !advice.is_met_by(value) {
                     let description = format!("the {} of {of}", field.name());
                     let finding = advice.violation_finding(subject, &description, value, span);
@@ -148,6 +152,7 @@ fn effective_value<'c>(
     if let Some(timeout) = &operation.timeout {
         return Some((timeout.as_str(), timeout.span()));
     }
+
     let id = operation.id.as_ref();
     let place = id.map_or(operation.place.tag, Attr::span);
     match cluster.default_operation_meta("timeout") {

@@ -54,6 +54,7 @@ fn check(cx: &mut Context<'_>) {
             && operation.action() == "monitor"
             && operation.period() > Duration::ZERO
     });
+
     for (primitive, operation) in stray_searches {
         let Some(role) = &operation.role else {
             continue;
@@ -61,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         if !is_anonymous(cluster, primitive) {
             continue;
         }
+
         let message = format!(
             "the resource {} is in an anonymous clone: its monitor for the role Stopped never runs",
             quote_value(primitive.id())

@@ -68,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report(finding);
         }
     }
+
     if let Some(value) = cluster.operation_default("timeout") {
         let what = || {
             (
@@ -77,6 +78,7 @@ fn check(cx: &mut Context<'_>) {
         };
         cx.report_if(finding(value.text, value.span, SUSPICIOUS, what));
     }
+
     for setting in OPTIONS.iter().filter_map(|name| cluster.option(name)) {
         let what = || {
             (
@@ -135,6 +137,7 @@ fn finding(
     if seconds < minimum || !seconds.is_multiple_of(1000) || is_hours {
         return None;
     }
+
     let (subject, what) = what();
     let length = match seconds / HOUR {
         0 | 1 => format!("{} minutes", seconds / 60),

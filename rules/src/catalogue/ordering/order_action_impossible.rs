@@ -57,6 +57,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(orderings) = orderings else {
             continue;
         };
+
         let written = orderings.iter().filter(|ordering| !ordering.is_inverse);
         let cluster = cx.cluster;
         let never = |ordered: &&OrderedAction<'_, '_>| {

@@ -68,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((first, then)) = ordering.pair() else {
             continue;
         };
+
         let key = (
             (first.resource.id(), first.action),
             (then.resource.id(), then.action),

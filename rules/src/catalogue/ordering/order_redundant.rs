@@ -68,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((reason, place)) = reasons.and_then(|reasons| reasons.into_iter().next()) else {
             continue;
         };
+
         let id = order.id.as_ref();
         let name = id.map_or("", Attr::as_str);
         let message = format!(
@@ -104,6 +105,7 @@ fn redundancy_reason(
         let reason = format!("{} always {does} before it {waits}", name(first));
         return natural.then(|| (reason, first.resource.span()));
     }
+
     let group = cluster.group_order(first.resource, then.resource)?;
     let follows = matches!((first.action, then.action), (Start, Start));
     let reason = format!(

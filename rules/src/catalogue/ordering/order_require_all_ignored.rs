@@ -82,6 +82,7 @@ fn check_order(cx: &Context<'_>, order: &Order<'_>) -> Option<Finding> {
     if is_counted || cx.cluster.is_instance(resource) {
         return None;
     }
+
     let id = order.id();
     let message = format!(
         "`require-all` of the order constraint {} has no effect: {} is not a clone",

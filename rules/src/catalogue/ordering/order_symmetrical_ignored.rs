@@ -61,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
         if order.binding() != OrderKind::Serialize {
             continue;
         }
+
         let id = order.id();
         let message = format!(
             "`symmetrical` of the order constraint {} has no effect with `kind=\"Serialize\"`",

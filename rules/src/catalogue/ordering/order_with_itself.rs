@@ -56,6 +56,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((first, then)) = ordering.with_itself() else {
             continue;
         };
+
         let name = quote_value(then.resource.id());
         let message = format!(
             "the order constraint {} puts {name} before itself: the scheduler crashes",
@@ -64,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
         if told.last() == Some(&then.named) {
             continue;
         }
+
         told.push(then.named);
         let mut finding = Finding::new(
             Subject::new("rsc_order", order_id(ordering)),

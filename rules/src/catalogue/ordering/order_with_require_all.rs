@@ -67,10 +67,12 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     for order in cx.cluster.cib.orders() {
         let Some(require_all) = &order.require_all else {
             continue;
         };
+
         // Pacemaker reads `require-all` only for clones and bundles (`lib/pacemaker/pcmk_sched_ordering.c`).
         let first = order.first.as_ref();
         let first = first.and_then(|first| cx.cluster.resource(first.as_str()));
@@ -83,6 +85,7 @@ fn check(cx: &mut Context<'_>) {
         if first.is_some_and(|first| !has_instances(first)) {
             continue;
         }
+
         let id = order.id();
         let message = format!(
             "`require-all` of the order constraint {} is deprecated since Pacemaker 2.0",

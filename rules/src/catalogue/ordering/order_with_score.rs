@@ -59,10 +59,12 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     for order in cx.cluster.cib.orders() {
         let Some(score) = &order.score else {
             continue;
         };
+
         let kind = if score.get() == Ok(Score::ZERO) {
             "Optional"
         } else {

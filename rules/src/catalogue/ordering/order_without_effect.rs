@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
         if !orderings.as_ref().is_some_and(Vec::is_empty) {
             continue;
         }
+
         let set = cluster.resource_set(set);
         let names = set.references.iter().filter_map(|it| it.id.as_ref());
         let known: Vec<_> = names

@@ -80,6 +80,7 @@ fn finding(found: &OrderingLoop<'_, '_>) -> Finding {
         describe_loop(&found.steps)
     );
     let place = id.map_or(order.place.tag, Attr::span);
+
     let mut finding = Finding::new(Subject::new("rsc_order", name), place, message)
         .help("remove or reverse the order constraint that is wrong");
     for step in &found.steps {
@@ -128,6 +129,7 @@ fn describe_step(step: &OrderingStep<'_, '_>) -> String {
             quoted_id(then)
         );
     }
+
     let then = describe_action(then, waits);
     format!("{} before {then}", describe_action(first, does))
 }

@@ -74,6 +74,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
+
     for advice in recommendations.constraints(ConstraintKind::Order) {
         let all = |whose: &[&str]| -> Vec<ClusterResource<'_>> {
             whose
@@ -95,6 +96,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(first) = these.first().filter(|_| !others.is_empty()) else {
             continue;
         };
+
         let is_of = |attr: &Option<Attr<'_, _>>, ids: &HashSet<String>| {
             attr.as_ref()
                 .is_some_and(|id: &Attr<'_, cib_model::value::IdRef>| ids.contains(id.as_str()))

@@ -79,12 +79,14 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     let orderings = cluster.orderings();
     let right: HashSet<_> = orderings
         .iter()
         .filter_map(|it| ascs_ers_actions(cluster, it, OrderAction::Stop))
         .map(|(ascs, ers)| (ascs.resource.number(), ers.resource.number()))
         .collect();
+
     for ordering in &orderings {
         let Some((ascs, ers)) = ascs_ers_actions(cluster, ordering, OrderAction::Start) else {
             continue;
@@ -93,6 +95,7 @@ fn check(cx: &mut Context<'_>) {
         if right.contains(&(ascs.resource.number(), ers.resource.number())) {
             continue;
         }
+
         let id = ordering.order.id();
         let message = format!(
             "{} can stop before {} has read its locks: the order constraint {} must name the stop, not the start",

@@ -115,10 +115,12 @@ fn check(cx: &mut Context<'_>) {
             finding(cx, &need),
         ));
     }
+
     let (unordered, is_over_limit) = unordered_within_limit(cluster, &cx.needs());
     for unordered in unordered {
         cx.report(finding_by_kind(cluster, &unordered));
     }
+
     if is_over_limit {
         cx.skip(
             "more than 16 services, file systems, devices or addresses are colocated",
@@ -126,6 +128,7 @@ fn check(cx: &mut Context<'_>) {
         );
     }
     let mut reported = HashSet::default();
+
     let mut is_new = |need: &Need<'_, '_>| {
         reported.insert([need.dependent().id(), need.provider().id()].map(str::to_owned))
     };
@@ -140,6 +143,7 @@ fn check(cx: &mut Context<'_>) {
             format!("remove `symmetrical=false` from the order of {provider} and {dependent}");
         cx.report(dependencies::finding(need, but).help(help));
     }
+
     for need in analysis::unordered_mentions(cluster)
         .iter()
         .filter(|it| is_new(it))
@@ -221,6 +225,7 @@ fn finding<'c>(cx: &Context<'c>, need: &Need<'c, 'c>) -> Finding {
     if let Some(finding) = dependencies::never_promoted_finding(cluster, need) {
         return finding;
     }
+
     let ends = dependencies::constraint_ends(cluster, need);
     let [dependent, provider] = ends.map(|it| quote_value(it.id()));
     let action = if need.is_promoted { "promote" } else { "start" };
@@ -236,6 +241,7 @@ fn finding<'c>(cx: &Context<'c>, need: &Need<'c, 'c>) -> Finding {
             let Some(said) = said else {
                 return add_order(finding);
             };
+
             finding.primary.span = said.said;
             let finding = finding
                 .plural("resources can start before the resources that they need are promoted");
@@ -267,6 +273,7 @@ fn finding<'c>(cx: &Context<'c>, need: &Need<'c, 'c>) -> Finding {
                     "reverse the order: {action} {provider}, then start {dependent}"
                 ));
             };
+
             let help = format!(
                 "move {} before {} in the group {}",
                 quote_value(need.provider().id()),

@@ -79,11 +79,13 @@ fn check(cx: &mut Context<'_>) {
         let (Some(id), Some(_)) = (&order.id, orderings.peek()) else {
             continue;
         };
+
         let Some(drill) = drill(cx) else { return };
         let Some(running) = running.get_or_insert_with(|| placement_after(&drill, &Event::Now))
         else {
             return;
         };
+
         let first = orderings
             .flat_map(|it| &it.first)
             .flat_map(|it| cluster.primitives_within(it.resource));
@@ -97,6 +99,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((event, restarted)) = found else {
             continue;
         };
+
         let message = format!(
             "{}, Pacemaker restarts {} too: the stop order {} is mandatory",
             condition(&event),

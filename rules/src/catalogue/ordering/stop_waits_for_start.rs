@@ -52,6 +52,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((first, then)) = orderings.iter().find_map(stop_after_start) else {
             continue;
         };
+
         let id = order.id();
         let does = |ordered: OrderedAction<'_, '_>| {
             format!(

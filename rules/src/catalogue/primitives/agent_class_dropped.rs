@@ -79,6 +79,7 @@ fn finding(upgrade: Upgrade, subject: Subject, class: &Attr<'_>) -> Option<Findi
         let help = "switch to a systemd unit or an OCF agent before the upgrade";
         return Some(Finding::new(subject, class.span(), message).help(help));
     }
+
     let retired = facts::retired_agent_class(class.as_str())?;
     let (severity, message) = match upgrade.fate(retired)? {
         UpgradeEffect::Rewritten(_) => (

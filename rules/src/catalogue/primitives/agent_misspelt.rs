@@ -77,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
         };
         cx.report_if(finding);
     }
+
     let mut seen = HashSet::new();
     for primitive in cx.cluster.primitives() {
         let own = primitive.primitive.class.as_ref();

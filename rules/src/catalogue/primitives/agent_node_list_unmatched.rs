@@ -99,6 +99,7 @@ fn finding<'c>(
     if has_listed && limit.is_some_and(|it| it <= listed) {
         return None;
     }
+
     let is_allowed =
         |node| !has_listed || cluster.placement(primitive, node).is_allowed() == Some(true);
     let missing: Vec<_> = members

@@ -90,6 +90,7 @@ fn finding(
     else {
         return Some(finding);
     };
+
     let mut edits = cx.cluster.edits();
     edits.set(provider, to);
     let title = describe_setting("provider", to);

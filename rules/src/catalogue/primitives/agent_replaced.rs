@@ -82,6 +82,7 @@ fn finding(
     {
         return None;
     }
+
     let instead = former.instead_on(platform).next()?;
     let id = quote_value(primitive.id());
     let agent = quote_value(&name);
@@ -92,11 +93,13 @@ fn finding(
     if !accepts_same_parameters(cluster, primitive, instead) {
         return Some(finding);
     }
+
     let parts: Vec<_> = instead.split(':').collect();
     let ([class, provider, kind], Some(_)) = (parts.as_slice(), &primitive.primitive.provider)
     else {
         return Some(finding);
     };
+
     let names = [("class", *class), ("provider", *provider), ("type", *kind)];
     Some(finding.change(Change::Attributes {
         tag: "primitive",

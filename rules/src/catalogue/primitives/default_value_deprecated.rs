@@ -74,6 +74,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     let cluster = cx.cluster;
     let mut is_only = HashMap::new();
     for held in cluster.scoped_sets() {
@@ -82,12 +83,14 @@ fn check(cx: &mut Context<'_>) {
             let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
                 continue;
             };
+
             let unset = value.as_str().eq_ignore_ascii_case("#default");
             let default =
                 value.as_str() == "default" && of_resource && facts::takes_default(name.as_str());
             if !unset && !default {
                 continue;
             }
+
             let message = format!(
                 "{} of {} is {}, which is deprecated since Pacemaker 2.1.8",
                 quote_value(name.as_str()),

@@ -64,10 +64,12 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     for held in cx.cluster.scoped_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_resource() {
             continue;
         }
+
         for pair in &held.set.pairs {
             let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
                 continue;
@@ -75,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
             if !facts::was_failure_stickiness(name.as_str()) {
                 continue;
             }
+
             let first_failure = value.as_str() == "-INFINITY";
             let rewritten = upgrade.transforms(Version::new(3, 0, 0)) && is_primitive(held.holder);
             let then = match (rewritten, first_failure) {

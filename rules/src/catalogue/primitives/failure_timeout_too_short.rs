@@ -72,6 +72,7 @@ fn check(cx: &mut Context<'_>) {
         let Ok(timeout) = Duration::read(setting.value.as_str()) else {
             continue;
         };
+
         let (longest, operation) = *longest_of_all;
         if timeout == Duration::ZERO || timeout > longest || resource.class() == "stonith" {
             continue;
@@ -80,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
         if cluster.blocking_operation(resource).is_some() {
             continue;
         }
+
         // Only a threshold above 1 needs failures to add up. Guides for SAP and SQL Server use short timeouts without one.
         let threshold = cluster.meta(resource, "migration-threshold");
         let threshold = threshold.and_then(|it| Integer::read(it.value.as_str()).ok());
@@ -90,6 +92,7 @@ fn check(cx: &mut Context<'_>) {
         if !reported.insert(std::ptr::from_ref(setting.pair)) {
             continue;
         }
+
         let whose = match operation.and_then(|operation| operation.id.as_ref()) {
             Some(id) => format!("{} may take {longest}", quote_value(id.as_str())),
             None => format!("an operation may take {longest}"),

@@ -56,6 +56,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(setting) = cluster.meta(resource, "failure-timeout") else {
             continue;
         };
+
         let timeout = Duration::read(setting.value.as_str());
         if setting.conditional || !timeout.is_ok_and(|timeout| timeout > Duration::ZERO) {
             continue;
@@ -66,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
         if !seen.insert(std::ptr::from_ref(setting.pair)) {
             continue;
         }
+
         let name = blocking.name.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "`failure-timeout` of {} has no effect: a failed {} blocks the resource",

@@ -61,14 +61,17 @@ fn check(cx: &mut Context<'_>) {
     let Some(platform) = cx.upgrade.and_then(|upgrade| upgrade.platform) else {
         return;
     };
+
     for primitive in cluster.primitives() {
         if !primitive.is_agent("ocf", Some("heartbeat"), "Filesystem") {
             continue;
         }
+
         for kind in cluster.possible_parameters(primitive, "fstype") {
             if !platform.without_filesystems.contains(&kind.value.as_str()) {
                 continue;
             }
+
             let id = quote_value(primitive.id());
             let name = quote_value(kind.value.as_str());
             let title = platform.title;

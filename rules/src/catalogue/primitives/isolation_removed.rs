@@ -72,16 +72,19 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     let cluster = cx.cluster;
     let with_role = LazyCell::new(|| -> HashSet<_> {
         let metas = cluster.scoped_sets().filter(|it| it.kind == SetKind::Meta);
         let with_role = metas.filter(|it| it.set.pair("target-role").is_some());
         with_role.map(|it| it.holder.id()).collect()
     });
+
     for held in cluster.scoped_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_resource() {
             continue;
         }
+
         let is_rewritten = matches!(held.holder.tag(), "primitive" | "template")
             && upgrade.transforms(Version::new(3, 0, 0));
         for pair in &held.set.pairs {
@@ -89,6 +92,7 @@ fn check(cx: &mut Context<'_>) {
             if !facts::was_isolation(name) {
                 continue;
             }
+
             let (severity, then) = if !is_rewritten {
                 (Severity::Warning, "the resource starts without a container")
             } else if with_role.contains(held.holder.id()) {

@@ -94,6 +94,7 @@ fn check(cx: &mut Context<'_>) {
     if stack.is_some_and(|it| it.value.as_str() == "cman") {
         return;
     }
+
     for manager in [&DLM, &LVMLOCKD] {
         let users = cluster.resources().iter().filter_map(|resource| {
             let (needed, reason) = required_lock_manager(cluster, cluster.resolved(resource)?)?;
@@ -107,15 +108,18 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let message = format!(
             "{} needs {}, and no resource runs that",
             quote_value(first.id()),
             manager.name
         );
+
         let mut finding = Finding::for_resource(first, reason.value.span(), message);
         for (_, reason) in users {
             finding = finding.related(reason.value.span(), "needs it too");
         }
+
         cx.report(finding.help(format!(
             "add a clone of `{}`, and start the storage after it",
             manager.agent

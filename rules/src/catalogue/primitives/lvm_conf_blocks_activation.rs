@@ -84,6 +84,7 @@ fn check(cx: &mut Context<'_>) {
                 global_settings(cx, conf, &group),
                 volume_list(hosts, conf, &group),
             ];
+
             for (location, problem, help) in mistakes.into_iter().flatten() {
                 let name = group.name.value;
                 let message = format!(
@@ -223,6 +224,7 @@ fn volume_list<'c>(
             help.to_owned(),
         ));
     };
+
     let entry = list
         .values
         .iter()

@@ -76,6 +76,7 @@ fn finding(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>, meant: &MetaAttribute) 
     if meta.held.set.pair(meant.name).is_some() {
         return finding;
     }
+
     let mut edits = cluster.edits();
     edits.set(name, meant.name);
     let title = format!(

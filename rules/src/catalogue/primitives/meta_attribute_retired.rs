@@ -76,10 +76,12 @@ fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade else {
         return;
     };
+
     for held in cx.cluster.scoped_sets() {
         if held.kind != SetKind::Meta {
             continue;
         }
+
         for pair in &held.set.pairs {
             let name = pair.name.as_ref().map_or("", Attr::as_str);
             let Some(old) =
@@ -87,6 +89,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
+
             let of = format!(
                 "{} of {}",
                 quote_value(old.name),
@@ -99,16 +102,19 @@ fn check(cx: &mut Context<'_>) {
             cx.report(finding.fix_by_removing(cx.cluster, pair, Safety::Unsafe));
         }
     }
+
     let Some(old) = facts::old_meta(MetaOf::Operation, "record-pending") else {
         return;
     };
     if !upgrade.reaches(old.deprecated) {
         return;
     }
+
     for (_, operation) in cx.cluster.cib.scoped_operations() {
         let Some(attr) = &operation.record_pending else {
             continue;
         };
+
         let id = operation.id();
         let (severity, message) = severity_and_message(
             old,

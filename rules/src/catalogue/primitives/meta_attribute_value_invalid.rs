@@ -82,6 +82,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let value = meta.setting.value.as_str();
         let misread = match known.value {
             OptionKind::Boolean => check_boolean(value, &meta, known),
@@ -139,6 +140,7 @@ fn check_boolean(
     if Boolean::read(value).is_ok() {
         return None;
     }
+
     let reading = known.otherwise(meta.kind)?;
     let words = ["true", "false", "yes", "no", "on", "off"];
     let meant = suggest(value, words.into_iter());
@@ -174,6 +176,7 @@ fn check_score(
             if upgrade.is_some_and(|upgrade| upgrade.reaches(SIGNS_CHANGE)) {
                 return None;
             }
+
             let reading = if version < SIGNS_CHANGE {
                 "1"
             } else {
@@ -234,6 +237,7 @@ fn check_keyword(
     if known_since.is_some_and(|since| since <= version || !is_checked) {
         return None;
     }
+
     let lower: Vec<_> = all
         .filter(|word| word.since <= version)
         .map(|word| (word.name.to_lowercase(), word.name))

@@ -81,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
         if known.by_cluster || known.removed.is_some() {
             continue;
         }
+
         let resource = match meta.held.holder {
             Scope::Template(_) | Scope::RscDefaults => None,
             holder => cluster.resource(holder.id()),
@@ -93,6 +94,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let cause = cause.check_destination(cluster, &meta);
         let moves = cause.belongs_to.filter(|_| may_move(cluster, &meta));
         let Some(to) = moves else {
@@ -101,6 +103,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report(finding.fix_by_removing(cluster, meta.setting.pair, Safety::Manual));
             continue;
         };
+
         let mut beside = misplaced
             .iter_mut()
             .rev()
@@ -110,6 +113,7 @@ fn check(cx: &mut Context<'_>) {
             None => misplaced.push((to, cause, vec![meta])),
         }
     }
+
     for (to, cause, metas) in misplaced {
         let Some((first, others)) = metas.split_first() else {
             continue;
@@ -165,6 +169,7 @@ fn finding(cause: &Cause<'_>, first: &ScopedMeta<'_>, others: &[ScopedMeta<'_>])
     if let Some(effective_span) = cause.effective_span {
         finding = finding.related(effective_span, "this value applies");
     }
+
     for other in others {
         finding = finding.related(other.setting.pair.place.tag, "also here");
     }
@@ -209,6 +214,7 @@ impl<'c> Cause<'c> {
         let Some(to) = self.belongs_to else {
             return self;
         };
+
         let name = meta.setting.name;
         let remove = format!("remove `{name}` from {}", describe_scope(meta.held.holder));
         if let Some(own) = cluster.own_meta_of(&to, name) {
@@ -222,6 +228,7 @@ impl<'c> Cause<'c> {
                 ..Self::new(why, remove)
             };
         }
+
         let is_on = Boolean::read(meta.setting.value.as_str()) == Ok(true);
         let (agent, lacks) = match name {
             "notify" if is_on => (agent_without_notify(cluster, &to), "action notify"),
@@ -285,6 +292,7 @@ fn check_resource_kind<'c>(
     if meta.kind == MetaKind::Defaults || known.kinds.contains(&meta.kind) {
         return None;
     }
+
     let container = resource.and_then(|resource| cluster.container_of(resource));
     let is_bundled = meta.kind == MetaKind::Bundle || container.is_some_and(is_bundle);
     // A bundle clones its primitive, and that clone inherits the bundle's meta-attributes.
@@ -293,6 +301,7 @@ fn check_resource_kind<'c>(
     {
         return None;
     }
+
     let outer = resource.map(|resource| cluster.outermost(resource));
     let outer = outer.filter(|outer| known.kinds.contains(&outer.meta_kind()));
     let why = format!("it applies only to {}", describe_kinds(known));

@@ -72,10 +72,12 @@ fn check(cx: &mut Context<'_>) {
         let (Some(agent), Some((true, setting))) = (agent, flag) else {
             continue;
         };
+
         let can = agent.can("migrate_to") && agent.can("migrate_from");
         if can || !seen.insert(std::ptr::from_ref(setting.pair)) {
             continue;
         }
+
         let message = format!(
             "live migration of {} fails: its agent {} does not support it",
             quote_value(resource.id()),

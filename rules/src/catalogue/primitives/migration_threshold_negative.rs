@@ -74,15 +74,18 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     let safety = if cx.cluster.version < Version::new(3, 0, 0) {
         Safety::Safe
     } else {
         Safety::Unsafe
     };
+
     for held in cx.cluster.scoped_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_resource() {
             continue;
         }
+
         for pair in held
             .set
             .pairs
@@ -95,6 +98,7 @@ fn check(cx: &mut Context<'_>) {
             if !Score::read(value.as_str()).is_ok_and(|score| score < Score::ZERO) {
                 continue;
             }
+
             let message = format!(
                 "`migration-threshold` of {} is {}: this means 1 before Pacemaker 3.0, and `INFINITY` in later releases",
                 describe_scope(held.holder),

@@ -94,6 +94,7 @@ fn check_setting(
     let is = |setting: &Setting<'_>, wanted| {
         !setting.conditional && suspends(setting.value.as_str()) == Some(wanted)
     };
+
     let mut of_defaults = Vec::new();
     let mut reported = HashSet::default();
     for resource in cluster.resources() {
@@ -103,6 +104,7 @@ fn check_setting(
         else {
             continue;
         };
+
         let parent = cluster.container_of(resource);
         let outer = match parent {
             Some(parent) => cluster.meta_of(parent, name),

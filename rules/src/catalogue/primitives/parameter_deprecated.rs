@@ -123,6 +123,7 @@ fn finding(
         more => format!(" (and {more} more old names)"),
     };
     let subject = Subject::new("primitive", primitive.id());
+
     let mut finding = Finding::new(subject, setting.name_span(), what + &more)
         .plural("resources have deprecated parameters");
     for (other, written) in others {
@@ -132,6 +133,7 @@ fn finding(
         };
         finding = finding.related(other.name_span(), text);
     }
+
     let mut edits = cluster.edits();
     let mut renamed = Vec::new();
     for (setting, written) in old {
@@ -144,6 +146,7 @@ fn finding(
             ));
         }
     }
+
     Some(if renamed.is_empty() {
         finding.help(format!("remove {name}: it has no successor"))
     } else {

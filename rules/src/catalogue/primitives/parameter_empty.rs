@@ -70,6 +70,7 @@ fn check(cx: &mut Context<'_>) {
         if held.kind != SetKind::Instance || held.holder.meta_kind().is_none() {
             continue;
         }
+
         for pair in &held.set.pairs {
             let is_empty = pair
                 .value
@@ -79,6 +80,7 @@ fn check(cx: &mut Context<'_>) {
             if !is_empty || name.is_empty() {
                 continue;
             }
+
             let needed = needed.get_or_insert_with(|| empty_required_pairs(cx.cluster));
             let is_needed = needed.contains(&std::ptr::from_ref(pair));
             let quoted = quote_value(name);
@@ -120,6 +122,7 @@ fn empty_required_pairs<'c>(cluster: &Cluster<'c>) -> HashSet<*const NvPair<'c>>
         let Some(agent) = primitive.known_agent() else {
             continue;
         };
+
         let settings = cluster.parameters_given_to(primitive);
         let is_empty = |setting: &&Setting<'_>| setting.value.as_str().is_empty();
         let full = settings.iter().filter(|setting| !is_empty(setting));

@@ -64,6 +64,7 @@ fn check(cx: &mut Context<'_>) {
         if !matches!(class, "systemd" | "lsb" | "service") {
             continue;
         }
+
         let sets = resource.primitive.instance_attributes.iter();
         let mut names = sets
             .flat_map(|set| &set.pairs)
@@ -75,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
         if asked.contains(first.as_str()) {
             continue;
         }
+
         let others = match more {
             0 => String::new(),
             more => format!(" and {more} more"),

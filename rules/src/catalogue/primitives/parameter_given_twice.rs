@@ -67,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
             if !reported.insert(std::ptr::from_ref(old.pair)) {
                 continue;
             }
+
             let is_hidden = old.is_hidden() || other.is_hidden();
             let is_same = !is_hidden && old.value.as_str() == other.value.as_str();
             let values = match (is_same, is_hidden) {

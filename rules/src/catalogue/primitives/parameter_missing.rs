@@ -65,10 +65,12 @@ fn check(cx: &mut Context<'_>) {
         let Some(agent) = primitive.checked_agent() else {
             continue;
         };
+
         let missing = cluster.missing_parameters(primitive);
         if missing.is_empty() {
             continue;
         }
+
         let settings = cluster.parameters_given_to(primitive);
         let mut intended_names = Vec::new();
         for setting in &settings {
@@ -78,6 +80,7 @@ fn check(cx: &mut Context<'_>) {
                 intended_names.extend(translated.or_else(|| agent.meant_by(setting.name)));
             }
         }
+
         // `parameter-unknown` reports a misspelt parameter, and one of a similar agent.
         let is_absent =
             |group: &&Vec<&str>| !group.iter().any(|name| intended_names.contains(name));
@@ -85,6 +88,7 @@ fn check(cx: &mut Context<'_>) {
         if absent.is_empty() || parameters::misnamed_required_parameter(cx, primitive).is_some() {
             continue;
         }
+
         let id = quote_value(primitive.id());
         let message = format!(
             "{} has {}: its agent {} cannot work",

@@ -111,6 +111,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.has_parameter(&is_unknown_parameter) {
         return;
     }
+
     // Keyed by the span of the primitive.
     let mut primitives = BTreeMap::new();
     let mut valid_names = ValidNamesCache::default();
@@ -132,6 +133,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let info = primitives.entry(first.primitive.place.whole);
         let info = info.or_insert_with(|| PrimitiveInfo {
             misnamed: parameters::misnamed_required_parameter(cx, first),
@@ -158,6 +160,7 @@ fn check(cx: &mut Context<'_>) {
         if cluster.version < parameters::KNOWN_AGENTS_SINCE && unknown.intended_name().is_none() {
             continue;
         }
+
         let needed =
             (is_shared || info.lacks_parameter).then(|| missing_required_name(cluster, &unknown));
         let finding = if is_shared {
@@ -250,6 +253,7 @@ fn add_help_and_fix<'v, 'c>(
     {
         return translate(cluster, &setting, equivalent, finding);
     }
+
     let quoted = quote_value(setting.name);
     let help = correction_help(setting.name, &quoted, meant, meant.is_some_and(is_set));
     let help = help.unwrap_or_else(|| {
@@ -265,6 +269,7 @@ fn add_help_and_fix<'v, 'c>(
     let Some((place, meant)) = setting.pair.name.as_ref().zip(typo) else {
         return finding;
     };
+
     let mut edits = cluster.edits();
     edits.set(place, meant);
     let title = format!("rename {quoted} to {}", quote_value(meant));
@@ -295,6 +300,7 @@ fn translate(
     let Some(place) = &setting.pair.name else {
         return finding;
     };
+
     edits.set(place, name);
     finding.fix(Fix::new(Safety::Unsafe, help, edits))
 }
@@ -369,6 +375,7 @@ fn correction_help(name: &str, quoted: &str, meant: Option<&str>, is_set: bool) 
             "move {quoted} to the operation for which it is meant: it is an option of operations"
         ));
     }
+
     let meant = meant?;
     Some(if is_set {
         format!(

@@ -97,6 +97,7 @@ fn check(cx: &mut Context<'_>) {
     let of_resources = of_resources
         .iter()
         .filter_map(|given| validate(&given.to, given.setting));
+
     let mut found: Vec<_> = of_resources.collect();
     let mut reported = HashSet::new();
     for primitive in cluster.primitives() {
@@ -106,6 +107,7 @@ fn check(cx: &mut Context<'_>) {
             found.extend(new.filter_map(|setting| validate(&[primitive], setting)));
         }
     }
+
     for misfit in found {
         cx.report(lower_for_copy(
             finding(cluster, &misfit),
@@ -131,6 +133,7 @@ fn validate<'v, 'c>(
     if setting.conditional || setting.is_hidden() || setting.value.as_str().starts_with('$') {
         return None;
     }
+
     let readers = given_to.iter().filter_map(|primitive| {
         let agent = primitive.checked_agent()?;
         let parameter = find_parameter(agent, setting.name)?;
@@ -201,6 +204,7 @@ fn finding(cluster: &Cluster<'_>, misfit: &InvalidValue<'_, '_>) -> Finding {
     let Some(meant) = suggest_value(misfit) else {
         return finding.help(help(*unfit, &misfit.parameter));
     };
+
     let mut edits = cluster.edits();
     edits.set(setting.value, &meant);
     let title = describe_setting(setting.name, &meant);
@@ -269,6 +273,7 @@ fn suggest_value(misfit: &InvalidValue<'_, '_>) -> Option<String> {
     {
         return None;
     }
+
     let lower: Vec<_> = words.iter().map(|word| word.to_lowercase()).collect();
     let near = suggest(value, lower.iter().map(String::as_str))?;
     let word = words.into_iter().find(|word| word.to_lowercase() == near);
@@ -301,6 +306,7 @@ fn help(unfit: ParameterValueError, parameter: &AgentParameter) -> String {
     if has("yes") && has("no") {
         return "write `yes` or `no`".to_owned();
     }
+
     let names: Vec<_> = words
         .iter()
         .take(MAX_LISTED)

@@ -56,17 +56,20 @@ fn check(cx: &mut Context<'_>) {
     let cluster: &Cluster<'_> = cx.cluster;
     // Cache the lookups: a large configuration repeats a few names many times.
     let mut asked = HashMap::new();
+
     let mut is_secret = |name| *asked.entry(name).or_insert_with(|| facts::is_secret(name));
     for held in cluster.scoped_sets() {
         let is_node = matches!(held.holder, Scope::Node(_) | Scope::Cluster);
         if held.kind != SetKind::Instance || is_node {
             continue;
         }
+
         for pair in &held.set.pairs {
             let Some(name) = &pair.name else { continue };
             if !may_be_secret(pair, held.holder) || !is_secret(name.as_str()) {
                 continue;
             }
+
             let message = format!(
                 "the secret {} of {} is stored in clear text: everyone who can read the configuration can read it",
                 quote_value(name.as_str()),

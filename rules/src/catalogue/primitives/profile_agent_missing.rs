@@ -57,11 +57,13 @@ fn check(cx: &mut Context<'_>) {
     let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
+
     let configuration = cluster.cib.configuration.as_ref();
     let section = configuration.and_then(|it| it.resources.as_ref());
     let Some(section) = section.filter(|_| cluster.knows_resources()) else {
         return;
     };
+
     for advice in recommendations.for_topic(Topic::Agent) {
         let agent = advice.row.name;
         let mut places = Vec::new();
@@ -73,6 +75,7 @@ fn check(cx: &mut Context<'_>) {
                 recommendations.resources(agent),
             ));
         }
+
         for group in recommendations.resources(advice.selector) {
             let members = cluster.members_of(&group);
             let members =
@@ -85,10 +88,12 @@ fn check(cx: &mut Context<'_>) {
                 members.copied().collect(),
             ));
         }
+
         for (subject, place, group, users) in places {
             if advice.is_met_by(&users.len().to_string()) {
                 continue;
             }
+
             // If there are too many, the last one is reported.
             let wanted = advice.row.least.or(advice.row.is.first().copied());
             let too_few =

@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
+
     let configuration = cluster.cib.configuration.as_ref();
     let resources = configuration.and_then(|it| it.rsc_defaults.as_ref());
     let operations = configuration.and_then(|it| it.op_defaults.as_ref());

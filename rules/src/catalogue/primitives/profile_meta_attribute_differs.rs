@@ -67,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
+
     for advice in recommendations.for_topic(Topic::MetaAttribute) {
         let name = advice.row.name;
         for resource in recommendations.resources(advice.selector) {

@@ -60,12 +60,14 @@ fn check(cx: &mut Context<'_>) {
     let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
+
     for advice in recommendations.for_topic(Topic::Parameter) {
         let name = advice.row.name;
         for resource in recommendations.resources(advice.selector) {
             let Some(primitive) = cluster.resolved(&resource) else {
                 continue;
             };
+
             let subject = Subject::new("primitive", resource.id());
             let description = format!("{} of {}", quote_value(name), quote_value(resource.id()));
             match cluster.parameter(primitive, name) {

@@ -57,6 +57,7 @@ fn check(cx: &mut Context<'_>) {
     if pretending.len() > real || (others.is_empty() && is_used_for_election(cx.cluster, first)) {
         return;
     }
+
     let id = quote_value(first.id());
     let agent = quote_value(&first.agent_name());
     let message = match others.len() {
@@ -72,6 +73,7 @@ fn check(cx: &mut Context<'_>) {
         message,
     )
     .help("use the agents of the services, or remove the resources");
+
     for other in others {
         finding = finding.related(agent_span(other), "runs no service either");
     }

@@ -51,10 +51,12 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     let configuration = cx.cluster.cib.configuration.as_ref();
     let Some(defaults) = configuration.and_then(|c| c.rsc_defaults.as_ref()) else {
         return;
     };
+
     let (severity, message) = if upgrade.reaches(Version::new(3, 0, 0)) {
         (
             Severity::Warning,
@@ -66,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
             "instance attributes in the resource defaults are deprecated since Pacemaker 2.1.8",
         )
     };
+
     for element in &defaults.extra.elements {
         if element.tag() == "instance_attributes" {
             cx.report(

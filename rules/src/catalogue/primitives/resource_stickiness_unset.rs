@@ -66,12 +66,14 @@ fn check(cx: &mut Context<'_>) {
     if !is_whole || cluster.members().is_some_and(|members| members.len() < 2) {
         return;
     }
+
     let mut strongest: Vec<(&ClusterResource<'_>, Score, &Location<'_>)> = Vec::new();
     let mut places = HashMap::new();
     for location in cluster.cib.locations() {
         let Some((resource, score)) = failback_preference(cluster, location) else {
             continue;
         };
+
         let at = *places.entry(resource.id()).or_insert_with(|| {
             strongest.push((resource, score, location));
             strongest.len() - 1
@@ -80,9 +82,11 @@ fn check(cx: &mut Context<'_>) {
             *known = (resource, score, location);
         }
     }
+
     let Some((resource, strength, location)) = strongest.first() else {
         return;
     };
+
     let others = match strongest.len() - 1 {
         0 => String::new(),
         others => format!(" (and {others} more like it)"),
@@ -90,6 +94,7 @@ fn check(cx: &mut Context<'_>) {
     let (Some(score), Some(node)) = (&location.score, &location.node) else {
         return;
     };
+
     let message = format!(
         "the {} {} moves back as soon as {} returns: it has no `resource-stickiness`{others}",
         resource.kind(),

@@ -68,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
         let is_device = primitive.is_some_and(|primitive| primitive.class() == "stonith");
         !is_device && Role::read(value) == Ok(Role::Stopped)
     };
+
     for (holder, setting) in cluster.effective_metas_where("target-role", holds) {
         let name = describe_scope(holder);
         let (message, help) = match holder {

@@ -85,12 +85,14 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(setting.value.as_str())
             );
             let subject = Subject::new(holder.tag(), holder.id());
+
             let mut finding = Finding::new(subject, setting.value.span(), message)
                 .help(format!("remove `{name}` when the work is done"))
                 .fix_by_removing(cx.cluster, setting.pair, Safety::Manual);
             for guest in guest_nodes_in(cx.cluster, holder.id()) {
                 finding = finding.related(guest.span, "Pacemaker does not fence this guest node");
             }
+
             if finding.related.is_empty() {
                 finding = finding.not_core();
             }

@@ -85,6 +85,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let primitive = resource.primitive;
         let place = primitive
             .id
@@ -124,6 +125,7 @@ fn add_details<'c>(
     for monitor in monitors(cluster, resource, recommended) {
         finding = finding.fix_if(is_forgotten(cluster, resource), monitor);
     }
+
     let mut operations = cluster.operations(resource).into_iter();
     match operations.find(|operation| is_monitor(operation)) {
         Some(monitor) => {
@@ -153,6 +155,7 @@ fn monitors<'c>(
     if !is_promotable || resource.class() != "ocf" {
         return vec![monitor(None, interval(None).unwrap_or(DEFAULT_INTERVAL))];
     }
+
     let usual = interval(Some(Role::Unpromoted)).unwrap_or(DEFAULT_INTERVAL);
     let promoted = interval(Some(Role::Promoted)).filter(|it| *it != usual);
     let promoted = promoted.unwrap_or(usual.plus(Duration::from_seconds(1)));

@@ -120,6 +120,7 @@ fn finding(held: ScopedSet<'_>, pair: &NvPair<'_>, release: Version) -> Option<F
     else {
         return Some(finding);
     };
+
     let goes = Change::unset(ChangeTarget::Parameters(id.clone()), name);
     let comes = Change::set(ChangeTarget::MetaAttributes(id), name, value.as_str());
     Some(finding.change(goes).fix_if(!suspends(name), comes))

@@ -59,6 +59,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(setting) = cluster.meta_of(resource, "target-role") else {
             continue;
         };
+
         let role = Role::read(setting.value.as_str());
         if !matches!(role, Ok(Role::Promoted | Role::Unpromoted))
             || setting.conditional
@@ -67,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let message = format!(
             "the `target-role` {} of {} is ignored: the resource is not in a promotable clone",
             quote_value(setting.value.as_str()),

@@ -86,11 +86,13 @@ fn check(cx: &mut Context<'_>) {
         let Some(agent) = agent.filter(|_| cluster.is_stopped(resource).is_none()) else {
             continue;
         };
+
         for (number, group) in agent.unique.iter().enumerate() {
             let Some((values, setting)) = unique_group_values(cluster, resource, agent, group)
             else {
                 continue;
             };
+
             let place = setting.value.span();
             let key = (agent.name.as_ref(), number, values.to_lowercase());
             match holders.entry(key) {
@@ -123,6 +125,7 @@ fn check_system_services(cx: &mut Context<'_>) {
         let Some(unit) = primitive.and_then(ResolvedPrimitive::agent) else {
             continue;
         };
+
         let name = unit.as_str().trim_end_matches(".service");
         let first = *users.entry(name).or_insert(resource);
         let is_for_tests = name.to_lowercase().contains("dummy");
@@ -133,6 +136,7 @@ fn check_system_services(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let id = quote_value(resource.id());
         let unit = quote_value(name);
         let message = format!(
@@ -169,6 +173,7 @@ fn unique_group_values<'c>(
         if setting.conditional || setting.is_hidden() {
             return None;
         }
+
         values.push(setting.value.as_str());
         first = first.or(Some(setting).filter(|setting| !setting.value.as_str().is_empty()));
     }

@@ -60,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
     if hosts.is_empty() {
         return;
     }
+
     let mut found = Vec::new();
     for (name, manager) in cluster
         .managed_units()
@@ -77,10 +78,12 @@ fn check(cx: &mut Context<'_>) {
             );
         }
     }
+
     for primitive in cluster.primitives() {
         let Some(name) = sap_unit(cluster, primitive) else {
             continue;
         };
+
         let restarts = hosts
             .units_named(&name)
             .filter(|_| primitive.is_agent("ocf", None, "SAPInstance"));
@@ -89,6 +92,7 @@ fn check(cx: &mut Context<'_>) {
             .chain(unordered(hosts, &name));
         found.extend(findings.map(|it| it.managed_by((primitive, primitive.span()))));
     }
+
     found.extend(
         hosts
             .units_named("pacemaker.service")
@@ -110,6 +114,7 @@ fn restart(unit: &Unit<'_>, has_override: bool) -> Option<Finding> {
     if matches!(setting.value.text, "no" | "") {
         return None;
     }
+
     let name = quote_value(&unit.name);
     let (severity, message) = if has_override
         && file.drop_in().is_none_or(|it| it < PACEMAKER_DROP_IN)

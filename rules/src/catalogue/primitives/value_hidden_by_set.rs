@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
     for held in &sets {
         check_repeated_names(cx, *held);
     }
+
     for sets in sets
         .chunk_by(have_same_owner_and_kind)
         .filter(|sets| sets.len() > 1)
@@ -74,16 +75,19 @@ fn check(cx: &mut Context<'_>) {
         if !has_resource_semantics(first) || cluster.fence_device(first.holder.id()).is_some() {
             continue;
         }
+
         let hidden = cluster.hidden_settings(sets.iter().map(|held| held.set));
         let meant_to_win = deliberate_overrides(sets);
         for (setting, winner) in hidden {
             if meant_to_win.contains(&std::ptr::from_ref(winner.pair)) {
                 continue;
             }
+
             let is_same = setting.value.as_str() == winner.value.as_str();
             if is_same || setting.is_hidden() || winner.is_hidden() {
                 continue;
             }
+
             let message = format!(
                 "this {} of {} never applies: another set overrides it",
                 quote_value(setting.name),
@@ -104,15 +108,18 @@ fn check_repeated_names(cx: &mut Context<'_>, held: ScopedSet<'_>) {
     if !has_resource_semantics(held) || cx.upgrade.is_some_and(is_dropped) {
         return;
     }
+
     for (dropped, kept) in held.set.dropped_pairs() {
         let (Some(name), Some(value), Some(counts)) = (&dropped.name, &dropped.value, &kept.value)
         else {
             continue;
         };
+
         let is_unset = counts.as_str().eq_ignore_ascii_case("#default");
         if is_unset || value.as_str() == counts.as_str() {
             continue;
         }
+
         let message = format!(
             "this {} of {} never applies: its set contains the name twice",
             quote_value(name.as_str()),

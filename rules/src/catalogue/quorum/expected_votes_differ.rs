@@ -74,12 +74,14 @@ fn check(cx: &mut Context<'_>) {
         ) else {
             continue;
         };
+
         // The sum is known only if the quorum device's votes are explicit, since their default depends on the nodes'
         // votes.
         let device = conf.quorum_device().map(|device| device.votes());
         let (Some(counted), false) = (conf.counted_votes(), device == Some(None)) else {
             continue;
         };
+
         let sum = format!("`expected_votes` is {expected}, but there are {counted} votes");
         let finding = match expected.cmp(&counted) {
             Ordering::Equal => continue,

@@ -69,10 +69,12 @@ fn check(cx: &mut Context<'_>) {
     if cluster.two_members().is_none() || !has_quorum_device(cx) {
         return;
     }
+
     for device in cluster.fence_devices() {
         let Some((setting, delay)) = cluster.longest_delay(device) else {
             continue;
         };
+
         let message = format!(
             "the fence device {} waits up to {delay}, but the quorum device already decides which \
              node can fence",

@@ -56,6 +56,7 @@ fn check(cx: &mut Context<'_>) {
     let Some((QuorumRisk::Ignored, setting)) = quorum_risk(cx) else {
         return;
     };
+
     let message = "quorum loss is ignored: in a split, each partition fences the other to take over its resources";
     let finding = Finding::for_option(&setting, message);
     let two_node = corosync_confs(cx).into_iter().find_map(|conf| {

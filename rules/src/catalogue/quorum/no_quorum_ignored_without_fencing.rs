@@ -50,6 +50,7 @@ fn check(cx: &mut Context<'_>) {
     let Some((QuorumRisk::IgnoredWithoutFencing, setting)) = quorum_risk(cx) else {
         return;
     };
+
     let message = "quorum loss is ignored and fencing is disabled: in a split, both partitions \
                    run all resources";
     let (advice, change) = replace_ignore(cluster);

@@ -67,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(dlm) = dlm(cluster).filter(|_| cluster.knows_options() && !has_one_vote(cx)) else {
         return;
     };
+
     let own = dlm
         .primitive
         .id
@@ -86,6 +87,7 @@ fn check(cx: &mut Context<'_>) {
     if cluster.fencing_enabled() == Some(false) {
         return;
     }
+
     let place = policy.map_or(own, |setting| setting.value.span());
     let message = format!(
         "`no-quorum-policy` is `stop`, but DLM ({id}) cannot stop without quorum: the nodes are fenced"

@@ -65,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(option) = facts::cluster_option("no-quorum-policy") else {
         return;
     };
+
     let value = setting.value.as_str();
     let named = option
         .values

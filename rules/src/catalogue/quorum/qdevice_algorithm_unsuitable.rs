@@ -87,6 +87,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(device) = conf.quorum_device() else {
             continue;
         };
+
         let nodes = conf.members().len();
         let has_odd_votes = conf.node_votes().is_some_and(|votes| votes % 2 == 1);
         let (severity, message) = match device.algorithm() {

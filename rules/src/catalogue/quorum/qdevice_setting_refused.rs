@@ -71,17 +71,21 @@ fn check(cx: &mut Context<'_>) {
         let Some(device) = conf.quorum_device() else {
             continue;
         };
+
         for entry in conf.entries().iter().filter(|entry| !entry.is_hidden()) {
             if let Some(finding) = check_value(conf, entry) {
                 cx.report(finding);
             }
         }
+
         if let Some(finding) = check_required_settings(conf, &device) {
             cx.report(finding);
         }
+
         for (key, most) in TIMES {
             cx.report_if(check_time(conf, key, most));
         }
+
         cx.report_if(check_ip_version(conf, &device));
         if let Some((entry, message, help)) = check_tie_breaker(conf, &device) {
             cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
@@ -111,6 +115,7 @@ fn check_required_settings(conf: &ConfFile<'_>, device: &QuorumDevice<'_, '_>) -
     if device.model.value != "net" {
         return None;
     }
+
     let has_host = device
         .net("host")
         .is_some_and(|host| !host.value.is_empty());
@@ -167,6 +172,7 @@ fn check_tie_breaker<'a, 'c>(
     if matches!(entry.value, "lowest" | "highest") || entry.is_hidden() {
         return None;
     }
+
     let id = entry.number().filter(|id| *id > 0);
     let members = conf.members();
     let is_node = id.is_some()

@@ -74,6 +74,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some(device), Some(nodes)) = (conf.quorum_device(), conf.node_votes()) else {
             continue;
         };
+
         let default = nodes.saturating_sub(1);
         let votes = device.votes().unwrap_or(default);
         let (fitting, help) = match device.algorithm() {
@@ -84,6 +85,7 @@ fn check(cx: &mut Context<'_>) {
         if votes == fitting {
             continue;
         }
+
         let message = format!(
             "the quorum device has {votes} votes, but `{}` needs {fitting} in this cluster",
             device.algorithm()

@@ -81,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(host) = conf.quorum_device().and_then(|device| device.net("host")) else {
             continue;
         };
+
         let is_host = |text: &str| text.eq_ignore_ascii_case(host.value);
         let members = conf.members();
         let mut own = members.iter().filter_map(|member| {
@@ -94,6 +95,7 @@ fn check(cx: &mut Context<'_>) {
         if own.is_none() && !is_in_cib && !is_loopback(host.value) {
             continue;
         }
+
         let message = format!(
             "the host {} of the quorum device is a cluster node: both fail together",
             quote_value(host.value)

@@ -89,6 +89,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(members) = cluster.members() else {
         return;
     };
+
     for host in cluster.hypervisors() {
         let guests: Vec<_> = host
             .guests
@@ -100,6 +101,7 @@ fn check(cx: &mut Context<'_>) {
         if guests.is_empty() || guests.len() == members.len() {
             continue;
         }
+
         let mut confs = corosync_confs(cx).into_iter();
         let arbiter = confs.find_map(|conf| {
             let entry = conf.quorum_device()?.net("host")?;
@@ -112,6 +114,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         cx.report(match arbiter {
             Some((file, span)) => finding(&host, guests, Some("the quorum device"))
                 .related_in(file, span, "the host of the quorum device")

@@ -78,6 +78,7 @@ fn check(cx: &mut Context<'_>) {
     if matches!(policy, Some((NoQuorumPolicy::Ignore, _))) {
         return;
     }
+
     // Watchdog fencing needs `auto_tie_breaker` or a quorum device, so its users have no simple alternative.
     let needs_tie_breaker = cx.cluster.has_watchdog_fencing();
     for conf in corosync_confs(cx) {
@@ -85,6 +86,7 @@ fn check(cx: &mut Context<'_>) {
         if members.len() < 2 || members.iter().any(|member| member.id().is_none()) {
             continue;
         }
+
         let essential = conf.essential_members().unwrap_or_default();
         cx.report_if(check_tie_breaker_node(conf).or_else(|| {
             let member = essential.first()?;

@@ -68,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(place) = quorum.or_else(|| conf.section("totem")) else {
             continue;
         };
+
         let provider = conf.value(NAME);
         let known = provider.and_then(|entry| Some((entry, conf.known_key(entry)?)));
         let finding = match known {

@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
                 let Some(entry) = conf.value(&path).filter(|_| conf.is_on(&path)) else {
                     continue;
                 };
+
                 let message = format!(
                     "{} and a quorum device exclude each other: corosync refuses to start",
                     quote_value(&entry_path(conf, entry))
@@ -76,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
                         .help(format!("remove `{key}` on all nodes")),
                 );
             }
+
             if let Some((entry, message, help)) = check_device_votes(conf) {
                 cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
             }

@@ -64,6 +64,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(entry) = conf.value("quorum.two_node").filter(|_| conf.is_two_node()) else {
             continue;
         };
+
         let listed = conf.members().len() as u64;
         let expected = conf.timeout("quorum.expected_votes").unwrap_or(0);
         let count = if listed > 0 { listed } else { expected };

@@ -93,6 +93,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(quorum) = conf.section("quorum") else {
             continue;
         };
+
         let expected = conf.value("quorum.expected_votes");
         let votes = conf
             .timeout("quorum.expected_votes")
@@ -103,6 +104,7 @@ fn check(cx: &mut Context<'_>) {
         if !is_two || is_helped || conf.is_on("quorum.two_node") {
             continue;
         }
+
         let message = match ignored {
             Some(_) => {
                 "`two_node` is not set: a single node has no quorum, and continues only because \

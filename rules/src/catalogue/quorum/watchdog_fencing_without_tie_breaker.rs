@@ -81,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.has_watchdog_fencing() || has_disk {
         return;
     }
+
     for conf in corosync_confs(cx) {
         let is_even = conf
             .node_votes()
@@ -89,6 +90,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some(quorum), true, false) = (conf.section("quorum"), is_even, is_decided) else {
             continue;
         };
+
         let two_node = conf.value("quorum.two_node").filter(|_| conf.is_two_node());
         let finding = if let Some(entry) = two_node {
             let message = "with `two_node`, both halves of a split keep quorum: watchdog fencing \

@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
     let Some((WatchdogTimeout::Fixed(given), setting)) = cx.cluster.watchdog_timeout() else {
         return;
     };
+
     // SBD's watchdog timeout must be shorter than this option, so the option is an upper bound for it.
     let slow = corosync_confs(cx).into_iter().find_map(|conf| {
         conf.quorum_device()?;
@@ -74,6 +75,7 @@ fn check(cx: &mut Context<'_>) {
     let Some((conf, entry, waits)) = slow.filter(|_| !setting.conditional) else {
         return;
     };
+
     let message = format!(
         "a watchdog resets its node in less than {given}, but corosync waits up to {waits} for the quorum device"
     );

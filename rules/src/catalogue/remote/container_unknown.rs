@@ -47,6 +47,7 @@ fn check(cx: &mut Context<'_>) {
         if setting.is_hidden() || cluster.resource(name).is_some() || !cluster.knows_resources() {
             continue;
         }
+
         let message = format!(
             "`container` of the resource {} is {}, which does not exist: the setting has no effect",
             quote_value(primitive.id()),

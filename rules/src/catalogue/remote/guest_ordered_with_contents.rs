@@ -67,19 +67,23 @@ fn check(cx: &mut Context<'_>) {
         .guests()
         .map(|(resource, name)| (resource.id(), name))
         .collect();
+
     for order in cluster.cib.orders() {
         let (Some(first), Some(then)) = (&order.first, &order.then) else {
             continue;
         };
+
         let guest_second = guests.get(then.as_str()).map(|guest| (first, then, guest));
         let before = guests.get(first.as_str()).map(|guest| (then, first, guest));
         let Some((inner, vm, guest)) = guest_second.or(before) else {
             continue;
         };
+
         let node = guest.value.as_str();
         if !may_run_on(cluster, inner.as_str(), node) {
             continue;
         }
+
         let inner_id = quote_value(inner.as_str());
         let vm_id = quote_value(vm.as_str());
         let node = quote_value(node);

@@ -75,6 +75,7 @@ fn check(cx: &mut Context<'_>) {
         .cib
         .orders()
         .map(|it| (it.then.as_ref(), "waits for"));
+
     let with = cluster.cib.colocations().map(|it| it.with_rsc.as_ref());
     let before = cluster.cib.orders().map(|it| it.first.as_ref());
     for ((dependent, how), other) in colocated.chain(ordered).zip(with.chain(before)) {
@@ -84,6 +85,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(id) = remotes.get(dependent.as_str()) else {
             continue;
         };
+
         let node = quote_value(id);
         let other = quote_value(other.as_str());
         let message = format!(

@@ -76,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
         names.collect()
     });
     let mut guests: HashMap<&str, Span> = HashMap::new();
+
     for resource in cluster.remote_connections() {
         if let Some(other) = members.get(&resource.id().to_ascii_lowercase()) {
             cx.report(finding(
@@ -87,6 +88,7 @@ fn check(cx: &mut Context<'_>) {
             ));
         }
     }
+
     for (resource, setting) in cluster.guests() {
         let name = setting.value.as_str();
         let span = setting.value.span();

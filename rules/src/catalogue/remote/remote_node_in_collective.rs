@@ -60,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(container) = cluster.container_of(resource) else {
             continue;
         };
+
         let message = format!(
             "the remote node {} is in the {} {}: Pacemaker does not create the node",
             quote_value(resource.id()),
@@ -76,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
                 )),
         );
     }
+
     for (resource, name) in cluster.guests() {
         let outermost = cluster.outermost(resource);
         if !matches!(
@@ -84,6 +86,7 @@ fn check(cx: &mut Context<'_>) {
         ) {
             continue;
         }
+
         let message = format!(
             "the resource {} is in the {} {}: Pacemaker does not create its guest node {}",
             quote_value(resource.id()),

@@ -81,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
             }
         }
     }
+
     for (resource, _) in cluster.guests() {
         for (name, kind) in [
             ("remote-port", ValueKind::Port),
@@ -120,6 +121,7 @@ fn check_option(
     if is_right || setting.is_hidden() {
         return None;
     }
+
     let id = quote_value(resource.id());
     let message = if text.is_empty() {
         format!("`{}` of {id} is empty", setting.name)

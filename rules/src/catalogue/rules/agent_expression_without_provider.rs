@@ -63,14 +63,17 @@ fn check(cx: &mut Context<'_>) {
     if cx.cluster.version >= Version::new(2, 1, 8) {
         return;
     }
+
     for held in cx.cluster.scoped_rules() {
         let ScopedRule::Set(rule, set) = held else {
             continue;
         };
+
         for condition in rule.all_conditions() {
             let Condition::Resource(expression) = condition else {
                 continue;
             };
+
             let class = expression.class.as_ref().map(Attr::as_str);
             let has_providers = class.is_none_or(|class| class == "ocf");
             let is_empty = class.is_none() && expression.kind.is_none();
@@ -81,6 +84,7 @@ fn check(cx: &mut Context<'_>) {
             {
                 continue;
             }
+
             let id = expression.id();
             let message = format!(
                 "the `rsc_expression` {} has no `provider`: it matches no OCF agent",

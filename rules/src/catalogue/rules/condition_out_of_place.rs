@@ -62,11 +62,13 @@ fn check(cx: &mut Context<'_>) {
         if by_upgrade {
             continue;
         }
+
         let rule = held.rule();
         for condition in cx.cluster.resolved_rule(rule).all_conditions() {
             if cx.cluster.is_evaluated(held, condition) {
                 continue;
             }
+
             let message = format!(
                 "{} does not work {}: it is never true",
                 describe_condition(condition),

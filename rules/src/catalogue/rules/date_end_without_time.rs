@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
+
             let first = start.and_then(|start| cx.cluster.date(start.as_str()));
             let (severity, message) = if first == Some(last) {
                 let message = format!(

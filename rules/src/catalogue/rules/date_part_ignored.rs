@@ -74,6 +74,7 @@ fn check(cx: &mut Context<'_>) {
                     );
                 }
             }
+
             for duration in &expression.durations {
                 for (name, attr) in ignored_duration_parts(duration) {
                     let message = format!("{} has no effect in a duration", quote_value(name));

@@ -87,6 +87,7 @@ fn check(cx: &mut Context<'_>) {
                     }
                 }
             }
+
             for duration in &expression.durations {
                 for (name, attr) in duration.length_parts() {
                     if Integer::read(attr.as_str()).is_err() {

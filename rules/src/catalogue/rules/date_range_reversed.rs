@@ -74,6 +74,7 @@ fn check(cx: &mut Context<'_>) {
                     }
                 }
             }
+
             if let Some(finding) = check_reversed_dates(cx.cluster, expression) {
                 cx.report(finding);
             }
@@ -99,6 +100,7 @@ fn check_reversed_dates(cluster: &Cluster<'_>, expression: &DateExpression<'_>) 
             .help("write numbers greater than 0");
         return Some(finding);
     };
+
     let id = expression.id();
     let message = format!(
         "the end {} is before the start {}: the comparison is never true",

@@ -95,6 +95,7 @@ fn check_unspaced_offset(
     if !newest.has_glued_offset() || cluster.date(text) == Some(newest) {
         return None;
     }
+
     let sign = text.rfind(['+', '-'])?;
     let place = attr.part(&(sign..text.len()));
     let message = format!(

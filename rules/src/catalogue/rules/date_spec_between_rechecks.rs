@@ -65,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(interval) = cx.cluster.recheck_interval() else {
         return;
     };
+
     let set = cx.cluster.option("cluster-recheck-interval");
     for held in cx.cluster.scoped_rules() {
         for expression in held
@@ -75,10 +76,12 @@ fn check(cx: &mut Context<'_>) {
             let Some(spec) = expression.date_specs.first() else {
                 continue;
             };
+
             let id = spec.id();
             let Some(length) = spec.shortest_stretch() else {
                 continue;
             };
+
             let message = if interval == Duration::ZERO {
                 format!(
                     "the cluster does not check the clock for {} while nothing else happens",

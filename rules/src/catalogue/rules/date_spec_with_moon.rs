@@ -69,12 +69,14 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     for held in cx.cluster.scoped_rules() {
         for expression in held.rule().date_expressions() {
             for spec in &expression.date_specs {
                 let Some(moon) = &spec.moon else {
                     continue;
                 };
+
                 let id = quote_value(spec.id());
                 let (severity, message) = if upgrade.reaches(Version::new(3, 0, 0)) {
                     let message = format!(

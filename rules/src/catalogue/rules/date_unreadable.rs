@@ -64,6 +64,7 @@ fn check(cx: &mut Context<'_>) {
                 else {
                     continue;
                 };
+
                 let other = other.and_then(|other| cx.cluster.date(other.as_str()));
                 let is_dropped = other.is_some() && !cx.cluster.is_strict_with_rules();
                 let value = quote_value(attr.as_str());

@@ -68,11 +68,13 @@ fn check(cx: &mut Context<'_>) {
     if !concerns {
         return;
     }
+
     let safety = if cx.cluster.version < strict {
         Safety::Safe
     } else {
         Safety::Unsafe
     };
+
     for held in cx.cluster.scoped_rules() {
         for expression in held.rule().node_expressions() {
             let (Some(operation), Some(value)) = (&expression.operation, &expression.value) else {
@@ -81,6 +83,7 @@ fn check(cx: &mut Context<'_>) {
             if !matches!(operation.as_str(), "defined" | "not_defined") {
                 continue;
             }
+
             let id = expression.id();
             let message = format!(
                 "the expression {} has a value for {}: it is never true in Pacemaker 3.0 and later",

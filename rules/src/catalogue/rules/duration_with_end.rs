@@ -71,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
             if cx.cluster.date(end.as_str()).is_none() {
                 continue;
             }
+
             let id = duration.id();
             let message = format!(
                 "the duration {} has no effect, because the range has an `end`",

@@ -59,6 +59,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     for held in cx.cluster.scoped_rules() {
         for expression in held.rule().node_expressions() {
             let Some(attribute) = expression
@@ -68,6 +69,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
+
             let id = expression.id();
             let message = format!(
                 "the expression {} compares `#role`, which was removed in Pacemaker 2.1.8",

@@ -64,6 +64,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
+
             let id = expression.id();
             let attribute = expression.attribute.as_ref().map_or("", Attr::as_str);
             let message = format!("{} {then}", quote_masked(attribute, value.as_str()));
@@ -83,6 +84,7 @@ fn type_mismatch(expression: &Expression<'_>, text: &str) -> Option<(&'static st
     if text.is_empty() || (!ordered && (kind.is_none() || !matches!(operation, "eq" | "ne"))) {
         return None;
     }
+
     let digits = text.trim_ascii_start();
     let digits = digits.strip_prefix(['+', '-']).unwrap_or(digits);
     let is_number = digits.starts_with(|c: char| c.is_ascii_digit());

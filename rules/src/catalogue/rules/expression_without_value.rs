@@ -62,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
             if !is_empty || matches!(operation, "" | "defined" | "not_defined") {
                 continue;
             }
+
             let then = match operation {
                 _ if strict => "it is never true",
                 "eq" => "it is true if the attribute is not set",

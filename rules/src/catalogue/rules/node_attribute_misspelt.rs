@@ -68,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
         .filter_map(|pair| pair.name.as_ref())
         .map(Attr::as_str)
         .collect();
+
     for held in cx.cluster.scoped_rules() {
         for expression in held.rule().node_expressions() {
             let Some(name) = &expression.attribute else {
@@ -78,6 +79,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
+
             let id = expression.id();
             let message = format!(
                 "no node has the attribute {}: the comparison is the same on every node",

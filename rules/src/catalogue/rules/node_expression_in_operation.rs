@@ -54,6 +54,7 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     for held in cx.cluster.scoped_rules() {
         let ScopedRule::Set(rule, set) = held else {
             continue;
@@ -61,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         if !set.holder.is_operation() {
             continue;
         }
+
         let dead = set.kind == SetKind::Meta && upgrade.reaches(Version::new(3, 0, 0));
         for expression in rule.node_expressions() {
             let attribute = expression.attribute.as_ref().map_or("", Attr::as_str);

@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
                     .help("remove `boolean-op` if both conditions must be true, or correct the wrong one"),
             );
         }
+
         for spec in held
             .rule()
             .date_expressions()
@@ -74,6 +75,7 @@ fn check(cx: &mut Context<'_>) {
             if !spec.spec_parts().is_empty() || spec.moon.is_some() || spec.yearsdays.is_some() {
                 continue;
             }
+
             let id = spec.id();
             let message = format!(
                 "the `date_spec` {} has no parts: the comparison is always true",

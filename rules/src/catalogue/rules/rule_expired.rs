@@ -63,12 +63,14 @@ fn check(cx: &mut Context<'_>) {
     let Some(now) = cx.now else {
         return;
     };
+
     for held in cx.cluster.scoped_rules() {
         let rule = held.rule();
         let span = cx.cluster.span_of_rule(rule);
         if span.is_never() || span.until >= now {
             continue;
         }
+
         let id = rule.id();
         let (subject, what) = match held {
             ScopedRule::Location(_, location) => {

@@ -69,16 +69,19 @@ fn check(cx: &mut Context<'_>) {
     if !cx.cluster.knows_resources() {
         return;
     }
+
     let mut index = None;
     for held in cx.cluster.scoped_rules() {
         let ScopedRule::Set(rule, set) = held else {
             continue;
         };
+
         let index = index.get_or_insert_with(|| UsedAgentsAndOperations::new(cx.cluster));
         for condition in rule.all_conditions() {
             if !cx.cluster.is_evaluated(held, condition) {
                 continue;
             }
+
             let found = match condition {
                 Condition::Resource(expression) => index.check_rsc_expression(expression),
                 Condition::Operation(expression) => index.check_op_expression(expression),
@@ -116,6 +119,7 @@ impl<'c> UsedAgentsAndOperations<'c> {
                 primitive.provider(),
                 primitive.agent().map(Attr::as_str),
             ];
+
             for left_out in 0..8_u8 {
                 let mut part = whole;
                 for (at, field) in part.iter_mut().enumerate() {
@@ -126,6 +130,7 @@ impl<'c> UsedAgentsAndOperations<'c> {
                 agents.insert(part);
             }
         }
+
         let actions = facts::actions().iter();
         let mut names: HashSet<_> = actions.map(|action| action.name).collect();
         let mut intervals = HashSet::new();
@@ -135,6 +140,7 @@ impl<'c> UsedAgentsAndOperations<'c> {
             let interval = operation.interval.as_ref().and_then(|it| it.get().ok());
             intervals.insert((name, interval.map_or(0, Duration::milliseconds)));
         }
+
         Self {
             agents,
             names,
@@ -178,6 +184,7 @@ impl<'c> UsedAgentsAndOperations<'c> {
             };
             return Some((severity, name.span(), message, help));
         }
+
         let interval = expression.interval.as_ref()?;
         let shown_interval = quote_value(interval.as_str());
         let Ok(wanted) = Duration::read(interval.as_str()) else {
@@ -191,11 +198,13 @@ impl<'c> UsedAgentsAndOperations<'c> {
                 "write an interval such as `10s`".to_owned(),
             ));
         };
+
         let milliseconds = wanted.milliseconds();
         // Non-recurring operations run even if they are not configured.
         if milliseconds == 0 || self.intervals.contains(&(name.as_str(), milliseconds)) {
             return None;
         }
+
         let message = format!(
             "no operation {} has the interval {shown_interval}: the comparison is never true",
             quote_value(name.as_str())

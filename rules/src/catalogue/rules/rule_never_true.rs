@@ -91,6 +91,7 @@ fn check(cx: &mut Context<'_>) {
             }
             cx.report(finding);
         }
+
         for spec in held
             .rule()
             .date_expressions()
@@ -103,6 +104,7 @@ fn check(cx: &mut Context<'_>) {
             if !parts.iter().all(is_sound) || spec.has_possible_day() {
                 continue;
             }
+
             let id = spec.id();
             let message = format!(
                 "the `date_spec` {} matches no day: the comparison is never true",

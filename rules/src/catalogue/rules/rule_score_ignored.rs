@@ -71,10 +71,12 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     for held in cx.cluster.scoped_rules() {
         let ScopedRule::Set(rule, set) = held else {
             continue;
         };
+
         let id = quote_value(rule.id());
         let message =
             format!("the score of the rule {id} has no effect outside a location constraint");

@@ -74,11 +74,13 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     let ignored = upgrade.reaches(Version::new(3, 0, 0));
     for held in cx.cluster.scoped_sets() {
         let [first, second, ..] = &held.set.rules[..] else {
             continue;
         };
+
         let holder = describe_scope(held.holder);
         let (message, severity) = if ignored {
             let message =
@@ -111,6 +113,7 @@ fn combine_rules_fix(cluster: &Cluster<'_>, held: &ScopedSet<'_>, upgrade: Upgra
     if held.set.pairs.iter().any(within) {
         return None;
     }
+
     let set = held.set.id.as_ref().map_or("set", Attr::as_str);
     let id = cluster.free_id(&format!("{set}-any"));
     // Older schemas require a score, which has no effect here.

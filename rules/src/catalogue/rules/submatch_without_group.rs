@@ -64,9 +64,11 @@ fn check(cx: &mut Context<'_>) {
         if groups == Some(None) {
             continue;
         }
+
         let groups = groups.flatten();
         let rule = held.rule();
         let expressions = rule.node_expressions();
+
         let names = expressions.filter_map(|expression| expression.attribute.as_ref());
         let scored =
             matches!(held, ScopedRule::Location(..)).then_some(rule.score_attribute.as_ref());
@@ -74,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(part) = first_missing_group(name.as_str(), groups) else {
                 continue;
             };
+
             let message = match groups {
                 None => format!(
                     "the `%` in {} is not replaced: the constraint has no `rsc-pattern`",

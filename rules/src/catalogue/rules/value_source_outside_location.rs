@@ -56,6 +56,7 @@ fn check(cx: &mut Context<'_>) {
         let ScopedRule::Set(rule, set) = held else {
             continue;
         };
+
         for condition in rule.all_conditions() {
             let Condition::Expression(expression) = condition else {
                 continue;
@@ -69,6 +70,7 @@ fn check(cx: &mut Context<'_>) {
             {
                 continue;
             }
+
             let id = expression.id();
             let message = format!(
                 "the expression {} uses `value-source`, which works only in location constraints",

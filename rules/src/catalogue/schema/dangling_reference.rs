@@ -66,11 +66,13 @@ fn check(cx: &mut Context<'_>) {
         .filter_map(|it| it.id.as_ref())
         .map(Attr::as_str)
         .collect();
+
     let mut suggestions = SuggestionBudget::new();
     for violation in &cx.judgement.violations {
         let Problem::DanglingReference { id, name } = &violation.problem else {
             continue;
         };
+
         let message = format!(
             "{} {}, which does not exist",
             describe_reference(&violation.owner, name),

@@ -57,6 +57,7 @@ fn check(cx: &mut Context<'_>) {
         let Problem::DuplicateId { id } = &violation.problem else {
             continue;
         };
+
         let copies = violation
             .related
             .iter()

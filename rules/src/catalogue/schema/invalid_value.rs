@@ -69,6 +69,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let message = format!(
             "{} of {} is {}",
             quote_value(name),
@@ -89,6 +90,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report(schema::finding(violation, message).help(help(*expected)));
             continue;
         };
+
         let mut edits = cx.cluster.edits();
         edits.replace(violation.span, meant.to_owned());
         let fix = Fix::new(Safety::Unsafe, describe_setting(name, meant), edits);

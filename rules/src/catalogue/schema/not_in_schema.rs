@@ -53,6 +53,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(judged) = cx.judgement.schema else {
         return;
     };
+
     let names_it = cx.cluster.cib.validate_with.is_some() && !cx.judgement.is_asked;
     let names = if names_it {
         "the configuration uses"
@@ -76,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
                 ),
             ));
         }
+
         let instead = facts::replacement(name);
         let message = format!(
             "{what} was removed{}: {names} `{judged_by}`",

@@ -80,6 +80,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     for held in cx.cluster.scoped_sets() {
         for (dropped, kept) in held.set.dropped_pairs() {
             let name = dropped.name.as_ref().map_or("", Attr::as_str);
@@ -87,6 +88,7 @@ fn check(cx: &mut Context<'_>) {
                 cx.report(operation_finding(held, dropped, kept, name));
                 continue;
             }
+
             let message = format!(
                 "{} of {} is set twice: this value has no effect, and the upgrade removes it",
                 quote_value(name),

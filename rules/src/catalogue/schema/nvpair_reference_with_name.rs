@@ -72,6 +72,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     let cluster = cx.cluster;
     let by_id = LazyCell::new(|| {
         let mut by_id = HashMap::new();
@@ -82,11 +83,13 @@ fn check(cx: &mut Context<'_>) {
         }
         by_id
     });
+
     for held in cluster.scoped_sets() {
         for pair in &held.set.pairs {
             let (Some(reference), Some(name)) = (&pair.id_ref, &pair.name) else {
                 continue;
             };
+
             let message = format!(
                 "{} of {} uses the value of {}: the upgrade replaces the reference with a copy",
                 quote_value(name.as_str()),

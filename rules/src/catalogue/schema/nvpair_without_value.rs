@@ -56,6 +56,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     for held in cx.cluster.scoped_sets() {
         let valueless = |pair: &&NvPair<'_>| pair.value.is_none() && pair.id_ref.is_none();
         for pair in held.set.pairs.iter().filter(valueless) {

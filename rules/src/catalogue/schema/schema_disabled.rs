@@ -76,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
     if !cx.judgement.is_open() || !schema::disables_validation(named.as_str()) {
         return;
     }
+
     let message = format!(
         "`validate-with` is {}: Pacemaker does not check the configuration",
         quote_value(named.as_str())
@@ -91,6 +92,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(finding.help(schema::NO_SCHEMA_FITS_HELP));
         return;
     };
+
     let mut edits = cx.cluster.edits();
     edits.set(named, name);
     let fix = Fix::new(

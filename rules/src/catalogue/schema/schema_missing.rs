@@ -76,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
     if !cx.judgement.is_open() || cib.validate_with.is_some() {
         return;
     }
+
     let version = cx.cluster.version;
     let (severity, effect) = if version >= schema::REQUIRED_SINCE {
         (Severity::Error, "rejects the configuration")
@@ -107,11 +108,13 @@ fn check(cx: &mut Context<'_>) {
                 .fix(fix),
         );
     }
+
     let finding = finding(cx.cluster.root_tag, format!("`{NAME}` is missing"));
     let Some(name) = schema::newest_accepting_schema(cx) else {
         cx.report(finding.help(help_without_schema(cx)));
         return;
     };
+
     let mut edits = cx.cluster.edits();
     edits.add_attribute(cib.place, NAME, name);
     let fix = Fix::new(Safety::Unsafe, format!("add `{NAME}=\"{name}\"`"), edits);

@@ -53,6 +53,7 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     let message = format!(
         "the schema {} is new in Pacemaker {}: Pacemaker {release} rejects the configuration",
         quote_value(named.as_str()),

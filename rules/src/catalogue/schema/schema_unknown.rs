@@ -78,6 +78,7 @@ fn check(cx: &mut Context<'_>) {
         );
         return cx.skip(reason, UPDATE);
     }
+
     if release > NEWEST_TESTED_RELEASE {
         cx.skip(
             format!("Pacemaker {release} is newer than cib-lint"),
@@ -88,11 +89,13 @@ fn check(cx: &mut Context<'_>) {
     let Some(named) = &cx.cluster.cib.validate_with else {
         return;
     };
+
     let version = cx.cluster.version;
     let value = named.as_str();
     if !cx.judgement.is_open() || schema::disables_validation(value) {
         return;
     }
+
     let mut former = facts::former_schemas().iter();
     let former = former.find(|former| former.validate_with == value);
     let is_read = former

@@ -60,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     let sets = cx.cluster.scoped_sets();
     for (first, second) in sets.clone().zip(sets.skip(1)) {
         let together = first.kind == second.kind
@@ -71,6 +72,7 @@ fn check(cx: &mut Context<'_>) {
         if !together || set_score(&second) <= set_score(&first) {
             continue;
         }
+
         let message = format!(
             "the sets of {} are not sorted by score: the upgrade changes their order, not their effect",
             describe_scope(second.holder)

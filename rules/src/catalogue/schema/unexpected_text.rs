@@ -41,10 +41,12 @@ fn check(cx: &mut Context<'_>) {
         let Problem::UnexpectedText { parent } = &violation.problem else {
             continue;
         };
+
         let text = cx.cluster.parsed().source.slice(violation.span);
         if cib_model::internal::is_omission(text) {
             continue;
         }
+
         let (severity, problem) = if text.contains("<![CDATA[") {
             (
                 Severity::Error,

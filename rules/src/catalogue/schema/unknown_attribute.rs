@@ -67,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let has_options = Resource::TAGS.contains(element) || ["template", "op"].contains(element);
         let name = quote_value(name);
         let element = quote_value(element);
@@ -86,6 +87,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report(schema::finding(violation, message).help(help));
             continue;
         };
+
         let mut edits = cx.cluster.edits();
         edits.replace(violation.span, (*meant).to_owned());
         let fix = Fix::new(Safety::Unsafe, format!("rename {name} to `{meant}`"), edits);

@@ -82,6 +82,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report(schema::finding(violation, message).help(help));
             continue;
         };
+
         let mut edits = cx.cluster.edits();
         edits.rename_element(
             ElementSpans {

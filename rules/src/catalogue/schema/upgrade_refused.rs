@@ -138,6 +138,7 @@ fn check_schema_name(cx: &Context<'_>, upgrade: Upgrade) -> Option<Finding> {
             .help(NAME_SCHEMA)
         });
     }
+
     let former = facts::former_schemas().iter();
     let mut former = former.filter(|former| former.validate_with == value);
     let is_read = former.any(|former| former.read_until.is_some_and(|end| target < end));
@@ -162,11 +163,13 @@ fn check_content(cx: &Context<'_>, upgrade: Upgrade) -> Option<Finding> {
     if !is_whole || is_valid || from.version.major >= to.version.major {
         return None;
     }
+
     let range = from.version..=to.version;
     let mut accepting = judgement.accepting();
     if accepting.any(|schema| range.contains(&schema.version)) {
         return None;
     }
+
     let place: Span = cx.cluster.cib.validate_with.as_ref()?.span();
     let message = format!(
         "the upgrade to Pacemaker {} fails: neither `{}` nor a later schema accepts the configuration",
@@ -193,6 +196,7 @@ fn broken_references<'c>(
             )
         }));
     }
+
     for option in analysis::retired_options(cluster, Some(upgrade)) {
         if option.fate == UpgradeEffect::Rewritten(OPTION_UPGRADE_SCHEMA)
             && option.retired.to.is_none()
@@ -201,6 +205,7 @@ fn broken_references<'c>(
             gone.extend(id.map(|id| (id, "the upgrade removes it")));
         }
     }
+
     let pairs = || cluster.scoped_sets().flat_map(|held| &held.set.pairs);
     let parameters = pairs().filter(|pair| is_dropped_parameter(pair, upgrade));
     let ids = parameters.filter_map(|pair| pair.id.as_ref());

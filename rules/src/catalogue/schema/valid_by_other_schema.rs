@@ -61,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     let accepting: Vec<_> = judgement.accepting().collect();
     let newer = accepting
         .iter()
@@ -68,6 +69,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(other) = newer.or(accepting.last()).map(|other| other.validate_with) else {
         return;
     };
+
     let named = cx.cluster.cib.validate_with.as_ref();
     let place = named.map_or(cx.cluster.root_tag, Attr::span);
     let message = format!(
@@ -79,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(finding.help(format!("check the configuration with `--schema {other}`")));
         return;
     };
+
     let mut edits = cx.cluster.edits();
     edits.set(named, other);
     let fix = Fix::new(

@@ -62,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         if Score::read(value.as_str()).is_ok() {
             continue;
         }
+
         let message = format!(
             "{} of the node {} is {}, which is not a number: Pacemaker counts no failures",
             quote_value(name.as_str()),

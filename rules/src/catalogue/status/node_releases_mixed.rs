@@ -71,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
     if oldest.2 == newest.2 {
         return;
     }
+
     let message = format!(
         "the node {} runs an older release of Pacemaker (feature set {}) than {} ({})",
         quote_value(oldest.0.name),

@@ -60,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
         if status.state.is_controller_online() != Some(true) {
             continue;
         }
+
         let message = format!(
             "the node {} is shutting down: no resource starts there",
             quote_value(status.name)

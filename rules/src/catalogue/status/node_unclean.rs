@@ -61,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
         let place = name.map_or(status.state.place.tag, cib_model::cib::Attr::span);
         report(cx, status.name, place, describe_reason(lost));
     }
+
     if cluster.fencing_enabled() == Some(true) && cluster.fences_unseen() {
         for node in cluster.unseen_members() {
             report(

@@ -62,10 +62,12 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.knows_resources() {
         return;
     }
+
     for history in cluster.histories() {
         if cluster.is_configured(&history) || !history.is_active() {
             continue;
         }
+
         let id = history.resource.id.as_ref();
         let place = id.map_or(history.resource.place.tag, cib_model::cib::Attr::span);
         let message = format!(

@@ -77,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
         .filter(|(_, membership)| *membership == Membership::Offline)
         .map(|(status, _)| std::ptr::from_ref(status.state))
         .collect();
+
     for history in &histories {
         let is_single = history.of.is_some_and(|of| {
             // Pacemaker allows several active instances of a fence device: they do no harm.
@@ -93,6 +94,7 @@ fn check(cx: &mut Context<'_>) {
             places.entry(history.id).or_default().push(history);
         }
     }
+
     for history in &histories {
         let Some(active) = places.get(history.id) else {
             continue;

@@ -60,10 +60,12 @@ fn check(cx: &mut Context<'_>) {
         let Some(threshold) = cluster.reached_threshold(&count, cx.now) else {
             continue;
         };
+
         let mut values = count.pairs.iter().filter_map(|pair| pair.value.as_ref());
         let Some(first) = values.next() else {
             continue;
         };
+
         let message = format!(
             "the resource {} cannot run on {}: its fail count there is {}, and the limit is {threshold}",
             quote_value(count.resource),
@@ -80,6 +82,7 @@ fn check(cx: &mut Context<'_>) {
             shell_safe_or(count.resource, "ID"),
             shell_safe_or(count.node.name, "NODE")
         ));
+
         for further in values {
             finding = finding.related(further.span(), "also counted");
         }

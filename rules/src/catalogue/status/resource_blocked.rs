@@ -69,6 +69,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(failure) = history.blocking_failure(cx.now) else {
             continue;
         };
+
         let message = format!(
             "the resource {} is blocked on {}: {} failed ({}), and Pacemaker waits for an administrator",
             quote_value(history.id),

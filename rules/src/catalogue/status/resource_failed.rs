@@ -69,6 +69,7 @@ fn check(cx: &mut Context<'_>) {
         if history.blocking_failure(cx.now).is_some() {
             continue;
         }
+
         let message = format!(
             "{} of the resource {} failed on {}: {}",
             quote_value(last.task),
@@ -93,6 +94,7 @@ fn check(cx: &mut Context<'_>) {
         if let Some(reason) = &last.operation.exit_reason {
             finding = finding.related(reason.span(), "reported by the agent");
         }
+
         for earlier in failures.iter().rev().skip(1) {
             let words = format!(
                 "{} failed earlier: {}",

@@ -75,6 +75,7 @@ fn check_node(cx: &mut Context<'_>, status: &NodeStatus<'_>) {
         let message = "a node state has no id: Pacemaker ignores it".to_owned();
         report(cx, status, state.place.tag, message);
     }
+
     for (attr, known) in [
         (&state.in_ccm, state.is_in_cluster()),
         (&state.crmd, state.is_controller_online()),
@@ -95,6 +96,7 @@ fn check_history(cx: &mut Context<'_>, status: &NodeStatus<'_>, resource: &LrmRe
         let message = "the history of a resource has no id: Pacemaker ignores it".to_owned();
         return report(cx, status, resource.place.tag, message);
     };
+
     let mut ids = HashSet::new();
     for operation in &resource.operations {
         let wrong = first_unreadable_part(operation).or_else(|| {
@@ -148,6 +150,7 @@ fn first_unreadable_part(operation: &LrmOperation<'_>) -> Option<(Span, &'static
     {
         return Some((key.span(), "does not contain the expected exit status"));
     }
+
     let moved = matches!(operation.task(), "migrate_to" | "migrate_from");
     let unnamed = operation.migrate_source.is_none() || operation.migrate_target.is_none();
     (moved && unnamed).then_some((tag, "does not name both nodes of the migration"))

@@ -53,10 +53,12 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.knows_resources() {
         return;
     }
+
     for status in cluster.node_statuses() {
         if status.is_configured != Some(false) || status.state.id.is_none() {
             continue;
         }
+
         let name = status.state.uname.as_ref();
         let place = name.map_or(status.state.place.tag, cib_model::cib::Attr::span);
         let message = format!(

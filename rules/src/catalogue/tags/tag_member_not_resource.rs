@@ -62,12 +62,14 @@ fn check(cx: &mut Context<'_>) {
     if cluster.cib.tags().next().is_none() || !cluster.knows_resources() {
         return;
     }
+
     let named = cluster.named_in_constraints();
     for tag in cluster.cib.tags() {
         let id = tag.id();
         if !named.contains(id) || cluster.resource(id).is_some() {
             continue;
         }
+
         for member in tag
             .references
             .iter()
@@ -78,6 +80,7 @@ fn check(cx: &mut Context<'_>) {
             if cluster.resource(name).is_some() || !cluster.is_configured_id(name) {
                 continue;
             }
+
             let message = format!(
                 "the tag {} is used in a constraint, but {} is not a resource: Pacemaker reports an error",
                 quote_value(id),

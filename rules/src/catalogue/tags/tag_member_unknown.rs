@@ -69,6 +69,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.knows_resources() || !cluster.knows_constraints() || members.peek().is_none() {
         return;
     }
+
     let named_in_constraints = LazyCell::new(|| cluster.named_in_constraints());
     let said: HashSet<&str> = cx
         .judgement
@@ -84,6 +85,7 @@ fn check(cx: &mut Context<'_>) {
         .nodes()
         .filter_map(|node| Some((node.uname.as_ref()?.as_str(), node.id.as_ref()?)))
         .collect();
+
     let mut suggestions = SuggestionBudget::new();
     let mut findings = Vec::new();
     for (tag, member) in members {
@@ -91,6 +93,7 @@ fn check(cx: &mut Context<'_>) {
         if said.contains(name) || cluster.is_configured_id(name) {
             continue;
         }
+
         let mut message = format!(
             "the tag {} lists {}, which does not exist",
             quote_value(tag),
@@ -114,6 +117,7 @@ fn check(cx: &mut Context<'_>) {
             finding
         });
     }
+
     for finding in findings {
         cx.report(finding);
     }

@@ -57,6 +57,7 @@ fn check(cx: &mut Context<'_>) {
         if !cluster.is_configured_id(name.as_str()) {
             continue;
         }
+
         let message = if name.as_str() == resource.id() {
             format!(
                 "the resource {} uses itself as a template: Pacemaker ignores the resource",

@@ -53,6 +53,7 @@ fn check(cx: &mut Context<'_>) {
         .collect();
     // Another rule reports constraints that name an unused template.
     let constrained = LazyCell::new(|| cluster.named_in_constraints());
+
     for template in cluster.cib.templates() {
         let Some(id) = &template.id else { continue };
         let is_used = !cluster.made_from(id.as_str()).is_empty()
@@ -61,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         if is_used {
             continue;
         }
+
         let message = format!("no resource uses the template {}", quote_value(id.as_str()));
         cx.report(
             Finding::new(Subject::new("template", id.as_str()), id.span(), message).help(format!(

@@ -60,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(policy) = &ticket.loss_policy else {
             continue;
         };
+
         let sets = &ticket.resource_sets;
         let has_role = if sets.is_empty() {
             is_promoted(ticket.rsc_role.as_ref())
@@ -71,6 +72,7 @@ fn check(cx: &mut Context<'_>) {
         if has_role || !policy.as_str().eq_ignore_ascii_case("demote") {
             continue;
         }
+
         let id = ticket.id();
         let message = format!(
             "the ticket constraint {} is not limited to the promoted role: without the ticket, Pacemaker stops all instances instead of demoting them",

@@ -58,6 +58,7 @@ fn check(cx: &mut Context<'_>) {
     if cluster.fencing_enabled() != Some(false) {
         return;
     }
+
     let off = cluster.option("fencing-enabled");
     for ticket in cluster.cib.tickets() {
         let Some(policy) = &ticket.loss_policy else {
@@ -66,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
         if !policy.as_str().eq_ignore_ascii_case("fence") {
             continue;
         }
+
         let id = ticket.id();
         let message = format!(
             "the ticket constraint {} needs fencing, which is disabled: Pacemaker only stops the resource",

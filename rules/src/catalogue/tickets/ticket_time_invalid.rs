@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
         if Integer::read(granted.as_str()).is_ok() {
             continue;
         }
+
         let id = state.id();
         let message = format!(
             "`last-granted` of the ticket {} is {}, which is not a number: Pacemaker uses 0",

@@ -66,6 +66,7 @@ fn direct_drivers_reject_transport_and_need_login() {
     assert!(reason("esx:///").contains("has no host"));
     assert!(!reason("esx://root:hunter2@h/").contains("hunter2"));
     let login = |uri: &str| check(uri, Agent::Libvirt, Encryption::Required).unwrap();
+
     for uri in [
         "esx://h/",
         "vpx://root@h/dc/server",
@@ -77,6 +78,7 @@ fn direct_drivers_reject_transport_and_need_login() {
             "{uri}"
         );
     }
+
     assert_eq!(login("esx://h/?authfile=/root/esx.conf"), []);
     let notes = login("esx://h/?transport=http");
     assert!(matches!(notes[..], [_, Note::PasswordInClear { .. }]));
@@ -103,6 +105,7 @@ fn accepts_every_suggested_uri() {
         "+ssh://a%20b@h/",
         "+ssh://h/?keyfile=/a&keyfile=/b",
     ];
+
     let mut advised = 0;
     for driver in drivers {
         for rest in rests {
@@ -111,6 +114,7 @@ fn accepts_every_suggested_uri() {
                 let Err(problem) = check(&uri, agent, Encryption::Required) else {
                     continue;
                 };
+
                 let help = problem.help().unwrap();
                 for advice in help.split('`').filter(|word| word.contains("://")) {
                     let advice = advice.replace("HOST", "h");
@@ -163,6 +167,7 @@ fn rejects_and_redacts_password_in_uri() {
             .to_string()
             .contains("`lxc+ssh://root:****@h/` contains a password")
     );
+
     for uri in [
         "lxc+ssh://h/?password=hunter2",
         "lxc+ssh://h:x/?passwd=hunter2",
@@ -170,6 +175,7 @@ fn rejects_and_redacts_password_in_uri() {
         let problem = check(uri, Agent::Libvirt, Encryption::Required).unwrap_err();
         assert!(!format!("{problem:?}").contains("hunter2"), "{problem:?}");
     }
+
     let problem = check(
         "lxc+ssh//root:hunter2@h:9:9/",
         Agent::Libvirt,

@@ -106,12 +106,14 @@ impl FolderWalker<'_> {
         if !target.is_file() {
             return Err(io::ErrorKind::InvalidInput.into());
         }
+
         let mut file = File::open(target)?;
         if role == Role::Archive {
             let inner = archive::contents(ArchiveKind::Packed, file, self.budget)?;
             self.contents.add_nested(path, inner);
             return Ok(());
         }
+
         let metadata = file.metadata()?;
         let changed = metadata.modified()?.duration_since(SystemTime::UNIX_EPOCH);
         let changed = changed.map_or(0, |since| since.as_secs());

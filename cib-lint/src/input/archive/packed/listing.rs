@@ -45,6 +45,7 @@ impl Listing {
                 (Some(_), _) => self.contents.add_omission(Omission::TooLarge(path)),
             }
         }
+
         if let Root::One(root) = self.root {
             self.contents.strip(&format!("{root}/"));
         }

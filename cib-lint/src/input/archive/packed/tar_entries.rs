@@ -25,6 +25,7 @@ pub(super) fn for_each_entry(unpacked: &mut dyn Read, visit: Visit<'_>) -> io::R
     });
     // Reading past the end marker reaches the checksum of the compression, and archives that were appended with `cat`.
     archive.set_ignore_zeros(true);
+
     let mut end = 0;
     for entry in archive.entries()? {
         let mut entry = entry?;
@@ -32,6 +33,7 @@ pub(super) fn for_each_entry(unpacked: &mut dyn Read, visit: Visit<'_>) -> io::R
         limit.set(end.saturating_add(MAX_HEADER_BYTES));
         visit(convert_entry(&entry), &mut entry)?;
     }
+
     // The library reports no error for an archive that was cut between two files.
     if position.get() < end.saturating_add(BLOCK) {
         return Err(io::ErrorKind::UnexpectedEof.into());

@@ -33,6 +33,7 @@ pub(super) fn for_each_entry(
             visit(entry, &mut io::empty())?;
             continue;
         }
+
         let stored = archive
             .get_entry(record.wayfinder())
             .map_err(io::Error::other)?;
@@ -52,6 +53,7 @@ pub(super) fn for_each_entry(
         }
         visit(entry, &mut content)?;
     }
+
     // In a truncated archive, the library can find the directory of an archive inside it.
     if !has_first || count < archive.entries_hint() {
         return Err(io::ErrorKind::UnexpectedEof.into());

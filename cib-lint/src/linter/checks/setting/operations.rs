@@ -30,6 +30,7 @@ pub(super) fn read<'c>(setting: &Setting, resource: &'c Object<'c>) -> Vec<Readi
             ..Reading::new(label, Vec::new(), resource.span)
         }];
     }
+
     let mut readings = Vec::new();
     for &operation in &operations {
         let mut reading = match setting.field.as_deref() {

@@ -27,10 +27,12 @@ pub(super) fn pair(
             .map_or(&unknown, |it| &it.identity);
         !identity.differs_from(&baseline.clusters[saved_index].identity)
     };
+
     let mut by_name = HashMap::default();
     for (at, cluster) in baseline.clusters.iter().enumerate() {
         by_name.extend(cluster.files.iter().map(|name| (normalized(name), at)));
     }
+
     let files = review.report.files.iter().enumerate();
     let named = files.map(|(at, file)| {
         let find = |name: &str| by_name.get(&normalized(name)).copied();

@@ -64,21 +64,25 @@ pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
     if report.schema != 1 {
         return Err(BaselineError::TooNew(report.schema));
     }
+
     let clusters = if report.clusters.is_empty() {
         guess_clusters(report.files)
     } else {
         report.clusters
     };
+
     let mut by_file = HashMap::default();
     for (at, cluster) in clusters.iter().enumerate() {
         by_file.extend(cluster.files.iter().map(|file| (file.clone(), at)));
     }
+
     let only = (clusters.len() == 1).then_some(0);
     let mut baseline = Baseline {
         clusters,
         lacks_consequences: report.findings.iter().all(|it| !it.has_cause_key),
         ..Baseline::default()
     };
+
     for finding in report.findings {
         // The rule may have been renamed since.
         let rule = cib_rules::find(&finding.rule).map_or(&*finding.rule, |rule| rule.id);
@@ -88,6 +92,7 @@ pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
         if cluster.is_none() && key.kind != "setting" {
             continue;
         }
+
         let length = |it: SavedLocation| it.end.offset.saturating_sub(it.start.offset);
         baseline
             .known

@@ -50,11 +50,13 @@ impl Review {
                 .filter(|record| record.meaning != Meaning::NOT_CORE);
             findings.entry(origin.main_file).or_default().extend(core);
         }
+
         let open = self
             .not_checked
             .iter()
             .filter(|entry| entry.leaves_cluster_open());
         let incomplete: HashSet<_> = open.filter_map(|entry| entry.main_file).collect();
+
         let mut results = Vec::new();
         for (file, origin) in self
             .origins

@@ -57,6 +57,7 @@ impl Origin {
         if findings.is_empty() {
             return;
         }
+
         let text = masked_text(source);
         let values = findings.iter().map(|finding| {
             let span = finding.primary.span;

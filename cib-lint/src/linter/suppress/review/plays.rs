@@ -79,6 +79,7 @@ impl Review {
             .iter_mut()
             .map(|finding| splitter.move_finding(finding))
             .collect();
+
         for allowed in self
             .allowed
             .iter_mut()
@@ -86,6 +87,7 @@ impl Review {
         {
             allowed.file = splitter.move_finding(&mut allowed.finding);
         }
+
         for source in &sources[self.report.files.len()..] {
             self.report.files.push(FileReport {
                 name: source.name().to_owned(),
@@ -93,6 +95,7 @@ impl Review {
             });
             self.origins.push(Origin::new(owner));
         }
+
         for ((finding, record), home) in findings.into_iter().zip(records).zip(&homes) {
             // Several playbooks can use one role, and several inventories one playbook.
             let mut known = self
@@ -114,6 +117,7 @@ impl Review {
                 self.report.files[*home].findings.push(finding);
             }
         }
+
         let secrets = Secrets::of([joined]);
         for home in std::collections::BTreeSet::from_iter(homes) {
             let findings = &mut self.report.files[home].findings;

@@ -81,6 +81,7 @@ impl<'v> Investigator<'_, 'v> {
             }
             first.message = format!("{}; {}", first.message, clause.message);
         }
+
         let line = first.line;
         Some(if first.cause == Cause::Failure {
             first

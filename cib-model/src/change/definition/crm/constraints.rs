@@ -24,6 +24,7 @@ pub(super) fn location(location: Element<'_>) -> Result<Statement> {
         ));
     }
     let head = format!("location {} {subject}", Crm.word(location, "id")?);
+
     let mut statement = vec![clause(&head, words)];
     for rule in location.children_named("rule") {
         statement.push(vec![location_rule(rule)?]);
@@ -59,6 +60,7 @@ pub(super) fn colocation(colocation: Element<'_>) -> Result<Statement> {
     {
         return Err(colocation.inexpressible("`node-attribute`"));
     }
+
     let head = format!(
         "colocation {} {} {}",
         Crm.word(colocation, "id")?,
@@ -122,6 +124,7 @@ fn sets(constraint: Element<'_>, suffix: &str) -> Result<String> {
     let sets: Vec<_> = constraint.children_named("resource_set").collect();
     // One or two names without brackets are a constraint without sets.
     let is_short = sets.iter().flat_map(|set| set.children()).count() <= 2;
+
     let mut written = Vec::new();
     let mut needs_brackets = is_short;
     for set in sets {
@@ -150,6 +153,7 @@ fn sets(constraint: Element<'_>, suffix: &str) -> Result<String> {
         needs_brackets = is_short || !text.starts_with(['(', '[']);
         written.push(text);
     }
+
     if written.is_empty() {
         return Err(constraint.inexpressible("a missing resource"));
     }

@@ -59,6 +59,7 @@ impl<'c> Cluster<'c> {
         let Some(together) = own.next() else {
             return self.requested_action(Some(device), false);
         };
+
         let has_levels = |target: &Target<'_>| {
             let levels = self.node(target.name).map(|node| self.levels_for(node));
             levels.flatten().is_some_and(|levels| !levels.is_empty())

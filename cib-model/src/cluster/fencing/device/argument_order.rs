@@ -56,6 +56,7 @@ fn table_of<'n>(names: &[&'n str]) -> Vec<Option<&'n str>> {
         for name in names.by_ref().take(free) {
             insert(&mut table, name, prime);
         }
+
         if !fills_up {
             break;
         }

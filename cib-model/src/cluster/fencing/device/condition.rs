@@ -63,6 +63,7 @@ impl<'c> Cluster<'c> {
             let device = step_device.device?;
             Some((device, self.target_condition(device)?))
         };
+
         let mut first = None;
         for step in stopping_steps(&fencing.steps).filter(|step| step.stops_target() == Some(true))
         {

@@ -76,6 +76,7 @@ impl<'c> Cluster<'c> {
         let all = device.resource.all_parameters().iter();
         let names: Vec<_> = all.clone().map(|setting| setting.name).collect();
         let names = (!self.hides_parameters(&device.resource)).then_some(&names[..]);
+
         let (conditional, certain): (Vec<_>, Vec<_>) = all.partition(|setting| setting.conditional);
         let mut found = Vec::new();
         for settings in conditional.chunks(1).chain([&certain[..]]) {
@@ -88,6 +89,7 @@ impl<'c> Cluster<'c> {
             let defects = defects.into_iter().map(|it| (settings[it.parameter], it));
             found.extend(defects.filter(|(setting, _)| !setting.is_hidden()));
         }
+
         // A text without nodes may be an example, in which placeholders are intended.
         if self.nodes().is_some() {
             for (parameter, setting) in certain.into_iter().enumerate() {
@@ -127,6 +129,7 @@ impl<'c> Cluster<'c> {
         {
             return Connection::Refused;
         }
+
         let takes_uri = device
             .known
             .is_some_and(|agent| agent.endpoint.contains(&"hypervisor_uri"));

@@ -33,10 +33,12 @@ pub fn base_delay_is_read(text: &str, version: Version) -> bool {
     if is_single_delay(text, version) {
         return delay_is_read(text) && Duration::is_literal(text);
     }
+
     let mut entries = delay_map_entries(text);
     let Some(first) = entries.next() else {
         return false;
     };
+
     let is_pair = |entry: &str| {
         entry
             .split_once(':')

@@ -117,6 +117,7 @@ fn parse_legacy_host_map(text: &str, escapes: bool) -> Vec<HostEntry<'_>> {
     let mut entries = Vec::new();
     // The start of the current entry, the start of its current part, and the node's range once its `:` or `=` is seen.
     let mut entry = 0;
+
     let mut part = 0;
     let mut node = None;
     let mut characters = text.char_indices().chain([(text.len(), ';')]);

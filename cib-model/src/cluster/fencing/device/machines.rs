@@ -84,6 +84,7 @@ impl<'c> PlugTable<'c> {
         if device.resource.is_of_cluster_glue() {
             return Self::of_cluster_glue(cluster, device);
         }
+
         let mut settings = device.resource.all_parameters().iter();
         let deciding = ["pcmk_host_argument", "pcmk_host_map"];
         let own = [
@@ -98,6 +99,7 @@ impl<'c> PlugTable<'c> {
         if settings.any(|setting| decides(setting.name) && !is_certain(setting)) {
             return Self::uniform(PlugSource::Unknown);
         }
+
         let argument = cluster.device_parameter(device, "pcmk_host_argument");
         let argument = argument.map(|argument| argument.value.as_str());
         // Pacemaker always passes the name of the node as `nodename`, and the plug from the map only on request.
@@ -109,6 +111,7 @@ impl<'c> PlugTable<'c> {
         if argument.is_some_and(|argument| argument.eq_ignore_ascii_case("none")) {
             return Self::uniform(PlugSource::Nothing);
         }
+
         let mut table = Self::uniform(PlugSource::NodeName);
         if let Some(map) = cluster.device_parameter(device, "pcmk_host_map") {
             for entry in host_list::host_map_entries(map.value.as_str(), cluster.version) {
@@ -128,6 +131,7 @@ impl<'c> PlugTable<'c> {
         let Some(list) = cluster.device_parameter(device, name).filter(is_certain) else {
             return Self::uniform(PlugSource::Unknown);
         };
+
         let mut table = Self::uniform(PlugSource::NotListed(list));
         if has_machines {
             for entry in host_list::host_machine_entries(list.value.as_str()) {
@@ -234,6 +238,7 @@ pub fn switched_machines<'c>(
                 .iter()
                 .map(|entry| machine(entry.node, entry.node_span)),
         );
+
         for level in cluster.levels_with(device) {
             if let Some(target) = &level.target {
                 machines.push(machine(target.as_str(), target.span()));

@@ -79,6 +79,7 @@ impl<'c> Cluster<'c> {
         let Some(elsewhere) = self.placement_elsewhere(&constraints, target) else {
             return Some(OnOwnTarget::Undecided);
         };
+
         let best_other_score = elsewhere.best_score?;
 
         // `location ban fence-a -inf: b` in a pair. An opt-in cluster has no ban, but only `location l fence-a 0: a`.

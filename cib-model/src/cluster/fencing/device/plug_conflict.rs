@@ -146,6 +146,7 @@ fn conflict_in<'c>(
     if !is_certain(&setting) || !second.iter().all(is_certain) {
         return None;
     }
+
     let second_plug = second.and_then(|second| match second.name {
         "pcmk_host_map" => mapped_plug(second.value.as_str(), node, release),
         _ => Some(second.value.as_str()),

@@ -41,6 +41,7 @@ pub fn plug_defect<'c>(
     {
         return Some(PlugDefect::NotPassed(argument));
     }
+
     let plugs = match source {
         PlugSource::Fixed(setting) if !setting.is_hidden() => setting.value.as_str(),
         PlugSource::Listed(plug) => plug.name,
@@ -50,10 +51,12 @@ pub fn plug_defect<'c>(
         PlugSource::NotListed(_) => return Some(PlugDefect::NotListed),
         PlugSource::Fixed(_) | PlugSource::Nothing | PlugSource::Unknown => return None,
     };
+
     for check in plug_checks(device.agent()) {
         if !applies(cluster, device, check, source) {
             continue;
         }
+
         let separator = cluster.first_parameter(device, &["plug_separator", "plug-separator"]);
         let separator = separator.map_or(",", |setting| setting.value.as_str());
         // Pacemaker removes the escapes of a host map: `node1:1\:4`.
@@ -81,6 +84,7 @@ fn applies<'c>(
     {
         return false;
     }
+
     match (check.origin, source) {
         (PlugOrigin::Any, _) => true,
         (PlugOrigin::NodeName, _) => matches!(source, PlugSource::NodeName),

@@ -32,6 +32,7 @@ pub fn missing_agent<'c>(
     if device.known.is_some_and(|agent| agent.testing) {
         return None;
     }
+
     let platform = cluster.platform()?;
     let build = evidence(cluster);
     let agent = facts::former_agent(&format!("stonith:{}", device.agent()))?;
@@ -68,6 +69,7 @@ pub fn unlisted_agents(cluster: &Cluster<'_>, platform: &Platform) -> BTreeSet<S
     let has_list = facts::former_agents()
         .iter()
         .any(|agent| agent.is_gone_from(platform));
+
     let mut names = BTreeSet::new();
     for primitive in cluster.primitives() {
         if primitive.agent().is_some()
@@ -77,6 +79,7 @@ pub fn unlisted_agents(cluster: &Cluster<'_>, platform: &Platform) -> BTreeSet<S
             names.insert(primitive.agent_name());
         }
     }
+
     names.retain(|name| {
         let is_covered = match newest_package_of_agent(name) {
             Some(package) => has_list || package.starts_with("pacemaker"),

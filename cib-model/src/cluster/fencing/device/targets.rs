@@ -39,6 +39,7 @@ impl<'c> TargetResolver<'_, 'c> {
         {
             return Targets::Unknown;
         }
+
         let check = check.map(|check| check.value.as_str().to_ascii_lowercase());
         let has_list = list.is_some() || map.is_some();
         match check.as_deref() {
@@ -77,6 +78,7 @@ impl<'c> TargetResolver<'_, 'c> {
                 .enumerate()
                 .map(|(at, target)| (target.name.to_ascii_lowercase(), at))
                 .collect();
+
             for entry in &entries {
                 let known = listed.get(&entry.host.to_ascii_lowercase());
                 match known.and_then(|at| targets.get_mut(*at)) {
@@ -100,6 +102,7 @@ impl<'c> TargetResolver<'_, 'c> {
         if setting.conditional || setting.is_hidden() {
             return Targets::Unknown;
         }
+
         let text = setting.value.as_str();
         let entries = match parameter.syntax {
             _ if known.is_some_and(|agent| has_machine_list(agent.name)) => {
@@ -123,6 +126,7 @@ impl<'c> TargetResolver<'_, 'c> {
         if entries.is_empty() {
             return Targets::Unknown;
         }
+
         Targets::Known(
             entries
                 .iter()

@@ -21,13 +21,16 @@ impl<'c> DevicesByTarget<'c> {
         let targets = devices.iter().map(|it| it.known_targets().len());
         let mut ranges: HashMap<_, Range<u32>> = HashMap::default();
         ranges.reserve(nodes.min(targets.sum()));
+
         for name in devices.iter().flat_map(FenceDevice::accepted_target_names) {
             ranges.entry(lowercase_key(name)).or_default().end += 1;
         }
+
         // Each range starts empty, followed by room for the devices counted above.
         let room = ranges.values_mut().fold(0, |start, part| {
             start + std::mem::replace(part, start..start).end
         });
+
         let mut device_indexes = vec![0; room as usize];
         for (at, device) in (0..).zip(devices) {
             for name in device.accepted_target_names() {
@@ -39,6 +42,7 @@ impl<'c> DevicesByTarget<'c> {
                 }
             }
         }
+
         Self {
             ranges,
             device_indexes,

@@ -93,6 +93,7 @@ impl<'c> Cluster<'c> {
             let Some(plug) = machine.plug() else {
                 continue;
             };
+
             // Agents accept several plugs separated by commas.
             for domain in plug.name.split(',').filter(|name| !name.is_empty()) {
                 domains.push(FencedDomain {

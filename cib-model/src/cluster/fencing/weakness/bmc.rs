@@ -15,6 +15,7 @@ impl<'c> Cluster<'c> {
         let mut boards = Vec::with_capacity(most);
         let mut is_shared: HashMap<String, bool> = HashMap::default();
         is_shared.reserve(most);
+
         let mut is_any_shared = false;
         for node in self.nodes().unwrap_or_default() {
             // If the first device uses a shared BMC, the node's other devices need not be checked.
@@ -31,6 +32,7 @@ impl<'c> Cluster<'c> {
                 boards.push((node, board));
             }
         }
+
         if is_any_shared {
             boards.retain(|(_, board)| is_shared.get(&board.host) == Some(&false));
         }

@@ -64,6 +64,7 @@ impl<'c> Cluster<'c> {
                     FencingVerdict::Undecided => self.nodes().is_some(),
                     _ => false,
                 };
+
             for host in &hosts {
                 let at = *indexes
                     .entry(host.host.clone())

@@ -26,10 +26,12 @@ impl TracedResources {
             if std::mem::replace(&mut is_known[unit], true) {
                 continue;
             }
+
             related.push(unit);
             if related.len() >= MAX_TRACED {
                 break;
             }
+
             let resource = &model.units[unit];
             let primaries = resource
                 .as_dependent
@@ -43,6 +45,7 @@ impl TracedResources {
             queue.extend(primaries.chain(dependents));
             queue.extend(model.children(unit));
         }
+
         related.sort_unstable();
         Self { queried, related }
     }

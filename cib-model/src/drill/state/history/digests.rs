@@ -21,6 +21,7 @@ pub(super) fn difference<'c>(cluster: &Cluster<'c>, history: &History<'_, 'c>) -
     let Some(primitive) = history.of else {
         return Difference::None;
     };
+
     let recorded = |attr: &Option<Attr<'c>>, value: Option<&str>| {
         attr.as_ref().is_none_or(|it| Some(it.as_str()) == value)
     };
@@ -30,6 +31,7 @@ pub(super) fn difference<'c>(cluster: &Cluster<'c>, history: &History<'_, 'c>) -
     {
         return Difference::Restart;
     }
+
     let records = history.results();
     let began = records
         .iter()
@@ -72,6 +74,7 @@ fn compare<'c>(
     ) else {
         return Difference::None;
     };
+
     let is_listed = |list: &Option<Attr<'c>>, name: &str| {
         list.as_ref()
             .map(|list| list.as_str().split_whitespace().any(|it| it == name))
@@ -90,6 +93,7 @@ fn compare<'c>(
     {
         return Difference::None;
     }
+
     let fixed = digest(&parameters, |name| {
         is_listed(&operation.op_force_restart, name) != Some(false)
     });
@@ -119,21 +123,25 @@ fn parameters<'c>(
     if others.any(|it| it.period().milliseconds() == 0 && !it.instance_attributes.is_empty()) {
         return None;
     }
+
     let mut values = cluster.effective_parameters(primitive);
     if task == "start" {
         for (name, alternatives) in start_parameters(cluster, primitive) {
             values.entry(name).or_insert(alternatives);
         }
     }
+
     let mut parameters = Parameters::new();
     for (name, alternatives) in &values {
         let Some(value) = value_on(cluster, alternatives, node)? else {
             continue;
         };
+
         let is_plain = |it: char| it == ' ' || (it.is_ascii_graphic() && !matches!(it, '\'' | '>'));
         if is_masked(value) || value == "#default" || !value.chars().all(is_plain) {
             return None;
         }
+
         if !matches!(*name, "id" | "on_node") && !name.starts_with("CRM_meta") {
             parameters.insert(name, value);
         }

@@ -57,6 +57,7 @@ impl FailCounts {
                 *total = total.plus(*count);
             }
         }
+
         let reached = totals.into_iter().filter(|((unit, _), total)| {
             !exempt.contains(unit)
                 && model.units[*unit]

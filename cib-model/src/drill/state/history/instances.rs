@@ -20,6 +20,7 @@ pub(in crate::drill) fn free_instance(
     if instances.iter().any(runs_there) {
         return None;
     }
+
     let free = instances.iter().copied().filter(|at| {
         let unit = &model.units[*at];
         let is_own = match model.nodes[node]

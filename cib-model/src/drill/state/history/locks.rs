@@ -16,12 +16,14 @@ pub(super) fn add_shutdown_locks(
     if cluster.switched_on("shutdown-lock").is_none() {
         return;
     }
+
     let limit = cluster
         .option("shutdown-lock-limit")
         .and_then(|it| Duration::read(it.value.as_str()).ok());
     let limit = limit
         .and_then(|it| i64::try_from(it.milliseconds() / 1000).ok())
         .filter(|it| *it > 0);
+
     for history in histories
         .iter()
         .filter(|it| it.of.is_some_and(|of| of.class() != "stonith"))
@@ -31,6 +33,7 @@ pub(super) fn add_shutdown_locks(
         let (Some(unit), Some(node)) = (unit, model.node_index(history.node.name)) else {
             continue;
         };
+
         let is_locked = if let Some(running) = state.running[unit] {
             running.node == node
                 && state.is_online(node)

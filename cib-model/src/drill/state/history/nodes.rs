@@ -53,6 +53,7 @@ pub(super) fn read_node_states(model: &Model<'_>, cluster: &Cluster<'_>, state: 
         let Some(node) = model.node_index(status.name) else {
             continue;
         };
+
         is_seen[node] = true;
         if let Some(connection) = model.nodes[node].connection {
             if is_leaving(cluster, &status) {
@@ -65,6 +66,7 @@ pub(super) fn read_node_states(model: &Model<'_>, cluster: &Cluster<'_>, state: 
             );
             continue;
         }
+
         match cluster.membership(&status) {
             Membership::Online if state.no_quorum == Some(NoQuorumPolicy::Fence) => {
                 state.fence(model, node, FencingCause::NoQuorum);

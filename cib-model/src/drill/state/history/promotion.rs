@@ -19,6 +19,7 @@ pub(super) fn read_scores(model: &Model<'_>, cluster: &Cluster<'_>, state: &mut 
         let Some(node) = model.node_index(status.name) else {
             continue;
         };
+
         for pair in status.transient_sets().flat_map(|set| &set.pairs) {
             if let (Some(name), Some(value)) = (&pair.name, &pair.value)
                 && let Some(unit) = model.unit_for_promotion_attribute(name.as_str())
@@ -30,6 +31,7 @@ pub(super) fn read_scores(model: &Model<'_>, cluster: &Cluster<'_>, state: &mut 
             }
         }
     }
+
     for top in &model.top {
         if let UnitKind::Clone {
             instances,
@@ -80,11 +82,13 @@ fn score_attributes<'c>(cluster: &Cluster<'c>) -> BTreeMap<(String, &'c str), Sc
             scores.insert((node.to_ascii_lowercase(), name), score);
         }
     };
+
     for node in cluster.nodes().unwrap_or_default() {
         for setting in cluster.node_attributes(node) {
             add(&node.name, setting.name, setting.value.as_str());
         }
     }
+
     for status in cluster.node_statuses() {
         for pair in status.transient_sets().flat_map(|set| &set.pairs) {
             if let (Some(name), Some(value)) = (&pair.name, &pair.value) {
@@ -109,6 +113,7 @@ fn record_other_instances(model: &Model<'_>, state: &mut ClusterState, instances
     if !has_evidence {
         return;
     }
+
     for instance in instances {
         let first = model
             .leaves(*instance)
@@ -117,10 +122,12 @@ fn record_other_instances(model: &Model<'_>, state: &mut ClusterState, instances
         let Some(running) = first.filter(|running| running.condition != Condition::Starting) else {
             continue;
         };
+
         let keys = model.promotion_score_keys(instances, *instance);
         let has_score = keys
             .iter()
             .any(|key| state.promotion.contains_key(&(*key, running.node)));
+
         for (at, key) in keys.iter().enumerate() {
             // The scores of a group's members add up.
             let missing = if at == 0 && !has_score {
@@ -148,6 +155,7 @@ pub(super) fn exclude_outdated_replicas(
             broken_replication(cluster, model.units[unit].id, model.nodes[*node].name).is_some()
         })
     };
+
     let recorded = state.recorded_scores.clone();
     for (&key, &(score, is_promoted)) in &recorded {
         let mut peers = recorded.range(on_any_node(key.0));
@@ -193,6 +201,7 @@ fn nodes_with_attribute(
     else {
         return vec![node];
     };
+
     let hosted = bundle
         .replicas
         .iter()

@@ -52,6 +52,7 @@ pub(super) fn read_resources<'v>(
             None => unknown.extend(histories),
         }
     }
+
     // The history of a remote node counts only once its connection is known to run, or if the node can be fenced.
     while let Some(next) = waiting
         .iter()
@@ -60,9 +61,11 @@ pub(super) fn read_resources<'v>(
         let (node, histories) = waiting.remove(next);
         reader.read_node(node, histories)?;
     }
+
     for (node, histories) in waiting.into_iter().filter(|_| model.fencing_enabled) {
         reader.read_node(node, histories)?;
     }
+
     reader.check_removed_nodes(&unknown)?;
     reader.add_migration_targets();
     locks::add_shutdown_locks(model, cluster, &histories, reader.state);
@@ -159,6 +162,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
         if let Some(span) = replay.unknown {
             return Err(depends_on_rule(history.of, span));
         }
+
         let Some(unit) = unit else { return Ok(replay) };
         if replay.ignores_failures {
             self.exempt.insert(unit);
@@ -205,6 +209,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
         if !replay.is_active {
             return Ok(());
         }
+
         let condition = match replay.reaction {
             OnFail::Ignore if replay.pending == Some("start") => Condition::Starting,
             OnFail::Ignore => match digests::difference(self.cluster, history) {
@@ -331,6 +336,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
             self.state.running[unit] = Some(running);
             return;
         }
+
         let is_single = |it: &UnitId| !model.is_anonymous(*it);
         if let Some((unit, first)) = known
             .filter(is_single)
@@ -343,6 +349,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
                 self.add_duplicate(unit, running);
                 return;
             }
+
             // The copy on a lost node does not count for a resource that needs no fencing.
             if self.state.is_online(running.node) {
                 self.state.running[unit] = Some(running);
@@ -386,6 +393,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
         let Some(name) = replay.migration_target() else {
             return;
         };
+
         let target = self.model.node_index(name).filter(|node| {
             self.state.is_online(*node)
                 || (!self.state.is_lost(*node) && self.state.to_fence.contains_key(node))

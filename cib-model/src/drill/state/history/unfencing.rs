@@ -23,6 +23,7 @@ pub(super) fn apply_recorded(model: &Model<'_>, cluster: &Cluster<'_>, state: &m
     if nodes.is_empty() || !model.fencing_enabled {
         return;
     }
+
     // Another node is unfenced again only if it records the definition with which it was unfenced.
     let statuses = cluster.node_statuses().into_iter();
     let others = statuses.filter(|status| {
@@ -32,6 +33,7 @@ pub(super) fn apply_recorded(model: &Model<'_>, cluster: &Cluster<'_>, state: &m
                 .is_some()
     });
     nodes.extend(others.filter_map(|it| model.node_index(it.name)));
+
     for unit in instances(requires_unfencing) {
         if state.running[unit]
             .is_some_and(|it| nodes.contains(&it.node) && !it.condition.is_failed())

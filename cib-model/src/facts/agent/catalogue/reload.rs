@@ -62,6 +62,7 @@ fn candidate_versions(agent: &str, pacemaker: Version) -> Vec<&'static PackedRel
     if let Some(closest) = closest {
         return vec![closest];
     }
+
     let same_major: Vec<_> = all()
         .filter(|row| {
             row.pacemaker

@@ -17,6 +17,7 @@ pub(super) fn apply(store: &mut Store, words: &[SpannedText]) -> Outcome {
     let [keyword, rest @ ..] = words else {
         return Ok(());
     };
+
     let mut cursor = Cursor::new(rest);
     match texts[..] {
         ["delete" | "rm", _, ..] => {
@@ -46,6 +47,7 @@ pub(super) fn apply(store: &mut Store, words: &[SpannedText]) -> Outcome {
             if store.find(&rest[0])?.tag() != "group" {
                 return missing("group", &rest[0]);
             }
+
             let member = take_top_level(store, &rest[2], "group")?;
             store.add_to_group(keyword, &rest[0], vec![member], position);
             Ok(())
@@ -105,9 +107,11 @@ pub(in crate::input) fn load(store: &mut Store, words: &[SpannedText]) -> Outcom
             {
                 return unsupported(span);
             }
+
             for member in known.extract_if(tree::is_resource) {
                 definition.element.push(member);
             }
+
             *known = definition.element;
             Ok(())
         }
@@ -122,9 +126,11 @@ fn define(store: &mut Store, definition: Definition, span: Span) -> Outcome {
         members,
         ..
     } = definition;
+
     for id in &members {
         element.push(take_top_level(store, id, element.tag())?);
     }
+
     if let Some(id) = element.value("id").filter(|_| !members.is_empty()) {
         // crm moves the constraints of the members to their new parent.
         for member in &members {
@@ -136,6 +142,7 @@ fn define(store: &mut Store, definition: Definition, span: Span) -> Outcome {
         store.add_to_section(section.tag(), element);
         return Ok(());
     }
+
     let parent = store.section(section.tag(), span);
     if section == Section::Topology {
         if !parent.is_empty() {
@@ -145,6 +152,7 @@ fn define(store: &mut Store, definition: Definition, span: Span) -> Outcome {
         parent.merge(element);
         return Ok(());
     }
+
     let key = if section == Section::Nodes {
         "uname"
     } else {
@@ -218,6 +226,7 @@ fn delete(store: &mut Store, id: &SpannedText) -> Outcome {
     if store.find(id).is_ok_and(|it| it.tag() == "bundle") {
         return unsupported(id.span());
     }
+
     if let Some(parent) = store
         .parent(name)
         .filter(|it| tree::members(it).count() == 1)
@@ -229,13 +238,16 @@ fn delete(store: &mut Store, id: &SpannedText) -> Outcome {
         store.remove_object(name);
         return Ok(());
     };
+
     let members = resource.extract_if(tree::is_resource);
     if let Some(heir) = members.first() {
         store.redirect_constraints(name, heir.effective_id(), |tag| tag != "resource_ref");
     }
+
     for member in members {
         store.add(member);
     }
+
     let is_reference =
         |it: &Element| matches!(it.tag(), "resource_ref" | "obj_ref") && it.effective_id() == name;
     store.retain_constraints(name, |constraint| {
@@ -244,6 +256,7 @@ fn delete(store: &mut Store, id: &SpannedText) -> Outcome {
                 .iter()
                 .all(|it| constraint.text(it) != Some(name));
         }
+
         constraint.extract_if(|set| set.tag() == "resource_set" && set.is_empty());
         let needed = if matches!(constraint.tag(), "rsc_location" | "rsc_ticket") {
             1
@@ -287,6 +300,7 @@ fn set(store: &mut Store, path: &SpannedText, value: &SpannedText) -> Outcome {
     let Some((id, rest)) = path.split_once('.') else {
         return unsupported(path.span());
     };
+
     let parts: Vec<_> = rest.text().split('.').collect();
     let is_operation = |it: &Element, name| it.tag() == "op" && it.text("name") == Some(name);
     let is_target = |element: &Element| match parts[..] {

@@ -42,6 +42,7 @@ pub(super) fn apply(store: &mut Store, words: &[SpannedText], is_forced: bool) -
                 "param" => ("instance_attributes", vec![words[1].clone()]),
                 _ => ("utilization", vec![words[1].clone()]),
             };
+
             for id in &ids {
                 set_pair(store.find_mut(id)?, tag, &pair);
             }
@@ -66,6 +67,7 @@ pub(in crate::input) fn parse_move(
     let [verb, resource, rest @ ..] = words else {
         return unsupported(span);
     };
+
     let mut rest: Vec<_> = rest.iter().collect();
     let is_forced = rest.pop_if(|it| it.text() == "force").is_some() || is_forced;
     let has_lifetime = rest.pop_if(|it| is_lifetime(it.text())).is_some();
@@ -74,6 +76,7 @@ pub(in crate::input) fn parse_move(
     if !rest.is_empty() {
         return unsupported(span);
     }
+
     store.find(resource)?;
     match node {
         Some(node) => store.check_node(node)?,
@@ -150,12 +153,14 @@ fn set_inherited(store: &mut Store, id: &SpannedText, pair: &Pair, is_forced: bo
     if tree::is_clone(resource) {
         removed.extend(tree::members(resource).map(|it| (it, name, false)));
     }
+
     let groups = tree::walk(resource)
         .into_iter()
         .filter(|it| it.tag() == "group");
     for member in groups.flat_map(tree::members) {
         removed.extend([(member, name, true), (member, conflict, true)]);
     }
+
     removed.retain(|(it, name, _)| tree::has_pair(it, META, name));
     if let Some((other, name, _)) = removed.iter().find(|(.., asks)| *asks && !is_forced) {
         let problem = format!(
@@ -164,13 +169,16 @@ fn set_inherited(store: &mut Store, id: &SpannedText, pair: &Pair, is_forced: bo
         );
         return refuse(id.span(), &problem, "write `crm --force` to answer yes");
     }
+
     let removed: Vec<_> = removed
         .iter()
         .map(|(it, name, _)| (tree::id_at(it, &id), *name))
         .collect();
+
     for (other, name) in removed {
         set_pair(store.find_mut(&other)?, META, &implied(&id, name, ""));
     }
+
     set_pair(store.find_mut(&id)?, META, pair);
     Ok(())
 }

@@ -37,6 +37,7 @@ pub(in crate::input) fn split_commands(text: &CrmText, repairs: &mut Repairs) ->
         quote: None,
         last: PreviousLine::Nothing,
     };
+
     let mut is_continued = false;
     for line in &lines {
         // Skip the continuation lines of another program's command, which can begin with a crm keyword.
@@ -45,6 +46,7 @@ pub(in crate::input) fn split_commands(text: &CrmText, repairs: &mut Repairs) ->
         }
         is_continued = line.is_joined;
     }
+
     let is_cut = text.may_be_truncated && is_continued && joiner.open.is_some();
     joiner.end_command();
     let mut commands = joiner.commands;
@@ -113,6 +115,7 @@ impl LineJoiner<'_> {
             }
             return;
         }
+
         let next = PreviousLine::Command {
             is_joined: line.is_joined,
             is_long: text.len() >= MAIL_WRAP_WIDTH,
@@ -123,6 +126,7 @@ impl LineJoiner<'_> {
         {
             return self.join(line, next);
         }
+
         self.end_command();
         self.last = match LineKind::classify(text) {
             LineKind::Defining | LineKind::Removing => {
@@ -149,6 +153,7 @@ impl LineJoiner<'_> {
         let Some(open) = &self.open else {
             return false;
         };
+
         let text = line.text.text();
         let is_xml = open.text().starts_with("xml ");
         let is_command = LineKind::classify(text) == LineKind::Defining;
@@ -205,6 +210,7 @@ impl LineJoiner<'_> {
         if self.last == PreviousLine::Unread && LineKind::classify(text) == LineKind::Continuing {
             return PreviousLine::Unread;
         }
+
         let is_long = word.len() > SHORT_WORD_LENGTH;
         let is_among_commands = follows || self.last == PreviousLine::Unread || line.is_prompted;
         let is_input = self.is_input;
@@ -232,6 +238,7 @@ impl LineJoiner<'_> {
             ));
             return PreviousLine::Unread;
         }
+
         self.repairs.note(Repair::Skipped, line.text.span());
         PreviousLine::Other
     }

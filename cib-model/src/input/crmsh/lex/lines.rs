@@ -44,6 +44,7 @@ pub(in crate::input) fn read_lines(text: &CrmText, repairs: &mut Repairs) -> Vec
             lines.extend(commands.iter().map(|line| Line::new(line, false)));
             continue;
         }
+
         // Web pages can have an empty line in the middle of a command.
         if let [.., before, empty] = &lines[..]
             && before.is_joined
@@ -57,6 +58,7 @@ pub(in crate::input) fn read_lines(text: &CrmText, repairs: &mut Repairs) -> Vec
         let is_continued = lines.last().is_some_and(|line| line.is_joined);
         lines.push(Line::new(&line, is_continued));
     }
+
     if matches!(text.trust, Trust::Mixed | Trust::Prose) {
         mixed::remove_other_text(&mut lines, text.trust, repairs);
     }
@@ -106,6 +108,7 @@ impl Line {
                 indent,
             };
         }
+
         let (text, is_joined) = strip_backslash(&text);
         Self {
             text,

@@ -17,6 +17,7 @@ pub(super) fn remove_other_text(lines: &mut [Line], trust: Trust, repairs: &mut 
         let is_crm = paragraph.iter().any(is_definition)
             || (trust == Trust::Mixed
                 && (detect::starts_with_keyword(first) || is_misspelled(first)));
+
         let mut is_continued = false;
         for line in paragraph {
             let text = line.text.text();

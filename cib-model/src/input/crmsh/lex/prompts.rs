@@ -23,6 +23,7 @@ pub(in crate::input) fn parse_prompt(line: &str) -> Option<PromptInput> {
         return (is_change && command.contains(' '))
             .then_some(PromptInput::Configuring(line.len() - command.len()));
     };
+
     let (prompt, typed) = line[start..].split_once(['#', '>'])?;
     let (_, level) = prompt.rsplit_once(')')?;
     let typed = typed.trim_start();
@@ -54,6 +55,7 @@ mod tests {
                 "{line}"
             );
         }
+
         for line in ["crm(live)node# standby a", "crm(live)#"] {
             assert_eq!(parse_prompt(line), Some(PromptInput::Other), "{line}");
         }

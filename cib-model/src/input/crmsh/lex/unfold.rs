@@ -27,6 +27,7 @@ pub(in crate::input) fn split_collapsed_line(line: &SpannedText) -> Option<Vec<S
     // Fast path: a collapsed line has at least two backslashes in the middle.
     text.matches("\\ ").nth(1)?;
     let mut commands: Vec<SpannedText> = Vec::new();
+
     let mut quote = None;
     let mut is_name = false;
     let mut at = 0;

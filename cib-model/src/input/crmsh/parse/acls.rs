@@ -74,6 +74,7 @@ fn parse_permissions(
         if cursor.is_keyword(&RIGHTS) || cursor.peek().is_none() {
             return Err(cursor.expected_error("what the permission is for"));
         }
+
         while let Some(word) = cursor.next_if(|word| !RIGHTS.contains(&word)) {
             let mut permission = new_permission(right, syntax).with_default_id(format!("{id}-0"));
             set_permission_target(&mut permission, word, syntax);

@@ -47,6 +47,7 @@ fn parse_optional_nvset(
     let Some(keyword) = cursor.next() else {
         return Ok(false);
     };
+
     let tag = nvsets::tag_for_keyword(keyword.text()).unwrap_or("instance_attributes");
     element.push(nvsets::parse_nvset(
         cursor,

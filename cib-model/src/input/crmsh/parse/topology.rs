@@ -29,9 +29,11 @@ pub(in crate::input) fn parse(cursor: &mut Cursor<'_>, span: Span, nodes: &[Stri
             nodes.iter().map(node).collect()
         }
     };
+
     for target in targets {
         parse_levels(&mut cursor.clone(), &target, &mut topology);
     }
+
     while let Some(word) = cursor.next() {
         if let Some(target) = parse_target(word) {
             parse_levels(cursor, &target, &mut topology);

@@ -32,6 +32,7 @@ impl Reader<'_> {
         self.contents.record_conditions(&self.conditions);
         let outer_conditions = self.conditions.len();
         let outer = self.surroundings.clone();
+
         let mut commands = commands.into_iter().peekable();
         while let Some(mut command) = commands.next() {
             self.conditions
@@ -45,6 +46,7 @@ impl Reader<'_> {
                 is_piped: piped.is_some(),
             };
             is_guarded = command.separator == Separator::Or;
+
             for inner in std::mem::take(&mut command.substitutions) {
                 // `$((...))` is arithmetic.
                 let is_arithmetic =
@@ -54,6 +56,7 @@ impl Reader<'_> {
                     self.read_nested(&inner, BlockKind::Script, position.is_optional);
                 }
             }
+
             command.input = command.input.take().or(piped.take().flatten());
             if command.separator == Separator::Pipe {
                 piped = Some(take_printed(&mut command));
@@ -69,6 +72,7 @@ impl Reader<'_> {
         if self.lists_all() && command.calls_function && command.error.is_none() {
             return;
         }
+
         let wrappers = Wrappers::of(&command.words);
         self.surroundings.lacks_environment |= wrappers.resets_environment;
         self.surroundings.host = wrappers.host.clone().or(self.surroundings.host.take());
@@ -84,6 +88,7 @@ impl Reader<'_> {
             self.scope = command.scope.clone().filter(|_| wrappers.host.is_none());
             return self.read_nested(script, BlockKind::Script, true);
         }
+
         let mut invocation = Invocation::new(&command, &wrappers, &self.surroundings);
         invocation.rewritten_tool.clone_from(&tool);
         invocation.is_last &= self.depth == 0;
@@ -202,6 +207,7 @@ impl Reader<'_> {
         let Some((name, arguments)) = words.split_first() else {
             return;
         };
+
         let arguments = SpannedText::join(arguments);
         match tools::effect(shell::base_name(name), arguments.text()) {
             Some(Effect::Acts) => self.contents.operations.push(name.span()),
@@ -239,6 +245,7 @@ impl Reader<'_> {
         if !is_executed && is_prose(&call.arguments) {
             return;
         }
+
         // With nested quotes, the arguments can end up outside the inner script.
         if self.depth == 0 || !call.arguments.is_empty() || command.input.is_some() {
             self.handled.push(call.span);
@@ -296,6 +303,7 @@ impl Reader<'_> {
             }
             return;
         }
+
         if let Some(error) = command.error {
             // The words after a missing quote are only a guess.
             if command.is_unclosed {
@@ -310,6 +318,7 @@ impl Reader<'_> {
                 };
                 return self.contents.skipped.push(skipped);
             }
+
             if call.is_in_prose {
                 self.contents.repairs.note(Repair::Joined, error.span);
             } else {
@@ -351,6 +360,7 @@ impl Reader<'_> {
             self.conditions.extend(condition);
             return self.read_nested(&text, kind, is_optional || !is_shell);
         }
+
         let assignment = command
             .words
             .last()

@@ -58,6 +58,7 @@ impl Runner<'_> {
             }
             return;
         }
+
         for host in &context.hosts {
             let variables = self.variables(host, context);
             self.expressions.take_doubts();
@@ -71,9 +72,11 @@ impl Runner<'_> {
                 );
                 substitution.variant += 1;
             }
+
             let is_exact = substitution.variants == 0;
             let mut definitions = substitution.definitions;
             let doubts = self.expressions.take_doubts();
+
             for (index, entries) in variants.into_iter().enumerate() {
                 self.record_setup(task, &entries, context);
                 // `register` and `meta` affect the conditions of later tasks.
@@ -81,6 +84,7 @@ impl Runner<'_> {
                 if !is_relevant && module(task, "register meta").is_none() {
                     continue;
                 }
+
                 let mut context = context.clone();
                 if is_relevant {
                     if self.first_runs.differs(task, host, flat_text(&entries)) {
@@ -163,6 +167,7 @@ fn with_conditions(task: &Node, mut entries: Vec<Entry>, context: &Context) -> R
     let (group, unknown) = context.conditions.split_at(1);
     // With an inventory, a delegate is taken to be a node of the same cluster.
     entries.retain(|entry| entry.key.as_str() != "delegate_to" || context.hosts == [""]);
+
     for (key, conditions) in [("hosts", group), ("when", unknown)] {
         if !conditions.is_empty() {
             entries.push(Entry {

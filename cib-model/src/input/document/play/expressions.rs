@@ -132,6 +132,7 @@ impl Expressions {
         if !self.step() {
             return None;
         }
+
         match &node.value {
             yaml::Value::Null => Some(Value::from(())),
             yaml::Value::List(items) => Some(
@@ -165,6 +166,7 @@ impl Expressions {
             let [output, other] = self.render(&text.replace("%}\n", "%}"), variables).ok()?;
             return from_output(&output).filter(|_| output == other);
         };
+
         let value = self.evaluate(code, variables)?;
         let keeps_type = match variables.get(code.trim()) {
             Some((_, Binding::Defined(entry))) => !entry.value.is_unknown(),
@@ -233,6 +235,7 @@ impl Expressions {
         {
             return self.doubt(doubt);
         }
+
         let assumptions = self
             .assumptions
             .iter()

@@ -125,6 +125,7 @@ impl Runner<'_> {
                     }
                 }
             }
+
             if task.given("delegate_facts").is_some() {
                 let doubt = Doubt::new("delegate_facts", DoubtCause::Dynamic);
                 self.add_facts(&self.all_hosts(), &new.doubted(&doubt));
@@ -188,6 +189,7 @@ impl Runner<'_> {
         if context.hosts.is_empty() {
             return;
         }
+
         let is_added = module(task, "add_host").is_some();
         let doubt = Doubt::new(
             if is_added { "add_host" } else { "group_by" },
@@ -202,6 +204,7 @@ impl Runner<'_> {
             self.facts.push((owner, own.doubted(&doubt)));
             return self.add_facts(&self.all_hosts(), &own.doubted(&doubt));
         }
+
         for host in context.hosts.iter().filter(|host| !host.is_empty()) {
             own = self.inventory.variables_of_other_groups(
                 host,

@@ -47,6 +47,7 @@ impl<'r> Runner<'r> {
             if name.starts_with("{{") && !Path::new(folder).ends_with(subfolder) {
                 continue;
             }
+
             found.extend(self.repository.below(Path::new(folder)).filter(|file| {
                 let inner = file.strip_prefix(folder).unwrap_or(file);
                 inner.to_string_lossy().starts_with(prefix)
@@ -56,6 +57,7 @@ impl<'r> Runner<'r> {
                     && (start.is_none() || inner != Path::new("main.yml"))
             }));
         }
+
         found.sort_unstable();
         found.dedup();
         found

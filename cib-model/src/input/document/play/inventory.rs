@@ -208,6 +208,7 @@ impl Inventory {
                 hosts.extend(members);
             }
         }
+
         let is_name = |host: &String| {
             host.chars()
                 .all(|c| c.is_alphanumeric() || "._-".contains(c))

@@ -25,11 +25,13 @@ pub(super) fn is_small(value: &Value) -> bool {
         if !is_map && !matches!(value.kind(), ValueKind::Seq | ValueKind::Iterable) {
             continue;
         }
+
         for item in value.try_iter().into_iter().flatten() {
             parts += 1;
             if depth == MAX_VALUE_DEPTH || parts > MAX_VALUE_PARTS {
                 return false;
             }
+
             let inner = if is_map {
                 value.get_item(&item).unwrap_or_default()
             } else {

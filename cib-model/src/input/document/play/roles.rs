@@ -27,9 +27,11 @@ impl Runner<'_> {
                 self.assume_no_variables(role_name(call));
             }
         }
+
         for section in ["pre_tasks", "tasks", "post_tasks"] {
             self.find_imports(play.list(section), context, &mut imports);
         }
+
         let mut imported = Variables::default();
         self.imported_roles.clear();
         for (role, task) in imports {
@@ -87,6 +89,7 @@ impl Runner<'_> {
                 Some(())
             });
         }
+
         for path in self
             .repository
             .named(&role.join("tasks").join(tasks), OF_ROLE)
@@ -173,6 +176,7 @@ impl Runner<'_> {
         if call.has_unknown(Some("name")) || module(call, "vars_from defaults_from").is_some() {
             return None;
         }
+
         let role = self.find_role(call, &context)?;
         // Otherwise the variables end with the role.
         let is_public = call.given("public").is_some()
@@ -220,13 +224,16 @@ impl Runner<'_> {
             let meta = named("meta/main".as_ref());
             let handlers = named("handlers/main".as_ref());
             let tasks = named(&Path::new("tasks").join(tasks));
+
             for path in meta {
                 let meta = runner.files.yaml(path).ok()?;
                 runner.run_listed_roles(meta.list("dependencies"), &context);
             }
+
             for path in tasks {
                 runner.run_file(path, context.clone())?;
             }
+
             for path in handlers {
                 let handlers = runner.files.yaml(path).ok()?;
                 runner.add_handlers(handlers.items(), &context);

@@ -164,6 +164,7 @@ impl<'r> Runner<'r> {
                     runner.run_play(play, variables);
                     continue;
                 };
+
                 let mut own = Variables::default();
                 own.add_own(Level::Play, play);
                 own.extend(variables);
@@ -212,6 +213,7 @@ impl<'r> Runner<'r> {
                     .clone();
                 self.add_host(host, variables);
             }
+
             for name in [
                 "play_hosts",
                 "ansible_play_hosts",
@@ -224,6 +226,7 @@ impl<'r> Runner<'r> {
                     Binding::Evaluated(Value::from_iter(&hosts)),
                 );
             }
+
             // Plays with a common host configure the same cluster.
             if let Some((_, earlier)) = self
                 .clusters
@@ -262,6 +265,7 @@ impl<'r> Runner<'r> {
         let mut context = self.start_play(&patterns.join(","));
         context.variables.add_own(Level::Play, play);
         context.variables.extend(outer);
+
         for name in play
             .list("vars_prompt")
             .iter()
@@ -271,6 +275,7 @@ impl<'r> Runner<'r> {
                 .variables
                 .set(Level::Play, name.as_str(), Binding::Unknown);
         }
+
         self.load_variable_files(play, &mut context);
         let earlier_tasks = self.tasks.len();
         self.export_roles(play, &context);

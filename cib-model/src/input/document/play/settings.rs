@@ -32,6 +32,7 @@ impl Settings {
         else {
             return settings;
         };
+
         let text = repository.source(path).map_or("", |source| source.text());
         for line in text.lines() {
             let line = line.split(" ;").next().unwrap_or_default();

@@ -113,6 +113,7 @@ impl<'s> Substitution<'s> {
         if pieces.len() == 1 {
             return Some(text.clone());
         }
+
         let output = loop {
             let template = numbered_template(&pieces);
             let failed = match self.expressions.render(&template, self.variables) {
@@ -125,6 +126,7 @@ impl<'s> Substitution<'s> {
                 _ => return None,
             }
         };
+
         let mut rendered = SpannedText::default();
         for fields in output.split(PIECE).skip(1) {
             let mut fields = fields.split(FIELD);
@@ -220,6 +222,7 @@ fn split(text: &SpannedText) -> Option<Vec<(Kind, SpannedText)>> {
         };
         done = all.len() - rest.len();
     }
+
     pieces.push((Kind::Literal, text.slice(done..all.len())));
     (pieces.len() <= MAX_PIECES).then_some(pieces)
 }

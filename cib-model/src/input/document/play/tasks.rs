@@ -94,6 +94,7 @@ impl Runner<'_> {
                 .value
                 .literals()
                 .any(|item| item.text().contains(' ') && only_expression(item.text()).is_none());
+
         for host in &outer.hosts {
             let mut context = Context {
                 hosts: vec![host.clone()],
@@ -120,6 +121,7 @@ impl Runner<'_> {
                 }
                 continue;
             };
+
             for (index, item) in items.iter().enumerate() {
                 let mut context = context.clone();
                 context
@@ -132,6 +134,7 @@ impl Runner<'_> {
                 );
                 self.run_task(task, context, None);
             }
+
             if items.is_empty() {
                 context.hosts.clear();
                 self.run_task(task, context, None);
@@ -168,6 +171,7 @@ impl Runner<'_> {
         if !self.expressions.step() {
             return;
         }
+
         self.apply_conditions(task, &mut context);
         if let Some(block) = task.get("block") {
             self.run_tasks(block.items(), &context);
@@ -195,6 +199,7 @@ impl Runner<'_> {
             self.doubt_included_facts(name, context);
             return None;
         };
+
         self.run_file(path, context.clone())?;
         // For `fence_{{ kind }}.yml`, the files for other kinds are idle.
         if let Some((start, _)) = name.text().rsplit('/').next()?.split_once("{{") {
@@ -243,6 +248,7 @@ impl Runner<'_> {
             let mut is_known = true;
             let mut is_unlikely = true;
             self.expressions.take_doubts();
+
             for host in std::mem::take(&mut context.hosts) {
                 let variables = self.variables(&host, context);
                 let holds = |variables: &Variables| {
@@ -257,12 +263,14 @@ impl Runner<'_> {
                     context.hosts.push(host);
                 }
             }
+
             context.doubts.append(&mut self.expressions.take_doubts());
             if !is_known {
                 context.is_unlikely |= is_unlikely;
                 context.add_condition(condition.text());
             }
         }
+
         if task
             .get("tags")
             .into_iter()

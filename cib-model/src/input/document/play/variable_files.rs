@@ -13,6 +13,7 @@ impl Runner<'_> {
         let Some(files) = play.get("vars_files") else {
             return;
         };
+
         for item in files
             .items()
             .iter()
@@ -34,6 +35,7 @@ impl Runner<'_> {
                     doubt = Some(Doubt::new(name.text(), DoubtCause::MayApply));
                 }
             }
+
             if let Some(doubt) = doubt {
                 variables = variables.doubted(&doubt);
             }
@@ -48,6 +50,7 @@ impl Runner<'_> {
         let Some(path) = path.map_or(file, |entry| &entry.value).literal() else {
             return;
         };
+
         for host in &context.hosts {
             let own = Context {
                 hosts: vec![host.clone()],
@@ -85,6 +88,7 @@ impl Runner<'_> {
         if possible.is_empty() && !is_search {
             variables.add_unread(level, Doubt::new(name.text(), DoubtCause::Missing));
         }
+
         for path in possible {
             variables.extend(&self.files.possible_variables(level, path));
         }

@@ -22,6 +22,7 @@ pub(super) fn apply(
             let mut element = new_location(kind, resource).with("id", id.clone());
             element.set("node", node.span(), node.clone());
             removed::remove_replaced_locations(&element, state);
+
             for word in score {
                 if word.text().contains('=') {
                     state.set_attributes(&mut element, std::slice::from_ref(word));
@@ -56,6 +57,7 @@ pub(super) fn apply(
             let Some(resource) = Operand::parse(words).map(roles::normalize_operand) else {
                 return false;
             };
+
             let mut element = Element::new("rsc_ticket", kind.span());
             element.set("ticket", ticket.span(), ticket.clone());
             resource.set(&mut element, "rsc", "rsc-role");
@@ -153,6 +155,7 @@ fn add_location_with_rule(
         name.is_some_and(|name| OPTIONS.contains(&name))
     };
     let length = words.iter().position(|word| !is_option(word));
+
     let (options, expression) = words.split_at(length.unwrap_or(words.len()));
     let mut rule = expressions::parse_rule(verb.span(), expression);
     let mut element = new_location(kind, resource);
@@ -160,6 +163,7 @@ fn add_location_with_rule(
         let Some((name, value)) = option.split_once('=') else {
             continue;
         };
+
         match name.text() {
             "constraint-id" => element.set("id", value.span(), value),
             "resource-discovery" => element.set("resource-discovery", name.span(), value),
@@ -172,6 +176,7 @@ fn add_location_with_rule(
             _ => state.set_attributes(&mut rule, std::slice::from_ref(option)),
         }
     }
+
     if rule.value("score").is_none() && rule.value("score-attribute").is_none() {
         rule.set("score", verb.span(), SpannedText::synthetic("INFINITY"));
     }
@@ -204,6 +209,7 @@ fn add_colocation(
     let Some((resource, with)) = sides else {
         return report_unreadable(kind, words, "`ID with ID`", state);
     };
+
     // A misspelt score makes the resource before it look like a role.
     let is_other = |it: &SpannedText| !roles::is_role(it.text()) && !values::is_unknown(it.text());
     if with.detail.as_ref().is_some_and(is_other)
@@ -213,6 +219,7 @@ fn add_colocation(
     {
         return state.report_unreadable(&with.id, "a score, such as `INFINITY`,");
     }
+
     let resource = roles::normalize_operand(resource);
     let with = roles::normalize_operand(with);
     let mut element = Element::new("rsc_colocation", kind.span());
@@ -258,6 +265,7 @@ fn add_order(
     let Some((first, then)) = Operand::parse_pair(words, "then") else {
         return report_unreadable(kind, words, "`ID then ID`", state);
     };
+
     let mut element = Element::new("rsc_order", kind.span());
     first.set(&mut element, "first", "first-action");
     then.set(&mut element, "then", "then-action");
@@ -277,20 +285,24 @@ fn add_set_constraint(kind: &SpannedText, words: &[SpannedText], state: &mut Dra
         "order" => "rsc_order",
         _ => "rsc_ticket",
     };
+
     let mut element = Element::new(tag, kind.span());
     for (keyword, words) in split_at_keywords(words, &["set", "setoptions"]).1 {
         if keyword.text() == "setoptions" {
             state.set_attributes(&mut element, words);
             continue;
         }
+
         let (members, options) = split_options(words);
         let mut set = Element::new("resource_set", keyword.span()).with_default_id("resource_set");
         state.set_attributes(&mut set, options);
+
         for member in members {
             set.push(Element::new("resource_ref", member.span()).with("id", member.clone()));
         }
         element.push(set);
     }
+
     if tag == "rsc_colocation" && element.value("score").is_none() {
         element.set("score", kind.span(), SpannedText::synthetic("INFINITY"));
     }

@@ -50,6 +50,7 @@ pub(super) fn create_clone(
     for (_, more) in parts {
         words.extend_from_slice(more);
     }
+
     let mut resource = id;
     if verb.text() == "master"
         && let Some(first) = own.first().filter(|first| !first.text().contains('='))

@@ -78,6 +78,7 @@ fn create_set(
     let mut set = set.with_default_id(format!("{section}-meta_attributes"));
     let (own, parts) = split_at_keywords(words, &["meta", "rule"]);
     state.set_attributes(&mut set, own);
+
     for (keyword, words) in parts {
         if keyword.text() == "meta" {
             let pairs = state.parse_pairs(words);

@@ -121,6 +121,7 @@ fn parse_date_expression(words: &[SpannedText], span: Span) -> Option<Element> {
     let [operation, rest @ ..] = rest else {
         return None;
     };
+
     let mut date = date.with("operation", operation.clone());
     let mut set = |name: &str, value: &SpannedText| date.set(name, value.span(), value.clone());
     match (first.text(), operation.text(), rest) {

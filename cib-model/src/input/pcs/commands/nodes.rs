@@ -10,6 +10,7 @@ pub(super) fn apply(call: &Arguments, state: &mut DraftBuilder) -> bool {
     let [_, verb, rest @ ..] = &call.words[..] else {
         return false;
     };
+
     let (nodes, pairs) = match (verb.text(), rest) {
         (name @ ("standby" | "maintenance"), _) => (rest, vec![implied(verb, name, "on")]),
         (name @ ("unstandby" | "unmaintenance"), _) => {

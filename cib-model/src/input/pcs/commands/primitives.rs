@@ -50,6 +50,7 @@ pub(super) fn create(
         let keyword = SpannedText::replaced(name, verb.span());
         containers::new_clone(&keyword, id, &[], state)
     });
+
     for (keyword, words) in &parts {
         match keyword.text() {
             "op" => add_operations(&mut primitive, words, state),
@@ -64,6 +65,7 @@ pub(super) fn create(
             _ => {}
         }
     }
+
     add_default_operations(
         &mut primitive,
         &agent,
@@ -121,6 +123,7 @@ fn set_agent(primitive: &mut Element, agent: &SpannedText, is_device: bool) -> S
         set("type", agent.clone());
         return name(provider);
     };
+
     set("class", class);
     match rest.split_once(':') {
         Some((provider, kind)) if agent.text().starts_with("ocf:") => {
@@ -184,9 +187,11 @@ fn add_default_operations(
             given.extend(operation.value("name").map(|name| name.text().to_owned()));
         }
     }
+
     let pair =
         |name: &str, value: String| (SpannedText::synthetic(name), SpannedText::synthetic(value));
     let known = facts::agent(agent);
+
     let advised = known.iter().flat_map(|agent| &agent.actions);
     let mut has_monitor = given.iter().any(|name| name == "monitor");
     for action in advised {
@@ -196,6 +201,7 @@ fn add_default_operations(
         if is_given || !is_operation || (only_monitor && !is_monitor) {
             continue;
         }
+
         has_monitor |= is_monitor;
         let interval = action.interval.map_or_else(
             || if is_monitor { "60s" } else { "0s" }.to_owned(),
@@ -215,6 +221,7 @@ fn add_default_operations(
         );
         push_operation(primitive, &SpannedText::synthetic(&*action.name), &pairs);
     }
+
     if !has_monitor {
         if known.is_none() && agent.starts_with("ocf:") {
             state.add_gap(Gap::AgentOperations);
@@ -244,6 +251,7 @@ pub(super) fn update(id: &SpannedText, rest: &[SpannedText], state: &mut DraftBu
         .cloned()
         .collect();
     state.update_nvset(id, set, id, &values);
+
     for (keyword, words) in parts {
         match keyword.text() {
             "meta" => state.update_nvset(id, "meta_attributes", keyword, words),
@@ -271,6 +279,7 @@ fn update_operation(
     else {
         return;
     };
+
     let new = new_operation(resource, name, &pairs);
     let is_same = |known: &Element| {
         let mut names = ["name", "role"].into_iter();

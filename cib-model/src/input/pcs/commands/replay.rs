@@ -93,6 +93,7 @@ impl Replay {
                 .extend(synopsis.map(|it| values::open_word_note(it.span())));
             return;
         }
+
         let known_errors = state.unread.len();
         let is_known = apply_command(&arguments, state);
         // Further errors in a command follow from the first.
@@ -171,6 +172,7 @@ impl Replay {
             ));
             return None;
         }
+
         self.created
             .insert(id.text().to_owned(), (index, is_certain));
         Some(index)

@@ -91,6 +91,7 @@ pub(super) fn update_tag(words: &[SpannedText], state: &mut DraftBuilder) {
     else {
         return;
     };
+
     for (keyword, members) in parts {
         tag.extract_if(|known| members.iter().any(|it| it.text() == known.effective_id()));
         if keyword.text() == "add" {
@@ -111,6 +112,7 @@ pub(super) fn remove_levels(words: &[SpannedText], state: &mut DraftBuilder) {
     let Some(topology) = state.store.existing_section("fencing-topology") else {
         return;
     };
+
     let (index, rest) = match words {
         [index, rest @ ..] if index.text().parse::<u32>().is_ok() => (Some(index.text()), rest),
         rest => (None, rest),

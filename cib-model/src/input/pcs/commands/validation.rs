@@ -28,6 +28,7 @@ pub(in crate::input) fn check_arguments(call: &Arguments) -> Outcome {
     {
         return Ok(());
     }
+
     for option in call
         .options()
         .filter(|option| option.text().starts_with("--"))
@@ -45,6 +46,7 @@ pub(in crate::input) fn check_arguments(call: &Arguments) -> Outcome {
             );
         }
     }
+
     match words[..] {
         ["resource" | "stonith", "create", _, _, ..] => {
             check_container(call)?;
@@ -84,6 +86,7 @@ fn check_container(call: &Arguments) -> Outcome {
             )
         });
     };
+
     if call.value("--group").is_none() {
         reject(group, "the group has no id", "add the id after `--group`")
     } else if call.has("--before") && call.has("--after") {

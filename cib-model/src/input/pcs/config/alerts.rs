@@ -32,11 +32,13 @@ fn parse_alert_or_recipient(
         let closed = text.strip_suffix(')').unwrap_or(text).len().max(end + 2);
         pairs::set_attributes_from_line(&mut element, &rest.slice(end + 2..closed), builder);
     }
+
     for part in &entry.children {
         if let Some(set) = nvsets::read(part, id.text(), builder) {
             element.push(set);
             continue;
         }
+
         let (name, value) = part.split_label().unwrap_or_default();
         match name {
             "Description" => element.set("description", value.span(), value),
@@ -75,6 +77,7 @@ fn parse_select(entry: &Entry) -> Element {
         };
         let mut element = Element::new(tag, word.span());
         let names = kind.split_label().map(|(_, rest)| trimmed_from(&rest, 0));
+
         let listed = names.iter().flat_map(crate::input::pcs::lex::split::words);
         let children = kind.children.iter().map(|line| line.text.clone());
         for name in listed.chain(children).filter(|name| name.text() != ",") {

@@ -15,6 +15,7 @@ pub(in crate::input::pcs) fn try_add_setting(
     let Some((name, rest)) = entry.split_label() else {
         return false;
     };
+
     let tag = match name {
         "Docker" => "docker",
         "Podman" => "podman",
@@ -30,11 +31,13 @@ pub(in crate::input::pcs) fn try_add_setting(
         }
         _ => return false,
     };
+
     let mut element = Element::new(tag, entry.keyword().span());
     let lines = std::iter::once(&rest).chain(entry.children.iter().map(|line| &line.text));
     for line in lines {
         pairs::set_attributes_from_line(&mut element, line, builder);
     }
+
     bundle.push(element);
     true
 }

@@ -36,16 +36,19 @@ pub(in crate::input::pcs) fn read_cluster_options(
             builder.add_gap(Gap::Options);
         }
     }
+
     for entry in entries {
         if rules::is_rule(entry) {
             set.push(rules::read(entry, default_id, builder));
             continue;
         }
+
         // Skip the default values that `pcs property --all` also shows.
         let (text, annotations) = Annotations::split_off(&entry.text);
         if annotations.get("default").is_some() {
             continue;
         }
+
         match parse_colon_pair(&text) {
             Some(pair) => {
                 // pcs 0.10.17 and later also show only the first set. Only RHEL 8 and its derivatives ship those
@@ -89,12 +92,14 @@ pub(in crate::input::pcs) fn read_defaults(
             }
             continue;
         }
+
         match parse_colon_pair(&entry.text) {
             _ if entry.text.text().starts_with("No defaults") => {}
             Some(pair) => unnamed.push(pairs::new_nvpair(&pair, &default_id)),
             None => nvsets::push_pairs(&mut unnamed, &entry.text, &default_id, builder),
         }
     }
+
     if !unnamed.is_empty() {
         builder.store.add_to_section(section, unnamed);
     }

@@ -14,6 +14,7 @@ pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) {
     let Some((name, target)) = entry.split_label() else {
         return builder.report_unreadable_entry(entry, expected);
     };
+
     let kind = match name {
         "Target" | "Node" if target.text().contains('=') => "attribute",
         // pcs before 0.10.11 shows a pattern like a node name.
@@ -24,11 +25,13 @@ pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) {
             None => return builder.report_unreadable_entry(entry, expected),
         },
     };
+
     for level in &entry.children {
         let Some((index, devices)) = parse_level_line(&level.text) else {
             builder.report_unreadable_entry(level, "`Level 1 - DEVICE`");
             continue;
         };
+
         let id = format!("fl-{}-{}", target.text(), index.text());
         let mut element = Element::new("fencing-level", level.text.span()).with_default_id(id);
         element.set_span(level.keyword().span());

@@ -33,6 +33,7 @@ fn read_by_resource(
         // The constraint uses resource sets, which pcs does not show.
         return builder.add_gap(Gap::Constraints);
     }
+
     let name = if is_pattern { "rsc-pattern" } else { "rsc" };
     let rules: Vec<_> = entry
         .walk()
@@ -40,6 +41,7 @@ fn read_by_resource(
         .filter(|part| rules::is_rule(part))
         .map(|rule| Annotations::split_off(&rule.text).1)
         .collect();
+
     for part in &entry.children {
         let (kind, rest) = part.split_label().unwrap_or_default();
         if kind.starts_with("Constraint") {
@@ -50,6 +52,7 @@ fn read_by_resource(
             if rules.any(|rule| rule.text() == id.text()) {
                 continue;
             }
+
             let mut element = Element::new("rsc_location", part.keyword().span())
                 .with("id", id.clone())
                 .with(name, resource.clone());
@@ -88,6 +91,7 @@ fn add_node_constraint(
     for (name, value) in annotations.all() {
         pairs::set_attribute(&mut element, (name, value.span()), value, builder);
     }
+
     if element.value("score").is_none() {
         let score = if is_banned { "-INFINITY" } else { "INFINITY" };
         element.set("score", node.span(), SpannedText::synthetic(score));
@@ -114,6 +118,7 @@ fn read_by_node(entry: &Entry, node: &SpannedText, builder: &mut DraftBuilder) {
             builder.report_unreadable_entry(part, "a resource and its score");
             continue;
         };
+
         let mut element = Element::new("rsc_location", resource.span())
             .with("rsc", resource.clone())
             .with("node", node.clone());
@@ -139,6 +144,7 @@ fn read_sentence(entry: &Entry, builder: &mut DraftBuilder) {
     let Some(resource) = Operand::parse(about) else {
         return builder.report_unreadable_entry(entry, expected);
     };
+
     let mut element = Element::new("rsc_location", text.span());
     if let Some(first) = words.first() {
         element.set_span(first.span());
@@ -162,15 +168,18 @@ fn read_sentence(entry: &Entry, builder: &mut DraftBuilder) {
         own.text().clone_into(&mut id);
         element.set("id", own.span(), own.clone());
     }
+
     for part in &entry.children {
         match part.split_label() {
             Some(("Rules", _)) => push_rules(&mut element, part, &id, builder),
             _ => pairs::set_attributes_from_line(&mut element, &part.text, builder),
         }
     }
+
     if rest.is_empty() && element.is_empty() {
         return builder.report_unreadable_entry(entry, expected);
     }
+
     builder
         .store
         .add_to_section("constraints", element.with_default_id(id));

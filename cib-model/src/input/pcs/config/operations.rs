@@ -30,6 +30,7 @@ pub(in crate::input::pcs) fn read(
     if !rest.is_empty() {
         operations.push(parse_single_line(rest, owner, builder));
     }
+
     for line in &entry.children {
         let operation = match line.split_label() {
             Some((name, id)) if !name.contains(['=', ' ']) => {
@@ -81,9 +82,11 @@ pub(in crate::input::pcs) fn new_operation(
         .iter()
         .cloned()
         .partition(|(name, _)| ATTRIBUTES.contains(&name.text()));
+
     for (name, value) in &own {
         operation.set(name.text(), name.span(), pairs::attribute_value(value));
     }
+
     let interval = operation.value("interval").map_or("0", SpannedText::text);
     let id = format!("{owner}-{}-interval-{interval}", name.text());
     let level = others

@@ -68,12 +68,14 @@ fn read_plain_constraint(entry: &Entry, relation: Relation, builder: &mut DraftB
     let Some(default_id) = default_id else {
         return builder.report_unreadable_entry(entry, relation.expected_syntax());
     };
+
     for (name, value) in annotations.all() {
         apply_annotation(&mut element, name, value, builder);
     }
     for line in &entry.children {
         pairs::set_attributes_from_line(&mut element, &line.text, builder);
     }
+
     builder
         .store
         .add_to_section("constraints", element.with_default_id(default_id));

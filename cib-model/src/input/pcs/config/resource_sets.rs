@@ -39,6 +39,7 @@ pub(in crate::input::pcs) fn read_single_line(
     if starts.first() != Some(&0) {
         return builder.report_unreadable_entry(entry, "`set ID ID`");
     }
+
     let ends = starts.iter().skip(1).copied().chain([sets.text().len()]);
     for (start, end) in starts.iter().zip(ends) {
         let (set, annotations) =
@@ -47,6 +48,7 @@ pub(in crate::input::pcs) fn read_single_line(
         if let Some(id) = annotations.get("id") {
             element.set("id", id.span(), id.clone());
         }
+
         for word in words(&set) {
             if word.text().contains('=') {
                 pairs::set_attributes_from_line(&mut element, &word, builder);
@@ -56,6 +58,7 @@ pub(in crate::input::pcs) fn read_single_line(
         }
         constraint.push(element);
     }
+
     builder
         .store
         .add_to_section("constraints", constraint.with_default_id(id_prefix(tag)));
@@ -68,6 +71,7 @@ pub(in crate::input::pcs) fn read(entry: &Entry, tag: &'static str, builder: &mu
     if !id.is_empty() {
         constraint.set("id", id.span(), id.clone());
     }
+
     for part in &entry.children {
         match part.split_label() {
             Some(("Resource Set", id)) => constraint.push(parse_resource_set(part, &id, builder)),
@@ -76,6 +80,7 @@ pub(in crate::input::pcs) fn read(entry: &Entry, tag: &'static str, builder: &mu
             _ => pairs::set_attributes_from_line(&mut constraint, &part.text, builder),
         }
     }
+
     if tag == "rsc_order" && constraint.elements().any(may_be_sorted) {
         builder.add_gap(Gap::SetOrder);
     }
@@ -83,6 +88,7 @@ pub(in crate::input::pcs) fn read(entry: &Entry, tag: &'static str, builder: &mu
         // pcs shows neither the node nor the score, so the constraint cannot be reconstructed.
         return builder.add_gap(Gap::Constraints);
     }
+
     builder
         .store
         .add_to_section("constraints", constraint.with_default_id(id_prefix(tag)));

@@ -39,6 +39,7 @@ pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) -> 
     if !builder.register_resource(id.text()) {
         return None;
     }
+
     resource.set("id", id.span(), id.clone());
     if end < text.len() {
         let closed = text.strip_suffix(')').unwrap_or(text).len().max(end + 2);
@@ -48,10 +49,12 @@ pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) -> 
         // pcs never shows templates.
         builder.add_gap(Gap::Resources);
     }
+
     for part in &entry.children {
         if tag == "bundle" && bundles::try_add_setting(part, &mut resource, builder) {
             continue;
         }
+
         match parse_child(part, &id, tag, builder) {
             Some(Child::Element(element)) => resource.push(element),
             Some(Child::Ignored) => {}
@@ -62,6 +65,7 @@ pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) -> 
             }
         }
     }
+
     if builder.shortened.binary_search(&entry.text.span()).is_ok() {
         resource.mark_settings_unknown();
     }
@@ -95,6 +99,7 @@ fn parse_child(
             Child::Element(set)
         });
     }
+
     let (name, rest) = part.split_label()?;
     match name {
         "Operations" => {

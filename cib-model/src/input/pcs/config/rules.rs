@@ -33,6 +33,7 @@ pub(in crate::input::pcs) fn read(
         rule.set("id", own.span(), own.clone());
     }
     pairs::set_attributes_from_line(&mut rule, &text, builder);
+
     for part in &entry.children {
         let element = if is_rule(part) {
             Some(read(part, &id, builder))
@@ -78,6 +79,7 @@ fn parse_expression_text(
     if first.text().contains('=') {
         return Some(parse_raw_expression(text, entry, builder));
     }
+
     match (first.text(), rest) {
         ("date", [operation, _, ..]) => parse_date_expression(text, operation, entry, builder),
         (_, [operation, ..]) if COMPARISONS.contains(&operation.text()) => {
@@ -111,6 +113,7 @@ pub(in crate::input::pcs) fn parse_condition(words: &[SpannedText], span: Span) 
     let [first, rest @ ..] = words else {
         return None;
     };
+
     match (first.text(), rest) {
         ("resource", [agent]) => Some(new_rsc_expression(span, agent)),
         ("op", [name, interval @ ..]) => {

@@ -47,6 +47,7 @@ fn parse_constraint(constraint: &Object<'_, '_>, tag: &'static str) -> Element {
             element.set(attribute, value.span(), value);
         }
     }
+
     if let Some(role) = constraint.text("role") {
         let name = if tag == "rsc_ticket" {
             "rsc-role"
@@ -61,6 +62,7 @@ fn parse_constraint(constraint: &Object<'_, '_>, tag: &'static str) -> Element {
             element.push(sets::parse_rule(&rule));
         }
     }
+
     for set in constraint.objects("resource_sets") {
         let mut inner = Element::new("resource_set", set.span()).with_default_id("resource_set");
         set.set_attributes(&mut inner, &[]);

@@ -28,6 +28,7 @@ pub(super) fn split(text: &str) -> Vec<(usize, &str)> {
             _ => {}
         }
     }
+
     if depth > 0 {
         documents.push((start, &text[start..]));
     }

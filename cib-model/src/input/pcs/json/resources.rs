@@ -35,6 +35,7 @@ fn parse_primitive(primitive: &Object<'_, '_>) -> Element {
             }
         }
     }
+
     for operation in primitive.objects("operations") {
         let mut op = Element::new("op", operation.span()).with_default_id("op");
         operation.set_attributes(&mut op, &[]);
@@ -81,9 +82,11 @@ fn add_parent(
         .peekable();
     // Drop a group or clone whose members are all missing.
     let is_empty = inner.peek().is_none() && tag != "bundle";
+
     for member in inner {
         element.push(member);
     }
+
     if !is_empty {
         state.store.add(element);
     }
@@ -106,6 +109,7 @@ fn push_container(bundle: &mut Element, object: &Object<'_, '_>) {
         options.set_attributes(&mut network, &[]);
         bundle.push(network);
     }
+
     for (name, parent, tag) in [
         ("port_mappings", "network", "port-mapping"),
         ("storage_mappings", "storage", "storage-mapping"),

@@ -13,6 +13,7 @@ pub(super) fn read(set: &Object<'_, '_>, tag: &'static str, default_id: &str) ->
     if let Some(rule) = set.object("rule") {
         element.push(parse_rule(&rule));
     }
+
     for pair in set.objects("nvpairs") {
         let mut nvpair =
             Element::new("nvpair", pair.span()).with_default_id(format!("{default_id}-pair"));
@@ -60,6 +61,7 @@ pub(super) fn parse_rule(rule: &Object<'_, '_>) -> Element {
     if let Some(options) = rule.object("options") {
         options.set_attributes(&mut element, &[]);
     }
+
     for (name, tag) in [("date_spec", "date_spec"), ("duration", "duration")] {
         if let Some(part) = rule.object(name) {
             let mut inner = Element::new(tag, part.span()).with_default_id(tag);
@@ -70,6 +72,7 @@ pub(super) fn parse_rule(rule: &Object<'_, '_>) -> Element {
             element.push(inner);
         }
     }
+
     for expression in rule.objects("expressions") {
         element.push(parse_rule(&expression));
     }

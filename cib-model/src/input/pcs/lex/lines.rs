@@ -75,6 +75,7 @@ fn rejoin_wrapped(lines: Vec<Line>) -> Vec<Line> {
             _ => first = Some(at),
         }
     }
+
     let mut whole: Vec<Line> = Vec::new();
     for line in lines {
         match whole.last_mut() {

@@ -82,6 +82,7 @@ impl<'t> Scanner<'t> {
             if self.nesting.is_in_function() && at < self.text.len() {
                 continue;
             }
+
             for name in names.drain(..) {
                 let function = Function {
                     name: name.span(),
@@ -131,6 +132,7 @@ impl<'t> Scanner<'t> {
         if command.is_definition {
             return;
         }
+
         command.uses_default = uses_default;
         // `[ $status -eq 0 ] || exit $status` reports an error.
         if let [exit, status] = &mut command.words[..]
@@ -197,6 +199,7 @@ impl<'t> Scanner<'t> {
         let Some(mut calls) = self.calls.as_ref().map(|calls| calls.inner(command)) else {
             return;
         };
+
         calls
             .repeated_bytes
             .update(|bytes| bytes + function.text.text().len());
@@ -206,10 +209,12 @@ impl<'t> Scanner<'t> {
             command.error = command.error.take().or(error);
             return;
         }
+
         (calls.running, calls.depth) = (Some(function.name), calls.depth + 1);
         let mut inner = Scanner::new(&function.text, Syntax::Script);
         inner.variables = self.variables.for_call(&command.words[at + 1..]);
         inner.calls = Some(calls);
+
         let mut body = Vec::new();
         let mut offset = 0;
         while offset < inner.text.len() {
@@ -217,6 +222,7 @@ impl<'t> Scanner<'t> {
             offset = line.end;
             body.extend(line.commands.into_iter().filter(|it| !it.is_definition));
         }
+
         let is_complete = command.separator != Separator::Pipe
             && body.iter().all(|it| it.name() != "return")
             && !matches!(command.scopes.last(), Some((Construct::Subshell, _)));
@@ -259,6 +265,7 @@ impl Calls {
         if let Some(value) = evaluate(&command.words) {
             return Some(Truth::Known(value));
         }
+
         self.tests.update(|count| count + 1);
         command.test = Some(self.tests.get());
         Some(Truth::Test {

@@ -65,11 +65,13 @@ impl Variables {
         let Some(flow) = &self.flow else {
             return self.values.get(expression).cloned();
         };
+
         let (name, operation) = expression.split_once(':').unwrap_or((expression, ""));
         let value = self.values.get(name).cloned().or_else(|| flow.items(name));
         if operation.is_empty() || operation.starts_with('?') {
             return value;
         }
+
         let default = operation.strip_prefix('-')?;
         match value {
             Some(value) if !value.is_empty() => return Some(value),
@@ -103,6 +105,7 @@ impl Variables {
         for name in names {
             self.forget(name);
         }
+
         let is_local = matches!(command.name(), "local" | "declare" | "typeset");
         let mut words = &command.words[..];
         match command.name() {
@@ -115,6 +118,7 @@ impl Variables {
                 .all(|word| assigned_name(word.text()).is_some()) => {}
             _ => return,
         }
+
         for word in words {
             let name = &word.text()[..name_length(word.text())];
             if let Some(flow) = self.flow.as_mut().filter(|_| is_local) {
@@ -166,6 +170,7 @@ impl Variables {
         if self.values.len() + flow.arrays.len() >= MAX_VARIABLES {
             return;
         }
+
         if is_value(text) {
             self.values.insert(name.to_owned(), text.to_owned());
         } else if text.starts_with('(')

@@ -65,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
         if replaced.is_empty() {
             continue;
         }
+
         let action = setting.value.as_str();
         if !facts::leaves_node_running(action) {
             let reboots = action.eq_ignore_ascii_case("reboot");
@@ -73,6 +74,7 @@ fn check(cx: &mut Context<'_>) {
         if replaced.is_empty() || device.known.is_some_and(|agent| agent.heuristic) {
             continue;
         }
+
         let names: Vec<_> = replaced
             .iter()
             .map(|asked| quote_value(asked.name()))

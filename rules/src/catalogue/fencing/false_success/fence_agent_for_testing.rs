@@ -55,6 +55,7 @@ fn check(cx: &mut Context<'_>) {
         if !is_for_tests || cluster.is_stopped(&device.resource).is_some() {
             continue;
         }
+
         let span = device.resource.agent().map_or(device.span(), Attr::span);
         let id = quote_value(device.id());
         let agent = quote_value(device.agent());

@@ -70,15 +70,18 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.fence_devices().iter().any(stops_nothing) {
         return;
     }
+
     let lonely = LazyCell::new(|| sole_heuristic_devices(cluster));
     for device in cluster.fence_devices() {
         let Some(agent) = device.known.filter(|agent| agent.heuristic) else {
             continue;
         };
+
         let is_used = cluster.is_stopped(&device.resource).is_none();
         if !is_used || cluster.is_in_topology(device) {
             continue;
         }
+
         let id = quote_value(device.id());
         let name = quote_value(agent.name);
         let message = if !agent.confirms {

@@ -65,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} does not check that its target loses power: `method` is `cycle`"

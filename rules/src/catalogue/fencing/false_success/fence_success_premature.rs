@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(setting) = unconfirmed_nmi(cluster, device) else {
             continue;
         };
+
         let message = format!(
             "the fence device {} reports success after it has only sent an interrupt: `{}` is `diag`",
             quote_value(device.id()),
@@ -93,6 +94,7 @@ fn unconfirmed_nmi<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Optio
         let is_used = cluster.nodes().is_some() && !cluster.is_outside_topology(device);
         return if is_used { alone } else { None };
     }
+
     for level in levels {
         let names = level
             .device_names()

@@ -64,6 +64,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} uses only `off`: it reports success even if it does not find the domain"
@@ -75,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
             )),
         );
     }
+
     let mut devices = cluster.fence_devices().iter();
     let first = devices.find(|device| device.agent() == AGENT);
     let (Some(device), Some(FenceAction::Off), Some(action)) = (
@@ -84,6 +86,7 @@ fn check(cx: &mut Context<'_>) {
     ) else {
         return;
     };
+
     let message = format!(
         "nodes are only switched off: the fence device {} reports success even if it does not find the domain",
         quote_value(device.id())

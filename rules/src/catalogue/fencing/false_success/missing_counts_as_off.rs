@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(flag) = flag.filter(|_| device.agent().starts_with("fence_")) else {
             continue;
         };
+
         let id = quote_value(device.id());
         if covers_migration(cluster, device) {
             let message = format!(
@@ -77,6 +78,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report(finding.severity(Severity::Info).help(help));
             continue;
         }
+
         let message = format!(
             "the fence device {id} reports success even if it does not find its target: `missing_as_off` is set"
         );

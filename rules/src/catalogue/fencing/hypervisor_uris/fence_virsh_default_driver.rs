@@ -76,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((file, kind, driver)) = other else {
             continue;
         };
+
         let message = format!(
             "the fence device {} may not find the domain {}: it runs `virsh` without a URI, and the domain has the type {}",
             quote_value(machine.device.id()),

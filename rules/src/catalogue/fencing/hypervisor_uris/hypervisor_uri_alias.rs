@@ -59,6 +59,7 @@ fn check(cx: &mut Context<'_>) {
         if error.kind != UriErrorKind::Alias {
             continue;
         }
+
         let text = quote_value(found.setting.value.as_str());
         let id = quote_value(found.device.id());
         let message = format!(

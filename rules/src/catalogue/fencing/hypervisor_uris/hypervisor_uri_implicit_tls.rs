@@ -52,6 +52,7 @@ fn check(cx: &mut Context<'_>) {
         let Ok(uri) = &found.uri else {
             continue;
         };
+
         let through_daemon = uri
             .known_driver()
             .is_some_and(|driver| driver.hypervisor && !driver.paths.is_empty());
@@ -62,12 +63,14 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let is_deliberate = ["pkipath", "tls_priority"]
             .iter()
             .any(|name| uri.parameter(name).is_some());
         if uri.is_local() || is_deliberate {
             continue;
         }
+
         let id = quote_value(found.device.id());
         let text = found.setting.value.as_str();
         let message = format!(

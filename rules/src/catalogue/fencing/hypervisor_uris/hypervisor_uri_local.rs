@@ -61,10 +61,12 @@ fn check(cx: &mut Context<'_>) {
         let Ok(uri) = &found.uri else {
             continue;
         };
+
         let hypervisor = uri.known_driver().is_none_or(|driver| driver.hypervisor);
         if !hypervisor || fences_guests_only(cluster, found.device) {
             continue;
         }
+
         let id = quote_value(found.device.id());
         if let Some(socket) = uri.local_socket() {
             let message = format!(
@@ -80,6 +82,7 @@ fn check(cx: &mut Context<'_>) {
         if !uri.is_local() || with_host_from_path(found.setting.value.as_str(), uri).is_some() {
             continue;
         }
+
         let text = shown_uri(found.setting.value.as_str());
         let message = format!(
             "the `hypervisor_uri` of the fence device {id}, {text}, points to the node that runs \

@@ -58,6 +58,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(socket) = socket.filter(|_| uri.local_socket().is_none()) else {
             continue;
         };
+
         let id = quote_value(found.device.id());
         let path = quote_value(socket.value.text);
         let message = format!(

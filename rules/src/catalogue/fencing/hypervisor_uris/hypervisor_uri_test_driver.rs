@@ -55,6 +55,7 @@ fn check(cx: &mut Context<'_>) {
         if uri.known_driver().is_none_or(|driver| driver.hypervisor) {
             continue;
         }
+
         let id = quote_value(found.device.id());
         let name = quote_uri_part(found.setting.value.as_str(), &uri.driver.range);
         let message = format!(

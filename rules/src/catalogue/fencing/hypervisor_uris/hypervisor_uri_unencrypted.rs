@@ -59,6 +59,7 @@ fn check(cx: &mut Context<'_>) {
         if uri.transport().is_none_or(|transport| transport.encrypted) {
             continue;
         }
+
         let id = quote_value(found.device.id());
         let text = shown_uri(found.setting.value.as_str());
         let message = format!(

@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(written) = uri.unknown_transport() else {
             continue;
         };
+
         let id = quote_value(found.device.id());
         let name = quote_uri_part(found.setting.value.as_str(), &written.range);
         let place = found.setting.value.part(&written.range);

@@ -53,6 +53,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(written) = &uri.written_transport else {
             continue;
         };
+
         let id = quote_value(found.device.id());
         let text = shown_uri(found.setting.value.as_str());
         let message = format!(

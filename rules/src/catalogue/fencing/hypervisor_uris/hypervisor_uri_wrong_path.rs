@@ -58,6 +58,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(driver) = uri.path_refused_by() else {
             continue;
         };
+
         let path = uri.path.text;
         let id = quote_value(found.device.id());
         let expected = uri.expected_path();

@@ -61,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((what, first, place)) = found else {
             continue;
         };
+
         // Two hypervisors can have domains of the same name.
         let severity = if what == "UUID" || one_host {
             Severity::Warning

@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
         if !uses_map || cluster.fixed_plug(device).is_some() {
             continue;
         }
+
         for plug in cx.intact_plugs(device) {
             if !plug.name.is_empty() && plug.name.bytes().all(|byte| byte.is_ascii_digit()) {
                 let message = format!(

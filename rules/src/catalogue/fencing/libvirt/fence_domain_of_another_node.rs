@@ -123,6 +123,7 @@ fn check_machines<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>, names: &No
     else {
         return;
     };
+
     let machines = switched_machines(cluster, device);
     for machine in &machines {
         let is_node = cluster.nodes().is_none() || cluster.node(machine.node).is_some();
@@ -141,6 +142,7 @@ fn check_machines<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>, names: &No
                 "host name",
             ));
         }
+
         for (plug, kind) in labels {
             // One machine for several targets is another mistake.
             let is_shared = machines.len() > 1
@@ -184,14 +186,17 @@ fn check_domains(cx: &mut Context<'_>) {
     // A domain may well be named after its hypervisor, so only the names of guests count as part of a name.
     let guests = NodeNames::new(machines.iter().map(|machine| machine.node));
     let guest_names: foldhash::HashSet<_> = machines.iter().map(|machine| machine.node).collect();
+
     for machine in &machines {
         if machine.domain.eq_ignore_ascii_case(machine.node) {
             continue;
         }
+
         let exact = fencing_node(cluster, machine.domain).map(|node| &*node.name);
         let Some(other) = exact.or_else(|| guests.other_in(machine.domain, machine.node)) else {
             continue;
         };
+
         cx.report_if(if cx.companions.domains.is_empty() {
             // `node1:node2` leaves no doubt if `node2` is a guest too. A remote or unlisted node can be another name for it.
             let is_member = cluster.nodes().is_some()

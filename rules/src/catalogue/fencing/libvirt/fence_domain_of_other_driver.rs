@@ -80,6 +80,7 @@ fn finding(
     let driver = parts
         .known_driver()
         .filter(|driver| driver.supported && driver.hypervisor && !driver.pseudo)?;
+
     let mut other = None;
     for domain in cx.companions.domains_called(machine.domain) {
         let drivers = domain.drivers()?;
@@ -88,6 +89,7 @@ fn finding(
         }
         other = other.or(drivers.first().map(|right| (domain, right)));
     }
+
     let (domain, right) = other?;
     let kind = domain.kind.as_ref()?;
     let message = format!(

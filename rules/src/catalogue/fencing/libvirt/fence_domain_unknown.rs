@@ -69,9 +69,11 @@ fn check(cx: &mut Context<'_>) {
     if domains.is_empty() || !companions.malformed.is_empty() || domains.iter().any(unread) {
         return;
     }
+
     let machines = cx.intact_domains();
     let free = companions.domains_without(&machines);
     let one_host = cluster.has_one_hypervisor();
+
     for machine in &machines {
         // `hostlist-numeric-domain` reports a bare number.
         let is_number = machine.domain.bytes().all(|byte| byte.is_ascii_digit());
@@ -113,6 +115,7 @@ fn finding(
             .severity(severity)
             .help("write the domain as `virsh list --all` prints it, or pass its file too");
     };
+
     let domain = quote_value(&name.text);
     let help = if machine.domain == machine.node && machine.device.agent().starts_with("fence_") {
         format!(

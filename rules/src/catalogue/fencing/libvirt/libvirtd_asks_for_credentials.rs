@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(uris) = uris else {
             continue;
         };
+
         for (transport, auth, listen) in [
             ("tcp", "auth_tcp", "listen_tcp"),
             ("tls", "auth_tls", "listen_tls"),
@@ -70,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(how @ ("sasl" | "polkit")) = daemon.text(auth) else {
                 continue;
             };
+
             let asked = |uri: &HypervisorUri<'_, '_>| {
                 uri.goes_over(transport) && (how == "polkit" || !uri.has_parameter("authfile"))
             };

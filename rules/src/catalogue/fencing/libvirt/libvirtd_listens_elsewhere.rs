@@ -74,6 +74,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let is_open = |uri: &HypervisorUri<'_, '_>| {
             let over =
                 |transport, flag| uri.goes_over(transport) && daemon.flag(flag) == Some(true);
@@ -91,6 +92,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(first) = mismatched.first() else {
             continue;
         };
+
         let host = first.remote_host().unwrap_or_default();
         let message = format!(
             "libvirt listens only on {}, but the fence device {} connects to {}",

@@ -56,12 +56,14 @@ fn check(cx: &mut Context<'_>) {
         if daemons().any(|daemon| daemon.flag(flag) != Some(false)) {
             continue;
         }
+
         let mut said: Vec<_> = daemons()
             .filter(|daemon| daemon.get(flag).is_some())
             .collect();
         if said.is_empty() {
             said.extend(daemons().next());
         }
+
         for daemon in said {
             let Some(uris) = cluster.uris_to(daemon) else {
                 continue;
@@ -93,6 +95,7 @@ fn finding(
         let finding = Finding::for_device(first.device, first.transport_span(), message);
         return Some(finding.severity(Severity::Info).help(help));
     };
+
     let message = format!(
         "`{flag}` is 0, but the fence device {device} connects over {protocol}: the connection is \
          refused unless systemd listens instead"

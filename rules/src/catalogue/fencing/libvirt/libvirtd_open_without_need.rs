@@ -55,6 +55,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(first) = uris.all().first() else {
             continue;
         };
+
         let message = "libvirt opens an unencrypted TCP port that no fence device uses";
         let finding = Finding::new(Subject::new("setting", setting.name), setting.span, message)
             .in_file(daemon.file)

@@ -65,6 +65,7 @@ fn check(cx: &mut Context<'_>) {
             let mut ports = companions.network_daemons().map(port);
             ports.any(|port| port.is_none() || port == uri.port())
         };
+
         for daemon in companions.network_daemons() {
             let (Some(port), Some(uris)) = (port(daemon), cluster.uris_to(daemon)) else {
                 continue;
@@ -102,6 +103,7 @@ fn finding(
         let finding = Finding::new(subject, setting.span, message).in_file(daemon.file);
         return Some(uris.iter().fold(finding, related).help(help));
     }
+
     let listen = daemon
         .get(flag)
         .filter(|_| daemon.flag(flag) == Some(true))?;

@@ -59,6 +59,7 @@ fn check(cx: &mut Context<'_>) {
             let Some((severity, wrong)) = value_problem(setting, written) else {
                 continue;
             };
+
             let message = format!("the setting {} {wrong}", quote_value(setting.name));
             let subject = Subject::new("setting", setting.name);
             let finding = Finding::new(subject, written.span, message)
@@ -86,12 +87,14 @@ fn value_problem(
         let wrong = format!("is not {wanted}: the daemon does not start");
         return Some((Severity::Error, wrong));
     }
+
     let text = written.value.text()?;
     if !setting.values.is_empty() && !setting.values.contains(&text) {
         let text = quote_value(text);
         let wrong = format!("has the invalid value {text}: the daemon does not start");
         return Some((Severity::Error, wrong));
     }
+
     let is_name = text.starts_with(|c: char| c.is_ascii_alphabetic());
     let is_port = text.parse::<u16>().is_ok_and(|port| port > 0);
     (setting.port && !is_name && !is_port).then(|| {

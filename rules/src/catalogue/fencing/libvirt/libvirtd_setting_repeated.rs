@@ -41,6 +41,7 @@ fn check(cx: &mut Context<'_>) {
             if first.value == setting.value {
                 continue;
             }
+
             let name = quote_value(setting.name);
             let message =
                 format!("the setting {name} is repeated: the daemon uses only the first value");

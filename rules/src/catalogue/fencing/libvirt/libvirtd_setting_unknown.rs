@@ -51,10 +51,12 @@ fn check(cx: &mut Context<'_>) {
             if facts::daemon_setting(setting.name).is_some() {
                 continue;
             }
+
             let names = facts::daemon_settings().iter().map(|known| known.name);
             let Some(meant) = suggest(setting.name, names) else {
                 continue;
             };
+
             let message = format!(
                 "the setting {} does not exist: libvirt ignores it",
                 quote_value(setting.name)

@@ -57,6 +57,7 @@ fn check(cx: &mut Context<'_>) {
         if setting.value.text() != Some("none") {
             continue;
         }
+
         let uris = cluster.uris_to(daemon);
         let mut over_tcp = uris
             .iter()

@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(setting) = setting.filter(|_| is_open && daemon.may_listen()) else {
             continue;
         };
+
         let uris = cluster.uris_to(daemon);
         let over_tls = uris.iter().flat_map(UrisTo::all);
         let used = over_tls.into_iter().find(|uri| uri.goes_over("tls"));

@@ -70,6 +70,7 @@ fn check(cx: &mut Context<'_>) {
     if machines.is_empty() || !all_known || cluster.fence_devices().iter().any(is_open) {
         return;
     }
+
     let mut free = companions
         .domains_without(&machines)
         .into_iter()
@@ -81,6 +82,7 @@ fn check(cx: &mut Context<'_>) {
     let Some((file, first)) = free.next() else {
         return;
     };
+
     let others: Vec<_> = free.collect();
     let more = match others.len() {
         0 => String::new(),

@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let id = quote_value(device.id());
         let name = quote_value(agent.as_str());
         let (verb, help) = if device.resource.is_of_cluster_glue() {

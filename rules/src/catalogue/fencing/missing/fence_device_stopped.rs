@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
     let default = cluster
         .default_meta("target-role")
         .map(|role| role.value.span());
+
     for (device, role) in stopped {
         let span = role.value.span();
         let mut finding = if default == Some(span) {

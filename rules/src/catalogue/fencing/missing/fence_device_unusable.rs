@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
         if !is_banned_everywhere(cluster, device) {
             continue;
         }
+
         let members = cluster.representative_nodes(&device.resource);
         let placement = |node: &&ClusterNode<'_>| cluster.placement(&device.resource, node);
         let placements: Vec<_> = members.iter().map(placement).collect();
@@ -78,6 +79,7 @@ fn check(cx: &mut Context<'_>) {
         .help(format!(
             "remove a ban of {id}, or add a location constraint with a score of 0 or more"
         ));
+
         for reason in placements.iter().flat_map(|placement| &placement.reasons) {
             if reason.score < Some(Score::ZERO) {
                 let place = reason.location.place;
@@ -86,6 +88,7 @@ fn check(cx: &mut Context<'_>) {
                     .corrected_by(place.whole, "");
             }
         }
+
         if cluster.is_symmetric() == Some(false)
             && let Some(option) = cluster.option("symmetric-cluster")
         {

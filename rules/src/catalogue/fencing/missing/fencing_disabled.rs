@@ -54,6 +54,7 @@ fn check(cx: &mut Context<'_>) {
     if Boolean::read(setting.value.as_str()) != Ok(false) {
         return;
     }
+
     let when = if setting.conditional {
         " while a rule applies"
     } else {
@@ -74,6 +75,7 @@ fn check(cx: &mut Context<'_>) {
         );
         return;
     }
+
     let message = format!("fencing is disabled ({what}): resources can run on two nodes at once");
     let mut finding = Finding::for_option(&setting, message);
     if cx.cluster.fence_devices().is_empty() {
@@ -92,6 +94,7 @@ fn check(cx: &mut Context<'_>) {
     if has_uncertain_devices(cx.cluster.parsed()) {
         return cx.report(finding);
     }
+
     let mut edits = cx.cluster.edits();
     edits.set(setting.value, "true");
     let title = format!(

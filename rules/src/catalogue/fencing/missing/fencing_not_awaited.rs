@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
     if cluster.fencing_enabled() == Some(false) || is_single_node(cx) {
         return;
     }
+
     let not_waiting = cluster.primitives().iter().filter_map(|primitive| {
         let setting = cluster.meta(primitive, "requires")?;
         let skips_fencing = matches!(setting.value.as_str(), "nothing" | "quorum");
@@ -75,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
     let storage = not_waiting
         .clone()
         .filter(|(primitive, _)| is_storage(cluster, primitive));
+
     let mut reported: HashSet<_> = storage.map(|(_, setting)| setting.value.span()).collect();
     for (primitive, setting) in not_waiting {
         let is_own = {
@@ -88,6 +90,7 @@ fn check(cx: &mut Context<'_>) {
         if !must_run_once(primitive, is_own) || !reported.insert(setting.value.span()) {
             continue;
         }
+
         let message = format!(
             "{} can start while a lost node still runs it: `requires` is {}",
             quote_value(primitive.id()),

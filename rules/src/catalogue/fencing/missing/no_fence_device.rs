@@ -53,10 +53,12 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
+
     let needed = is_fencing_enabled(cx) && !cluster.has_watchdog_fencing();
     if !needed || !cluster.knows_fence_devices() || !cluster.fence_devices().is_empty() {
         return;
     }
+
     let option = cluster.option("fencing-enabled");
     let place = option.map_or(resources.place.tag, |option| option.value.span());
     let effect = if cluster.has_watchdog() {

@@ -187,6 +187,7 @@ fn finding(cx: &Context<'_>, fencing: &NodeFencing<'_, '_>, obstacle: Obstacle<'
     for device in devices(fencing).filter(|device| device.is_usable() == Some(false)) {
         finding = finding.related(device.span, "fails for this node");
     }
+
     if let Obstacle::OnlyByItself(Some(ban)) = obstacle {
         finding = finding.related(ban.span(), "bans the device from another node");
     }

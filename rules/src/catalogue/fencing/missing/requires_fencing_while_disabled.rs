@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
     if cluster.fencing_enabled() != Some(false) || is_single_node(cx) {
         return;
     }
+
     for (primitive, setting) in cluster.metas_in_force("requires") {
         let value = setting.value.as_str();
         let then = match Requires::read(value) {

@@ -64,11 +64,13 @@ fn check(cx: &mut Context<'_>) {
     if cluster.fencing_enabled() != Some(false) {
         return;
     }
+
     // A file system on DLM does not start without it, or is as unsafe as DLM itself.
     let has_dlm = cluster
         .shared_storage()
         .any(|(_, kind)| kind == SharedStorage::LockManager);
     let alone = is_single_node(cx);
+
     for (primitive, kind) in cluster.shared_storage() {
         // DLM does not start without fencing even on a single node, unless a parameter allows it.
         let is_safe = alone
@@ -76,6 +78,7 @@ fn check(cx: &mut Context<'_>) {
         if is_safe || (has_dlm && kind == SharedStorage::FileSystem) {
             continue;
         }
+
         let id = quote_value(primitive.id());
         let message = match kind {
             SharedStorage::LockManager if starts_without_fencing(cluster, primitive) => {

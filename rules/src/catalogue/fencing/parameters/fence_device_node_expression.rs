@@ -60,6 +60,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     let primitives = cx.cluster.primitives().iter();
     for device in primitives.filter(|primitive| primitive.class() == "stonith") {
         let rules = device
@@ -67,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
             .meta_attributes
             .iter()
             .flat_map(|set| &set.rules);
+
         for expression in rules.flat_map(cib_model::cib::Rule::node_expressions) {
             let attribute = expression.attribute.as_ref().map_or("", Attr::as_str);
             let message = format!(

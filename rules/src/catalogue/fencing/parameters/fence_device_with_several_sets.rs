@@ -58,6 +58,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(second) = sets.get(1).filter(|_| !has_rules) else {
                 continue;
             };
+
             let id = quote_value(device.id());
             let message = format!(
                 "the fence device {id} has {} sets of {kind}: Pacemaker supports only one",

@@ -69,6 +69,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let parameter = quote_value(parameter);
         let message = format!(
             "the {parameter} of the fence device {} needs {}, which waits for fencing",

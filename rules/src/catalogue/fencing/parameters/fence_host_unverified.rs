@@ -59,6 +59,7 @@ fn check(cx: &mut Context<'_>) {
         let span = found.setting.value.part(&range);
         report(cx, found.device, span, skips.name.text, Severity::Warning);
     }
+
     for device in cluster.fence_devices() {
         if let Some(options) = cluster.device_parameter(device, "ssh_options") {
             let text: String = options.value.as_str().split_whitespace().collect();

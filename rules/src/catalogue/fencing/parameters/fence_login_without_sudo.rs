@@ -54,6 +54,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(user) = cluster.first_parameter(device, &["username", "login"]) else {
             continue;
         };
+
         let is_certain = device.agent() == "fence_virsh"
             && !user.conditional
             && !user.is_hidden()
@@ -62,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
         if !is_certain || uses_sudo || cluster.sets_libvirt_default_uri(device) {
             continue;
         }
+
         let id = quote_value(device.id());
         let name = quote_value(user.value.as_str());
         let message = format!(

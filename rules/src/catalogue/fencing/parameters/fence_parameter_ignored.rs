@@ -70,6 +70,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.has_parameter(&is_ignored) {
         return;
     }
+
     for (device, setting) in cluster.each_fence_parameter() {
         let Some(ignored) = facts::ignored_fence_parameter(setting.name, device.agent()) else {
             continue;
@@ -78,6 +79,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report_if(legacy_action_finding(cluster, device, &setting));
             continue;
         }
+
         let id = quote_value(device.id());
         let name = quote_value(setting.name);
         let message = format!("the parameter {name} of the fence device {id} has no effect");
@@ -140,6 +142,7 @@ fn legacy_action_finding(
     if facts::leaves_node_running(action) {
         return None;
     }
+
     let message = format!(
         "the fence device {} sets `action`, which Pacemaker 3.0 and later ignore",
         quote_value(device.id())
@@ -150,6 +153,7 @@ fn legacy_action_finding(
     let Some(name) = name else {
         return Some(finding.help("set `pcmk_reboot_action` and `pcmk_off_action` instead"));
     };
+
     let mut edits = cluster.edits();
     edits.set(name, "pcmk_reboot_action");
     // An unknown release may be one that ignores `action`.

@@ -81,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
             )));
             continue;
         };
+
         let mut finding = finding.help(format!("did you mean {}?", quote_value(meant)));
         let mut renamed = setting;
         renamed.name = meant;

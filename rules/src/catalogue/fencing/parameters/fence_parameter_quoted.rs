@@ -58,12 +58,14 @@ fn check(cx: &mut Context<'_>) {
         let Some((at, mark)) = text.match_indices(QUOTES).next() else {
             continue;
         };
+
         let own_list = device.known.and_then(|agent| agent.targets);
         let names_hosts = facts::fence_parameters().contains(&setting.name)
             || own_list.is_some_and(|list| list.name == setting.name);
         if !names_hosts {
             continue;
         }
+
         let id = quote_value(device.id());
         let name = quote_value(setting.name);
         let message = format!(
@@ -74,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report(list.finding(cluster, message, title));
             continue;
         }
+
         let mut edits = cluster.edits();
         edits.set(setting.value, &text.replace(QUOTES, ""));
         cx.report(

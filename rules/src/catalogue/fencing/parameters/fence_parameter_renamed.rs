@@ -117,6 +117,7 @@ fn finding(
     let Some(kept) = kept.filter(|_| set.pair(new).is_none()) else {
         return Some(finding.help(format!("set `{new}` instead, and remove {old}")));
     };
+
     let mut edits = cluster.edits();
     edits.set(name, new);
     if retired.value_prefix.is_some() {

@@ -51,6 +51,7 @@ fn check(cx: &mut Context<'_>) {
     if upgrade.is_some_and(|upgrade| upgrade.transforms(Version::new(4, 0, 0))) {
         return;
     }
+
     for device in cx.cluster.fence_devices() {
         let primitive = device.resource.primitive;
         let sets = [&primitive.instance_attributes, &primitive.meta_attributes];
@@ -69,6 +70,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
+
             let message = format!(
                 "this {} of the fence device {} has no effect: Pacemaker uses only the first value in the set",
                 quote_value(name.as_str()),

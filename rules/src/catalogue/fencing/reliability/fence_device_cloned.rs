@@ -50,11 +50,13 @@ fn check(cx: &mut Context<'_>) {
     if cx.cluster.version < CLONE_UNNEEDED_SINCE {
         return;
     }
+
     for device in cx.cluster.fence_devices() {
         let Some(clone @ (Resource::Clone(_) | Resource::Master(_))) = device.resource.container
         else {
             continue;
         };
+
         let clone = clone.id();
         let id = quote_value(device.id());
         let message = format!(

@@ -77,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
         .filter(drawn)
         .map(|it| (&it.id, &it.rsc, &it.with_rsc));
     let devices = device_ids(cluster);
+
     for (id, device, resource) in orders.chain(colocations) {
         if let (Some(place), Some(resource)) = (device, resource)
             && !devices.contains(resource.as_str())
@@ -94,6 +95,7 @@ fn check_needs(cx: &mut Context<'_>) {
         let Consumer::FenceDevice(device, _) = need.consumer else {
             continue;
         };
+
         let help = match need.kind {
             Provided::Address => "use an address that the cluster does not manage",
             // A BMC is often named after its machine: `vm1.ipmi.example.com`.
@@ -166,6 +168,7 @@ fn check_dependent_services(cx: &mut Context<'_>, devices: &HashSet<&str>) {
             }
         }
     }
+
     let mut reported = HashSet::default();
     for pair in cx.colocations() {
         let device = pair.primary.resource;

@@ -52,6 +52,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         seen.push(group);
         let name = group.id();
         let span = group.id.as_ref().map_or(group.place.tag, Attr::span);

@@ -64,6 +64,7 @@ fn check(cx: &mut Context<'_>) {
         if cluster.recurring_monitor(&device.resource).is_some() || needs_no_monitor(device) {
             continue;
         }
+
         let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} has no recurring monitor: Pacemaker does not notice when the device stops working"

@@ -62,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         if !facts::is_answered_by_agent(action) || is_never_checked {
             continue;
         }
+
         let id = quote_value(device.id());
         let message = format!(
             "the monitor of the fence device {id} runs {}: this does not test the connection",

@@ -97,6 +97,7 @@ fn check(cx: &mut Context<'_>) {
     if hosts.is_empty() || is_alone || cx.malformed_lists().next().is_some() {
         return;
     }
+
     // A node whose host is not known may fail too, and take quorum with it.
     let mut members = cluster.members().unwrap_or_default().into_iter();
     let knows_hosts = members
@@ -135,6 +136,7 @@ fn finding(cluster: &Cluster<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_
         );
         (message, "add")
     };
+
     let mut finding = Finding::new(Subject::new("cluster", ""), host.span, message).help(format!(
         "{advice} a second fencing level that works without the hypervisor: its BMC or power outlet, or SBD"
     ));

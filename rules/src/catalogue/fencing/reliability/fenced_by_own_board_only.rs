@@ -59,11 +59,13 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.has_fence_agent(FenceAgent::is_onboard) || is_single_node(cx) {
         return;
     }
+
     // `fence-board-shared` reports a BMC that is configured for several nodes.
     let onboard = cluster.nodes_dependent_on_own_bmc();
     let Some(((node, board), others)) = onboard.split_first() else {
         return;
     };
+
     let also = match others.len() {
         0 => String::new(),
         1 => ", and so can one other node".to_owned(),
@@ -75,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
         quote_value(&node.name)
     );
     let subject = Subject::new("node", node.name.as_ref());
+
     let mut finding = Finding::new(subject, board.span(), message).help(
         "add a second fencing level: a power distribution unit (PDU), or SBD with a watchdog",
     );

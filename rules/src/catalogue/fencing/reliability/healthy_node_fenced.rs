@@ -84,16 +84,19 @@ fn check_fence_devices(cx: &mut Context<'_>) {
         if cluster.is_stopped(&device.resource).is_some() {
             continue;
         }
+
         for operation in cluster.operations(&device.resource) {
             let action = operation.action();
             if !matches!(action, "monitor" | "start") || operation.is_off() {
                 continue;
             }
+
             let own = cluster.operation_value(operation, "on-fail");
             let on_fail = own.or_else(|| cluster.operation_default("on-fail"));
             let Some(on_fail) = on_fail.filter(|value| !value.conditional) else {
                 continue;
             };
+
             let consequence = match facts::on_fail_value(on_fail.text).map(|value| value.name) {
                 Some("fence") if cluster.fencing_enabled() != Some(false) => {
                     "fences the healthy node"
@@ -146,6 +149,7 @@ fn check_simulated_events(cx: &mut Context<'_>) {
     ) else {
         return;
     };
+
     let running = placement_after(&drill, &Event::Now).unwrap_or_default();
     let node_events =
         std::iter::once(Event::Start).chain(members.iter().map(|it| Event::NodeFails(&it.name)));
@@ -154,6 +158,7 @@ fn check_simulated_events(cx: &mut Context<'_>) {
             .iter()
             .filter_map(|it| failure_of(&running, it.id())),
     );
+
     let mut reported = Vec::new();
     for event in events {
         for harm in harms(&drill, &event, HarmKind::NodeFenced) {
@@ -165,6 +170,7 @@ fn check_simulated_events(cx: &mut Context<'_>) {
             let Some(resource) = cluster.resource(id).filter(|_| !reported.contains(&id)) else {
                 continue;
             };
+
             reported.push(id);
             let when = condition(&event);
             let name = quote_value(id);

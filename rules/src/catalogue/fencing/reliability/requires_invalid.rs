@@ -56,6 +56,7 @@ fn check(cx: &mut Context<'_>) {
         if Requires::read(value).is_ok() || setting.is_hidden() {
             continue;
         }
+
         let message = format!(
             "{} is not a valid value for `requires` of the resource {}: Pacemaker uses the default",
             quote_value(value),

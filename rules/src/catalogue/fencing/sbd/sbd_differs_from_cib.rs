@@ -64,6 +64,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     let mut found = Vec::new();
     for config in &hosts.sbd {
         found.extend(
@@ -99,6 +100,7 @@ fn other_disks<'c>(
                 .help("list the disks in `SBD_DEVICE`"),
         );
     }
+
     let parameter = ["devices", "sbd_device"]
         .iter()
         .find_map(|it| cluster.literal_parameter(&device.resource, it))?;
@@ -116,6 +118,7 @@ fn other_disks<'c>(
     if written == watched || disks.iter().any(|it| it.is_unknown()) {
         return None;
     }
+
     let message = format!(
         "the fence device {id} and `SBD_DEVICE` name different disks: a node can miss its fencing message"
     );

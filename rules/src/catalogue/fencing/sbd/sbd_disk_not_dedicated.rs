@@ -75,6 +75,7 @@ fn check(cx: &mut Context<'_>) {
     if disks.is_empty() {
         return;
     }
+
     let needs = cx.infrastructure_needs();
     let used = used_disks(cx);
     let mut findings = Vec::new();
@@ -124,16 +125,19 @@ fn used_disks(cx: &Context<'_>) -> Vec<UsedDisk> {
         }));
     };
     let data_of = |user| format!("the data of {user}: they overwrite each other");
+
     for disk in data_disks(cx.cluster) {
         let user = format!("the resource {}", quote_value(disk.resource.id()));
         add(&disk.path, data_of(user), (FileId::Cib, disk.span));
     }
+
     for resource in cx.hosts.drbd_resources() {
         for (_, disk) in resource.section.disks() {
             let user = format!("the DRBD resource {}", quote_value(resource.name()));
             add(disk.text, data_of(user), (resource.file, disk.span));
         }
     }
+
     for mount in &cx.hosts.mounts {
         let user = format!("the mount {}", quote_value(mount.directory.text));
         add(
@@ -142,6 +146,7 @@ fn used_disks(cx: &Context<'_>) -> Vec<UsedDisk> {
             (mount.file, mount.device.span),
         );
     }
+
     let devices = cx.cluster.fence_devices().iter();
     for device in devices.filter(|device| uses_reservations(device)) {
         let id = quote_value(device.id());

@@ -63,15 +63,18 @@ fn check(cx: &mut Context<'_>) {
     let Some(watchdog) = cluster.option("have-watchdog") else {
         return;
     };
+
     let none = Boolean::read(watchdog.value.as_str()) == Ok(false);
     if !none || watchdog.conditional || cluster.fencing_enabled() != Some(true) {
         return;
     }
+
     for device in cluster.fence_devices() {
         let by_message = device.known.is_some_and(FenceAgent::leaves_message);
         if !by_message || cluster.is_stopped(&device.resource).is_some() {
             continue;
         }
+
         let span = device.resource.agent().map_or(device.span(), Attr::span);
         let message = format!(
             "the fence device {} writes a message to a disk, but SBD, which must read it, does not run",

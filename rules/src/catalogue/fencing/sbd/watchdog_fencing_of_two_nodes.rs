@@ -60,10 +60,12 @@ fn check(cx: &mut Context<'_>) {
     let Some((_, setting)) = cluster.watchdog_timeout() else {
         return;
     };
+
     let alone = cluster.has_watchdog_fencing() && cluster.knows_fence_devices();
     let Some([one, other]) = cluster.two_members().filter(|_| alone) else {
         return;
     };
+
     let mut devices = cluster.fence_devices().iter();
     let has_device = devices.any(|device| device.agent() != "fence_watchdog");
     if has_device || setting.conditional || cluster.fencing_enabled() != Some(true) {
@@ -75,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
     {
         return;
     }
+
     let message = format!(
         "only watchdogs fence {} and {}: after a split, both or none continue unless a quorum device decides",
         quote_value(&one.name),

@@ -62,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
     if setting.conditional || !cluster.has_watchdog() || cluster.fencing_enabled() == Some(false) {
         return;
     }
+
     let value = setting.value.as_str();
     let (severity, effect) = if !cluster.has_watchdog_fencing() {
         let effect =

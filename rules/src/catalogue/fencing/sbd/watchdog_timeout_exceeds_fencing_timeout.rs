@@ -71,10 +71,12 @@ fn check(cx: &mut Context<'_>) {
     let Some(limit) = cluster.fencing_timeout().filter(|limit| *limit < wait) else {
         return;
     };
+
     let on = cluster.has_watchdog() && cluster.fencing_enabled() == Some(true);
     if !on || setting.conditional {
         return;
     }
+
     let (severity, then) = if cluster.version < WAITS_FOR_WATCHDOG_SINCE {
         (Severity::Warning, "gives up")
     } else {

@@ -72,6 +72,7 @@ fn check(cx: &mut Context<'_>) {
     if setting.conditional || !cluster.has_watchdog() || cluster.fencing_enabled() == Some(false) {
         return;
     }
+
     let by_message = |device: &&FenceDevice<'_>| {
         device.known.is_some_and(FenceAgent::leaves_message)
             && cluster.is_stopped(&device.resource).is_none()
@@ -79,6 +80,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(device) = cluster.fence_devices().iter().find(by_message) else {
         return;
     };
+
     let message = format!(
         "a lost node counts as stopped after `{}`, but with the SBD disk of the fence device {} it may still run",
         setting.name,

@@ -59,6 +59,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(watchdog) = cluster.option("have-watchdog") else {
         return;
     };
+
     let none = Boolean::read(watchdog.value.as_str()) == Ok(false);
     // A `fence_watchdog` device lists the nodes that have a watchdog, and the other nodes ignore the option.
     let mut devices = cluster.fence_devices().iter();
@@ -66,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
     if !none || some || setting.conditional {
         return;
     }
+
     let message = format!(
         "the cluster option `{}` needs SBD, which does not run: Pacemaker stops on every node that reads it",
         setting.name

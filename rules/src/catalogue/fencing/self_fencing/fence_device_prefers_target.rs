@@ -87,6 +87,7 @@ fn check(cx: &mut Context<'_>) {
             );
             continue;
         }
+
         let id = quote_value(device.id());
         let name = quote_value(target.name);
         let message = format!("the fence device {id} {verb} its own target {name}: {effect}");

@@ -141,6 +141,7 @@ fn check_board_address<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option
     {
         return None;
     }
+
     let endpoint = cx.cluster.endpoint(device)?;
     if endpoint.through != Through::Board || endpoint.host.parse::<IpAddr>().is_err() {
         return None;
@@ -153,6 +154,7 @@ fn check_board_address<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option
     if device.can_fence(&node.name) != Some(false) {
         return None;
     }
+
     let message = format!(
         "the fence device {} connects to an address of the node {}: a BMC has its own address",
         quote_value(device.id()),

@@ -55,6 +55,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report_if(node_name_as_address(cluster, device));
             continue;
         };
+
         // Disk and cloud endpoints are not host names, and `hypervisor-uri-on-target` checks URIs.
         let is_host = !matches!(endpoint.through, Through::Disk | Through::Cloud)
             && endpoint.setting.name != "hypervisor_uri";
@@ -69,6 +70,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(target) = target.filter(|_| is_host) else {
             continue;
         };
+
         let id = quote_value(device.id());
         let name = quote_value(target.name);
         let message = format!(

@@ -63,10 +63,12 @@ fn check(cx: &mut Context<'_>) {
     if cluster.fencing_enabled() != Some(true) || cluster.unfences_nodes() {
         return;
     }
+
     let shuts_out = cluster.fence_devices().iter().filter(|device| {
         let is_storage = device.known.is_some_and(|agent| agent.storage);
         is_storage && device.resource.known_agent().is_some_and(Agent::unfences)
     });
+
     for device in shuts_out.filter(|device| cluster.is_stopped(&device.resource).is_none()) {
         let message = format!(
             "the fence device {} locks nodes out, but Pacemaker does not unfence them when they start",

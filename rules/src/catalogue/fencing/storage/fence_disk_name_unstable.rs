@@ -59,11 +59,13 @@ fn check(cx: &mut Context<'_>) {
         let Some((first, others)) = disks.split_first() else {
             continue;
         };
+
         let message = format!(
             "the disk {} of the fence device {} can have another name on another node, or after a reboot",
             quote_value(first.path),
             quote_value(device.id())
         );
+
         let mut finding = Finding::for_disk(first, message)
             .help("name the disk by its path in `/dev/disk/by-id`");
         for other in others {

@@ -55,10 +55,12 @@ fn check(cx: &mut Context<'_>) {
         let Some(provides) = cluster.meta(&device.resource, "provides") else {
             continue;
         };
+
         let value = provides.value.as_str();
         if value.eq_ignore_ascii_case("unfencing") || provides.conditional {
             continue;
         }
+
         let id = quote_value(device.id());
         let value = quote_value(value);
         let message = format!(

@@ -61,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
         if Requires::read(setting.value.as_str()) != Ok(Requires::Unfencing) {
             continue;
         }
+
         let message = format!(
             "the fence device {} requires unfencing: Pacemaker treats this as `quorum`",
             quote_value(device.id())

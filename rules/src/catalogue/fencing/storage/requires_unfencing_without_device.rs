@@ -58,6 +58,7 @@ fn check(cx: &mut Context<'_>) {
     if devices.is_empty() || cluster.fencing_enabled() != Some(true) {
         return;
     }
+
     let unfences = |device: &FenceDevice<'_>| {
         device.resource.known_agent().is_none_or(Agent::unfences)
             || cluster.meta(&device.resource, "provides").is_some()
@@ -65,11 +66,13 @@ fn check(cx: &mut Context<'_>) {
     if devices.iter().any(unfences) {
         return;
     }
+
     for (primitive, setting) in cluster.metas_in_force("requires") {
         let is_device = primitive.class() == "stonith";
         if is_device || Requires::read(setting.value.as_str()) != Ok(Requires::Unfencing) {
             continue;
         }
+
         let message = format!(
             "the resource {} requires unfencing, but no fence device unfences nodes",
             quote_value(primitive.id())

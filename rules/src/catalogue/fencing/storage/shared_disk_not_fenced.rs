@@ -71,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(((device, list), others)) = unguarded.devices.split_first() else {
             continue;
         };
+
         let disk = &unguarded.disk;
         let id = quote_value(device.id());
         let path = quote_value(&disk.path);
@@ -78,6 +79,7 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} does not fence the disk {path} of {}: a fenced node can still write to it",
             quote_value(disk.resource.id())
         );
+
         let mut finding = Finding::for_device(device, list.value.span(), message)
             .related(disk.span, "the disk")
             .help(format!("add the whole disk of {path} to `devices` of {id}"));
@@ -86,6 +88,7 @@ fn check(cx: &mut Context<'_>) {
         }
         cx.report(finding);
     }
+
     for (mount, device) in unguarded_exports(cx.cluster) {
         let message = format!(
             "the fence device {} only locks disks: a fenced node can still write to the network file system of {}",

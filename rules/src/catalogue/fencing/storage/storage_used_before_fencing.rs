@@ -62,11 +62,13 @@ fn check(cx: &mut Context<'_>) {
     if cluster.fencing_enabled() == Some(false) || is_single_node(cx) {
         return;
     }
+
     let mut reported = HashSet::new();
     for primitive in cluster.primitives() {
         let Some(setting) = cluster.meta(primitive, "requires") else {
             continue;
         };
+
         let value = setting.value.as_str();
         let waits = !matches!(value, "nothing" | "quorum");
         if waits
@@ -76,6 +78,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let message = format!(
             "{} can start while a lost node still writes to the same storage: `requires` is {}",
             quote_value(primitive.id()),

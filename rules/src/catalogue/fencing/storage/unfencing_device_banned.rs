@@ -75,12 +75,14 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let mut banned = cluster.runners(device).filter(|(node, may_use)| {
             *may_use == Some(false) && device.can_fence(&node.name) != Some(false)
         });
         let Some((node, _)) = banned.next() else {
             continue;
         };
+
         let id = quote_value(device.id());
         let name = quote_value(&node.name);
         let message = format!(

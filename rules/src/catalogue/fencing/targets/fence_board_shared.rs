@@ -57,6 +57,7 @@ fn check(cx: &mut Context<'_>) {
     if cluster.nodes().is_some_and(|nodes| nodes.len() < 2) {
         return;
     }
+
     let mut seen: HashMap<_, Vec<(Endpoint<'_>, &str)>> =
         HashMap::with_capacity(cluster.fence_devices().len());
     for device in cluster.fence_devices() {
@@ -66,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(endpoint) = cluster.endpoint(device) else {
             continue;
         };
+
         let targets = distinct_targets(cluster, device);
         let target = match targets[..] {
             [target] => target,

@@ -132,6 +132,7 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
         return None;
     };
     let help = address_help(cluster, device, plug.name).unwrap_or(help);
+
     let mut finding = Finding::for_device(device, plug.value.span(), message).help(help);
     for target in device.known_targets().iter().take(3) {
         finding = finding.related(target.span, "a target");

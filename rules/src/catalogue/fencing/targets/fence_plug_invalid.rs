@@ -59,6 +59,7 @@ fn check(cx: &mut Context<'_>) {
         if cx.has_broken_list(device) {
             continue;
         }
+
         let mut invalid = Vec::new();
         for machine in machines(cluster, device) {
             match plug_defect(cluster, device, machine.node) {
@@ -70,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
                 Some(PlugDefect::NotListed) | None => {}
             }
         }
+
         invalid.sort_by_key(|(_, check)| !check.is_certain);
         cx.report_if(form_finding(cluster, device, &invalid));
     }
@@ -81,6 +83,7 @@ fn machines<'c>(cluster: &'c Cluster<'c>, device: &FenceDevice<'c>) -> Vec<Switc
     let Some(nodes) = cluster.nodes() else {
         return machines;
     };
+
     if machines.is_empty()
         && !matches!(device.targets, Targets::Known(_))
         && let Some(node) = nodes.iter().find(|node| node.kind == NodeKind::Member)
@@ -153,11 +156,13 @@ fn form_finding<'c>(
     if uses_reservations(device) {
         finding = finding.means(CoreCheck::Fencing, FencingEffect::FalseSuccess);
     }
+
     for other in others.iter().filter_map(|(machine, _)| machine.plug()) {
         if other.span != plug.span {
             finding = finding.related(other.span, "also invalid");
         }
     }
+
     let list = cluster.first_parameter(device, &["pcmk_host_map", "pcmk_host_list"]);
     Some(match (machine.source, list) {
         (PlugSource::Fixed(setting), _) => finding.corrected_by_other_value(&setting),

@@ -68,16 +68,19 @@ fn check(cx: &mut Context<'_>) {
         if !device.known.is_none_or(switches) {
             continue;
         }
+
         if device.agent() == "external/vcenter" && !cx.has_broken_list(device) {
             report_prefixes(cx, device);
         }
         let switches = plug_namespaces(cluster, device);
         let plugs_of_device = cx.intact_plugs(device);
         let switches_guests = LazyCell::new(|| separates_guests(cluster, &plugs_of_device));
+
         for &plug in &plugs_of_device {
             if cluster.nodes().is_some() && cluster.node(plug.node).is_none() {
                 continue;
             }
+
             let number = numbers.next().unwrap_or_default();
             let outlets = switches.iter().flat_map(|switch| {
                 let outlets = plug.name.split(',');
@@ -137,10 +140,12 @@ fn check_keys(cx: &mut Context<'_>) {
         if disks.is_empty() {
             disks.push(device.id());
         }
+
         for plug in cx.intact_plugs(device) {
             if cluster.nodes().is_some() && cluster.node(plug.node).is_none() {
                 continue;
             }
+
             let key = plug.name.trim_start_matches("0x").trim_start_matches('0');
             let mut taken = None;
             for disk in &disks {
@@ -149,6 +154,7 @@ fn check_keys(cx: &mut Context<'_>) {
                     taken = Some(owner);
                 }
             }
+
             if let Some(taken) = taken {
                 let node = quote_value(plug.node);
                 let other = quote_value(taken.node);
@@ -171,6 +177,7 @@ fn report_prefixes<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>) {
     let machines = switched_machines(cx.cluster, device);
     let mut plugs: Vec<_> = machines.iter().filter_map(SwitchedMachine::plug).collect();
     plugs.sort_by_cached_key(|plug| plug.name.to_lowercase());
+
     for (short, long) in plugs.iter().zip(plugs.iter().skip(1)) {
         if short.name == long.name
             || host_name(short.node) == host_name(long.node)
@@ -181,6 +188,7 @@ fn report_prefixes<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>) {
         {
             continue;
         }
+
         let message = format!(
             "the fence device {} can stop {} to fence {}: its agent accepts any machine whose \
              name starts with {}",

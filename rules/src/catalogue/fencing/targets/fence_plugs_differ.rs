@@ -71,11 +71,13 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let (family, machine) = if agent.libvirt {
             ("libvirt", "domain")
         } else {
             (agent.name, "machine")
         };
+
         for plug in cx.intact_plugs(device) {
             // Only the host can resolve UUIDs, paths and the ids of domains to names.
             if is_uuid(plug.name)
@@ -84,6 +86,7 @@ fn check(cx: &mut Context<'_>) {
             {
                 continue;
             }
+
             let node = plug.node.to_ascii_lowercase();
             let seen = seen
                 .entry((family, endpoint.host.clone(), node))

@@ -55,6 +55,7 @@ fn check(cx: &mut Context<'_>) {
         if !device.resource.is_of_cluster_glue() || cx.has_broken_list(device) {
             continue;
         }
+
         for machine in switched_machines(cx.cluster, device) {
             let PlugSource::NotListed(setting) = machine.source else {
                 continue;
@@ -67,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
             if target.parameter == setting.name {
                 continue;
             }
+
             let id = quote_value(device.id());
             let name = quote_value(target.name);
             let message = format!(

@@ -71,10 +71,12 @@ fn check(cx: &mut Context<'_>) {
         cx.report_if(bans::targets_differ(cx));
         return;
     };
+
     report_reversed_pairs(cx);
     if cluster.devices_name_only_nodes() {
         return;
     }
+
     let mut suggestions = SuggestionBudget::new();
     for device in cluster.fence_devices() {
         if let Some(wrong) = cx.wrong_target(device).filter(|wrong| wrong.is_endpoint) {
@@ -87,11 +89,13 @@ fn check(cx: &mut Context<'_>) {
         if unknown.is_empty() || cx.has_broken_list(device) {
             continue;
         }
+
         let mut intended = |target: &&Target<'_>| {
             suggestions.find(|| intended_node(cluster, nodes, device, target.name))
         };
         let meant: Vec<_> = unknown.iter().map(&mut intended).collect();
         let change = correct_dns_domains(cluster, device, &unknown, &meant);
+
         for (target, meant) in unknown.iter().zip(meant) {
             let message = format!(
                 "the target {} of the fence device {} is not a cluster node",
@@ -132,6 +136,7 @@ fn endpoint_finding<'c>(
         );
         return finding.help(help).corrected_by(wrong.target.span, meant);
     }
+
     let finding = finding.help(format!("write the nodes that {id} switches in `{list}`"));
     match cluster.device_parameter(device, list) {
         Some(setting) => finding.corrected_by_other_value(&setting),
@@ -244,6 +249,7 @@ fn help<'c>(
     else {
         return advice;
     };
+
     let machine = match agent.through {
         _ if agent.libvirt => "domain",
         Some(Through::Hypervisor | Through::Manager | Through::Cloud) => "machine",
@@ -258,6 +264,7 @@ fn help<'c>(
     let Some(syntax) = syntax_of(device, parameter) else {
         return advice;
     };
+
     let pair = quote_value(&syntax.pair(meant.unwrap_or("NODE"), target.name));
     format!("{advice}{joint} {name} is its {machine}, write {pair} in `{parameter}`")
 }
@@ -277,12 +284,14 @@ fn correct_dns_domains<'c>(
     let list = lists
         .next()
         .filter(|list| list.value.is_verbatim() && lists.next().is_none())?;
+
     let mut text = list.value.as_str().to_owned();
     for (at, target) in unknown.iter().enumerate().rev() {
         let node = same_host(cluster.nodes()?, meant[at].and(Some(target.name))?)?;
         if selects_machine(cluster, device, target) || meant[..at].contains(&Some(node)) {
             return None;
         }
+
         let node = match syntax_of(device, parameter) {
             Some(Syntax::Domains | Syntax::Machines) => node.to_ascii_lowercase(),
             _ => node.to_owned(),
@@ -290,6 +299,7 @@ fn correct_dns_domains<'c>(
         let start = target.span.start().checked_sub(list.value.span().start())? as usize;
         text.replace_range(start..start + target.name.len(), &node);
     }
+
     let parameters = ChangeTarget::Parameters(device.id().to_owned());
     Some(Change::set(parameters, parameter, text))
 }

@@ -62,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         if setting.is_hidden() {
             continue;
         }
+
         let text = setting.value.as_str();
         let ways = facts::host_checks();
         let is_one = ways.iter().any(|way| way.eq_ignore_ascii_case(text));
@@ -69,6 +70,7 @@ fn check(cx: &mut Context<'_>) {
         if is_one || quoted {
             continue;
         }
+
         let id = quote_value(device.id());
         let value = quote_value(text);
         let message = format!(

@@ -53,6 +53,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(setting) = cluster.device_parameter(device, "pcmk_host_check") else {
             continue;
         };
+
         let (action, other) = match setting.value.as_str().to_ascii_lowercase().as_str() {
             "dynamic-list" => (FenceAction::List, "pcmk_list_action"),
             "status" => (FenceAction::Status, "pcmk_status_action"),
@@ -62,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
         if setting.conditional || !device.lacks(action) || is_replaced {
             continue;
         }
+
         let id = quote_value(device.id());
         let check = quote_value(setting.value.as_str());
         let message = format!(

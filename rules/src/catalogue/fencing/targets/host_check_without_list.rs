@@ -49,6 +49,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(setting) = cluster.device_parameter(device, "pcmk_host_check") else {
             continue;
         };
+
         let is_static = setting.value.as_str().eq_ignore_ascii_case("static-list");
         let has_list = cluster
             .first_parameter(device, &["pcmk_host_list", "pcmk_host_map"])
@@ -56,6 +57,7 @@ fn check(cx: &mut Context<'_>) {
         if !is_static || setting.conditional || has_list {
             continue;
         }
+
         let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} cannot fence any node: `static-list` needs `pcmk_host_list` or `pcmk_host_map`"

@@ -52,6 +52,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some(list), Some(check)) = (list, check) else {
             continue;
         };
+
         let instead = match check.value.as_str().to_ascii_lowercase().as_str() {
             "none" => "every node is a target",
             "dynamic-list" => "Pacemaker asks the agent for the list",
@@ -61,6 +62,7 @@ fn check(cx: &mut Context<'_>) {
         if check.conditional || list.conditional {
             continue;
         }
+
         let id = quote_value(device.id());
         let way = quote_value(check.value.as_str());
         let message = format!(

@@ -61,6 +61,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(map) = map.filter(|_| device.agent().starts_with("external/")) else {
             continue;
         };
+
         let entries = cib_model::cluster::host_map_entries(map.value.as_str(), cluster.version);
         let renamed = |entry: &&HostEntry<'_>| entry.plug.is_some_and(|plug| plug != entry.host);
         let Some(entry) = entries
@@ -70,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
+
         let id = quote_value(device.id());
         let agent = quote_value(device.agent());
         let host = quote_value(entry.host);

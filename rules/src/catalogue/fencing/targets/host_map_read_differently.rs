@@ -57,10 +57,12 @@ fn check(cx: &mut Context<'_>) {
         .upgrade
         .filter(|upgrade| upgrade.target > cluster.version);
     let Some(upgrade) = later else { return };
+
     for device in cluster.fence_devices() {
         let Some(map) = cluster.device_parameter(device, "pcmk_host_map") else {
             continue;
         };
+
         let now = cluster.version;
         let then = upgrade.target;
         let span = match entry_read_differently(&map, now, then) {

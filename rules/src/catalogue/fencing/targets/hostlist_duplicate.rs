@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(first) = earlier.insert(host.clone(), entry) else {
                 continue;
             };
+
             earlier.insert(host, first);
             let id = quote_value(device.id());
             let message = format!(
@@ -96,12 +97,14 @@ fn report_overridden_plugs(cx: &mut Context<'_>) {
         if syntax_of(device, "hostlist").is_some() {
             continue;
         }
+
         let mut earlier = HashMap::new();
         for plug in cx.intact_plugs(device) {
             let first = earlier.insert(plug.node.to_ascii_lowercase(), plug);
             let Some(first) = first.filter(|first| first.name != plug.name) else {
                 continue;
             };
+
             let node = quote_value(plug.node);
             let message = format!(
                 "the fence device {} maps {node} twice: it switches {}, but never {}",

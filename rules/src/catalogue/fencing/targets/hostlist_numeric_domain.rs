@@ -55,6 +55,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(domain) = entry.plug.filter(number) else {
                 continue;
             };
+
             let id = quote_value(device.id());
             let message = format!(
                 "the `hostlist` of the fence device {id} names the domain of {} by its ID {}: the ID changes at every start",

@@ -54,6 +54,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(cut) = cluster.cut_delay(device) else {
             continue;
         };
+
         let limit = cut.limit;
         let longest = cut.longest;
         let id = quote_value(device.id());

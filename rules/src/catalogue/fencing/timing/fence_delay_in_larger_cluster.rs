@@ -66,10 +66,12 @@ fn check(cx: &mut Context<'_>) {
     if count <= 2 || ignores || cluster.fencing_enabled() != Some(true) {
         return;
     }
+
     for device in cluster.fence_devices() {
         let Some((setting, delay)) = cluster.longest_delay(device) else {
             continue;
         };
+
         let message = format!(
             "the fence device {} waits up to {delay}: in a cluster of {count} nodes, this only slows down recovery",
             quote_value(device.id())

@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
+
         let id = quote_value(device.id());
         let value = quote_value(text);
         let message = format!(

@@ -74,12 +74,14 @@ fn check(cx: &mut Context<'_>) {
     if cluster.cib.fencing_levels().next().is_some() {
         return;
     }
+
     let mut advice = None;
     for device in cluster.fence_devices() {
         let Some(RequestedAction { timeout, limit, .. }) = cluster.uniform_requested_action(device)
         else {
             continue;
         };
+
         let delays = device.known_targets().iter().filter_map(|target| {
             let delay = cluster.fencing_delay(device, target.name);
             delay.map(|(base, most)| (most, base))
@@ -87,6 +89,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some(timeout), Some((most, base))) = (timeout, delays.max()) else {
             continue;
         };
+
         let name = if most > base {
             "pcmk_delay_max"
         } else {
@@ -96,6 +99,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(setting) = setting.filter(|_| most >= timeout) else {
             continue;
         };
+
         let up_to = if most > base { "up to " } else { "" };
         let verb = if most > timeout { "exceeds" } else { "equals" };
         let message = format!(

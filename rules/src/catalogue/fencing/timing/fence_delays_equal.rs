@@ -67,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(fencing) = two_node_fence_race(cx) else {
         return;
     };
+
     let [one, other] = fencing.each_ref().map(|fencing| &fencing.node);
     let [of_one, of_other] = fencing.each_ref().map(sole_first_device);
     let (Some((first, (base, most))), Some((second, same))) = (of_one, of_other) else {
@@ -75,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
     if same != (base, most) || most != base || base == Duration::ZERO {
         return;
     }
+
     let delay_of = |id| {
         let device = cluster.fence_device(id)?;
         let base = cluster.device_parameter(device, "pcmk_delay_base");
@@ -83,6 +85,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(place) = delay_of(second) else {
         return;
     };
+
     // `fence-delay-above-limit` reports a delay that Pacemaker shortens.
     let is_cut = |id| {
         let device = cluster.fence_device(id);
@@ -91,6 +94,7 @@ fn check(cx: &mut Context<'_>) {
     if is_cut(first) || is_cut(second) {
         return;
     }
+
     let message = format!(
         "the nodes {} and {} both wait {base} before they fence each other: in a split, both go down",
         quote_value(&one.name),

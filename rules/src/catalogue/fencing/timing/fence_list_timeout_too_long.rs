@@ -56,6 +56,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(limit) = cluster.fencing_timeout() else {
         return;
     };
+
     for device in cluster.fence_devices() {
         let parameter = |name| cluster.device_parameter(device, name);
         let check =
@@ -72,10 +73,12 @@ fn check(cx: &mut Context<'_>) {
         let Some(setting) = parameter(name).filter(|setting| !setting.conditional) else {
             continue;
         };
+
         let timeout = cluster.device_timeout(setting.value.as_str());
         let Some(timeout) = timeout.filter(|timeout| *timeout > limit) else {
             continue;
         };
+
         let message = format!(
             "the fence device {} may take {timeout} to report its targets, but Pacemaker waits only {limit}",
             quote_value(device.id())

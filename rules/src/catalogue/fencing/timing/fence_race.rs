@@ -71,6 +71,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(fencing) = two_node_fence_race(cx) else {
         return;
     };
+
     let [one, other] = fencing.each_ref().map(|fencing| &fencing.node);
     let [of_one, of_other] = fencing.each_ref().map(NodeFencing::tried_first);
     let (Some(of_one), Some(of_other)) = (of_one, of_other) else {
@@ -82,6 +83,7 @@ fn check(cx: &mut Context<'_>) {
     ) else {
         return;
     };
+
     let mut devices = of_one.iter().chain(&of_other);
     let reason = if devices.all(|device| !may_avoid_race(cluster, device)) {
         "no fence device has a delay"
@@ -165,6 +167,7 @@ fn advise_own_delay<'c>(
         "{alternative}set `{name}` on each device that fences the node that should survive, for example {}",
         quote_value(node)
     ));
+
     for device in devices
         .iter()
         .filter(|device| !may_avoid_race(cluster, device))

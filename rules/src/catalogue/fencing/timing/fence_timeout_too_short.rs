@@ -90,10 +90,12 @@ fn check(cx: &mut Context<'_>) {
         if !device.agent().starts_with("fence_") {
             continue;
         }
+
         let found = [
             check_agent_delays(cluster, device),
             check_login_timeout(cluster, device),
         ];
+
         for finding in found.into_iter().flatten() {
             cx.report(finding);
         }
@@ -186,6 +188,7 @@ fn check_agent_delays<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Op
     if severity == Severity::Warning {
         finding = finding.means(CoreCheck::Fencing, FencingEffect::None);
     }
+
     for (related, words) in [
         (Some(longest), "the longest wait"),
         (requested.limit, "the timeout"),
@@ -217,6 +220,7 @@ fn check_login_timeout<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> O
     if !is_limited || Duration::from_seconds(login) < limit || monitor.conditional {
         return None;
     }
+
     let message = format!(
         "the agent of the fence device {} may wait {login}s for a prompt, but Pacemaker stops its monitor after {limit}",
         quote_value(device.id())

@@ -102,6 +102,7 @@ fn check_timeout_unit(
     if meant.milliseconds() < 1000 || read == Some(meant) {
         return None;
     }
+
     let instead = read.map_or_else(
         || "cannot parse it".to_owned(),
         |read| format!("reads it as {read}"),

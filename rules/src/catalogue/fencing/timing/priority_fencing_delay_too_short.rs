@@ -68,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(setting) = cluster.option("priority-fencing-delay") else {
         return;
     };
+
     let on = delay > Duration::ZERO && !setting.conditional;
     if !on || cluster.fencing_enabled() != Some(true) {
         return;
@@ -75,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
     let Some((device, (least, longest))) = longest_delay(cluster) else {
         return;
     };
+
     // A random delay almost never reaches its limit.
     let may_lose = delay < longest || (delay == longest && least == longest);
     let (severity, then) = if may_lose {

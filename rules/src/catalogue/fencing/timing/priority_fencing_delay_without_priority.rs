@@ -62,10 +62,12 @@ fn check(cx: &mut Context<'_>) {
     let Some(setting) = cluster.option("priority-fencing-delay") else {
         return;
     };
+
     let on = cluster.priority_fencing_delay() > Duration::ZERO && !setting.conditional;
     if !on || !cluster.knows_resources() || cluster.fencing_enabled() != Some(true) {
         return;
     }
+
     let mut resources = cluster.primitives().iter();
     let has_resources = resources.any(|primitive| primitive.class() != "stonith");
     let counts = |priority: Setting<'_>| {
@@ -75,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
     if !has_resources || priorities.any(|(_, priority)| counts(priority)) {
         return;
     }
+
     let message = "`priority-fencing-delay` has no effect: no resource has a `priority`";
     cx.report(
         Finding::for_option(&setting, message)

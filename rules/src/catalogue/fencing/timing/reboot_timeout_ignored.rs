@@ -60,11 +60,13 @@ fn check(cx: &mut Context<'_>) {
     if cluster.fencing_action() != Some(FenceAction::Reboot) {
         return;
     }
+
     for device in cluster.fence_devices() {
         let parameter = |name| cluster.device_parameter(device, name);
         let Some(timeout) = parameter("pcmk_reboot_timeout") else {
             continue;
         };
+
         let is_replaced = cluster
             .replaced_action(device, FenceAction::Reboot)
             .is_some();
@@ -74,6 +76,7 @@ fn check(cx: &mut Context<'_>) {
         if !is_told_off || is_replaced || parameter("pcmk_off_timeout").is_some() {
             continue;
         }
+
         let mut levels = cluster.cib.fencing_levels();
         let level = levels.find(|level| {
             let mut names = level.device_names();

@@ -160,6 +160,7 @@ fn finding(link: &TimeoutLink<'_>, location: (FileId, Span)) -> Finding {
         Timer::Watchdog => finding.means(CoreCheck::Quorum, FencingEffect::None),
         _ => finding.not_core(),
     };
+
     let terms = link.terms.chunk_by(PartialEq::eq).map(|same| &same[0]);
     for value in terms.filter(|it| it.origin == TimerOrigin::Set) {
         if let Some((file, span)) = value.location.filter(|it| *it != location) {

@@ -20,9 +20,11 @@ pub(super) fn volume_groups(cx: &Context<'_>) -> Vec<Finding> {
     if cx.hosts.lvm.is_empty() {
         return found;
     }
+
     let cluster = cx.cluster;
     let order = cx.cluster.start_order();
     let drbd = drbd_resources(cx);
+
     for group in cluster.volume_groups() {
         let below = drbd.iter().filter(|(_, manager)| {
             manager.is_some_and(|(drbd, _)| order.follows(drbd, group.resource))
@@ -31,6 +33,7 @@ pub(super) fn volume_groups(cx: &Context<'_>) -> Vec<Finding> {
             .flat_map(|(resource, _)| resource.section.volumes())
             .filter_map(|it| Some(it.disk?.text))
             .collect();
+
         for conf in &cx.hosts.lvm {
             let findings = [
                 automatic_activation(cx, conf, &group),
@@ -63,6 +66,7 @@ fn automatic_activation<'c>(
     {
         return None;
     }
+
     let name = group.name.value.as_str();
     let group_name = quote_value(name);
     let id = quote_value(group.resource.id());
@@ -79,6 +83,7 @@ fn automatic_activation<'c>(
                 .help(format!("remove {group_name} from `{KEY}`")),
         );
     }
+
     let span = conf
         .place_for("activation", KEY)
         .filter(|_| setting("activation", "volume_list").is_none())?;

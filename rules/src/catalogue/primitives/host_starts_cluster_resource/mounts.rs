@@ -26,6 +26,7 @@ pub(super) fn in_fstab(cx: &Context<'_>) -> Vec<Finding> {
             drbd.extend(paths.map(|path| (path, manager)));
         }
     }
+
     let any_drbd = cluster
         .drbd_primitives()
         .next()
@@ -115,6 +116,7 @@ fn mount_conflict<'v, 'c>(
             ),
         ));
     }
+
     let source = storage.directory(device.text).map(|(manager, _)| manager);
     if let Some(manager) = storage.volume_group(device.text).or(needed).or(source) {
         return Some((
@@ -123,6 +125,7 @@ fn mount_conflict<'v, 'c>(
             format!("but it needs {}, which does not run at boot", id(manager)),
         ));
     }
+
     let (manager, _) = directory?;
     Some((
         mount.directory.span,

@@ -69,6 +69,7 @@ pub(super) fn required(cx: &Context<'_>) -> Vec<Finding> {
         if own.is_none() && !CLUSTER_UNITS.contains(&&*unit.name) && !starts_at_boot(cx, unit) {
             continue;
         }
+
         for (file, setting) in unit.settings("[Unit]", &["Requires", "Wants", "BindsTo", "Upholds"])
         {
             for word in setting.value.split(char::is_whitespace) {
@@ -78,6 +79,7 @@ pub(super) fn required(cx: &Context<'_>) -> Vec<Finding> {
                 let Some(&manager) = manager else {
                     continue;
                 };
+
                 let name = quote_value(&unit.name);
                 let needed = quote_value(word.text);
                 let message = format!(

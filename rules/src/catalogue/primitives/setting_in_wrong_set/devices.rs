@@ -28,6 +28,7 @@ pub(super) fn check_pair<'c>(
     if !is_of_agent && !is_fencer_parameter(name) {
         return None;
     }
+
     let quoted = quote_value(name);
     let Some(device) = device else {
         let owner = match held.holder {
@@ -44,6 +45,7 @@ pub(super) fn check_pair<'c>(
                 .not_core(),
         );
     };
+
     let message = format!(
         "{quoted} has no effect among the {place} of {}: it is a parameter of the fence device",
         quote_value(device.id())
@@ -86,6 +88,7 @@ pub(super) fn moved_to_device<'c>(
         let finding = finding.related(own.value.span(), "the value that applies");
         return Some(finding.help(format!("remove {quoted} here")).not_core());
     }
+
     let mut finding = finding.help(format!(
         "move {quoted} to the parameters of {}",
         quote_value(device.id())

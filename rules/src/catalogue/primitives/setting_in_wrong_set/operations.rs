@@ -19,12 +19,14 @@ pub(super) fn check(cx: &mut Context<'_>) {
     if !cluster.scoped_sets().any(|held| has_pairs(&held)) {
         return;
     }
+
     let mut reported = HashSet::default();
     for (primitive, operation) in cluster.operations_of_all() {
         let sets = operation
             .instance_attributes
             .iter()
             .chain(&operation.meta_attributes);
+
         for pair in sets.flat_map(|set| &set.pairs) {
             // The operation of a template belongs to several resources.
             if let Some(finding) = check_pair(cluster, primitive, operation, pair)
@@ -47,6 +49,7 @@ fn check_pair<'c>(
     if facts::operation_option(name).is_some() {
         return None;
     }
+
     let quoted = quote_value(name);
     let id = quote_value(primitive.id());
     let place = || format!("the operation {} of {id}", quote_value(operation.action()));
@@ -75,6 +78,7 @@ fn check_pair<'c>(
         let finding = Finding::new(subject(), written.span(), message);
         return Some(finding.severity(Severity::Info).help(help).not_core());
     }
+
     // Agents read `container-attribute-target` from the meta-attributes of the operation.
     let is_meta = (facts::is_meta_attribute_alone(name) && name != "container-attribute-target")
         || (device.is_some() && name == "provides");
@@ -83,6 +87,7 @@ fn check_pair<'c>(
     if !is_meta || own.is_some_and(|own| own.value.as_str() == value) {
         return None;
     }
+
     let message = format!(
         "{quoted} has no effect in {}: it is a meta-attribute of the resource",
         place()

@@ -30,6 +30,7 @@ pub(in crate::input) fn parse(
             element.set("description", span, description);
             continue;
         }
+
         if cursor.is_keyword(&["op", "operations"]) && grammar.keywords.contains(&"op") {
             operations::parse(cursor, &mut operations, id, grammar.keywords)?;
         } else if cursor.is_keyword(grammar.keywords) {
@@ -58,6 +59,7 @@ pub(in crate::input) fn parse(
         }
         is_first = false;
     }
+
     if let Some(operations) = operations {
         element.push(operations);
     }

@@ -62,6 +62,7 @@ pub(in crate::input) fn parse_nvset_with_id(
             set.push(parse_nvpair(word, &id));
         }
     }
+
     let is_reference = set.value("id-ref").is_some();
     Ok(if is_reference {
         set
@@ -97,6 +98,7 @@ pub(in crate::input) fn parse_nvpair(word: &SpannedText, set: &str) -> Element {
         }
         return pair;
     }
+
     let (mut name, value) = match word.split_once('=') {
         Some((name, value)) => (name, Some(value)),
         None => (word.clone(), None),

@@ -34,6 +34,7 @@ pub(in crate::input) fn parse_rule(
         let Some((name, value)) = word.split_once('=') else {
             continue;
         };
+
         match name.text().trim_start_matches('$') {
             "id-ref" => {
                 rule.set("id-ref", name.span(), value);
@@ -46,6 +47,7 @@ pub(in crate::input) fn parse_rule(
             _ => rule.set("role", name.span(), values::attribute_value(&value)),
         }
     }
+
     let mut rule = rule.with_default_id(id.as_str());
     match cursor.next_if(scores::is_score) {
         Some(score) => scores::set_score(&mut rule, score),
@@ -54,6 +56,7 @@ pub(in crate::input) fn parse_rule(
     }
     let owner = format!("{id}-expression");
     rule.push(parse_expression(cursor, &owner)?);
+
     let mut operator: Option<&SpannedText> = None;
     while let Some(word) = cursor.next_if(is_boolean_operator) {
         if operator.is_some_and(|known| !known.text().eq_ignore_ascii_case(word.text())) {
@@ -66,6 +69,7 @@ pub(in crate::input) fn parse_rule(
         operator = Some(word);
         rule.push(parse_expression(cursor, &owner)?);
     }
+
     if let Some(word) = operator.filter(|word| word.text().eq_ignore_ascii_case("or")) {
         rule.set("boolean-op", word.span(), implied("or", word.span()));
     }
@@ -88,6 +92,7 @@ fn parse_expression(cursor: &mut Cursor<'_>, id: &str) -> Result<Element, Syntax
     if lower == "date" {
         return parse_date_expression(cursor, span, id);
     }
+
     let expression = Element::new("expression", span).with_default_id(id);
     if matches!(&*lower, "defined" | "not_defined") {
         let attribute = cursor.expect("a node attribute")?;
@@ -95,10 +100,12 @@ fn parse_expression(cursor: &mut Cursor<'_>, id: &str) -> Result<Element, Syntax
             .with("operation", implied(&lower, span))
             .with("attribute", attribute.clone()));
     }
+
     let what = "a comparison (`eq`, `ne`, `lt`, `lte`, `gt` or `gte`)";
     let Some(comparison) = cursor.next_if(is_comparison) else {
         return Err(cursor.expected_error(what));
     };
+
     let mut expression = expression.with("attribute", first.clone());
     let operation = match comparison.split_once(':') {
         Some((kind, operation)) => {
@@ -181,6 +188,7 @@ fn parse_date_expression(
                 element.set(name.text(), name.span(), value);
                 has_duration |= !is_end;
             }
+
             if has_duration {
                 date.push(duration);
             }

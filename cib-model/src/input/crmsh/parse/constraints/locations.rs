@@ -10,12 +10,14 @@ pub(in crate::input) fn parse(cursor: &mut Cursor<'_>, span: Span) -> Result<Ele
     let id = cursor.expect("a name")?;
     let mut element = Element::new("rsc_location", span).with("id", id.clone());
     parse_resources(cursor, &mut element, id.text())?;
+
     while let Some(word) = cursor.next_if(is_attribute) {
         if let Some((name, value)) = word.split_once('=') {
             let known = name.text().trim_start_matches('$');
             element.set(known, name.span(), values::attribute_value(&value));
         }
     }
+
     if let Some(score) = cursor.next_if(scores::is_score) {
         scores::set_score(&mut element, score);
         let node = cursor.expect("a node")?;
@@ -29,9 +31,11 @@ pub(in crate::input) fn parse(cursor: &mut Cursor<'_>, span: Span) -> Result<Ele
             "a score, such as `inf:`, or a rule",
         ));
     }
+
     while let Some(word) = cursor.eat_keyword("rule") {
         element.push(rules::parse_rule(cursor, word.span(), id.text())?);
     }
+
     cursor.finish()?;
     Ok(element)
 }
@@ -57,6 +61,7 @@ fn parse_resources(
             None => Err(cursor.expected_error("`}`")),
         };
     }
+
     let resource = cursor.expect("a resource")?;
     let text = resource.text();
     if text.len() > 2 && text.starts_with('/') && text.ends_with('/') {

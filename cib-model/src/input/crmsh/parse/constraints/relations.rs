@@ -21,6 +21,7 @@ pub(in crate::input) fn parse_colocation(
             "a score, such as `inf:`",
         ));
     };
+
     scores::set_score(&mut element, score);
     let resources = resource_sets::parse(cursor, id.text(), SuffixKind::Role)?;
     if let [resource, with] = &*resources.plain {
@@ -100,6 +101,7 @@ pub(in crate::input) fn parse_ticket(
     let Some(ticket) = cursor.next_if(scores::is_score) else {
         return Err(cursor.expected_error("a ticket with a colon"));
     };
+
     let ticket = scores::without_colon(ticket);
     element.set("ticket", ticket.span(), ticket);
     let resources = resource_sets::parse(cursor, id.text(), SuffixKind::Role)?;

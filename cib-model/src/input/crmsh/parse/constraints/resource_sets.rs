@@ -93,6 +93,7 @@ pub(in crate::input) fn parse(
         is_plain: true,
         open: None,
     };
+
     while let Some(word) = cursor.next_if(is_set_token) {
         if word.text().contains('=') {
             reader.set_option(word);
@@ -100,6 +101,7 @@ pub(in crate::input) fn parse(
             reader.push_word(word)?;
         }
     }
+
     if let Some((_, span)) = reader.bracket {
         return Err(SyntaxError::new(
             span,
@@ -107,6 +109,7 @@ pub(in crate::input) fn parse(
             "add the closing bracket behind the last resource of the set",
         ));
     }
+
     reader.close_set();
     if !reader.is_plain {
         reader.resources.plain.clear();
@@ -141,6 +144,7 @@ impl SetParser<'_> {
             self.is_plain = false;
             return Ok(());
         }
+
         let start = text.len() - text.trim_start_matches(['(', '[']).len();
         for at in 0..start {
             let span = word.slice(at..at + 1).span();
@@ -148,6 +152,7 @@ impl SetParser<'_> {
             self.is_plain = false;
             self.bracket = text[at..].chars().next().map(|bracket| (bracket, span));
         }
+
         let end = text.trim_end_matches([')', ']']).len().max(start);
         if start < end {
             self.push_resource(&word.slice(start..end))?;

@@ -32,10 +32,12 @@ pub(in crate::input) fn parse(
             bundle.set("description", span, description);
             continue;
         }
+
         let keyword = word.text().to_ascii_lowercase();
         let Some(keyword) = KEYWORDS.into_iter().find(|known| *known == keyword) else {
             return Err(cursor.expected_error("a part of a bundle, such as `network`"));
         };
+
         cursor.next();
         match keyword {
             "primitive" => members.push(cursor.expect("a resource")?.clone()),
@@ -52,6 +54,7 @@ pub(in crate::input) fn parse(
                     "storage" => "storage-mapping",
                     _ => "",
                 };
+
                 while let Some(word) = cursor.eat_keyword(mapping) {
                     let mapping = Element::new(mapping, word.span());
                     let mut mapping = mapping.with_default_id(format!("{}-0", id.text()));

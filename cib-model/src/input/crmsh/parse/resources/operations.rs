@@ -40,6 +40,7 @@ pub(in crate::input) fn parse(
         }
         return Ok(());
     }
+
     cursor.next();
     let owner = list
         .value("id")
@@ -66,6 +67,7 @@ fn parse_operation(
             operation.set(name, word.span(), value);
             continue;
         }
+
         match word.split_once('=') {
             Some((name, value)) if ATTRIBUTES.contains(&name.text()) => {
                 operation.set(name.text(), name.span(), values::attribute_value(&value));
@@ -73,6 +75,7 @@ fn parse_operation(
             _ => pairs.push(word),
         }
     }
+
     if operation.value("interval").is_none() {
         operation.set("interval", name.span(), implied("0", name.span()));
     }
@@ -87,6 +90,7 @@ fn parse_operation(
         }
         operation.push(element);
     }
+
     while cursor.is_keyword(&["op_params", "op_meta"]) {
         let Some(keyword) = cursor.next() else { break };
         let tag = nvsets::tag_for_keyword(keyword.text()).unwrap_or("instance_attributes");
@@ -121,11 +125,13 @@ pub(in crate::input) fn parse_monitor(
         .with("name", implied("monitor", span))
         .with("interval", interval)
         .with_default_id(id);
+
     for (name, value) in [("role", role), ("timeout", timeout)] {
         if let Some(value) = value {
             operation.set(name, value.span(), value);
         }
     }
+
     cursor.finish()?;
     Ok((resource, operation))
 }

@@ -43,6 +43,7 @@ fn set_agent(element: &mut Element, agent: &SpannedText) {
         let template = agent.slice(1..text.len());
         return element.set("template", template.span(), template);
     }
+
     let mut set = |name, value: SpannedText| element.set(name, value.span(), value);
     let Some((class, rest)) = agent.split_once(':') else {
         // crmsh before 4.6.1 gives a bare fence agent the class `ocf`, which is never what the user intends.
@@ -54,6 +55,7 @@ fn set_agent(element: &mut Element, agent: &SpannedText) {
         }
         return set("type", agent.clone());
     };
+
     let has_provider = !CLASSES_WITHOUT_PROVIDER.contains(&class.text());
     set("class", class);
     match rest.split_once(':') {

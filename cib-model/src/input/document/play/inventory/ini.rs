@@ -15,6 +15,7 @@ pub(super) fn read(text: &SpannedText, inventory: &mut Inventory) -> Option<()> 
         if line.is_empty() || line.text().starts_with(['#', ';']) {
             continue;
         }
+
         let content = without_comment(&line);
         let heading = content.text().strip_prefix('[');
         if let Some(heading) = heading.and_then(|rest| rest.strip_suffix(']')) {
@@ -71,6 +72,7 @@ fn python_literal(value: &SpannedText) -> Option<Rc<Node>> {
             value: yaml::Value::Null,
         }));
     }
+
     let is_enclosed = text.starts_with(['"', '\'', '[', '(']) || is_mapping(text);
     let is_number = |word: &str| {
         let digits = word.trim().trim_start_matches(['-', '+']).replace('_', "");
@@ -83,6 +85,7 @@ fn python_literal(value: &SpannedText) -> Option<Rc<Node>> {
     if !is_enclosed && !is_same_in_yaml(text) && !text.split(',').all(is_number) {
         return None;
     }
+
     let mut unquoted = text.split(['"', '\'']).step_by(2);
     let has_escapes = text.contains('\\') || text.contains("''");
     let mixes_quotes = text.contains('"') && text.contains('\'') && !text.starts_with(['"', '\'']);

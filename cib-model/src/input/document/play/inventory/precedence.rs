@@ -34,6 +34,7 @@ impl Inventory {
             }
         }
         variables.set(Level::Special, "group_names", group_names);
+
         let short = host.split('.').next();
         for (name, value) in [
             ("inventory_hostname", Value::from(host)),
@@ -142,6 +143,7 @@ impl Inventory {
         let groups = Vec::from_iter(Some(group).filter(|name| !matches!(*name, "" | "all")));
         let (mut variables, own) = self.group_variables(&groups, folder, files);
         variables.is_open = true;
+
         let repository = files.repository;
         let top = folder.parent().unwrap_or(folder);
         for path in sources::all_below(repository, top) {
@@ -154,6 +156,7 @@ impl Inventory {
                 } else {
                     &[]
                 };
+
                 let mut inline = other.inline_variables(known);
                 for entries in other.host_variables.values() {
                     inline.add(Level::Inventory, entries);
@@ -161,6 +164,7 @@ impl Inventory {
                 variables.extend(&inline.doubted(&doubt));
             }
         }
+
         variables.extend(&possible_files(top, folder, &own, files));
         if let Some(doubt) = &self.unread {
             variables.add_unread(Level::Inventory, Rc::clone(doubt));
@@ -188,6 +192,7 @@ impl Inventory {
                 files,
             ));
         }
+
         for name in ["groups", "group_names"] {
             variables.set(Level::Special, name, Binding::Unknown);
         }
@@ -211,6 +216,7 @@ fn possible_files(top: &Path, folder: &Path, own: &[&Path], files: &mut Files<'_
     let repository = files.repository;
     let mut variables = Variables::default();
     let target = repository.resolve(top);
+
     for path in repository.below(top).filter(|path| !own.contains(path)) {
         // `top` can be a link to a folder with another name.
         let linked = top.join(path.strip_prefix(&target).unwrap_or(path));
@@ -218,10 +224,12 @@ fn possible_files(top: &Path, folder: &Path, own: &[&Path], files: &mut Files<'_
         if !parts.any(|part| part == "group_vars" || part == "host_vars") {
             continue;
         }
+
         let name = parts.next().unwrap_or_default().to_string_lossy();
         if name.starts_with('.') || name.ends_with('~') || !is_loaded(parts.as_path()) {
             continue;
         }
+
         // `db1.example.com` can be a host, but an unreadable `README.md` is no reason to doubt all variables.
         let has_variables = parts.next().is_some() || is_loaded(Path::new(&*name));
         if files.yaml(path).is_ok()

@@ -52,6 +52,7 @@ pub(in crate::input::document::play) fn candidates<'r>(
             break;
         }
     }
+
     if found.len() > MAX_INVENTORIES {
         // An empty inventory gives a note, also beside that of `ansible.cfg`.
         found = vec![Sources::default()];
@@ -76,6 +77,7 @@ fn is_of_environment(
     if !has_inventory_name(&name.to_string_lossy()) || repository.is_of_other_playbook(path, top) {
         return false;
     }
+
     let has_variables = ["group_vars", "host_vars"]
         .iter()
         .any(|name| repository.below(&folder.join(name)).next().is_some());
@@ -155,6 +157,7 @@ fn separate<'r>(
         one != other && one.parent() == other.parent() && one.parent() != Some(top)
     };
     let with_hosts = || all.iter().filter(|(_, own)| !own.host_variables.is_empty());
+
     let mut found = Vec::new();
     for (path, inventory) in &all {
         let is_own = match inventory.unread.as_ref().map(|doubt| doubt.cause) {

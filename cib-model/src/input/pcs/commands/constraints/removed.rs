@@ -39,6 +39,7 @@ pub(super) fn remove_by_type(kind: &SpannedText, words: &[SpannedText], state: &
     if kind.text() == "location" {
         return remove_by_id(words, state);
     }
+
     for word in words {
         state.store.remove_constraints(word.text(), is_target);
         // pcs removes the resource from the sets of all kinds of constraints.

@@ -67,6 +67,7 @@ fn may_target_node(cx: &Context<'_>) -> bool {
                 .map(|node| node.as_str().to_ascii_lowercase()),
         );
     }
+
     if nodes.iter().any(|node| is_unknown(node)) {
         return true;
     }
