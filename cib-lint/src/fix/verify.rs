@@ -119,7 +119,7 @@ impl FixVerifier<'_, '_> {
             .unwrap_or(Err((FixRejection::Malformed, None)))
     }
 
-    /// Checks that the fixes remove their findings, and cause only milder ones.
+    /// Checks that the fixes remove their findings, cause only milder ones, and suspend nothing.
     fn check_findings(
         &self,
         trial: &Trial<'_, '_, '_>,
@@ -151,6 +151,12 @@ impl FixVerifier<'_, '_> {
             return Err((FixRejection::MoreFindings(rule), None));
         }
 
+        // The setting may be years old, and has never had an effect.
+        if trial.suspends_something() {
+            let effect = "would stop a resource or end its management, which is your decision";
+            return Err((FixRejection::Harmful, Some(effect.to_owned())));
+        }
+
         // A rule may report its next finding only once the first is gone, so its total says nothing.
         let after = trial.findings(&rules);
         let old = count_by_content(&before);
@@ -167,12 +173,6 @@ impl FixVerifier<'_, '_> {
 
     /// Runs the review that cib-gen's merges pass.
     fn check_hazards(&self, trial: &Trial<'_, '_, '_>, purpose: Purpose) -> Result<(), Rejection> {
-        // The setting may be years old, and has never had an effect.
-        if trial.suspends_something() {
-            let effect = "would stop a resource or end its management, which is your decision";
-            return Err((FixRejection::Harmful, Some(effect.to_owned())));
-        }
-
         let [old, new] =
             [self.original.cluster, trial.copy].map(|cluster| cluster.parsed().source.clone());
         let old = [&[old], self.related].concat();

@@ -123,7 +123,7 @@ fn unpredicted_change_never_reads_as_harmless() {
 }
 
 #[test]
-fn fix_uses_related_files_and_refuses_text() {
+fn fix_uses_related_files_and_refuses_guides() {
     let files = [
         cib(HEALTHY.replace("\"stop\"", "\"ignore\"")),
         SourceFile::new("corosync.conf", COROSYNC),
@@ -134,11 +134,11 @@ fn fix_uses_related_files_and_refuses_text() {
     assert!(!fixed.source.text().contains("ignore"));
     assert_eq!(fixed.effect, FixEffect::Harmless);
 
-    let text = SourceFile::new("cib.crm", "primitive web systemd:nginx\n");
+    let text = SourceFile::new("guide.md", "```\nprimitive web systemd:nginx\n```\n");
     let error = linter()
         .fix_in_cluster(&text, [], Safety::Safe)
         .unwrap_err();
-    assert!(error.to_string().contains("it is not XML"));
+    assert!(error.to_string().contains("edit it by hand"));
 }
 
 #[test]

@@ -515,7 +515,18 @@ fn unsafe_fix_takes_no_service_down() {
         attempt.effect.as_deref(),
         Some("would leave `web` running nowhere")
     );
-    assert_eq!(linter.fix(&cib("10"), Safety::Unsafe).applied.len(), 1);
+
+    // In a pair, the ban takes the failover away.
+    let pair = cib("10");
+    assert_eq!(
+        linter.fix(&pair, Safety::Unsafe).refused[0].1,
+        FixRejection::Harmful
+    );
+    let three = pair.with_text(
+        pair.text()
+            .replace("</nodes>", r#"<node id="3" uname="charlie"/></nodes>"#),
+    );
+    assert_eq!(linter.fix(&three, Safety::Unsafe).applied.len(), 1);
 }
 
 #[test]

@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use cib_lint::{Config, Linter, Report, ReportedFix, Safety};
+use cib_lint::{Config, Linter, Report, ReportedFix, RuleSelector, Safety};
 use cib_model::{SourceFile, Span, facts, parse};
 use cib_rules::{ALL, Area, Example, Rule, Severity};
 use cib_tests::cases::{self, unmark, whole_document};
@@ -23,6 +23,7 @@ pub(crate) fn linter(rules: &[&'static Rule], example: &Example) -> Linter {
 pub(crate) fn config(rules: &[&'static Rule], example: &Example) -> Config {
     let mut config = Config::default();
     config.rules = rules.to_vec();
+    config.selected = rules.iter().copied().map(RuleSelector::Rule).collect();
     config.pacemaker = example.pacemaker;
     config.target = example.target;
     config.platform = example.platform.map(|name| facts::platform(name).unwrap());

@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-use cib_model::corosync::{Entry, Generation, Transport};
+use cib_model::corosync::{Entry, Generation};
 use cib_model::facts::{CorosyncValue, Otherwise};
 
 use crate::prelude::*;
@@ -136,7 +136,7 @@ fn parsed_addresses<'a, 'c>(conf: &'a ConfFile<'c>) -> Vec<&'a Entry<'c>> {
         addresses.extend(member.links().iter().map(|link| link.address));
     }
 
-    if conf.transport() == Transport::Udp && conf.is_read_by_corosync_3() != Some(false) {
+    if conf.is_read_by_corosync_3() != Some(false) {
         addresses.extend(conf.value("totem.interface.mcastaddr"));
     }
     addresses

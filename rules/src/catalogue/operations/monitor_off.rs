@@ -14,8 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker does not run an operation with `enabled=false`. Usually the administrator \
           disabled the monitor only for a repair. Until it is enabled again, Pacemaker notices \
           failures late or not at all.",
-    remedy: "Remove `enabled`, or the operation if it is not needed. `cib-lint --fix --unsafe-fixes` removes \
-          `enabled`.",
+    remedy: "Remove `enabled`, or the operation if it is not needed.",
     references: &[references::OPERATIONS],
     bad: &[Example::new(
         "A disabled monitor",

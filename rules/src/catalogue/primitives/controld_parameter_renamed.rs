@@ -20,7 +20,8 @@ pub(crate) const RULE: Rule = Rule {
           name still works. When a later release removes it, the DLM no longer starts while \
           fencing is disabled.",
     remedy: "Rename the parameter once every node runs Pacemaker 3.0.2 or later. `cib-lint --fix \
-          --unsafe-fixes` does that; the cluster then restarts the resource and everything that depends on it.",
+          --unsafe-fixes` does that if you select this rule; the cluster then restarts the resource and \
+          everything that depends on it.",
     references: &[references::CHANGE_LOG],
     bad: &[Example::new(
         "The old name",

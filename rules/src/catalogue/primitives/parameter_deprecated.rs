@@ -19,8 +19,8 @@ pub(crate) const RULE: Rule = Rule {
           administrator who adds the new name then sets the same parameter twice. A later release \
           of the agent may remove the old name, and the parameter is then not set.",
     remedy: "Write the new name once every node has a release of the agent that knows it (fence-agents 4.2, \
-          from 2018, and later). `cib-lint --fix --unsafe-fixes` does that. The resource then restarts, as \
-          always when its parameters change.",
+          from 2018, and later). `cib-lint --fix --unsafe-fixes` does that, for a service only if you select this \
+          rule. The resource then restarts, as always when its parameters change.",
     references: &[references::FENCING_LIBRARY, references::AGENT_API],
     bad: &[Example::new(
         "Old names in a fence device",
