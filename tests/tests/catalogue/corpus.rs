@@ -7,17 +7,24 @@
 
 use std::collections::BTreeMap;
 
-use cib_lint::{Config, Linter, Safety};
+use cib_lint::{Config, Linter, RuleSelector, Safety};
 use cib_model::{Cib, SourceFile, Version, parse};
 use cib_tests::corpus::{self, CorpusFile};
 
 /// The files in which the verification holds a fix back, because it predicts an outage or a worse finding.
-const WITH_REFUSED_FIXES: [&str; 3] = [
+const WITH_REFUSED_FIXES: [&str; 9] = [
     // The cluster has no quorum at present, so removing `no-quorum-policy=ignore` would stop its services.
     "bug-5025-2.xml",
     "bug-5025-3.xml",
     // A stop has already failed, so `on-fail=block` would block the resource at once.
     "rec-rsc-3.xml",
+    // A node waits to be fenced, and a change to its device could complete that.
+    "bundle-order-fencing.xml",
+    "interleave-pseudo-stop.xml",
+    "per-op-failcount.xml",
+    "remote-recover-all.xml",
+    "remote-recover-no-resources.xml",
+    "remote-recovery.xml",
 ];
 
 fn files(what: &str) -> Vec<(SourceFile, CorpusFile)> {
@@ -82,17 +89,23 @@ fn counts_findings_per_rule() {
 fn fixes_never_damage_real_configurations() {
     let mut config = Config::default();
     config.target = Some(Version::new(3, 0, 0));
+    // The fix of an info may disturb a service only if its rule is selected by name.
+    config.selected = cib_rules::ALL
+        .iter()
+        .copied()
+        .map(RuleSelector::Rule)
+        .collect();
     let linter = Linter::new(config);
+
     let mut applied = 0;
+    let mut refused = BTreeMap::new();
     for (source, file) in &files("fixes of real configurations") {
         let fixed = linter.fix(source, Safety::Unsafe);
         let name = file.path.file_name().unwrap().to_str().unwrap();
-        assert_eq!(
-            !fixed.refused.is_empty(),
-            WITH_REFUSED_FIXES.contains(&name),
-            "{name}: {:?}",
-            fixed.refused
-        );
+        if !fixed.refused.is_empty() {
+            refused.insert(name.to_owned(), format!("{:?}", fixed.refused));
+        }
+
         let (before, after) = (parse(source).unwrap(), parse(&fixed.source).unwrap());
         let version =
             |cib: &Cib<'_>| format!("{:?}", [&cib.admin_epoch, &cib.epoch, &cib.num_updates]);
@@ -110,6 +123,10 @@ fn fixes_never_damage_real_configurations() {
         applied += fixed.applied.len();
     }
     println!("{applied} fixes applied");
+
+    let mut expected = WITH_REFUSED_FIXES;
+    expected.sort_unstable();
+    assert!(refused.keys().eq(expected), "{refused:#?}");
 }
 
 /// The model's `Debug` output has each value with its span. Unless the source uses escapes, that span must contain
