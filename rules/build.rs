@@ -42,7 +42,7 @@ fn rule_modules(catalogue: &str) -> Vec<Vec<&str>> {
         match line.split_whitespace().collect::<Vec<_>>()[..] {
             [.., "mod", folder, "{"] => folders.push(folder),
             ["pub(super)" | "pub(crate)", "mod", rule] => {
-                modules.push([&folders[..], &[rule.trim_end_matches(';')]].concat())
+                modules.push([&folders[..], &[rule.trim_end_matches(';')]].concat());
             }
             ["}"] => {
                 folders.pop();

@@ -387,10 +387,9 @@ fn xml_snippet(change: &Change) -> Option<CommandLine> {
             ..
         } => {
             let role = role.map_or(String::new(), |role| format!(" role=\"{role}\""));
-            let timeout: String = timeout
-                .iter()
-                .map(|it| format!(" timeout=\"{it}\""))
-                .collect();
+            let timeout = timeout
+                .as_ref()
+                .map_or(String::new(), |timeout| format!(" timeout=\"{timeout}\""));
             format!("<op name=\"monitor\" interval=\"{interval}\"{timeout}{role} .../>")
         }
         Change::AddConstraint {

@@ -13,7 +13,7 @@ use crate::cib::gap::Gap;
 use crate::text::{SourceFile, Span};
 use crate::value::placeholder::is_omission;
 use crate::xml::root::{XPATH_QUERY, is_part};
-use crate::xml::{Content, Document, Node, Root, XmlError, XmlRecovery, recovery};
+use crate::xml::{Document, Node, Root, XmlError, XmlRecovery, recovery};
 
 /// A parsed CIB document.
 #[derive(Debug)]

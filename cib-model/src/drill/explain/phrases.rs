@@ -29,7 +29,7 @@ impl<'v> ReasonFormatter<'_, 'v> {
         let colocations = self
             .colocations(reason)
             .filter_map(|colocation| colocation.constraint);
-        let mut constraints: Vec<_> = colocations.map(|it| it.id.as_ref()).flatten().collect();
+        let mut constraints: Vec<_> = colocations.filter_map(|it| it.id.as_ref()).collect();
         let is_own = constraints.is_empty();
         if let Cause::Location(Some(location)) | Cause::Attribute(Some(location), _) = reason.cause
         {
