@@ -1,6 +1,6 @@
 //! Finds what an administrator may have forgotten to enable again after maintenance.
 
-use cib_model::value::{Duration, Role};
+use cib_model::value::Role;
 
 use crate::status::Cause;
 use crate::status::causes::Investigator;
@@ -39,20 +39,23 @@ pub(super) fn stopped_services(
 
 /// Describes the running services whose monitors are disabled, as `pcs resource unmanage --monitor` leaves them.
 pub(super) fn monitors(snapshot: &Snapshot<'_>) -> Option<String> {
-    let services = snapshot.services.iter();
-    let unmonitored = services.filter(|service| has_disabled_monitor(snapshot, service));
-    let ids: Vec<_> = unmonitored.map(Service::id).collect();
+    let ids: Vec<_> = snapshot
+        .services
+        .iter()
+        .filter(|service| has_disabled_monitor(snapshot, service))
+        .map(Service::id)
+        .collect();
     if ids.is_empty() {
         return None;
     }
 
     Some(format!(
-        "the monitoring of {} is disabled (`enabled=false`), so Pacemaker would not notice a failure",
+        "the monitoring of {} is disabled (`enabled=false` or `interval=0`), so Pacemaker would not notice a failure",
         names(ids)
     ))
 }
 
-/// Returns whether an instance has recurring monitors for its role, all of which are disabled.
+/// Returns whether an instance has monitors for its role, none of which recurs.
 fn has_disabled_monitor<'v>(snapshot: &Snapshot<'v>, service: &Service<'v>) -> bool {
     let Some(primitive) = service.primitive else {
         return false;
@@ -60,9 +63,7 @@ fn has_disabled_monitor<'v>(snapshot: &Snapshot<'v>, service: &Service<'v>) -> b
 
     let mut monitors = snapshot.cluster.operations(primitive);
     monitors.retain(|operation| {
-        operation.action() == "monitor"
-            && operation.period() > Duration::ZERO
-            && operation.for_role() != Some(Role::Stopped)
+        operation.action() == "monitor" && operation.for_role() != Some(Role::Stopped)
     });
 
     snapshot.working(service).any(|instance| {
@@ -72,6 +73,6 @@ fn has_disabled_monitor<'v>(snapshot: &Snapshot<'v>, service: &Service<'v>) -> b
             .iter()
             .filter(|monitor| (monitor.for_role() == Some(Role::Promoted)) == is_promoted)
             .peekable();
-        of_role.peek().is_some() && of_role.all(|monitor| monitor.is_off())
+        of_role.peek().is_some() && of_role.all(|monitor| !monitor.is_recurring_monitor())
     })
 }

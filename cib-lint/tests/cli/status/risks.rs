@@ -322,6 +322,14 @@ fn warns_of_disabled_monitors() {
         "The only service runs",
     );
 
+    // With an interval of 0, the monitor runs only once, as the probe.
+    assert_check(&cluster("0"), 1, "the monitoring of vip is disabled");
+    assert_check(
+        &cluster("0 op monitor interval=20s"),
+        0,
+        "The only service runs",
+    );
+
     let promotable = "primitive db ocf:pacemaker:Stateful op monitor interval=10s op monitor interval=9s role=Promoted enabled=false\nclone main db meta promotable=true\n";
     let cib = running(
         promotable,
