@@ -30,7 +30,8 @@ use crate::report::record::State;
 type Skips = Vec<(&'static Rule, Skip)>;
 
 impl Linter {
-    /// Runs the rules on a parsed CIB and its related files. Returns one list of findings for each rule.
+    /// Runs the rules on a parsed CIB and its related files. Returns one list of findings for each rule, followed by
+    /// those from other sources, such as a team's own checks.
     ///
     /// `is_written` tells whether the user's text has a span of the CIB, or only implies it.
     pub(super) fn run_rules<'j>(

@@ -65,13 +65,13 @@ fn check(cx: &mut Context<'_>) {
         Some((conf.file, entry.value_span))
     });
     let (advice, change) = replace_ignore(cx.cluster);
+    // Without `two_node` or a tie breaker there is no fix: a pair would stop everything when a node fails.
     cx.report(match two_node {
         Some((file, place)) => finding
             .help(format!(
                 "{advice}: with `two_node`, one of two nodes keeps quorum"
             ))
             .related_in(file, place, "this replaces `no-quorum-policy=ignore`")
-            // Offer the command only here: without `two_node`, it would stop everything when a node fails.
             .fix_by(change),
         None if has_tie_breaker(cx) => finding
             .help(format!(
