@@ -57,8 +57,8 @@ impl<'c> Cluster<'c> {
             && self.iter_possible_devices(&node.name).any(ends_search)
     }
 
-    /// Returns the BMC of a node that is [`FencingVerdict::Covered`] but has [`Weakness::OnlyOnboard`]. This is faster
-    /// than [`Cluster::fencing_of`].
+    /// Returns the BMC of a node that is [`FencingVerdict::Covered`] but has [`OnlyOnboard`](super::Weakness::OnlyOnboard).
+    /// This is faster than [`Cluster::fencing_of`].
     pub fn required_bmc_of(&self, node: &ClusterNode<'c>) -> Option<Endpoint<'c>> {
         let is_fenced = node.kind != NodeKind::Guest && self.fencing_enabled() != Some(false);
         // Without levels, every device with unknown targets is a candidate for every node, but none of them covers it.
