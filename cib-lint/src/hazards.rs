@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use cib_model::diff::{Action, ActionKind, Diff, DiffOptions, Effects, Harm, Scenario};
-use cib_model::internal::skip_resource_failures;
+use cib_model::internal::check_only_failover;
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile};
@@ -136,7 +136,7 @@ impl ChangeReview {
         linter: &Linter,
     ) -> Result<Self, CompareError> {
         let mut options = build::options(linter);
-        skip_resource_failures(&mut options);
+        check_only_failover(&mut options);
 
         // The user may have selected other rules than those that find a race.
         let mut config = linter.config().clone();

@@ -91,8 +91,8 @@ pub struct DiffOptions {
     pub ignored: Vec<String>,
     /// What the files of the nodes add to the old and the new configuration.
     pub(crate) node_files: [NodeFiles; 2],
-    /// Whether [`Diff::events`] leaves out the failures of resources.
-    skips_resource_failures: bool,
+    /// Whether [`Diff::events`] needs only what the failure of a node does to services.
+    checks_only_failover: bool,
 }
 
 impl DiffOptions {

@@ -56,7 +56,7 @@ pub use crate::diff::{
     interruptions::{Interruption, interruptions},
     manual_stops::{ManualStop, manual_stops},
     objects::placement_summaries,
-    resilience::skip_resource_failures,
+    resilience::check_only_failover,
     unmanaged::{Unmanaged, left_unmanaged},
 };
 #[cfg(feature = "simulation")]

@@ -85,9 +85,10 @@ struct Expected<'v> {
     pairs: Vec<(&'v str, &'v str, bool)>,
 }
 
-/// Leaves the failures of resources out of a comparison. They take quadratic time if many resources change.
-pub fn skip_resource_failures(options: &mut DiffOptions) {
-    options.skips_resource_failures = true;
+/// Limits a comparison to the failures of nodes, and to changes that can affect a service. The caller must compare the
+/// fencing itself.
+pub fn check_only_failover(options: &mut DiffOptions) {
+    options.checks_only_failover = true;
 }
 
 /// Without `relations`, the failures of all resources are simulated.
@@ -110,6 +111,7 @@ pub(super) fn compare<'v>(
         renames: HashMap::default(),
     };
     let expected = Expected::new(old, &before, &after);
+
     // The failure of a resource can end differently only if the resource has moved, or is connected to a change.
     let [was, is] = [&before, &after].map(|side| side.locations(&side.drill.initial_placement()));
     let moved = was
@@ -118,9 +120,17 @@ pub(super) fn compare<'v>(
         .filter(|id| was.get(*id) != is.get(*id));
     let relations = relations.filter(|_| !reconfiguration.couples_resources());
     let reach = relations.and_then(|it| it.reach(changes, moved.copied()));
+
+    // The monitor or the ban of a fence device usually concerns no service.
+    let concerns_service = reach
+        .as_ref()
+        .is_none_or(|reach| reach.iter().any(|id| old.fence_device(id).is_none()));
+
     let mut new_events = after.events();
     new_events.retain(|scenario, _| match (scenario, &reach) {
-        (Scenario::ResourceFails { .. }, _) if options.skips_resource_failures => false,
+        _ if options.checks_only_failover => {
+            concerns_service && matches!(scenario, Scenario::NodeFails(_))
+        }
         (Scenario::ResourceFails { resource, .. }, Some(reach)) => {
             reach.contains(resource.as_str())
         }
