@@ -260,7 +260,7 @@ fn device_elements<'b>(
 fn check_unreferenced(gone: &[(&str, ElementSpans)], base: &Base<'_>) -> Result<(), Error> {
     let is_gone = |span: Span| {
         let mut gone = gone.iter().map(|(_, place)| place.whole);
-        gone.any(|gone| gone.start() <= span.start() && span.end() <= gone.end())
+        gone.any(|gone| gone.contains(span))
     };
     let mut mentions = base.parsed.mentions();
     mentions.retain(|mention| !is_gone(mention.span));

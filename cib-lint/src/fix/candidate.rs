@@ -91,10 +91,7 @@ fn corrects_agent(cluster: &Cluster<'_>, finding: &ReportedFinding, fix: &Fix) -
         .next()
         .unwrap_or_default();
     let start_tag = element.part(&(0..start_tag.trim_end_matches('/').len()));
-    resource.known_agent().is_none()
-        && fix.edits.iter().all(|edit| {
-            start_tag.start() <= edit.span.start() && edit.span.end() <= start_tag.end()
-        })
+    resource.known_agent().is_none() && fix.edits.iter().all(|edit| start_tag.contains(edit.span))
 }
 
 impl Candidate<'_> {

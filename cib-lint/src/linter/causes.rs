@@ -160,9 +160,7 @@ fn record(links: &mut Causes, cause: Found<'_>, resolved: &[Found<'_>]) {
         // Another mistake in the replaced text disappears too, but is not a consequence.
         let own = &cause.finding.primary;
         let other = &consequence.finding.primary;
-        let covers = |edit: &Edit| {
-            edit.span.start() <= other.span.start() && other.span.end() <= edit.span.end()
-        };
+        let covers = |edit: &Edit| edit.span.contains(other.span);
         if own.file == other.file && own.span != other.span && cause.correction().iter().any(covers)
         {
             continue;

@@ -139,7 +139,7 @@ fn is_removal(edits: &[Edit], element: Span) -> bool {
 
 /// Returns the edits inside `place`, with spans that are relative to its start.
 fn edits_within(place: Span, edits: &[Edit]) -> Vec<Edit> {
-    let own = edits.iter().filter(|edit| is_within(edit.span, place));
+    let own = edits.iter().filter(|edit| place.contains(edit.span));
     let relative = own.map(|edit| Edit {
         span: Span::new(
             edit.span.start() - place.start(),
@@ -160,7 +160,7 @@ impl IndexedPair<'_> {
         }
         let value = pair.value.as_ref()?;
         let places = [name.span(), value.span()];
-        let is_known = |edit: &Edit| places.iter().any(|place| is_within(edit.span, *place));
+        let is_known = |edit: &Edit| places.iter().any(|place| place.contains(edit.span));
         if !edits.iter().all(is_known) {
             return None;
         }
@@ -174,10 +174,6 @@ impl IndexedPair<'_> {
 
 fn address(scoped_set: &ScopedSet<'_>) -> usize {
     std::ptr::from_ref(scoped_set.set).addr()
-}
-
-fn is_within(span: Span, place: Span) -> bool {
-    place.start() <= span.start() && span.end() <= place.end()
 }
 
 /// Returns the value of an attribute after applying the edits inside it. Returns `None` if the edited value contains

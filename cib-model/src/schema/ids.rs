@@ -141,14 +141,14 @@ impl<'a> Ids<'a> {
         for Duplicate { owner, site, first } in duplicates {
             let before = copied.partition_point(|copy| copy.start() <= site.element.start());
             let copy = before.checked_sub(1).and_then(|at| copied.get(at));
-            if copy.is_some_and(|copy| contains(*copy, site.element)) {
+            if copy.is_some_and(|copy| copy.contains(site.element)) {
                 continue;
             }
 
-            outer.retain(|(copy, ..)| contains(copy.element, site.element));
+            outer.retain(|(copy, ..)| copy.element.contains(site.element));
             let copy = outer
                 .iter()
-                .find(|(_, original, _)| contains(original.element, first.element));
+                .find(|(_, original, _)| original.element.contains(first.element));
             if let Some((.., at)) = copy {
                 if let Some(violation) = violations.get_mut(*at) {
                     violation.add_related(RelatedRole::Copy, site.id);
@@ -195,10 +195,6 @@ impl<'a> Ids<'a> {
         }
         violations
     }
-}
-
-fn contains(outer: Span, inner: Span) -> bool {
-    outer.start() <= inner.start() && inner.end() <= outer.end()
 }
 
 /// Trims whitespace, which is ignored when ids are compared.

@@ -43,6 +43,11 @@ impl Span {
         self.end
     }
 
+    /// Returns whether all of `other` is within this span.
+    pub const fn contains(self, other: Self) -> bool {
+        self.start <= other.start && other.end <= self.end
+    }
+
     /// Returns the smallest span that covers both spans.
     pub(crate) fn union(self, other: Self) -> Self {
         match (self.is_none(), other.is_none()) {

@@ -1,6 +1,5 @@
 //! Updates an existing device in place, and adds its missing settings.
 
-use cib_model::Span;
 use cib_model::cib::{Attr, AttributeSet, Primitive};
 use cib_model::cluster::FenceDevice;
 use cib_model::value::{Duration, Scalar, Score};
@@ -91,8 +90,8 @@ impl<'c> Merge<'_, 'c> {
     fn set_parameter(&mut self, own: &FenceDevice<'c>, device: &Device, parameter: &Parameter) {
         let primitive = own.resource.primitive;
         let setting = self.base.cluster.device_parameter(own, &parameter.name);
-        let setting = setting
-            .filter(|setting| is_span_within(setting.pair.place.whole, primitive.place.whole));
+        let setting =
+            setting.filter(|setting| primitive.place.whole.contains(setting.pair.place.whole));
         match (setting, &parameter.value) {
             (Some(setting), Some(value)) => self.edits.set(setting.value, value),
             (Some(setting), None) => self.edits.remove(setting.pair.place),
@@ -209,8 +208,4 @@ impl<'c> Merge<'_, 'c> {
 fn same_duration<T: Scalar<Value = Duration>>(attr: Option<&Attr<'_, T>>, wanted: &str) -> bool {
     let own = attr.and_then(|attr| attr.get().ok());
     own.is_some() && own == Duration::read(wanted).ok()
-}
-
-fn is_span_within(inner: Span, outer: Span) -> bool {
-    outer.start() <= inner.start() && inner.end() <= outer.end()
 }

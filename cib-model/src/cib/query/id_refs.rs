@@ -77,7 +77,7 @@ impl Parsed<'_> {
         let nodes = self.configured().map(|(_, node)| node);
         let within = nodes.filter(|node| {
             let span = node.span();
-            whole.start() <= span.start() && span.end() <= whole.end()
+            whole.contains(span)
         });
         let attributes = within.flat_map(Node::attributes);
         let ids = attributes.filter(|attribute| attribute.name == "id");

@@ -27,7 +27,7 @@ pub fn literal_edit(source: &SourceFile, translation: &Translation, edit: &Edit)
     let statement = translation
         .statements
         .iter()
-        .find(|statement| statement.start() <= span.start() && span.end() <= statement.end())?;
+        .find(|statement| statement.contains(span))?;
 
     // These characters would need escapes, which differ between XML, crm and the shell.
     if edit.text.is_empty()

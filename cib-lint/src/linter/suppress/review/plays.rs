@@ -144,7 +144,7 @@ impl Splitter<'_> {
     fn move_finding(&mut self, finding: &mut ReportedFinding) -> usize {
         let own = finding.primary.span;
         for (expression, definition) in &self.play.definitions {
-            if own.start() <= expression.start() && expression.end() <= own.end() {
+            if own.contains(*expression) {
                 finding.related.push(Location::new(
                     *definition,
                     "the variable".to_owned(),
