@@ -193,6 +193,7 @@ impl CibInfo {
                 NotChecked::new(Cause::Rule, file, format!("{rules}, because {reason}"))
             };
             entry.help = Some(help.to_owned());
+            entry.skip_reason = Some(reason.clone());
             self.unjudged.push(entry);
         }
     }
@@ -205,6 +206,9 @@ impl CibInfo {
         });
         let unjudged = self.unjudged.iter().cloned().map(|mut entry| {
             secrets.hide_in_message(&mut entry.message);
+            if let Some(reason) = &mut entry.skip_reason {
+                secrets.hide_in_message(reason);
+            }
             entry
         });
         unread.chain(unjudged).collect()

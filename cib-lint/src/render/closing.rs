@@ -131,7 +131,7 @@ fn replaces(row: &Row, note: &Note<'_>) -> bool {
     }
     match row.outcome.reason.as_deref() {
         Some(Outcome::EXCERPT) => entry.topic == Topic::Remainder,
-        Some(reason) => entry.cause == Cause::Rule && entry.message.ends_with(reason),
+        Some(reason) => entry.skip_reason.as_deref() == Some(reason),
         None => false,
     }
 }

@@ -32,6 +32,8 @@ pub struct NotChecked {
     pub(crate) topic: Topic,
     /// The index of the CIB in the report, if the entry is about one.
     pub(crate) main_file: Option<usize>,
+    /// The reason why rules gave up, which the result of their core check repeats.
+    pub(crate) skip_reason: Option<String>,
 }
 
 /// The reason why a part of the input was not checked.
@@ -128,6 +130,7 @@ impl NotChecked {
             help: None,
             topic: Topic::General,
             main_file: None,
+            skip_reason: None,
         }
     }
 
