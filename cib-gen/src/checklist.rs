@@ -21,7 +21,7 @@ use situation::ChecklistInput;
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
-use crate::generate::Inputs;
+use crate::generate::inputs::Inputs;
 use crate::plan::build_plan;
 use crate::spec::Spec;
 

@@ -2,35 +2,35 @@
 
 pub(crate) mod document;
 mod elements;
+pub(crate) mod inputs;
 mod machines;
 mod merge;
 pub(crate) mod output;
 mod prune;
+mod reread;
 mod verify;
 
-use std::borrow::Cow;
-
-use cib_model::cluster::FenceDevice;
-use cib_model::text::{Edit, apply_edits};
-use cib_model::{Cluster, SourceFile, Span};
+use cib_model::text::apply_edits;
+use cib_model::{Cluster, SourceFile};
 
 use crate::base::context::ClusterContext;
 use crate::base::membership::Membership;
 use crate::base::{self, Base};
-use crate::diagnostic::error::{Error, Input, Problem};
+use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
 use crate::generate::document::render_standalone_cib;
-use crate::generate::merge::{Merged, merge};
+use crate::generate::inputs::Inputs;
+use crate::generate::merge::merge;
 use crate::generate::output::Generated;
-use crate::generate::prune::{Pruned, prune};
-use crate::plan::devices::{opt_in, startup};
-use crate::plan::existing::delays::cluster_delay;
+use crate::generate::reread::verify_merged_result;
+use crate::plan::devices::opt_in;
 use crate::plan::existing::targets::check_default_domains;
-use crate::plan::{self, Plan, build_plan};
+use crate::plan::{Plan, build_plan};
 use crate::spec::Spec;
 
 /// Generates a new configuration, or merges the specification into the base. The caller reviews the result.
 pub(crate) fn draft(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
+    // A guest without a domain gets the name of its node, which must not replace the domain that the cluster fences.
     context.read(|base, _| match base {
         Some(base) => check_default_domains(spec, &base.cluster),
         None => Ok(()),
@@ -51,52 +51,6 @@ pub(crate) fn draft(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generat
         generated.plan.notes.push(Note::NothingToChange);
     }
     Ok(generated)
-}
-
-/// The specification, adapted to the platform and the delays of the base, and the base without what `--prune` removes.
-pub(crate) struct Inputs<'i> {
-    spec: Cow<'i, Spec>,
-    context: &'i ClusterContext<'i>,
-    pruned: Option<Pruned>,
-}
-
-impl<'i> Inputs<'i> {
-    pub(crate) fn prepare(spec: &'i Spec, context: &'i ClusterContext<'i>) -> Result<Self, Error> {
-        context.read(|base, corosync| {
-            let Some(base) = base else {
-                return Ok(Self {
-                    spec: Cow::Borrowed(spec),
-                    context,
-                    pruned: None,
-                });
-            };
-
-            let mut spec = spec.for_platform(&base.cluster)?;
-            spec.to_mut().cluster_delay = cluster_delay(&base.cluster);
-            let pruned = prune(&spec, base, corosync)?;
-            Ok(Self {
-                spec,
-                context,
-                pruned,
-            })
-        })
-    }
-
-    /// Calls `step` with these inputs. The span of an error refers to the original base.
-    pub(crate) fn pass_to<T>(
-        &self,
-        step: impl FnOnce(&Spec, &ClusterContext<'_>) -> Result<T, Error>,
-    ) -> Result<T, Error> {
-        let Some(pruned) = &self.pruned else {
-            return step(&self.spec, self.context);
-        };
-
-        let context = ClusterContext {
-            base: Some(&pruned.source),
-            ..*self.context
-        };
-        step(&self.spec, &context).map_err(|error| pruned.map_error(error))
-    }
 }
 
 /// Generates a new configuration, or merges into a base that is already pruned.
@@ -167,74 +121,9 @@ fn add_opt_ins(
 ///
 /// # Errors
 ///
-/// Fails if the specification conflicts with the cluster; see [`Problem`].
+/// Fails if the specification conflicts with the cluster; see [`Problem`](crate::diagnostic::error::Problem).
 pub fn plan(spec: &Spec, context: &ClusterContext<'_>) -> Result<Plan, Error> {
     Inputs::prepare(spec, context)?.pass_to(|spec, context| {
         context.read(|base, corosync| build_plan(spec, base, corosync, context.pacemaker))
     })
-}
-
-/// Verifies the merged result: it must be valid, a second merge must change nothing, and some node must be able to run
-/// each device. Returns the warnings about devices that will stay stopped.
-fn verify_merged_result(
-    spec: &Spec,
-    context: &ClusterContext<'_>,
-    planned: &Plan,
-    merged: &Merged,
-    before: &Base<'_>,
-) -> Result<Vec<Note>, Error> {
-    let source = SourceFile::new("the result", merged.document.as_str());
-    let result = ClusterContext {
-        base: Some(&source),
-        ..*context
-    };
-    result.read(|result, corosync| {
-        let Some(result) = result else {
-            return Ok(Vec::new());
-        };
-
-        base::schema::check_valid(result.parsed, before.parsed)?;
-
-        // If a second merge would still edit something, the base overrides a value that the first has written.
-        let again = build_plan(spec, Some(result), corosync, context.pacemaker)?;
-        if let Some(edit) = merge::configuration_edits(&again, result).first() {
-            return Err(override_error(&again, result, edit, before));
-        }
-
-        verify::check_fencing_possible(planned, &result.cluster, &before.cluster)?;
-        Ok(startup::note_stopped_devices(
-            &planned.devices,
-            &result.cluster,
-            &before.cluster,
-        ))
-    })
-}
-
-/// Returns the error for a planned value that the base still overrides after the merge. Its span is in the base, if the
-/// device or option exists there.
-fn override_error(again: &Plan, result: &Base<'_>, edit: &Edit, before: &Base<'_>) -> Error {
-    if let Some(option) = again.options.first() {
-        let setting = plan::option_setting(&before.cluster, option.name);
-        let span = setting.map_or(Span::NONE, |setting| setting.value.span());
-        return Problem::OptionOverridden {
-            name: option.name,
-            value: option.value.clone(),
-        }
-        .at(Input::Base, span);
-    }
-
-    let at = edit.span.start();
-    let mut devices = result.cluster.fence_devices().iter();
-    let device = devices.find(|device| {
-        let whole = device.resource.primitive.place.whole;
-        whole.start() <= at && at <= whole.end()
-    });
-    let first = || again.devices.first().map_or("", |device| &device.id);
-    let id = device.map_or_else(first, FenceDevice::id);
-
-    let mut known = before.cluster.fence_devices().iter();
-    let span = known
-        .find(|device| device.id() == id)
-        .map(FenceDevice::span);
-    Problem::Overridden(id.to_owned()).at(Input::Base, span.unwrap_or(Span::NONE))
 }

@@ -37,6 +37,7 @@ mod role;
 mod run_options;
 mod running;
 pub(crate) mod selector;
+mod shipped_agents;
 pub(crate) mod suppress;
 mod survey;
 pub(crate) mod threads;

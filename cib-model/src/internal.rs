@@ -29,9 +29,9 @@ pub use crate::cluster::arguments::{
 #[cfg(feature = "simulation")]
 pub use crate::cluster::changed::changed_cluster;
 pub use crate::cluster::durations::exceeded_timeout;
-pub use crate::cluster::fencing::attempt::left_out_of_levels;
 pub use crate::cluster::fencing::is_connection_parameter;
 pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node, fencing_nodes};
+pub use crate::cluster::fencing::steps::left_out_of_levels;
 pub use crate::cluster::host_lists::{host_machine_entries, mapped_plug};
 pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};
 pub use crate::cluster::management::{Management, ManagementSwitch, management};

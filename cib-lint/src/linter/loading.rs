@@ -22,6 +22,9 @@ use super::{Config, Diagnostics, Linter, threads};
 use crate::report::not_checked::{Cause, unjudged};
 use crate::report::suggestion::Document;
 
+/// The span of a root tag that is neither `cib` nor a part of a CIB.
+struct UnknownRoot(Span);
+
 impl Linter {
     /// Returns the findings for a source and its related files, in several lists. All other results go to `info`.
     pub(super) fn lint_source(
@@ -31,6 +34,7 @@ impl Linter {
         mut options: RunOptions,
         info: &mut CibInfo,
     ) -> Vec<Diagnostics> {
+        // An empty CIB stands in if the user names only related files, such as `corosync.conf`.
         if is_placeholder(source) {
             options.document = Document::Placeholder;
         } else if let Some(translation) = translate(source, related.play) {
@@ -38,26 +42,23 @@ impl Linter {
         }
 
         let threads = self.threads(source);
-        let (root_tag, recovery) = match read_xml(source, threads) {
-            Ok(xml) => match self.lint_well_formed(&xml, related, threads, options, info) {
-                Ok(findings) => return findings,
-                Err(root_tag) => (Some(root_tag), XmlRecovery::of(source)),
-            },
-            Err(recovery) => (None, recovery),
+        let xml = match read_xml(source, threads) {
+            Ok(xml) => xml,
+            Err(recovery) => {
+                return vec![self.lint_malformed(source, &recovery, None, related, options, info)];
+            }
         };
 
-        // The file may be no CIB at all, such as the output of `crm_mon`.
-        if let Some(finding) = foreign_document(source, root_tag, &recovery) {
-            info.add_unread(finding.primary.span, &finding.message);
-            let mut findings = self.lint_related_files(related);
-            self.push_if_enabled(&mut findings, reading::FOREIGN_DOCUMENT, finding);
-            return vec![findings];
+        match self.lint_well_formed(&xml, related, threads, options, info) {
+            Ok(findings) => findings,
+            // Another element may still wrap a CIB.
+            Err(UnknownRoot(tag)) => {
+                let recovery = XmlRecovery::of(source);
+                vec![self.lint_malformed(source, &recovery, Some(tag), related, options, info)]
+            }
         }
-
-        vec![self.lint_recovered(source, &recovery, related, options, info)]
     }
 
-    /// Lints well-formed XML. Returns the span of the root tag as the error if it is not a CIB.
     fn lint_well_formed(
         &self,
         xml: &WellFormed<'_>,
@@ -65,7 +66,7 @@ impl Linter {
         threads: usize,
         options: RunOptions,
         info: &mut CibInfo,
-    ) -> Result<Vec<Diagnostics>, Span> {
+    ) -> Result<Vec<Diagnostics>, UnknownRoot> {
         // Schema validation needs only the text, and only the rules need its result, so it can run in parallel with
         // parsing.
         let Config {
@@ -82,7 +83,7 @@ impl Linter {
         let parse_and_lint = || {
             let parsed = xml.clone().parse();
             if parsed.root == Root::Unknown {
-                return Err(parsed.root_tag);
+                return Err(UnknownRoot(parsed.root_tag));
             }
             Ok(self.run_rules(&parsed, validate, related, options, info, &|_| true))
         };
@@ -92,14 +93,23 @@ impl Linter {
     }
 
     /// Reports the syntax errors of malformed XML, and lints the configuration that could be recovered.
-    fn lint_recovered(
+    fn lint_malformed(
         &self,
         source: &SourceFile,
         recovery: &XmlRecovery,
+        root_tag: Option<Span>,
         related: &RelatedFiles<'_>,
         mut options: RunOptions,
         info: &mut CibInfo,
     ) -> Diagnostics {
+        // The file may be no CIB at all, such as the output of `crm_mon`.
+        if let Some(finding) = foreign_document(source, root_tag, recovery) {
+            info.add_unread(finding.primary.span, &finding.message);
+            let mut findings = self.lint_related_files(related);
+            self.push_if_enabled(&mut findings, reading::FOREIGN_DOCUMENT, finding);
+            return findings;
+        }
+
         // `[root@node1 ~]# cibadmin -Q` above the XML is no mistake, unless the name says that the file is for Pacemaker.
         let is_session = recovery.rest().is_some() && !source.name().contains(".xml");
         let (prompts, errors): (Vec<_>, Vec<_>) = recovery

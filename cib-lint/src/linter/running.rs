@@ -1,8 +1,6 @@
 //! Runs the rules and the own checks on a parsed CIB.
 
 use cib_model::analysis::Upgrade;
-use cib_model::cib::Operation;
-use cib_model::cluster::ResolvedPrimitive;
 use cib_model::resolved::Model;
 use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
@@ -23,7 +21,7 @@ use super::run_options::RunOptions;
 use super::survey::CibInfo;
 use super::trial::Original;
 use super::{Config, Diagnostics, Linter, checks, core_checks, threads};
-use crate::report::not_checked::{Cause, NotChecked, Topic, unjudged};
+use crate::report::not_checked::unjudged;
 use crate::report::record::State;
 
 /// The rules that gave up, each with its reason.
@@ -33,7 +31,8 @@ impl Linter {
     /// Runs the rules on a parsed CIB and its related files. Returns one list of findings for each rule, followed by
     /// those from other sources, such as a team's own checks.
     ///
-    /// `is_written` tells whether the user's text has a span of the CIB, or only implies it.
+    /// `validate` waits for the schema validation, which may run on another thread. `is_written` tells whether the user's
+    /// text has a span of the CIB: crm text, for example, only implies the ids of operations.
     pub(super) fn run_rules<'j>(
         &self,
         parsed: &Parsed<'_>,
@@ -60,7 +59,7 @@ impl Linter {
         info.add_skips(file, &skips);
         self.excuse_shipped_agents(&cluster, &mut by_rule, info);
 
-        // The core checks need their rules even if the user ignores them.
+        // The core checks need their rules even if the user ignores them. So does a rule that assumes working devices.
         let rules = &self.config.rules;
         let mut ignored = Vec::new();
         if options.answers_core_checks
@@ -81,9 +80,11 @@ impl Linter {
         }
         original.reveal(&mut by_rule, &ignored);
 
+        // Keep the suggested changes for the previews.
         if self.previews != Previews::None && !options.omits_commands {
             add_proposals(&mut by_rule, options.document);
         }
+
         if options.answers_core_checks {
             by_rule.push(ignored);
             self.answer_core_checks(&cluster, related, &mut by_rule, &skips, info);
@@ -93,6 +94,7 @@ impl Linter {
         by_rule.push(self.malformed_related_files(related));
         by_rule.push(self.run_own_checks(rules, &cluster, related, is_written, info));
 
+        // An allow for a resource also accepts the findings about its operations.
         if !self.config.allows.is_empty() {
             add_owners(&cluster, by_rule.iter_mut().flatten());
         }
@@ -182,41 +184,6 @@ impl Linter {
         all
     }
 
-    /// Drops what the catalogue of agents says about those that a repository brings along, unless it has their metadata.
-    fn excuse_shipped_agents(
-        &self,
-        cluster: &Cluster<'_>,
-        by_rule: &mut [Diagnostics],
-        info: &mut CibInfo,
-    ) {
-        for primitive in cluster.primitives() {
-            let Some(shipped) = self.config.shipped_agent(primitive) else {
-                continue;
-            };
-
-            let operations = cluster.operations(primitive);
-            let mut subjects: Vec<_> = operations.into_iter().map(Operation::id).collect();
-            subjects.push(primitive.id());
-
-            for findings in &mut *by_rule {
-                findings.retain(|Diagnostic { finding, record }| {
-                    !traits(record.rule).uses_agent_metadata
-                        || !subjects.contains(&&*finding.subject.id)
-                });
-            }
-
-            let entry = NotChecked::new(
-                Cause::Agent,
-                cluster.parsed().source.name(),
-                format!("the parameters of the repository's own agent `{shipped}`"),
-            )
-            .about(Topic::ShippedAgent);
-            if primitive.known_agent().is_some() && !info.unjudged.contains(&entry) {
-                info.unjudged.push(entry);
-            }
-        }
-    }
-
     /// Runs the team's own checks among `rules`, and records the values that they cannot decide.
     fn run_own_checks(
         &self,
@@ -291,17 +258,6 @@ impl Linter {
         context.overrides = &self.config.overrides;
         context.drills_all = self.config.drill;
         context
-    }
-}
-
-impl Config {
-    /// Returns the name of a primitive's agent if the repository brings it along, but not its metadata.
-    pub(super) fn shipped_agent(&self, primitive: &ResolvedPrimitive<'_>) -> Option<&String> {
-        self.shipped_agents.iter().find(|shipped| {
-            let agent = primitive.agent_name();
-            agent.rsplit([':', '/']).next() == Some(shipped)
-                && self.agents.iter().all(|known| known.name != agent)
-        })
     }
 }
 

@@ -1,15 +1,17 @@
 //! Fence devices: their targets, endpoints and delays.
 
-pub(crate) mod attempt;
+mod attempt;
 pub(crate) mod coverage;
 pub(super) mod device;
 mod eligibility;
 mod executors;
 mod index;
 pub(super) mod libvirt;
+mod logic;
 pub(crate) mod named_nodes;
 mod shortcuts;
 mod split;
+pub(crate) mod steps;
 mod topology;
 mod weakness;
 

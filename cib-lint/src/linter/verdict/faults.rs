@@ -1,7 +1,13 @@
 //! Combines the model's analysis of a node with the findings about its devices and levels.
 //!
-//! The fencing is broken if it fails even with only the certain findings, and if all that is unknown works. The node can be
-//! fenced if that succeeds even with all findings, and if all that is unknown fails.
+//! Some findings are certain, and others only suspicions, so the attempts of the fencer are followed twice:
+//!
+//! | case | findings that count | what is unknown | verdict |
+//! |---|---|---|---|
+//! | the worst, `surely_works` | all | fails | if the node is stopped even then, it can be fenced |
+//! | the best, `may_work` | the certain ones | works | if it is not stopped even then, its fencing is broken |
+//!
+//! Anything between the two is disputed.
 
 use std::cell::OnceCell;
 
@@ -27,11 +33,13 @@ enum Harm {
     FalseSuccess,
 }
 
-/// What the findings of one rule say about one scope.
+/// What the findings of one rule say about one scope: a device, a level, a node or the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Fault {
     rule: &'static str,
+    /// The harm in the best case. `None` for a suspicion.
     certain: Harm,
+    /// The harm in the worst case.
     possible: Harm,
 }
 
@@ -106,6 +114,8 @@ impl<'v, 'c> Faults<'v, 'c> {
     /// Returns the verdict on a node.
     pub(in crate::linter) fn verdict(&self, fencing: &NodeFencing<'_, '_>) -> NodeVerdict {
         let mut result = NodeVerdict::of_model(fencing);
+
+        // The node seems to have no levels, but one for `target-attribute` could replace its devices.
         if self.hides_levels
             && fencing.verdict == FencingVerdict::Covered
             && fencing.steps.iter().all(|step| step.level.is_none())
@@ -122,7 +132,7 @@ impl<'v, 'c> Faults<'v, 'c> {
             return result;
         }
 
-        let is_certain = certain(&faults) != Harm::None;
+        let is_certain = certain_harm(&faults) != Harm::None;
         if is_certain && !self.may_work(fencing) {
             result.verdict = Fenceability::Broken;
             faults.retain(|fault| fault.certain != Harm::None);
@@ -145,7 +155,8 @@ impl<'v, 'c> Faults<'v, 'c> {
         }
 
         for step in &fencing.steps {
-            let harm = |device: &StepDevice<'_, '_>| possible(&self.of_device(device, fencing));
+            let harm =
+                |device: &StepDevice<'_, '_>| possible_harm(&self.of_device(device, fencing));
             if reports_false_success(step, harm) {
                 return false;
             }
@@ -171,7 +182,7 @@ impl<'v, 'c> Faults<'v, 'c> {
     /// Returns whether the node is stopped if every suspicion is wrong, and all that is unknown works.
     fn may_work(&self, fencing: &NodeFencing<'_, '_>) -> bool {
         if fencing.verdict.can_be_fenced() == Some(false)
-            || certain(&self.of_node(fencing)) != Harm::None
+            || certain_harm(&self.of_node(fencing)) != Harm::None
         {
             return false;
         }
@@ -187,7 +198,7 @@ impl<'v, 'c> Faults<'v, 'c> {
                 if has_real_device && is_for_tests(device) {
                     return Harm::None;
                 }
-                certain(&self.of_device(device, fencing))
+                certain_harm(&self.of_device(device, fencing))
             };
             if reports_false_success(step, harm) {
                 return false;
@@ -196,14 +207,14 @@ impl<'v, 'c> Faults<'v, 'c> {
             let may_succeed = |device: &StepDevice<'_, '_>| {
                 device.is_usable() != Some(false) && harm(device) == Harm::None
             };
-            if certain(self.of_level(step)) == Harm::None && stops_node(step, may_succeed) {
+            if certain_harm(self.of_level(step)) == Harm::None && stops_node(step, may_succeed) {
                 return true;
             }
         }
 
         // After all devices have failed, the fencer waits for the watchdog. A script may leave a device to another file.
         let has_watchdog = self.cluster.is_fenced_by_watchdog(&fencing.node)
-            && certain(self.of(&Scope::Watchdog)) == Harm::None;
+            && certain_harm(self.of(&Scope::Watchdog)) == Harm::None;
         has_watchdog || !self.cluster.knows_fence_devices()
     }
 
@@ -258,7 +269,7 @@ fn is_for_tests(device: &StepDevice<'_, '_>) -> bool {
     agent.is_some_and(|agent| agent.testing)
 }
 
-fn certain(faults: &[Fault]) -> Harm {
+fn certain_harm(faults: &[Fault]) -> Harm {
     faults
         .iter()
         .map(|fault| fault.certain)
@@ -266,7 +277,7 @@ fn certain(faults: &[Fault]) -> Harm {
         .unwrap_or_default()
 }
 
-fn possible(faults: &[Fault]) -> Harm {
+fn possible_harm(faults: &[Fault]) -> Harm {
     faults
         .iter()
         .map(|fault| fault.possible)

@@ -1,6 +1,7 @@
 //! Decides for each node whether it can be fenced, and by which devices.
 
-use super::attempt::{FencingStep, StepDevice, any, stopping_steps};
+use super::attempt::{FencingStep, StepDevice, stopping_steps};
+use super::logic::any;
 use super::weakness::Weakness;
 use crate::cib::gap::Gap;
 use crate::cluster::{Cluster, ClusterNode, NodeKind};

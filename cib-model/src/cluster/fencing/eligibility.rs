@@ -1,9 +1,9 @@
 //! Checks whether a device is usable against a node, regardless of its action and timing.
 
-use super::attempt::all;
 use super::device::plug_conflict::plug_conflict;
 use super::device::plug_defect::plug_defect;
 use super::executors::UsableBy;
+use super::logic::all;
 use super::{Connection, FenceDevice, WATCHDOG};
 use crate::cib::FencingLevel;
 use crate::cluster::{Cluster, ClusterNode};

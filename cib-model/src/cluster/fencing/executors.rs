@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use super::FenceDevice;
-use super::attempt::any;
+use super::logic::any;
 use super::named_nodes::fencing_nodes;
 use crate::cluster::constraints::allowed_nodes::NodeSet;
 use crate::cluster::{Cluster, ClusterNode, NodeKind};

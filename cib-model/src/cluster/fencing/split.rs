@@ -1,7 +1,8 @@
 //! Predicts the outcome of a network split of the cluster into two partitions.
 
-use super::attempt::{all, any, stopping_steps};
+use super::attempt::stopping_steps;
 use super::executors::MemberSubset;
+use super::logic::{all, any};
 use super::named_nodes::fencing_members;
 use crate::cluster::{Cluster, ClusterNode, NoQuorumPolicy};
 use crate::text::hash::HashSet;

@@ -3,7 +3,7 @@
 use cib_model::Span;
 use cib_model::change::Change;
 use cib_model::cib::Location;
-use cib_model::cluster::OnOwnTarget;
+use cib_model::cluster::{FenceDevice, OnOwnTarget, Target};
 use cib_model::facts::FenceAgent;
 
 use crate::prelude::*;
@@ -65,20 +65,8 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     for (device, target, relation) in cx.single_target_devices() {
-        let (location, place, verb, effect) = match relation {
-            OnOwnTarget::Preferred(location) => (
-                location,
-                score_span(location),
-                "prefers",
-                "a failed node cannot fence itself",
-            ),
-            OnOwnTarget::Confined(location) => (
-                location,
-                node_span(location),
-                "can run only on",
-                "no other node can use it",
-            ),
-            OnOwnTarget::Forbidden | OnOwnTarget::Free | OnOwnTarget::Undecided => continue,
+        let (OnOwnTarget::Preferred(location) | OnOwnTarget::Confined(location)) = relation else {
+            continue;
         };
         if cx.has_broken_list(device) {
             cx.skip(
@@ -88,29 +76,54 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
 
+        let mut finding = finding(device, &target, location, relation);
         let id = quote_value(device.id());
         let name = quote_value(target.name);
-        let message = format!("the fence device {id} {verb} its own target {name}: {effect}");
-        let mut help =
+        let help =
             format!("ban {id} from {name} with the score -INFINITY, and allow it on other nodes");
-        // If the host list is the mistake, other constraints make each node switch itself off.
-        let is_guess = device.known.is_some_and(FenceAgent::is_onboard)
+
+        // With `ip=bmc2 pcmk_host_list=node1`, the constraint may be right and the host list wrong. A ban would then make
+        // `node2` switch itself off, so there is no command.
+        let may_switch_other_machine = device.known.is_some_and(FenceAgent::is_onboard)
             || cx.cluster.plug(device, target.name).is_some();
-        if is_guess {
-            help = format!("check that {id} switches {name} and no other machine; if so, {help}");
+        if may_switch_other_machine {
+            cx.report(finding.help(format!(
+                "check that {id} switches {name} and no other machine; if so, {help}"
+            )));
+            continue;
         }
 
-        let mut finding = Finding::for_device(device, place, message)
-            .related(target.span, "its only target")
-            .corrected_by(location.place.whole, "")
-            .help(help);
-        if !is_guess && let Some(ban) = turn_into_ban(location, device.id(), target.name, relation)
-        {
-            // A ban from the other node may be right, and the host list wrong.
+        finding = finding.help(help);
+        if let Some(ban) = turn_into_ban(location, device.id(), target.name, relation) {
+            // A ban from the other node may be intended, so `--fix` changes only a preference.
             finding = finding.fix_if(matches!(relation, OnOwnTarget::Preferred(_)), ban);
         }
         cx.report(finding);
     }
+}
+
+fn finding(
+    device: &FenceDevice<'_>,
+    target: &Target<'_>,
+    location: &Location<'_>,
+    relation: OnOwnTarget<'_>,
+) -> Finding {
+    let id = quote_value(device.id());
+    let name = quote_value(target.name);
+    let (span, problem) = match relation {
+        OnOwnTarget::Preferred(_) => (
+            score_span(location),
+            format!("prefers its own target {name}: a failed node cannot fence itself"),
+        ),
+        _ => (
+            node_span(location),
+            format!("can run only on its own target {name}: no other node can use it"),
+        ),
+    };
+
+    Finding::for_device(device, span, format!("the fence device {id} {problem}"))
+        .related(target.span, "its only target")
+        .corrected_by(location.place.whole, "")
 }
 
 /// Returns the change that turns a constraint into a ban of the device from its target.

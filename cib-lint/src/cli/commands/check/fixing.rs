@@ -1,0 +1,74 @@
+//! Applies `--fix` to the files of a cluster before they are linted.
+
+use cib_model::SourceFile;
+use cib_model::input::Translation;
+
+use crate::cli::commands::fix::{self, WriteBackError};
+use crate::cli::input::InputFile;
+use crate::cli::output::{self, Stream};
+use crate::cli::settings::scope::{ClusterJob, SettingsScope};
+use crate::fix::{FixEffect, Fixed};
+use crate::report::hints::UNSAFE_FIXES;
+use crate::report::not_checked::{Cause, NotChecked};
+use crate::text::sanitize::plain;
+
+/// Returns the source files of a cluster, with fixes applied if `--fix` is given.
+pub(super) fn prepare_sources(
+    job: ClusterJob<InputFile>,
+    scopes: &[SettingsScope],
+    stream: Stream,
+    not_checked: &mut Vec<NotChecked>,
+) -> ClusterJob<SourceFile> {
+    let scope = &scopes[job.scope];
+    let results: Vec<_> = job
+        .files
+        .iter()
+        .map(|read| {
+            (scope.args.fixes.fix && fix::is_wanted(read, &job))
+                .then(|| fix_file(read, &job, scope, stream))
+        })
+        .collect();
+
+    let mut files = Vec::new();
+    for (read, result) in job.files.into_iter().zip(results) {
+        match result {
+            None => files.push(read.source),
+            Some(Ok(fixed)) => files.push(fixed.source),
+            Some(Err(error)) => {
+                output::print_message(&error);
+                not_checked.push(NotChecked::new(Cause::Input, read.source.name(), &error));
+            }
+        }
+    }
+
+    ClusterJob {
+        scope: job.scope,
+        files,
+        play: job.play,
+    }
+}
+
+fn fix_file(
+    read: &InputFile,
+    job: &ClusterJob<InputFile>,
+    scope: &SettingsScope,
+    stream: Stream,
+) -> Result<Fixed, WriteBackError> {
+    fix::ensure_fixable(read)?;
+    let fixed = fix::apply(&read.source, job, scope)?;
+    fix::write_back(read, &fixed)?;
+    // Do not mix messages into a report on stderr, which a program may parse.
+    if stream == Stream::Stdout && !scope.args.quiet {
+        fix::print_applied(&fixed);
+        if fixed.effect == FixEffect::Disruptive {
+            output::print_messages(fix::describe_effect(&fixed).as_slice());
+        }
+        // The report of crm or pcs text shows commands, and counts no fixes.
+        if Translation::reads(&fixed.source) && fix::has_unsafe_fixes(&fixed, job, scope) {
+            let name = plain(fixed.source.name());
+            output::print_message(&format_args!("{name} has more fixes with --{UNSAFE_FIXES}"));
+        }
+    }
+    fix::print_rejected(&fixed);
+    Ok(fixed)
+}

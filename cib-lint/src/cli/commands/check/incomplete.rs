@@ -1,0 +1,69 @@
+//! Explains on stderr why a check is incomplete.
+
+use crate::cli::args::Format;
+use crate::cli::{EXIT_ERROR, output};
+use crate::linter::suppress::review::{Gate, Review};
+use crate::render;
+use crate::report::not_checked::{Cause, lines};
+use crate::text::phrases::count;
+use crate::text::sanitize::plain;
+
+/// Describes the first check that was not decided in a cluster with `--strict` or its setting.
+pub(super) fn describe_strict_failure(
+    review: &Review,
+    gate_of: impl Fn(usize) -> Gate,
+) -> Option<String> {
+    let mut undecided = review.undecided();
+    undecided.retain(|(file, _)| gate_of(*file).strict);
+    let (_, first) = undecided.first()?;
+    let checks = count(undecided.len(), "undecided check");
+    Some(format!("--strict fails with {checks}; {}", plain(first)))
+}
+
+/// Prints what was not checked, unless the report already shows it. Unread input is an error, so `--quiet` does not hide it.
+pub(super) fn print_not_checked(
+    review: &Review,
+    format: Format,
+    is_quiet: bool,
+    status: u8,
+    strict_failure: Option<&str>,
+) {
+    let count_of = |cause| {
+        review
+            .not_checked
+            .iter()
+            .filter(|entry| entry.cause == cause)
+            .count()
+    };
+    let is_in_report = format == Format::Fancy && !is_quiet;
+
+    if !is_in_report {
+        // If syntax errors are the reason for exit status 2, the log must show them even if findings report them too.
+        let mut entries = if status == EXIT_ERROR && count_of(Cause::Input) == 0 {
+            review.not_checked.iter().collect()
+        } else {
+            review.unreported()
+        };
+        entries.retain(|entry| entry.cause == Cause::Syntax);
+        output::print_messages(&lines::unread_lines(entries));
+    }
+
+    let commands = count_of(Cause::Command);
+    if status == EXIT_ERROR && commands > 0 {
+        if !is_in_report {
+            let mut entries = review.unreported();
+            entries.retain(|entry| entry.cause == Cause::Command);
+            output::print_messages(&lines::unread_lines(entries));
+        }
+        output::print_message(&format_args!(
+            "the check is incomplete: the effect of {} is not known; correct each reported line, or write `# cib-lint: allow(RULE) REASON` above it",
+            count(commands, "command")
+        ));
+    }
+
+    if let Some(message) = strict_failure {
+        output::print_message(&message);
+    } else if format == Format::Concise && !is_quiet {
+        output::print_messages(&render::not_checked_lines(review));
+    }
+}
