@@ -282,3 +282,23 @@ fn output_never_replaces_an_unread_input() {
         assert_eq!(sandbox.read("c/cib.xml"), cib);
     }
 }
+
+#[test]
+fn giving_up_on_broken_devices_is_noted() {
+    for (devices, gives_up) in [(3, false), (40, true)] {
+        let device = |index| {
+            format!("primitive f{index} stonith:fence_xvm params pcmk_reboot_action=monitor\n")
+        };
+        let devices: String = (0..devices).map(device).collect();
+        let text = format!(
+            "node 1: a\nnode 2: b\n{devices}property cib-bootstrap-options: stonith-enabled=true\n"
+        );
+        let sandbox = Sandbox::new(&[("cib.crm", text.as_bytes())]);
+
+        let report = json(&sandbox, &["--format", "json", "cib.crm"]);
+        let names_rule = |key: &str| report[key].to_string().contains("node-without-fencing");
+        assert_eq!(names_rule("not_checked"), gives_up);
+        assert_eq!(names_rule("findings"), !gives_up);
+        assert_eq!(report["core_checks"][0]["result"], "failed");
+    }
+}

@@ -88,6 +88,8 @@ fn check(cx: &mut Context<'_>) {
         let Some(fencing) = failing_fencing(cx, node) else {
             continue;
         };
+
+        // A leftover entry of a removed remote node needs no fencing.
         if node.kind == NodeKind::Leftover || has_only_heuristics(cluster, &fencing) {
             continue;
         }
@@ -112,20 +114,31 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns the fencing of a node if it fails.
 ///
-/// A device without a host list is tried for every node, so many broken ones would take quadratic time. The search
-/// then gives up: each of them has an error of its own.
-fn failing_fencing<'c>(cx: &Context<'c>, node: &ClusterNode<'c>) -> Option<NodeFencing<'c, 'c>> {
-    const MAX_CHECKS: usize = 32;
+/// A device without a host list is tried for every node, so many broken ones would take quadratic time. The rule then
+/// gives up: each of them has an error of its own.
+fn failing_fencing<'c>(
+    cx: &mut Context<'c>,
+    node: &ClusterNode<'c>,
+) -> Option<NodeFencing<'c, 'c>> {
+    const MAX_FAILED_CHECKS: usize = 32;
 
-    let checks = Cell::new(0);
-    let gives_up_at = |device: &StepDevice<'_, '_>| {
-        let earlier_checks = checks.replace(checks.get() + 1);
-        let is_broken = device.connection == Connection::Refused
-            || (device.stops_nothing() && !device.is_heuristic());
-        is_broken && earlier_checks > MAX_CHECKS
-    };
-    cx.cluster
-        .unfenceable_unless(node, cx.companions, gives_up_at)
+    let failed_checks = Cell::new(0);
+    let has_given_up = || failed_checks.get() > MAX_FAILED_CHECKS;
+    let fencing = cx
+        .cluster
+        .unfenceable_unless(node, cx.companions, |device| {
+            if device.connection == Connection::Refused
+                || (device.stops_nothing() && !device.is_heuristic())
+            {
+                failed_checks.set(failed_checks.get() + 1);
+            }
+            has_given_up()
+        });
+
+    if has_given_up() {
+        cx.skip("too many fence devices are broken", "correct them first");
+    }
+    fencing
 }
 
 fn obstacle<'f, 'c>(cx: &Context<'c>, fencing: &'f NodeFencing<'c, 'c>) -> Obstacle<'f, 'c> {
