@@ -10,12 +10,12 @@ pub(crate) mod status;
 pub(crate) mod version;
 mod wrong_file;
 
-use cib_model::value::Scalar as _;
+use cib_model::internal::{ReleaseOrigin, known_release};
 use cib_model::xml::Root;
-use cib_model::{Cib, Cluster, Parsed, SourceFile, Version, facts, parse};
+use cib_model::{Cluster, Parsed, SourceFile, Version, parse};
 
 use crate::base::ids::Ids;
-use crate::base::release::default_release;
+use crate::base::release::{default_release, log_release};
 use crate::diagnostic::error::{Error, Input, Problem};
 
 /// A parsed and checked CIB to merge into.
@@ -52,29 +52,22 @@ impl<'c> Base<'c> {
 
         shape::check_structure(source, &parsed.cib)?;
         schema::check_not_newer(parsed, pacemaker)?;
-        let pacemaker = pacemaker.or_else(|| writing_release(&parsed.cib));
-        let release = pacemaker.unwrap_or_else(|| {
-            let least = schema::release_of_schema(&parsed.cib);
-            default_release().max(least.unwrap_or(Version::new(0, 0, 0)))
+
+        let (release, origin) = known_release(&parsed.cib, pacemaker).unwrap_or_else(|| {
+            let least = schema::release_of_schema(&parsed.cib).unwrap_or(Version::new(0, 0, 0));
+            (default_release().max(least), ReleaseOrigin::Default)
         });
+        log_release(release, origin);
+
         schema::check_schema_supported(parsed, release)?;
         Ok(Self {
             source,
             parsed,
             cluster: Cluster::new(parsed, Some(release)),
-            version_is_known: pacemaker.is_some(),
+            version_is_known: origin != ReleaseOrigin::Default,
             ids: Ids::new(parsed.ids()),
         })
     }
-}
-
-/// Returns the Pacemaker release that wrote the CIB, from `dc-version` or `crm_feature_set`.
-pub(crate) fn writing_release(cib: &Cib<'_>) -> Option<Version> {
-    let pairs = cib.property_sets().flat_map(|set| &set.pairs);
-    let mut controllers = pairs.filter(|pair| pair.is_named("dc-version"));
-    let controller = controllers.find_map(|pair| Version::read(pair.value.as_ref()?.as_str()).ok());
-    let features = || cib.crm_feature_set.as_ref()?.get().ok();
-    controller.or_else(|| facts::release_of_feature_set(features()?))
 }
 
 /// Parses the base as a CIB.

@@ -28,6 +28,10 @@ const EXIT_ERROR: u8 = 2;
 /// an error.
 pub fn main() -> ExitCode {
     let arguments = arguments::parse().unwrap_or_else(|error| error.exit());
+    if arguments.debug {
+        cib_lint::system::debug_log::start("cib-gen");
+    }
+
     let mut messages = Messages::new(use_color(arguments.color, io::stderr().is_terminal()));
     match run(&arguments, &mut messages) {
         Ok(done) => print_output(&done, &mut messages),

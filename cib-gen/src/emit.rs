@@ -5,11 +5,11 @@
 mod json;
 
 use cib_model::internal::{
-    Element, ElementPair, Inexpressible, crm_script, pcs_script, render_patch,
+    Element, ElementPair, Inexpressible, crm_script, known_release, pcs_script, render_patch,
 };
 use cib_model::{Parsed, SourceFile};
 
-use crate::base::{read_base, writing_release};
+use crate::base::read_base;
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::generate::output::Generated;
 
@@ -94,7 +94,7 @@ pub fn emit(
     let root = ElementPair::new(Element::root(&old), Element::root(&new));
     match format {
         Format::Patch => {
-            let release = writing_release(&before.cib).map(|_| generated.plan.version);
+            let release = known_release(&before.cib, None).map(|_| generated.plan.version);
             render_patch(&before.cib, root, release)
         }
         Format::Crmsh => crm_script(root),

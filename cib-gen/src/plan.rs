@@ -27,7 +27,7 @@ use topology::Topology;
 use crate::base::Base;
 use crate::base::ids::Ids;
 use crate::base::membership::Membership;
-use crate::base::release::default_release;
+use crate::base::release::standalone_release;
 use crate::base::schema::is_future_schema;
 use crate::base::status::is_configured_for_state;
 use crate::diagnostic::error::Error;
@@ -89,7 +89,7 @@ pub(crate) fn build_plan(
     let cluster = base.map(|base| &base.cluster);
     let version = match cluster {
         Some(cluster) => cluster.version,
-        None => pacemaker.unwrap_or_else(default_release),
+        None => standalone_release(pacemaker),
     };
     let membership = Membership::new(cluster, corosync);
     let mut ids = base.map_or_else(Ids::default, |base| base.ids.clone());

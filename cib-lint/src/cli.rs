@@ -30,6 +30,7 @@ use crate::compare::CompareError;
 use crate::linter::project::LoadError;
 use crate::report::hints;
 use crate::status::Verdict;
+use crate::system::debug_log;
 
 /// Exit status: no finding at or above `--fail-on`.
 const EXIT_CLEAN: u8 = 0;
@@ -85,6 +86,10 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
 }
 
 fn dispatch(args: Args) -> u8 {
+    if args.debug {
+        debug_log::start("cib-lint");
+    }
+
     let color = args.color;
     let result = match args.command {
         Some(Command::Fencing(options)) => commands::fencing::run(&options, color),

@@ -181,9 +181,14 @@ impl Linter {
         /// Up to this size, even a brief report says which findings follow from others.
         const SMALL: usize = 1 << 17;
 
+        let links_causes =
+            !self.is_brief || sources.iter().all(|source| source.text().len() <= SMALL);
+        if !links_causes {
+            log::debug!("limit: above {SMALL} bytes, this format names no causes");
+        }
+
         RunOptions {
-            links_causes: !self.is_brief
-                || sources.iter().all(|source| source.text().len() <= SMALL),
+            links_causes,
             answers_core_checks: true,
             ..RunOptions::ONLY_FINDINGS
         }

@@ -1,6 +1,7 @@
 //! Access to the operating system, shared by both commands: other programs, signals, and atomic writes.
 //!
-//! It also has the diff and the manual page, which both commands print. This module exists for cib-gen.
+//! It also has what both commands print: the diff, the manual page, the log of `--debug`, and the message of a panic. This
+//! module exists for cib-gen.
 
 pub(crate) mod agent_name;
 #[cfg(feature = "write")]
@@ -9,8 +10,12 @@ pub mod atomic_write;
 pub mod cibadmin;
 #[cfg(feature = "cli")]
 pub(crate) mod cibsecret;
+#[cfg(feature = "cli")]
+pub mod crash;
 #[cfg(feature = "live")]
 pub mod crm_resource;
+#[cfg(feature = "cli")]
+pub mod debug_log;
 #[cfg(feature = "text-diff")]
 pub mod diff;
 #[cfg(feature = "cli")]
@@ -25,3 +30,6 @@ pub mod manual;
 pub mod process;
 #[cfg(all(feature = "live", feature = "write"))]
 pub mod signals;
+
+/// The version of both commands, followed by the commit if the build knows it.
+pub const VERSION: &str = env!("CIB_VERSION");

@@ -3,6 +3,10 @@
 #[cfg(feature = "html")]
 pub(crate) mod html;
 pub(crate) mod markdown;
+#[cfg_attr(
+    not(any(feature = "html", feature = "miette")),
+    allow(dead_code, reason = "only excerpts map their spans")
+)]
 pub(crate) mod mask;
 pub(crate) mod phrases;
 pub(crate) mod sanitize;

@@ -51,6 +51,7 @@ pub(crate) mod node_files;
 mod nodes;
 mod options;
 pub(crate) mod platform;
+pub(crate) mod release;
 pub(crate) mod replication;
 mod resources;
 pub(crate) mod rules;
@@ -266,7 +267,7 @@ impl<'c> Cluster<'c> {
     ) -> Self {
         let cib = &parsed.cib;
         let references = References::new(cib);
-        let known_version = version.or_else(|| options::writer_version(cib));
+        let known_version = release::known_release(cib, version).map(|(release, _)| release);
         let version = known_version.unwrap_or_else(facts::newest_release);
         let primitives = resources::resolve_primitives(cib, &references, agents);
         let mut nodes = Nodes::new(cib, &primitives);

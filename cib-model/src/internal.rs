@@ -44,6 +44,7 @@ pub use crate::cluster::plug_conflict::{
 };
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::recorded_failures::ignored_failures;
+pub use crate::cluster::release::{ReleaseOrigin, known_release};
 pub use crate::cluster::replication::{broken_replication, doubtful_drbd_score};
 pub use crate::cluster::shipping::{
     MissingAgent, missing_agent, missing_cluster_glue, unlisted_agents,

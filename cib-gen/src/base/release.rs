@@ -1,5 +1,6 @@
 //! The default Pacemaker release and schema for new documents.
 
+use cib_model::internal::ReleaseOrigin;
 use cib_model::{Version, facts};
 
 /// The newest schema that cib-gen uses for a new document.
@@ -13,6 +14,23 @@ pub(crate) fn default_release() -> Version {
         .iter()
         .find(|schema| schema.validate_with == SCHEMA);
     schema.map_or_else(facts::newest_release, |schema| schema.release)
+}
+
+/// Returns the release for a new configuration, which has no base to name one.
+pub(crate) fn standalone_release(named: Option<Version>) -> Version {
+    let (release, origin) = match named {
+        Some(release) => (release, ReleaseOrigin::Option),
+        None => (default_release(), ReleaseOrigin::Default),
+    };
+    log_release(release, origin);
+    release
+}
+
+pub(super) fn log_release(release: Version, origin: ReleaseOrigin) {
+    log::debug!(
+        "generating for Pacemaker {release} (origin: {})",
+        origin.name()
+    );
 }
 
 /// Returns the newest schema that the release supports, up to [`SCHEMA`].

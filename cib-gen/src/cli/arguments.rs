@@ -21,7 +21,7 @@ use crate::spec::Spec;
 #[derive(Debug, Parser)]
 #[command(
     name = "cib-gen",
-    version,
+    version = cib_lint::system::VERSION,
     args_conflicts_with_subcommands = true,
     disable_help_subcommand = true,
     subcommand_negates_reqs = true,
@@ -49,6 +49,9 @@ pub(super) struct Arguments {
     /// When to use colour in messages and in --diff; `NO_COLOR` also disables it
     #[arg(long, value_name = "WHEN", default_value = "auto", global = true)]
     pub(super) color: ColorChoice,
+    /// Log how the input is read to stderr, for a bug report
+    #[arg(long, global = true)]
+    pub(super) debug: bool,
 }
 
 #[derive(Debug, Subcommand)]

@@ -2,13 +2,15 @@
 
 use std::ffi::OsString;
 
-use cib_lint::system::cibadmin;
+use cib_lint::system::{cibadmin, crash};
 use cib_model::{SourceFile, Version};
 use clap::Args;
 
 use super::input;
 use super::message::Failure;
 use crate::base::context::ClusterContext;
+
+const LIVE: &str = "the running cluster";
 
 #[derive(Debug, Args)]
 pub(super) struct ClusterArguments {
@@ -43,12 +45,19 @@ impl ClusterArguments {
         let file =
             |path: &Option<OsString>| path.as_deref().map(input::read_nonempty_file).transpose();
         let base = if self.live {
+            crash::add_input(LIVE);
             let bytes = cibadmin::query().map_err(Failure::Live)?;
-            Some(input::decode_text("the running cluster", bytes)?)
+            Some(input::decode_text(LIVE, bytes)?)
         } else {
             file(&self.base)?
         };
         let corosync = file(&self.corosync)?;
+
+        for (source, role) in [(&base, "the existing CIB"), (&corosync, "corosync.conf")] {
+            if let Some(source) = source {
+                log::debug!("{}: read as {role}", source.name());
+            }
+        }
         Ok(ClusterFiles { base, corosync })
     }
 }

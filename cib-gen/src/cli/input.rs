@@ -4,6 +4,7 @@ use std::ffi::OsStr;
 use std::fs::File;
 use std::io;
 
+use cib_lint::system::crash;
 use cib_model::SourceFile;
 use cib_model::input::SourceError;
 
@@ -21,6 +22,8 @@ pub(super) fn read_spec(
         Err(error) if error.reason == SourceError::Empty => SourceFile::new(error.name, ""),
         decoded => decoded?,
     };
+
+    log::debug!("{}: read as the specification", file.name());
     match Spec::from_toml(file.text(), encryption) {
         Ok(spec) => Ok((spec, file)),
         Err(error) => {
@@ -41,6 +44,7 @@ pub(super) fn decode_text(name: &str, bytes: Vec<u8>) -> Result<SourceFile, Fail
 }
 
 fn read_bytes(path: &OsStr) -> Result<(String, Vec<u8>), Failure> {
+    crash::add_input(&path.to_string_lossy());
     let (name, bytes) = if path == "-" {
         (
             "<stdin>".to_owned(),

@@ -380,3 +380,36 @@ fn closed_pipe_is_not_an_error() {
     assert_eq!((&first, done.status.code()), (b"<cib", Some(0)));
     assert_eq!(String::from_utf8_lossy(&done.stderr), "");
 }
+
+#[test]
+fn debug_names_input_and_release() {
+    let args = ["--base", "-", "--uri", URI, "a", "b", "c"];
+    let ran = cib_gen(&[&args[..], &["--debug"]].concat(), BASE);
+    assert_eq!((ran.code, ran.stdout), (0, cib_gen(&args, BASE).stdout));
+    for line in [
+        "debug: <stdin>: read as the existing CIB\n",
+        "debug: generating for Pacemaker 2.1.5 (origin: default)\n",
+    ] {
+        assert!(ran.stderr.contains(line), "{}", ran.stderr);
+    }
+}
+
+#[test]
+fn panic_prints_nothing_into_pipe() {
+    let folder = tempfile::tempdir().unwrap();
+    std::os::unix::fs::symlink("/usr/bin/true", folder.path().join("cibadmin")).unwrap();
+
+    // The standard library panics, because no thread with such a stack can be started to read from `cibadmin`.
+    let ran = Invocation::new(CIB_GEN)
+        .args(["--live", "--uri", URI, "a", "b"])
+        .env("PATH", folder.path())
+        .env("RUST_MIN_STACK", (1_u64 << 60).to_string())
+        .run()
+        .unwrap();
+    assert_eq!((ran.code, &*ran.stdout), (2, ""));
+    assert!(
+        ran.stderr.starts_with("internal error in cib-gen "),
+        "{ran:?}"
+    );
+    assert!(ran.stderr.contains("input: the running cluster"), "{ran:?}");
+}

@@ -112,7 +112,8 @@ fn check(texts: impl Strategy<Value = String>, look: impl Fn(&str)) {
 
 #[track_caller]
 fn assert_no_secret(args: &[&str], stdin: &str) {
-    let ran = cib_gen(args, stdin);
+    let ran = cib_gen(&[args, &["--debug"]].concat(), stdin);
+    assert!(ran.stderr.starts_with("debug: "), "{args:?}: {ran:?}");
     assert!((0..3).contains(&ran.code), "{args:?}: {ran:?}");
     assert_hidden(&format!("{args:?}"), &ran.stdout);
     assert_hidden(&format!("{args:?}: stderr"), &ran.stderr);

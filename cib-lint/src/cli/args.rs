@@ -73,7 +73,7 @@ fn help_flag(action: ArgAction) -> Arg {
 #[derive(Debug, Parser)]
 #[command(
     name = "cib-lint",
-    version,
+    version = crate::system::VERSION,
     args_conflicts_with_subcommands = true,
     override_usage = "cib-lint [check] [OPTIONS] PATH...\n       cib-lint [check] [OPTIONS] --live\n       cib-lint COMMAND",
     after_help = AFTER_HELP,
@@ -95,6 +95,9 @@ pub(super) struct Args {
         display_order = 100
     )]
     pub(super) color: Color,
+    /// Log how the input is read to stderr, for a bug report
+    #[arg(long, global = true, display_order = 100)]
+    pub(super) debug: bool,
     #[command(flatten)]
     pub(super) lint: LintArgs,
 }

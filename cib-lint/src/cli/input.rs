@@ -11,6 +11,7 @@ pub(super) mod logs;
 mod named;
 mod node_folders;
 pub(super) mod plays;
+pub(super) mod record;
 mod repository;
 mod search;
 pub(super) mod series;

@@ -7,6 +7,7 @@ use cib_model::SourceFile;
 use crate::cli::parallel;
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
 use crate::linter::suppress::review::{Review, SplitPlay};
+use crate::system::crash;
 
 /// The size in bytes up to which the fixes of a file are tried before a report offers them.
 const MAX_VERIFIED_SIZE: usize = 256 << 10;
@@ -59,10 +60,16 @@ impl LintResults {
                     .findings
                     .iter()
                     .any(|finding| finding.fix.is_some());
-                let is_affordable =
-                    args.fixes.fix || self.sources[file].text().len() <= MAX_VERIFIED_SIZE;
-                if linter.has_previews() && offers_fix && is_affordable {
+                if !linter.has_previews() || !offers_fix {
+                    continue;
+                }
+
+                if args.fixes.fix || self.sources[file].text().len() <= MAX_VERIFIED_SIZE {
                     files.push((file, &self.sources[job.clone()], linter));
+                } else {
+                    log::debug!(
+                        "limit: above {MAX_VERIFIED_SIZE} bytes, only --fix tries the fixes"
+                    );
                 }
             }
         }
@@ -95,9 +102,10 @@ pub(super) fn lint_all(
         });
     }
     let review = |job: &ClusterJob<SourceFile>| {
-        scopes[job.scope]
-            .linter
-            .review_before_previews(&job.files, job.play.as_ref())
+        let linter = &scopes[job.scope].linter;
+        crash::with_files(job.files.iter().map(SourceFile::name), || {
+            linter.review_before_previews(&job.files, job.play.as_ref())
+        })
     };
     let reviews = match &jobs[..] {
         [job] => vec![parallel::with_progress("checking", || review(job))],

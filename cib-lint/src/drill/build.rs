@@ -98,8 +98,11 @@ impl DrillReport {
             .map(|it| it.resources.len() * if it.is_clone { nodes } else { 1 });
         let events = 3 * nodes + instances.sum::<usize>();
         let work = events.saturating_mul(event_cost(cluster, nodes));
-        (work <= MAX_WORK / 50 / clusters.max(1))
-            .then(|| Self::with_placements(cluster, Placements::Complete, None))?
+        if work > MAX_WORK / 50 / clusters.max(1) {
+            log::debug!("limit: the drill is too large to accompany the report");
+            return None;
+        }
+        Self::with_placements(cluster, Placements::Complete, None)
     }
 
     /// Simulates the events that match a query such as `node web1 fails`.
@@ -256,6 +259,10 @@ impl DrillReport {
         let work_per_event = event_cost(cluster, self.nodes.len());
         let (possible, others) =
             events.split_at(events.len().min((MAX_WORK / work_per_event).max(4)));
+        if !others.is_empty() {
+            log::debug!("limit: the cluster is too large to simulate all events");
+        }
+
         let threads = match possible.len() * work_per_event {
             MIN_PARALLEL_WORK.. => threads::available(),
             _ => 1,
@@ -265,6 +272,10 @@ impl DrillReport {
             .map(|_| ServiceIndex::new(cluster, &self.services));
         let finds_causes =
             events.len() == 1 || possible.len() * work_per_event <= MAX_EXPLAINED_WORK;
+        if !finds_causes {
+            log::debug!("limit: the cluster is too large to explain all events");
+        }
+
         let simulate_all = |events: &[Event<'v>]| -> (Vec<_>, Vec<_>) {
             let played = threads::map(threads, events, || {
                 let mut simulator =

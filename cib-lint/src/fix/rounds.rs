@@ -96,6 +96,7 @@ impl<'r> Rounds<'r> {
 
             let attempts = accepted.iter().map(|fix| fix.attempt(None, &secrets));
             if round == MAX_ROUNDS {
+                log::debug!("limit: fixes remain after {MAX_ROUNDS} rounds");
                 outcome
                     .refused
                     .extend(attempts.map(|attempt| (attempt, FixRejection::Endless)));

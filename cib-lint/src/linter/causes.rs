@@ -52,8 +52,12 @@ impl<'f> Trials<'f, '_> {
 
         for own in &by_rule {
             let causes = possible_causes(own);
-            if causes.is_empty() || by_rule.len() == 1 || trials_left == 0 {
+            if causes.is_empty() || by_rule.len() == 1 {
                 continue;
+            }
+            if trials_left == 0 {
+                log::debug!("limit: no trials are left to find the causes of findings");
+                break;
             }
 
             let others: Vec<_> = by_rule
@@ -73,6 +77,8 @@ impl<'f> Trials<'f, '_> {
                     let own = self.resolved_by(&[cause], &resolved).unwrap_or_default();
                     record(&mut links, cause, &own);
                 }
+            } else if !resolved.is_empty() {
+                log::debug!("limit: too few trials are left to tell which finding is a cause");
             }
         }
         links

@@ -3,12 +3,13 @@
 use std::time::SystemTime;
 
 use super::checks;
+use super::document::is_placeholder;
 use crate::linter::allow::Allow;
 use crate::linter::selector::RuleSelection;
 use crate::linter::selector::RuleSelector;
 use cib_model::facts::{Agent, Platform, Profile, Schema};
 use cib_model::input::Companions;
-use cib_model::internal::{set_corosync_release, with_votes};
+use cib_model::internal::{ReleaseOrigin, known_release, set_corosync_release, with_votes};
 use cib_model::text::Language;
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Parsed, Version};
@@ -142,7 +143,28 @@ impl Config {
         for conf in &companions.corosync {
             set_corosync_release(conf, self.corosync, &cluster);
         }
+
+        if !is_placeholder(parsed.source) {
+            log::debug!(
+                "{}: assuming Pacemaker {} (origin: {})",
+                parsed.source.name(),
+                cluster.version,
+                self.release_origin(&cluster).name()
+            );
+        }
         with_votes(cluster, companions)
+    }
+
+    /// Returns where the release of a cluster with these settings comes from.
+    pub(super) fn release_origin(&self, cluster: &Cluster<'_>) -> ReleaseOrigin {
+        if self
+            .current_platform
+            .is_some_and(|platform| self.pacemaker == Some(platform.release))
+        {
+            return ReleaseOrigin::Platform;
+        }
+        known_release(cluster.cib, self.pacemaker)
+            .map_or(ReleaseOrigin::Default, |(_, origin)| origin)
     }
 }
 

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cib_model::input::Companions;
-use cib_model::internal::RollingUpgrade;
+use cib_model::internal::{ReleaseOrigin, RollingUpgrade};
 use cib_model::secrets::Secrets;
 use cib_model::text::{Language, SyntaxError, prose_list, quote_value};
-use cib_model::{Cluster, SourceFile, Span};
+use cib_model::{Cluster, SourceFile, Span, Version};
 use cib_rules::internal::{Skip, ids};
 use cib_rules::{Area, Rule};
 use foldhash::HashSet;
@@ -23,6 +23,7 @@ use crate::report::profile_hint::profile_hint;
 #[derive(Default)]
 pub(super) struct CibInfo {
     pub(super) identity: Identity,
+    pub(super) release: Option<(Version, ReleaseOrigin)>,
     pub(super) profile_note: Option<String>,
     /// The tool whose syntax the CIB uses. `None` for XML.
     pub(super) language: Option<Language>,
@@ -90,6 +91,7 @@ impl CibInfo {
         linter: &Linter,
     ) {
         self.identity = Identity::from_cib(cluster.cib);
+        self.release = Some((cluster.version, linter.config.release_origin(cluster)));
         let profiles = linter
             .config
             .profiles
@@ -160,6 +162,7 @@ impl CibInfo {
         if has_cib {
             origin.main_file = main_file;
             origin.identity = self.identity.redacted(secrets);
+            origin.release = self.release;
             origin.profile_note = self.profile_note;
             origin.language = self.language;
             origin.last_written = self.last_written;
@@ -173,6 +176,8 @@ impl CibInfo {
     pub(super) fn add_skips(&mut self, file: &str, skips: &[(&'static Rule, Skip)]) {
         let mut by_reason: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
         for (rule, skip) in skips {
+            // The reason can quote a value.
+            log::debug!("{file}: the rule {} gave up", rule.id);
             self.areas.retain(|area| *area != rule.area);
             by_reason
                 .entry((&skip.reason, skip.help))

@@ -127,6 +127,8 @@ struct JsonCluster<'a> {
     #[serde(flatten)]
     identity: &'a Identity,
     files: Vec<&'a str>,
+    pacemaker: Option<String>,
+    pacemaker_origin: Option<&'static str>,
 }
 
 #[derive(Serialize)]
@@ -253,8 +255,15 @@ fn clusters<'a>(report: &'a Report, origins: &'a [Origin]) -> Vec<JsonCluster<'a
         files.entry(origin.main_file).or_default().push(&file.name);
     }
     let clusters = files.into_iter().filter_map(|(main_file, files)| {
-        let identity = &origins.get(main_file)?.identity;
-        Some(JsonCluster { identity, files })
+        let Origin {
+            identity, release, ..
+        } = origins.get(main_file)?;
+        Some(JsonCluster {
+            identity,
+            files,
+            pacemaker: release.map(|(release, _)| release.to_string()),
+            pacemaker_origin: release.map(|(_, origin)| origin.name()),
+        })
     });
     clusters.collect()
 }

@@ -103,6 +103,10 @@ impl StatusReport {
             secrets: cluster.secrets(),
         };
         let risks = Risks::find(&investigator, &groups, &verdicts());
+        if groups.len() > MAX_SIMULATED {
+            log::debug!("limit: only the commands for {MAX_SIMULATED} problems are simulated");
+        }
+
         let problems = groups.iter().enumerate();
         Ok(Self {
             summary: builder.message(&match selected {

@@ -293,6 +293,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
             return Err(reason.clone());
         }
         if self.explained.replace(self.explained.get() + 1) >= MAX_EXPLAINED {
+            log::debug!("limit: only {MAX_EXPLAINED} stopped resources are explained");
             return Err("too many resources are down; name one to explain it".to_owned());
         }
         let scores = self.drill.why(&Event::Now, service.id());

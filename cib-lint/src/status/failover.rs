@@ -66,6 +66,7 @@ impl Failover {
             .saturating_mul(snapshot.services.len())
             > MAX_WORK
         {
+            log::debug!("limit: the cluster is too large to simulate its failovers");
             return failover.with_unknown("the cluster is too large");
         }
 

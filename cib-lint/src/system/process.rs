@@ -119,15 +119,24 @@ fn run_with<A: AsRef<OsStr>>(
     if matches!(&child, Err(error) if error.kind() == io::ErrorKind::NotFound) {
         child = spawn(command(&Path::new(FALLBACK_DIR).join(program)));
     }
-    let mut child = child?;
+    let mut child = child.inspect_err(|error| log::debug!("cannot run {program}: {error}"))?;
     let leader = child.id();
     running.insert(leader);
     drop(running);
+
+    // The arguments can have a URI with a password.
+    log::debug!("running {program} as process {leader}");
     let stdout = child.stdout().take().map(read_in_background);
     let stderr = child.stderr().take().map(read_in_background);
     let status = wait(&mut *child, limit);
     super::process::running().remove(&leader);
-    Ok(status?.map(|status| Answer {
+
+    let Some(status) = status? else {
+        log::debug!("limit: process {leader} was killed after {limit:?}");
+        return Ok(None);
+    };
+    log::debug!("process {leader} ended with {status}");
+    Ok(Some(Answer {
         status,
         stdout: receive_output(stdout),
         stderr: receive_output(stderr),

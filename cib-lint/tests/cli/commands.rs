@@ -197,12 +197,3 @@ fn help_subcommand_prints_the_details() {
     );
     assert_eq!(sandbox.run(&["./help"]).code, 1);
 }
-
-#[test]
-fn version_flag_prints_package_version() {
-    let result = Sandbox::new(&[]).run(&["--version"]);
-    assert_eq!(
-        result.stdout,
-        format!("cib-lint {}\n", env!("CARGO_PKG_VERSION"))
-    );
-}

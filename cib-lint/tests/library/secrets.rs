@@ -164,6 +164,7 @@ fn linter_with_all_rules(commands: Language) -> Linter {
 fn assert_run_hides_secret(title: &str, arguments: &[&str], folder: &Path) {
     let output = Command::new(optimized(Path::new(env!("CARGO_BIN_EXE_cib-lint"))))
         .args(arguments)
+        .arg("--debug")
         .arg(folder)
         .env("NO_COLOR", "1")
         .output()
@@ -172,6 +173,7 @@ fn assert_run_hides_secret(title: &str, arguments: &[&str], folder: &Path) {
         output.status.code().is_some_and(|code| code < 3),
         "{title}: {arguments:?}"
     );
+    assert!(output.stderr.starts_with(b"debug: "));
     for bytes in [&output.stdout, &output.stderr] {
         let title = format!("{title}: {arguments:?}");
         assert_hidden(&title, &String::from_utf8_lossy(bytes));

@@ -393,6 +393,7 @@ fn path_between<'v, 'c>(
         ends[deeper] = *next;
         ways[deeper].push(*tie);
         if ways[deeper].len() > MAX_STEPS {
+            log::debug!("limit: a conflict involves more than {MAX_STEPS} colocations");
             return Vec::new();
         }
     }

@@ -132,9 +132,11 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
             }
 
             if loops.len() == found {
-                break;
+                return loops;
             }
         }
+
+        log::debug!("limit: the search for ordering loops ends after {MAX_ROUNDS} rounds");
         loops
     }
 

@@ -31,8 +31,11 @@ pub fn fix_edits(commands: &Commands<'_, '_>, changes: &[Change]) -> Option<Vec<
     };
     changes.iter().all(is_complete).then_some(())?;
     let edits = commands.edits_for(changes)?;
-    let is_short = edits.iter().all(|edit| edit.text.len() <= MAX_FIX_BYTES);
-    is_short.then_some(edits)
+    if edits.iter().any(|edit| edit.text.len() > MAX_FIX_BYTES) {
+        log::debug!("limit: a fix of more than {MAX_FIX_BYTES} bytes is not offered");
+        return None;
+    }
+    Some(edits)
 }
 
 impl Commands<'_, '_> {

@@ -128,6 +128,7 @@ impl<'c> Nodes<'c> {
         let mut room = MAX_REPLICAS;
         for node in cib.resources().flat_map(bundle_replicas) {
             let Some(left) = room.checked_sub(1) else {
+                log::debug!("limit: bundles have more than {MAX_REPLICAS} replicas");
                 // There are too many replicas to store, so the node list is incomplete.
                 nodes.are_listed = false;
                 break;

@@ -378,15 +378,3 @@ pub(crate) fn ordered_property_sets<'c>(
 ) -> LayeredSets<'c> {
     LayeredSets::new(cib.property_sets(), Some(BOOTSTRAP_OPTIONS), references)
 }
-
-/// Returns the release that wrote a document, from `dc-version` or else `crm_feature_set`.
-pub(crate) fn writer_version(cib: &Cib<'_>) -> Option<Version> {
-    let pairs = cib.property_sets().flat_map(|set| &set.pairs);
-    let mut controller = pairs.filter(|pair| pair.is_named("dc-version"));
-    let written = controller.find_map(|pair| Version::read(pair.value.as_ref()?.as_str()).ok());
-    let feature_set = || {
-        let value = cib.crm_feature_set.as_ref()?.get().ok()?;
-        facts::release_of_feature_set(value)
-    };
-    written.or_else(feature_set)
-}

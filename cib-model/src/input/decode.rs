@@ -231,6 +231,17 @@ impl SourceFile {
         if source.content().is_empty() {
             return Err(SourceError::Empty);
         }
+
+        // A text without a name is decoded only to see what kind of file it is.
+        if !source.name().is_empty() {
+            log::debug!(
+                "{}: {} bytes of text, {}, {}",
+                source.name(),
+                source.text().len(),
+                encoding.name(),
+                compression.map_or("not compressed", Compression::name)
+            );
+        }
         Ok(source)
     }
 

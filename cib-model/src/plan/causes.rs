@@ -117,8 +117,12 @@ impl<'t> Trials<'t> {
 
     fn is_needed_for(&mut self, action: &Action, cause: Cause) -> bool {
         let budget = (MAX_TRIAL_BYTES / self.old.source.text().len().max(1)).clamp(1, MAX_TRIALS);
-        if self.results.len() < budget && self.results.iter().all(|(tried, _)| *tried != cause) {
-            self.results.push((cause, self.actions_without(cause)));
+        if self.results.iter().all(|(tried, _)| *tried != cause) {
+            if self.results.len() < budget {
+                self.results.push((cause, self.actions_without(cause)));
+            } else {
+                log::debug!("limit: only {budget} changes are tried as the cause of an action");
+            }
         }
 
         let Some((_, Some(remaining))) = self.results.iter().find(|(tried, _)| *tried == cause)

@@ -15,8 +15,16 @@ const MAX_NODE_PRIMITIVE_PAIRS: usize = 2_000;
 /// Returns whether the cluster has too many nodes and primitives to simulate failures in this run.
 pub(crate) fn is_too_large(cx: &Context<'_>) -> bool {
     let members = cx.cluster.members().map_or(0, |members| members.len());
-    members.saturating_mul(cx.cluster.primitives().len()) > MAX_NODE_PRIMITIVE_PAIRS
-        && !cx.drills_all
+    if cx.drills_all
+        || members.saturating_mul(cx.cluster.primitives().len()) <= MAX_NODE_PRIMITIVE_PAIRS
+    {
+        return false;
+    }
+
+    log::debug!(
+        "limit: without --drill, rules simulate up to {MAX_NODE_PRIMITIVE_PAIRS} pairs of a node and a primitive"
+    );
+    true
 }
 
 /// Returns the failure simulator, or records why the rule cannot simulate. Call it once the configuration is suspect.

@@ -17,6 +17,10 @@ impl SuggestionBudget {
 
     /// Runs `search`, or returns `None` if the budget is used up.
     pub(crate) fn find<T>(&mut self, search: impl FnOnce() -> Option<T>) -> Option<T> {
-        self.0.next().and_then(|_| search())
+        if self.0.next().is_none() {
+            log::debug!("limit: a rule suggests at most {MAX_SEARCHES} similar names");
+            return None;
+        }
+        search()
     }
 }

@@ -22,6 +22,7 @@ use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
 pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
+    input::record::named_inputs(&args.paths, args.live);
     let limit = args.settings.archive.unpack_limit;
     let (old, new) = match (&args.paths[..], args.live) {
         ([old, new], false) if [old, new] == [Path::new("-"); 2] => {
@@ -154,6 +155,8 @@ fn read_new(path: &Path, limit: u64) -> Result<Inputs, String> {
     let Some(source) = source.filter(Translation::is_shell_script) else {
         return read(path, limit);
     };
+
+    log::debug!("{}: read as a script of changes", source.name());
     let file = InputFile {
         play: None,
         input: Input::File(path.to_owned()),

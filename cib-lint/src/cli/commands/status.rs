@@ -16,11 +16,18 @@ use crate::linter::config::system_time;
 use crate::render::{self, TerminalOptions};
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::status::{self, StatusOptions, StatusReport, Verdict};
-use crate::system::identity;
+use crate::system::{crash, identity};
 
 /// Runs `cib-lint status`. Anything that should run, but does not, gives exit status 1, except in the formats for
 /// monitoring.
 pub(in crate::cli) fn run(mut args: StatusArgs, color: Color) -> CommandResult {
+    if args.format == StatusFormat::Nagios {
+        crash::set_monitoring(|error| {
+            let _ = status::nagios(Err(error), &mut std::io::stdout());
+            Verdict::Unknown as u8
+        });
+    }
+
     let resource = take_resource(&mut args.cluster, args.history);
     let diagnosis = diagnose(&args, resource);
     let reason = match &diagnosis {

@@ -11,7 +11,7 @@ use super::archive::Archive;
 use super::exclude::Exclusions;
 use super::folder::{self, Discovery, Folder};
 use super::plays;
-use super::{Input, InputError, InputFile, named, node_folders, search, this_node};
+use super::{Input, InputError, InputFile, named, node_folders, record, search, this_node};
 use crate::cli::args::LintArgs;
 use crate::cli::{output, parallel};
 use crate::input::archive::{Cluster, has_same_settings, is_cib};
@@ -89,6 +89,8 @@ fn read_paths(
     extent: Extent,
     exclusions: &Exclusions<'_>,
 ) -> Inputs {
+    record::named_inputs(paths, live);
+
     let mut parts = Vec::new();
     for path in paths {
         if extent == Extent::All && add_plays(plays::read_named(path), &mut parts) {
@@ -336,6 +338,8 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
         let clusters = named::split(std::mem::take(&mut inputs.clusters[at]), &mut inputs.notes);
         inputs.clusters.splice(at..=at, clusters);
     }
+
+    record::clusters(&inputs.clusters);
     inputs
 }
 

@@ -274,6 +274,10 @@ fn take_older_inputs(paths: &mut Vec<PathBuf>) -> Option<(String, Vec<String>)> 
     if inputs.clone().count() <= MAX_SCHEDULER_INPUTS {
         return None;
     }
+
+    log::debug!(
+        "limit: of more than {MAX_SCHEDULER_INPUTS} scheduler inputs, only the newest is read"
+    );
     let changed = |path: &&PathBuf| path.metadata().and_then(|it| it.modified()).ok();
     let newest = inputs.max_by_key(changed)?.clone();
     let older = paths.extract_if(.., |path| is_input(&&*path) && *path != newest);

@@ -95,6 +95,7 @@ fn read_file(path: &Path, whole: &Path) -> Result<SourceFile, DoubtCause> {
         .metadata()
         .is_ok_and(|file| file.len() > MAX_FILE_BYTES)
     {
+        log::debug!("limit: a file of a play has more than {MAX_FILE_BYTES} bytes");
         return Err(DoubtCause::TooLarge);
     }
 

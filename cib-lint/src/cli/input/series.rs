@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use super::archive::Archive;
-use super::{Input, Inputs};
+use super::{Input, Inputs, record};
 use crate::input::Note;
 use crate::status::history::series::SavedCib;
 use crate::system::identity;
@@ -14,6 +14,8 @@ pub(in crate::cli) fn read(
     is_live: bool,
     limit_gib: u64,
 ) -> (Vec<SavedCib>, Inputs) {
+    record::named_inputs(paths, is_live);
+
     let mut files = Vec::new();
     let mut inputs = Inputs::default();
     let local = (is_live && !identity::has_other_cib())

@@ -149,6 +149,11 @@ impl SettingsScope {
         files: impl Iterator<Item = (&'r SourceFile, Option<&'r Play>)>,
         is_alone: bool,
     ) -> Result<Self, Box<dyn Error>> {
+        match path {
+            Some(path) => log::debug!("settings: {}", path.display()),
+            None => log::debug!("settings: no file"),
+        }
+
         let settings = path.map(Settings::read).transpose()?;
         if let Some(settings) = &settings {
             settings::apply(settings, &mut args);
@@ -156,6 +161,7 @@ impl SettingsScope {
         overwrite::check(&args, path)?;
 
         for included in settings.iter().flat_map(|it| &it.included) {
+            log::debug!("settings: {} is included", included.display());
             overwrite::check(&args, Some(included))?;
         }
 

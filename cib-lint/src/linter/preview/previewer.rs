@@ -118,6 +118,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
             return implied.because("only operations change");
         }
         let Some(left) = self.previews_left.checked_sub(1) else {
+            log::debug!("limit: no previews are left for further commands");
             let mut effect = implied.because("the limit of previews for one file was reached");
             // Within the budget, this command might be withheld.
             if severity.is_some() && !only_operations {

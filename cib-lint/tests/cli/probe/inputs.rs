@@ -139,10 +139,11 @@ fn no_output_or_command_line_has_a_secret() {
         ("status", "text json html nagios prometheus"),
     ] {
         for format in formats.split(' ') {
-            let ran = node.run(&[command, "--live", "--probe", "--format", format]);
+            let ran = node.run(&[command, "--live", "--probe", "--debug", "--format", format]);
             printed.extend([ran.stdout, ran.stderr]);
         }
     }
+    assert!(printed.contains("debug: running "), "{printed}");
     assert!(printed.contains("refused ****"), "{printed}");
     printed.extend(node.calls().into_iter().map(|call| call.args));
     for secret in ["hunter2", "swordfish", "opensesame"] {

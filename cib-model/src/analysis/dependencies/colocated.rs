@@ -130,6 +130,7 @@ impl<'v, 'c> ColocationGraph<'v, 'c> {
                 break;
             }
             if there.len() > MAX_STEPS {
+                log::debug!("limit: colocations are followed through {MAX_STEPS} resources");
                 return None;
             }
         }

@@ -121,6 +121,7 @@ impl<'v, 'c> OrderGraph<'v, 'c> {
                 break;
             }
             if search.seen.len() > MAX_STEPS {
+                log::debug!("limit: orders are followed through {MAX_STEPS} actions");
                 return None;
             }
         }

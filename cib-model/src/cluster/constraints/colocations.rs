@@ -163,6 +163,10 @@ impl<'c> Cluster<'c> {
                 add_pairs_between_sets(dependents, primaries, score, &mut add);
             }
         }
+
+        if pairs.len() >= most {
+            log::debug!("limit: only {MAX_PAIRS} pairs of one colocation are checked");
+        }
     }
 
     /// Resolves the resources of a set. Returns `None` if one is missing, because Pacemaker then drops the constraint,

@@ -41,6 +41,8 @@ impl<'v> Drill<'v, '_> {
                     }
                 }
                 searched.push((key, harm.clone()));
+            } else {
+                log::debug!("limit: only {MAX_SEARCHES} causes are searched for one event");
             }
         }
     }

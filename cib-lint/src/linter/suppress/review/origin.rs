@@ -1,8 +1,9 @@
 //! What a review knows about a file besides its public findings: its cluster, the records, and the offending values.
 
+use cib_model::internal::ReleaseOrigin;
 use cib_model::secrets::{Secrets, masked_text};
 use cib_model::text::Language;
-use cib_model::{SourceFile, Span};
+use cib_model::{SourceFile, Span, Version};
 use cib_rules::Area;
 
 use crate::report::ReportedFinding;
@@ -21,6 +22,8 @@ pub(crate) struct Origin {
     pub(crate) main_file: usize,
     /// The cluster that the file configures. Empty unless the file is a CIB.
     pub(crate) identity: Identity,
+    /// The release of Pacemaker that was assumed. `None` unless the file is a readable CIB.
+    pub(crate) release: Option<(Version, ReleaseOrigin)>,
     /// The tool whose syntax the file uses. `None` for XML and for daemon configuration files.
     pub(crate) language: Option<Language>,
     /// The records of all findings in this file, open or not.

@@ -163,7 +163,11 @@ impl Runner<'_> {
             "with_dict" => items(&dictionary_items(&value).ok()?)?,
             _ => return None,
         };
-        (all.len() <= MAX_ITEMS).then_some(all)
+        if all.len() > MAX_ITEMS {
+            log::debug!("limit: a loop of a play has more than {MAX_ITEMS} items");
+            return None;
+        }
+        Some(all)
     }
 
     /// Runs a task for one item. `list` is its loop, if that was not expanded.

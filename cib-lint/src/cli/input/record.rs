@@ -1,0 +1,65 @@
+//! Records the inputs for `--debug` and for the message of a panic.
+
+use std::path::PathBuf;
+
+use cib_model::input::{FileKind, Translation};
+use cib_model::text::Language;
+
+use super::{Input, InputFile};
+use crate::input::{host, is_document};
+use crate::system::crash;
+
+/// Records the inputs that the user has named, before they are read.
+pub(in crate::cli) fn named_inputs(paths: &[PathBuf], is_live: bool) {
+    for path in paths {
+        crash::add_input(&Input::from_path(path).name());
+    }
+    if is_live {
+        crash::add_input(&Input::Live.name());
+    }
+}
+
+/// Logs the kind of each file, and which files are checked together.
+pub(super) fn clusters(clusters: &[Vec<InputFile>]) {
+    for (number, files) in (1..).zip(clusters) {
+        for file in files {
+            log::debug!(
+                "{}: read as {}, in cluster {number}",
+                file.source.name(),
+                kind(file)
+            );
+        }
+    }
+}
+
+fn kind(file: &InputFile) -> String {
+    let source = &file.source;
+    if let Some(play) = &file.play {
+        let names: Vec<_> = play.files.iter().map(|(name, _)| name.as_str()).collect();
+        return format!("an Ansible play ({})", names.join(", "));
+    }
+
+    if let Some(translation) = Translation::of(source) {
+        let syntax = match translation.language() {
+            Language::Xml => "XML",
+            Language::Crm => "crm syntax",
+            Language::Pcs => "pcs syntax",
+        };
+        if is_document(source) {
+            return format!("a script, playbook, template or guide with {syntax}");
+        }
+        return format!("a configuration in {syntax}");
+    }
+
+    if let Some(kind) = host::kind(source) {
+        return format!("a host file ({kind:?})");
+    }
+    match FileKind::of(source) {
+        Some(FileKind::Cib) => "a CIB in XML",
+        Some(FileKind::Corosync) => "corosync.conf",
+        Some(FileKind::Libvirtd) => "the settings of a libvirt daemon",
+        Some(FileKind::Domain) => "a libvirt domain",
+        None => "a text that may contain a CIB",
+    }
+    .to_owned()
+}
