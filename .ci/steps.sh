@@ -4,22 +4,15 @@
 PATH=$PATH:${CARGO_HOME:-${HOME:-/root}/.cargo}/bin
 # A missing tool fails a test instead of skipping it.
 export CIB_REQUIRE_REAL_TOOLS=1
+# A plain `cargo test` takes only a sample of the longest lists of cases.
+export CIB_SWEEPS=1
 # CI builds only once.
 if [[ ${CI:-} ]]; then export CARGO_INCREMENTAL=0; fi
-# Real CIBs are not part of the repository. Without them, the tests that need them report NOT CHECKED.
-if [[ -z ${CIB_CORPUS:-} && -d ../shared/corpus/scheduler ]]; then
-    CIB_CORPUS=$(realpath ../shared/corpus/scheduler)
+# The corpus is not part of the repository: see CONTRIBUTING.md. Without it, its tests report NOT CHECKED.
+default_corpus=../shared/corpus/scheduler
+if [[ -z ${CIB_CORPUS:-} && -d $default_corpus ]]; then
+    CIB_CORPUS=$(realpath "$default_corpus")
     export CIB_CORPUS
-fi
-# The same goes for the recorded changes, and for the program that asks crm_simulate about a change.
-if [[ -z ${CIB_CHANGES:-} && -d ../shared/trials/changes ]]; then
-    CIB_CHANGES=$(realpath ../shared/trials/changes)
-    CIB_CHANGE_ORACLE=$(realpath ../shared/testbed/change-oracle.py)
-    export CIB_CHANGES CIB_CHANGE_ORACLE
-fi
-if [[ -z ${CIB_RECORDINGS:-} && -d ../shared/trials/recordings ]]; then
-    CIB_RECORDINGS=$(realpath ../shared/trials/recordings)
-    export CIB_RECORDINGS
 fi
 
 # Installs Debian packages.

@@ -1,7 +1,7 @@
 //! An optional corpus of real CIBs.
 //!
 //! Pacemaker's regression suite has hundreds. They are under the GPL, so they are not part of this repository. Set
-//! [`LOCATION`] to their folder to use them.
+//! [`LOCATION`] to a folder with those that `tests/corpus.txt` lists.
 
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};

@@ -5,6 +5,9 @@ use std::env;
 /// The environment variable that requests the full comparisons if set to `1`.
 pub const FULL: &str = "CIB_FULL";
 
+/// The environment variable that makes each [`sweep`] complete if set to `1`, as it is in `.ci/run`.
+pub const SWEEPS: &str = "CIB_SWEEPS";
+
 /// The environment variable with the seed for random documents. The same seed gives the same documents.
 pub const SEED: &str = "CIB_SEED";
 
@@ -27,6 +30,17 @@ pub fn one_in<T>(
 ) -> impl Iterator<Item = T> {
     let n = sample_or_full(n, 1);
     items.into_iter().skip(turn % n).step_by(n)
+}
+
+/// Returns all items if [`SWEEPS`] or [`FULL`] is set. Otherwise returns one of each `n`, from a start that the [`seed`] selects.
+pub fn sweep<T>(n: usize, items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    let turn = usize::try_from(seed()).unwrap_or_default();
+    one_in(if sweeps_all() { 1 } else { n }, turn, items)
+}
+
+/// Returns whether [`sweep`] returns all items.
+pub fn sweeps_all() -> bool {
+    is_full() || env::var_os(SWEEPS).is_some_and(|value| value == "1")
 }
 
 /// Returns the seed for random documents, which defaults to 1.

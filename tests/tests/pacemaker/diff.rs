@@ -1,8 +1,7 @@
 //! Compares the actions that `cib-lint diff` predicts with those of `crm_simulate`.
 //!
-//! `CIB_CHANGE_ORACLE` names a program that takes `OLD.xml NEW.xml`, runs `crm_simulate` until the cluster settles, and prints
-//! `known`, `actions` and `fencing` as `cib-lint diff --format json` does. `CIB_CHANGES` names a folder of recorded changes: each
-//! subfolder has `old.xml`, `new.xml` and the oracle's answer for Pacemaker 2.1.5 in `expect.json`.
+//! The oracle, `tests/oracle/change.py`, runs `crm_simulate` until the cluster settles. Each folder in
+//! `tests/fixtures/changes` has `old.xml`, `new.xml`, and the oracle's answer for Pacemaker 2.1.5 in `expect.json`.
 
 #![expect(
     clippy::unwrap_used,
@@ -15,8 +14,8 @@ mod mutations;
 mod plans;
 
 use std::collections::BTreeMap;
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
 
 use cib_model::diff::{Diff, DiffOptions};
 use cib_model::{SourceFile, Version, parse};
@@ -163,23 +162,22 @@ impl Tally {
     }
 }
 
-fn path_from(variable: &str, what: &str) -> Option<PathBuf> {
-    let path = env::var_os(variable).filter(|it| !it.is_empty());
-    if path.is_none() {
-        skip::announce(what, variable);
-    }
-    path.map(PathBuf::from)
+/// Returns the folders of the recorded changes, sorted by name.
+fn recorded_changes() -> Vec<PathBuf> {
+    let entries = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/fixtures/changes")).unwrap();
+    let mut folders: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
+    folders.sort();
+    folders
 }
 
 /// Returns the path of the oracle, or announces that `what` is not checked.
 pub(crate) fn oracle(what: &str) -> Option<PathBuf> {
-    let oracle = path_from("CIB_CHANGE_ORACLE", what)?;
     skip::require(what, &[Tool::CrmSimulate]).then_some(())?;
     if pacemaker_release() < Version::new(2, 1, 0) {
         skip::announce(what, "the XML output of crm_simulate 2.1, for the oracle");
         return None;
     }
-    Some(oracle)
+    Some(concat!(env!("CARGO_MANIFEST_DIR"), "/oracle/change.py").into())
 }
 
 /// Returns the oracle's answer for a change, if it has one.
@@ -192,18 +190,9 @@ pub(crate) fn simulate(oracle: &Path, old: &str, new: &str) -> Option<Vec<String
 }
 
 #[test]
-#[ignore = "corpus: needs crm_simulate and the change oracle"]
 fn agrees_with_recorded_changes() {
-    let Some(folder) = path_from("CIB_CHANGES", "the diff of recorded changes") else {
-        return;
-    };
     let mut tally = Tally::default();
-    let mut folders: Vec<_> = fs::read_dir(folder)
-        .unwrap()
-        .map(|it| it.unwrap().path())
-        .collect();
-    folders.sort();
-    for folder in folders.iter().filter(|it| it.is_dir()) {
+    for folder in recorded_changes() {
         let [old, new, json] = ["old.xml", "new.xml", "expect.json"]
             .map(|name| fs::read_to_string(folder.join(name)).unwrap());
         tally.add(
@@ -252,7 +241,7 @@ fn compare_random_changes(
 }
 
 #[test]
-#[ignore = "corpus: needs crm_simulate and the change oracle"]
+#[ignore = "offline: needs crm_simulate"]
 fn agrees_on_random_changes_of_random_clusters() {
     compare_random_changes(
         "random changes of random clusters",

@@ -1,17 +1,17 @@
 //! Fewer files give a shorter history, never another one.
 //!
-//! A recording is a folder with one folder for each node, and beside it a later CIB, `NAME.after.xml`. `CIB_RECORDINGS` names
-//! a folder with further ones.
+//! A recording is a folder with one folder for each node, and beside it a later CIB, `NAME.after.xml`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use cib_model::value::{Date, Scalar as _};
+use cib_tests::sample_size::sweep;
 use serde_json::Value;
 
 use crate::sandbox::Sandbox;
 
-const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/status/recordings");
+const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/fixtures/recordings");
 
 fn files_in(folder: &Path) -> Vec<PathBuf> {
     let mut files = Vec::new();
@@ -115,9 +115,10 @@ fn contradictions(incident: &Value, truth: &[Value]) -> Vec<String> {
     found
 }
 
-fn check_subsets(folder: &Path) {
+#[test]
+fn no_subset_contradicts_all_files() {
     let (mut subsets, mut wrong) = (0, Vec::new());
-    for entry in fs::read_dir(folder).unwrap() {
+    for entry in fs::read_dir(RECORDINGS).unwrap() {
         let recording = entry.unwrap().path();
         if !recording.is_dir() || !recording.with_extension("after.xml").exists() {
             continue;
@@ -125,7 +126,7 @@ fn check_subsets(folder: &Path) {
         let parts = parts(&recording);
         let truth = incidents(&parts.concat());
         assert!(!truth.is_empty(), "{}", recording.display());
-        for subset in 1..(1_usize << parts.len()) - 1 {
+        for subset in sweep(8, 1..(1_usize << parts.len()) - 1) {
             let chosen = parts
                 .iter()
                 .enumerate()
@@ -151,20 +152,6 @@ fn check_subsets(folder: &Path) {
         wrong.len(),
         wrong.join("\n")
     );
-}
-
-#[test]
-fn no_subset_contradicts_all_files() {
-    check_subsets(Path::new(RECORDINGS));
-}
-
-#[test]
-#[ignore = "corpus: needs CIB_RECORDINGS"]
-fn no_subset_of_further_recordings_contradicts() {
-    match std::env::var_os("CIB_RECORDINGS") {
-        Some(folder) => check_subsets(Path::new(&folder)),
-        None => cib_tests::skip::announce("subsets of further recordings", "CIB_RECORDINGS"),
-    }
 }
 
 /// Returns the text of the history of a crashed DC from these files, since shortly before the crash.

@@ -14,7 +14,7 @@ use cib_tests::sample_size::sample_or_full;
 use cib_tests::tools::Tool;
 use cib_tests::{corpus, skip};
 
-use super::{mutations, path_from};
+use super::{mutations, recorded_changes};
 use crate::random::Random;
 
 const FORMATS: [PlanFormat; 3] = [PlanFormat::Patch, PlanFormat::Pcs, PlanFormat::Crm];
@@ -93,22 +93,13 @@ fn check(changes: impl Iterator<Item = [String; 3]>) {
 }
 
 #[test]
-#[ignore = "crm-pcs: needs crm, pcs and the recorded changes"]
+#[ignore = "crm-pcs: needs crm and pcs"]
 fn plans_make_recorded_changes() {
     const WHAT: &str = "plans for recorded changes";
-    let Some(folder) = path_from("CIB_CHANGES", WHAT) else {
-        return;
-    };
     if !skip::require(WHAT, &[Tool::Cibadmin, Tool::Crm, Tool::Pcs]) {
         return;
     }
-    let mut folders: Vec<_> = fs::read_dir(folder)
-        .unwrap()
-        .map(|it| it.unwrap().path())
-        .filter(|it| it.is_dir())
-        .collect();
-    folders.sort();
-    check(folders.iter().map(|folder| {
+    check(recorded_changes().iter().map(|folder| {
         let [old, new] =
             ["old.xml", "new.xml"].map(|name| fs::read_to_string(folder.join(name)).unwrap());
         [folder.file_name().unwrap().display().to_string(), old, new]
