@@ -23,6 +23,23 @@ inputs:
 runs:
   using: composite
   steps:
+    # This comes first: a nested action would change `action_repository` and `action_ref`.
+    - name: Download cib-lint, if this version has a release
+      shell: bash
+      env:
+        RELEASE: ${{ github.server_url }}/${{ github.action_repository }}/releases/download/${{ github.action_ref }}
+      run: | # zizmor: ignore[github-env] the path does not depend on an input
+        if command -v cib-lint || [[ $RUNNER_OS != Linux ]]; then exit 0; fi
+        file=cib-lint-$(uname -m)
+        folder=$(mktemp -d -p "$RUNNER_TEMP")
+        cd -- "$folder"
+        if ! curl --fail --fail-early --silent --show-error --location --retry 3 --remote-name-all "$RELEASE/SHA256SUMS" "$RELEASE/$file"; then
+          echo "Found no $file for this version; building it instead."
+          exit 0
+        fi
+        sha256sum --check --ignore-missing SHA256SUMS
+        install -m 755 "$file" cib-lint
+        echo "$folder" >>"$GITHUB_PATH"
     # The hash excludes the target folder, which a failed build may have left behind.
     - name: Identify the version of cib-lint
       id: version
@@ -32,7 +49,7 @@ runs:
         sources=$(find . -path ./target -prune -o -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum)
         echo "hash=${sources%% *}" >>"$GITHUB_OUTPUT"
     # actions/cache would save the build only if the job succeeds, that is, if there are no findings.
-    - uses: actions/cache/restore@v5
+    - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       id: cache
       with:
         path: ~/.local/cib-lint
@@ -40,7 +57,7 @@ runs:
     - name: Build cib-lint, unless it is there
       id: build
       shell: bash
-      run: |
+      run: | # zizmor: ignore[github-env] the path does not depend on an input
         if ! command -v cib-lint; then
           folder=$HOME/.local/cib-lint
           if [[ ! -x $folder/bin/cib-lint ]]; then
@@ -49,7 +66,7 @@ runs:
           fi
           echo "$folder/bin" >>"$GITHUB_PATH"
         fi
-    - uses: actions/cache/save@v5
+    - uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       if: ${{ steps.build.outputs.built == 'true' }}
       with:
         path: ~/.local/cib-lint

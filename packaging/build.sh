@@ -29,7 +29,8 @@ install_tools() {
     local tool
     for tool in cargo-deb@3.8.0 cargo-generate-rpm@0.21.1; do
         if [[ ! -x $tools/bin/${tool%@*} ]]; then
-            cargo install --quiet --locked --root "$tools" --target-dir "$tools/target" "$tool"
+            # They run for seconds, so optimizing them would only cost time.
+            cargo install --quiet --debug --locked --root "$tools" --target-dir "$tools/target" "$tool"
         fi
     done
     rm -rf "$tools/target"

@@ -11,6 +11,7 @@ use crate::sandbox::{RunResult, Sandbox};
 const README: &str = include_str!("../../../README.md");
 const PAGE: &str = include_str!("../../../docs/cib-lint/ci.md");
 const ACTION: &str = include_str!("../../../action.yml");
+const RELEASE: &str = include_str!("../../../.github/workflows/release.yml");
 const COMPONENT: &str = include_str!("../../../templates/cib-lint.yml");
 const FAULTY: &str = include_str!("../../../docs/examples/cib.xml");
 const CLEAN: &str = "<resources/>\n";
@@ -187,7 +188,7 @@ fn github_action_annotates_and_fails() {
                 )
             })
             .collect();
-        let [(true, _), (true, _), (succeeds, log)] = ran.as_slice() else {
+        let [(true, _), (true, _), (true, _), (succeeds, log)] = ran.as_slice() else {
             panic!("{ran:?}");
         };
         let annotations = if is_fine { 1 } else { 4 };
@@ -284,4 +285,45 @@ fn github_action_saves_build_before_checking() {
     let position = |text| ACTION.find(text).unwrap();
     assert!(position("cargo install") < position("actions/cache/save@"));
     assert!(position("actions/cache/save@") < position("--format github"));
+}
+
+#[test]
+fn github_action_downloads_only_verified_binary() {
+    const MOCK_CURL: &str = r#"curl() { cp -- "${@: -2}" .; }"#;
+    let action = Yaml::load_from_str(ACTION).unwrap().remove(0);
+    let download = action["runs"]["steps"][0]["run"].as_str().unwrap();
+    let workflow = Yaml::load_from_str(RELEASE).unwrap().remove(0);
+    let collect = workflow["jobs"]["publish"]["steps"][1]["run"]
+        .as_str()
+        .unwrap();
+
+    for (change, succeeds, is_installed) in [
+        ("", true, true),
+        ("rm -r release", true, false),
+        ("echo damage | tee -a release/cib-lint-*", false, false),
+    ] {
+        let runner = Runner::new(CLEAN);
+        for processor in ["x86_64", "aarch64"] {
+            for file in [
+                "cib-lint",
+                "cib-gen",
+                "cib-lint.html",
+                "cib.deb",
+                "cib.rpm",
+                "cib.whl",
+            ] {
+                runner
+                    .0
+                    .write(&format!("{processor}/{file}"), format!("echo {file}"));
+            }
+        }
+        assert!(runner.run(&["-e"], collect).0);
+
+        let variables =
+            "RELEASE=$PWD/release RUNNER_OS=Linux RUNNER_TEMP=$PWD GITHUB_PATH=$PWD/path";
+        let script = [change, MOCK_CURL, variables, download].join("\n");
+        assert_eq!(runner.run(&["-eo", "pipefail"], &script).0, succeeds);
+        let (_, printed) = runner.run(&["-e"], "PATH=$(cat path) cib-lint");
+        assert_eq!(printed == "cib-lint\n", is_installed, "{change}");
+    }
 }
