@@ -32,15 +32,23 @@ pub fn one_in<T>(
     items.into_iter().skip(turn % n).step_by(n)
 }
 
-/// Returns all items if [`SWEEPS`] or [`FULL`] is set. Otherwise returns one of each `n`, from a start that the [`seed`] selects.
-pub fn sweep<T>(n: usize, items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
-    let turn = usize::try_from(seed()).unwrap_or_default();
-    one_in(if sweeps_all() { 1 } else { n }, turn, items)
+/// Returns all items if [`SWEEPS`] or [`FULL`] is set. Otherwise returns every seventh, and at least one, from a start that
+/// the [`seed`] selects.
+pub fn sweep<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    let items: Vec<_> = items.into_iter().collect();
+    let step = items.len().clamp(1, sweep_step().into());
+    one_in(step, usize::try_from(seed()).unwrap_or_default(), items)
 }
 
-/// Returns whether [`sweep`] returns all items.
-pub fn sweeps_all() -> bool {
-    is_full() || env::var_os(SWEEPS).is_some_and(|value| value == "1")
+/// Like [`sweep`], for the number of cases of a property test.
+pub fn sweep_size(all: u32) -> u32 {
+    all.div_ceil(sweep_step().into())
+}
+
+fn sweep_step() -> u8 {
+    let is_complete = is_full() || env::var_os(SWEEPS).is_some_and(|value| value == "1");
+    // A prime, so that a sample of combinations has each value of the inner list.
+    if is_complete { 1 } else { 7 }
 }
 
 /// Returns the seed for random documents, which defaults to 1.

@@ -6,6 +6,7 @@ use cib_gen::{ClusterContext, Encryption, Spec, generate};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
 use cib_tests::run::RunOutput;
+use cib_tests::sample_size::sweep_size;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
@@ -184,7 +185,7 @@ fn warns_about_option_that_defeats_device() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(128))]
+    #![proptest_config(ProptestConfig::with_cases(sweep_size(128)))]
 
     #[test]
     fn device_findings_are_fatal_or_reported(base in random_base()) {

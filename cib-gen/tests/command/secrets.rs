@@ -5,6 +5,7 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
+use cib_tests::sample_size::sweep_size;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
@@ -96,7 +97,7 @@ fn base() -> impl Strategy<Value = String> {
 /// Runs `look` on generated texts, with a fixed seed.
 fn check(texts: impl Strategy<Value = String>, look: impl Fn(&str)) {
     let config = ProptestConfig {
-        cases: 40,
+        cases: sweep_size(40),
         failure_persistence: None,
         max_shrink_iters: 20,
         ..ProptestConfig::default()

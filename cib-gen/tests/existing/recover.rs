@@ -12,7 +12,7 @@ use cib_gen::{
     recover,
 };
 use cib_model::SourceFile;
-use cib_tests::sample_size::sample_or_full;
+use cib_tests::sample_size::{sample_or_full, sweep_size};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -437,7 +437,7 @@ fn any_spec() -> impl Strategy<Value = Spec> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sample_or_full(150, 2_000)))]
+    #![proptest_config(ProptestConfig::with_cases(sweep_size(sample_or_full(150, 2_000))))]
 
     #[test]
     fn random_specs_round_trip_through_toml(spec in any_spec()) {

@@ -11,7 +11,7 @@ use std::fmt::Write as _;
 use cib_gen::{Agent, Encryption, Spec};
 use cib_model::text::apply_edits;
 use cib_model::{Cluster, SourceFile, parse};
-use cib_tests::sample_size::sample_or_full;
+use cib_tests::sample_size::{sample_or_full, sweep_size};
 use proptest::collection::vec;
 use proptest::prelude::*;
 
@@ -222,7 +222,7 @@ fn fencing_of_guests(spec: &Spec, document: &str) -> Vec<String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sample_or_full(40, 1000)))]
+    #![proptest_config(ProptestConfig::with_cases(sweep_size(sample_or_full(40, 1000))))]
 
     #[test]
     fn result_equals_first_generation(members in 2..=NODES.len(), steps in vec((vec(change(), 1..4), any::<bool>()), 2..10)) {

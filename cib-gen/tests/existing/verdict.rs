@@ -11,7 +11,7 @@ use cib_gen::{ClusterContext, Encryption, Spec, generate};
 use cib_lint::fencing::{self, FencingReport};
 use cib_lint::{Config, Linter, ReportedFinding, Severity};
 use cib_model::SourceFile;
-use cib_tests::sample_size::sample_or_full;
+use cib_tests::sample_size::{sample_or_full, sweep_size};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -163,7 +163,7 @@ fn messages(errors: &[ReportedFinding]) -> Vec<&str> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { max_global_rejects: u32::MAX, ..ProptestConfig::with_cases(sample_or_full(250, 20_000)) })]
+    #![proptest_config(ProptestConfig { max_global_rejects: u32::MAX, ..ProptestConfig::with_cases(sweep_size(sample_or_full(250, 20_000))) })]
 
     #[test]
     fn lint_has_error_exactly_if_node_is_unfenceable((xml, _) in cluster(SOUND.to_vec())) {

@@ -9,6 +9,7 @@ use cib_model::cib::Attr;
 use cib_model::cluster::FenceDevice;
 use cib_model::text::{Edit, apply_edits};
 use cib_model::{Cib, Cluster, SourceFile, parse};
+use cib_tests::sample_size::sweep_size;
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
@@ -181,7 +182,7 @@ fn ids_of(cib: &str) -> Vec<String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(256))]
+    #![proptest_config(ProptestConfig::with_cases(sweep_size(256)))]
 
     #[test]
     fn merge_preserves_all_other_bytes(spec in spec(), base in base()) {

@@ -2,6 +2,7 @@
 //!
 //! The seed is fixed. Set `PROPTEST_RNG_SEED` and `PROPTEST_CASES` to try other inputs.
 
+use cib_tests::sample_size::sweep_size;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{Config, RngSeed};
@@ -87,7 +88,7 @@ fn config() -> Config {
         cases: if is_set("PROPTEST_CASES") {
             config.cases
         } else {
-            96
+            sweep_size(96)
         },
         rng_seed: if is_set("PROPTEST_RNG_SEED") {
             config.rng_seed

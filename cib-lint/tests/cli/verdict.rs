@@ -17,7 +17,7 @@ use cib_lint::{Config, Fenceability, Gate, Linter, Outcome, Project, SourceFile}
 use cib_model::Version;
 use cib_rules::internal::traits;
 use cib_tests::differences::{Differences, Known};
-use cib_tests::sample_size::one_in;
+use cib_tests::sample_size::{one_in, sweep};
 use cib_tests::{cases, corpus};
 use serde_json::{Value, json};
 
@@ -332,7 +332,7 @@ fn commands_agree_on_examples() {
     let examples = rules.flat_map(|rule| cases::all(rule).map(move |example| (rule, example)));
 
     let mut comparison = Comparison::default();
-    for (rule, example) in one_in(10, 0, examples) {
+    for (rule, example) in sweep(one_in(10, 0, examples)) {
         comparison.add(
             format!("{}: {}", rule.id, example.title),
             &cases::completed(example),

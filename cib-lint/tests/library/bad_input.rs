@@ -11,7 +11,7 @@ use cib_lint::{Config, Linter, Report, Safety};
 use cib_model::SourceFile;
 use cib_tests::corpus;
 use cib_tests::extreme::Extreme;
-use cib_tests::sample_size::sample_or_full;
+use cib_tests::sample_size::{sample_or_full, sweep, sweep_size};
 use proptest::prelude::*;
 
 const MARKER: &str = "hunter2";
@@ -61,7 +61,7 @@ fn lint_and_render(text: &str) -> String {
 
 #[test]
 fn extreme_documents_give_short_reports() {
-    for extreme in Extreme::ALL {
+    for extreme in sweep(Extreme::ALL) {
         let report = lint_and_render(&extreme.document(extreme.large_size()));
         assert!(report.len() < 1_000_000, "{extreme:?}: {}", report.len());
     }
@@ -89,7 +89,7 @@ fn edit_unmarks_secret(at: usize) -> bool {
 
 #[test]
 fn deleted_byte_never_leaks_secret() {
-    for (at, c) in WITH_SECRETS.char_indices() {
+    for (at, c) in sweep(WITH_SECRETS.char_indices()) {
         let text = [&WITH_SECRETS[..at], &WITH_SECRETS[at + c.len_utf8()..]].concat();
         let report = lint_and_render(&text);
         let shows = report.contains("unter");
@@ -103,7 +103,7 @@ fn deleted_byte_never_leaks_secret() {
 #[test]
 fn inserted_byte_never_leaks_secret() {
     let strays = ["<", "\"", "&", "\u{1}", "]]>"];
-    for (number, (at, _)) in WITH_SECRETS.char_indices().enumerate() {
+    for (number, (at, _)) in sweep(WITH_SECRETS.char_indices().enumerate()) {
         // Normally one stray character per position, in rotation. The exhaustive run tries all of them everywhere.
         let usual = [strays[number % strays.len()]];
         for stray in sample_or_full(&usual[..], &strays) {
@@ -180,7 +180,7 @@ const URIS_WITH_PASSWORDS: &[&str] = &[
 
 #[test]
 fn mistyped_uri_never_leaks_password() {
-    for uri in URIS_WITH_PASSWORDS {
+    for uri in sweep(URIS_WITH_PASSWORDS) {
         for quote in ['"', '\''] {
             let device = |node: &str| {
                 format!(
@@ -225,7 +225,7 @@ fn truncated_real_cibs_never_panic() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 500, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: sweep_size(500), ..ProptestConfig::default() })]
 
     #[test]
     fn random_bytes_never_panic(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {

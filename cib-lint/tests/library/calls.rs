@@ -4,6 +4,7 @@ use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
 use cib_model::input::Translation;
 use cib_rules::Severity;
+use cib_tests::sample_size::sweep_size;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
@@ -351,7 +352,7 @@ fn disabling_text() -> impl Strategy<Value = String> {
 #[test]
 fn disabled_fencing_is_always_found_or_reported() {
     let config = ProptestConfig {
-        cases: 1000,
+        cases: sweep_size(1000),
         failure_persistence: None,
         ..ProptestConfig::default()
     };

@@ -1,7 +1,7 @@
 //! Compares the lint with bash: if a script can succeed and leave fencing disabled, the lint reports that.
 
 use cib_tests::run::Invocation;
-use cib_tests::sample_size::sample_or_full;
+use cib_tests::sample_size::{sample_or_full, sweep_size};
 use proptest::prelude::*;
 use proptest::sample::select;
 
@@ -41,7 +41,7 @@ fn commands(own: [&'static str; 2]) -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sample_or_full(100, 3000)))]
+    #![proptest_config(ProptestConfig::with_cases(sweep_size(sample_or_full(100, 3000))))]
 
     #[test]
     fn reports_what_a_run_of_bash_can_leave(

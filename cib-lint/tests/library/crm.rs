@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cib_lint::{Config, Linter, Report};
 use cib_model::SourceFile;
-use cib_tests::sample_size::one_in;
+use cib_tests::sample_size::{one_in, sweep};
 
 /// Output of `crm configure show`, with a problem in each command.
 const CRM_OUTPUT: &str = "node 1: node1 \\
@@ -278,7 +278,7 @@ fn survives_damage_at_any_offset() {
         "", "\"", "'", "\\", "(", "]", "<", "{{", "é", "\0", "=", ":", "\n", "#", "$id-ref=", "@",
     ];
     let whole = include_str!("../../../tests/fixtures/shown/crm-5.1.0-rc2-cib.txt");
-    for at in (0..whole.len()).step_by(601) {
+    for at in sweep((0..whole.len()).step_by(601)) {
         for sign in one_in(4, at, STRAY_TOKENS) {
             let (before, behind) = whole.split_at(at);
             let text = if sign.is_empty() {

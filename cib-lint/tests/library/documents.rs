@@ -9,6 +9,7 @@ use cib_model::SourceFile;
 use cib_model::input::Translation;
 use cib_model::secrets::masked_text;
 use cib_rules::Severity;
+use cib_tests::sample_size::sweep_size;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
@@ -169,7 +170,7 @@ fn damaged_documents_keep_spans_in_bounds() {
     let edits = prop::collection::vec((any::<Index>(), 0..12_usize, select(&TOKENS[..])), 1..6);
     let inputs = (any::<Index>(), any::<Index>(), any::<bool>(), edits);
     let config = ProptestConfig {
-        cases: 400,
+        cases: sweep_size(400),
         failure_persistence: None,
         ..ProptestConfig::default()
     };

@@ -9,7 +9,7 @@ use cib_lint::{Config, FixRejection, Fixed, Linter, Safety, render};
 use cib_model::cib::{Edits, NvPair};
 use cib_model::{SourceFile, Span, parse};
 use cib_rules::{Area, Category, Context, Finding, Fix, Rule, Severity, Subject};
-use cib_tests::sample_size::sample_or_full;
+use cib_tests::sample_size::{sample_or_full, sweep_size};
 use proptest::prelude::*;
 
 /// A rule whose safe fix changes the value `odd` to `even`.
@@ -466,7 +466,7 @@ fn keeps_text_after_removed_element() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: sample_or_full(150, 2_000), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: sweep_size(sample_or_full(150, 2_000)), ..ProptestConfig::default() })]
 
     #[test]
     fn fixes_change_only_their_own_elements(

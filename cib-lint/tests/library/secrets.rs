@@ -20,7 +20,7 @@ use cib_lint::{Config, Linter};
 use cib_model::text::Language;
 use cib_model::{SourceFile, Version, facts};
 use cib_tests::optimized::optimized;
-use cib_tests::sample_size::one_in;
+use cib_tests::sample_size::{one_in, sweep};
 use marked::{SECRET, assert_hidden, names};
 use tempfile::TempDir;
 
@@ -205,7 +205,7 @@ fn redacts_every_secret_name_in_every_nvset() {
 
 #[test]
 fn redacts_unusual_values() {
-    for (title, value) in [
+    for (title, value) in sweep([
         ("escapes", format!("&#65;&amp;{SECRET}&lt;")),
         ("quotation marks", format!("&quot;{SECRET}&quot;")),
         ("quotes", format!("'{SECRET}'")),
@@ -217,7 +217,7 @@ fn redacts_unusual_values() {
         ("a list", format!("node1:{SECRET};node2:{SECRET}")),
         ("an assignment", format!("passwd={SECRET}")),
         ("a number", format!("12{SECRET}")),
-    ] {
+    ]) {
         assert_no_leak_in_any_nvset(title, &|id, name| {
             format!("<nvpair id=\"{id}\" name=\"{name}\" value=\"{value}\"/>")
         });
@@ -226,32 +226,43 @@ fn redacts_unusual_values() {
 
 #[test]
 fn redacts_invalid_pairs() {
-    assert_no_leak_in_any_nvset("no id", &|_, name| {
-        format!("<nvpair name=\"{name}\" value=\"{SECRET}\"/>")
-    });
-    assert_no_leak_in_any_nvset("a wrong element", &|id, name| {
-        format!("<nvpiar id=\"{id}\" name=\"{name}\" value=\"{SECRET}\"/>")
-    });
-    assert_no_leak_in_any_nvset("a wrong attribute", &|id, name| {
-        format!("<nvpair id=\"{id}\" name=\"{name}\" vlaue=\"{SECRET}\"/>")
-    });
-    assert_no_leak_in_any_nvset("a wrong name of the name", &|id, name| {
-        format!("<nvpair id=\"{id}\" nmae=\"{name}\" value=\"{SECRET}\"/>")
-    });
-    assert_no_leak_in_any_nvset("an attribute too many", &|id, name| {
-        format!("<nvpair id=\"{id}\" name=\"{name}\" value=\"{SECRET}\" {name}=\"{SECRET}\"/>")
-    });
-    assert_no_leak_in_any_nvset("the value as text", &|id, name| {
-        format!("<nvpair id=\"{id}\" name=\"{name}\">{SECRET}</nvpair>")
-    });
-    assert_no_leak_in_any_nvset("an element of that name", &|id, name| {
-        format!("<{name} id=\"{id}\" value=\"{SECRET}\"/>")
-    });
-    assert_no_leak_in_any_nvset("the id has it", &|id, name| {
-        format!(
-            "<nvpair id=\"{id}\" name=\"{name}\" value=\"{SECRET}\" extra=\"1\"/><!-- {name}={SECRET} -->"
-        )
-    });
+    for (title, pair) in sweep([
+        ("no id", r#"<nvpair name="NAME" value="SECRET"/>"#),
+        (
+            "a wrong element",
+            r#"<nvpiar id="ID" name="NAME" value="SECRET"/>"#,
+        ),
+        (
+            "a wrong attribute",
+            r#"<nvpair id="ID" name="NAME" vlaue="SECRET"/>"#,
+        ),
+        (
+            "a wrong name of the name",
+            r#"<nvpair id="ID" nmae="NAME" value="SECRET"/>"#,
+        ),
+        (
+            "an attribute too many",
+            r#"<nvpair id="ID" name="NAME" value="SECRET" NAME="SECRET"/>"#,
+        ),
+        (
+            "the value as text",
+            r#"<nvpair id="ID" name="NAME">SECRET</nvpair>"#,
+        ),
+        (
+            "an element of that name",
+            r#"<NAME id="ID" value="SECRET"/>"#,
+        ),
+        (
+            "the id has it",
+            r#"<nvpair id="ID" name="NAME" value="SECRET" extra="1"/><!-- NAME=SECRET -->"#,
+        ),
+    ]) {
+        assert_no_leak_in_any_nvset(title, &|id, name| {
+            pair.replace("SECRET", SECRET)
+                .replace("ID", id)
+                .replace("NAME", name)
+        });
+    }
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
+use cib_tests::sample_size::sweep_size;
 use proptest::sample::select;
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
 
@@ -185,7 +186,7 @@ fn mistake_is_reported_in_every_place() {
 fn correction_that_need_not_run_hides_nothing() {
     for (name, certain, uncertain) in formats() {
         let config = proptest::test_runner::Config {
-            cases: 400,
+            cases: sweep_size(400),
             failure_persistence: None,
             ..Default::default()
         };

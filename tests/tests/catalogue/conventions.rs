@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
+use std::sync::LazyLock;
 
 use cib_model::SourceFile;
 use cib_rules::{ALL, Example, Rule, find};
@@ -111,17 +112,16 @@ fn texts_have_no_split_names_or_stray_backslashes() {
                 rule.id
             );
         }
-        for example in cases::all(rule) {
-            for text in finding_texts(rule, example) {
-                let is_quoted = |part: &str| example.texts().any(|(_, own)| own.contains(part));
-                let is_plain = |part: &str| !part.contains('\\') || is_quoted(part);
-                assert!(
-                    !has_broken_name(&text) && text.split('`').all(is_plain),
-                    "{}: {text}",
-                    rule.id
-                );
-            }
-        }
+    }
+
+    for (rule, example, text) in &*FINDING_TEXTS {
+        let is_quoted = |part: &str| example.texts().any(|(_, own)| own.contains(part));
+        let is_plain = |part: &str| !part.contains('\\') || is_quoted(part);
+        assert!(
+            !has_broken_name(text) && text.split('`').all(is_plain),
+            "{}: {text}",
+            rule.id
+        );
     }
 }
 
@@ -155,34 +155,43 @@ const CONFUSING_PHRASES: [&str; 16] = [
 
 #[test]
 fn texts_avoid_confusing_phrases() {
-    for rule in ALL {
-        let examples = cases::all(rule).flat_map(|example| finding_texts(rule, example));
-        let own = [rule.summary, rule.why, rule.remedy].map(str::to_owned);
-        for text in own.into_iter().chain(examples) {
-            let words = format!(" {} ", text.to_lowercase());
-            let found = CONFUSING_PHRASES
-                .iter()
-                .find(|phrase| words.contains(*phrase));
-            assert!(
-                found.is_none(),
-                "{}: readers stumble over {found:?}; write it in plainer words: {text}",
-                rule.id
-            );
-        }
+    let of_rules = ALL
+        .iter()
+        .flat_map(|rule| [rule.summary, rule.why, rule.remedy].map(|text| (rule.id, text)));
+    let of_findings = FINDING_TEXTS
+        .iter()
+        .map(|(rule, _, text)| (rule.id, text.as_str()));
+    for (id, text) in of_rules.chain(of_findings) {
+        let words = format!(" {} ", text.to_lowercase());
+        let found = CONFUSING_PHRASES
+            .iter()
+            .find(|phrase| words.contains(*phrase));
+        assert!(
+            found.is_none(),
+            "{id}: readers stumble over {found:?}; write it in plainer words: {text}"
+        );
     }
 }
 
 #[test]
 fn findings_have_no_unfilled_placeholders() {
-    for rule in ALL {
-        for example in cases::all(rule) {
-            for text in finding_texts(rule, example) {
-                let is_of_user = example.texts().any(|(_, own)| own.contains('{'));
-                assert!(is_of_user || !text.contains('{'), "{}: {text}", rule.id);
-            }
-        }
+    for (rule, example, text) in &*FINDING_TEXTS {
+        let is_of_user = example.texts().any(|(_, own)| own.contains('{'));
+        assert!(is_of_user || !text.contains('{'), "{}: {text}", rule.id);
     }
 }
+
+/// The texts of the findings for all examples, which are linted once for several tests.
+static FINDING_TEXTS: LazyLock<Vec<(&Rule, &Example, String)>> = LazyLock::new(|| {
+    let mut all = Vec::new();
+    for rule in ALL {
+        for example in cases::all(rule) {
+            let texts = finding_texts(rule, example).into_iter();
+            all.extend(texts.map(|text| (*rule, example, text)));
+        }
+    }
+    all
+});
 
 /// Returns every message, help text, fix title and label that a rule produces for an example.
 fn finding_texts(rule: &'static Rule, example: &Example) -> Vec<String> {

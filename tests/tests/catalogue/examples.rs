@@ -12,7 +12,7 @@ use cib_lint::{Config, Linter, Report, ReportedFix, RuleSelector, Safety};
 use cib_model::{SourceFile, Span, facts, parse};
 use cib_rules::{ALL, Area, Example, Rule, Severity};
 use cib_tests::cases::{self, unmark, whole_document};
-use cib_tests::sample_size::one_in;
+use cib_tests::sample_size::{one_in, sweep};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
@@ -257,7 +257,7 @@ fn counts_by_rule(report: &Report) -> BTreeMap<&'static str, usize> {
 #[test]
 fn fixes_resolve_their_finding_and_add_none() {
     let mut count = 0;
-    for rule in ALL {
+    for rule in sweep(ALL) {
         for (turn, example) in cases::bad(rule).iter().enumerate() {
             let title = format!("{}: {}", rule.id, example.title);
             for ExampleSources { sources, .. } in

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use super::shown::count_findings;
-use cib_tests::sample_size::one_in;
+use cib_tests::sample_size::{one_in, sweep};
 
 /// Comprehensive fixtures from old and new releases.
 const TEXTS: [&str; 6] = [
@@ -112,7 +112,7 @@ fn pasted_variants(text: &str) -> Vec<(&'static str, String)> {
 #[test]
 fn pasted_text_has_the_same_findings() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/shown");
-    for (turn, name) in TEXTS.into_iter().enumerate() {
+    for (turn, name) in sweep(TEXTS.into_iter().enumerate()) {
         let text = fs::read_to_string(folder.join(name)).unwrap();
         let expected = count_findings(name, &text);
         assert!(expected.len() > 8, "{name}: {expected:?}");

@@ -4,6 +4,7 @@ use cib_gen::{Agent, Input, Problem};
 use cib_model::facts;
 use cib_model::libvirt::LibvirtUri;
 use cib_model::secrets::password_in_uri;
+use cib_tests::sample_size::sweep;
 
 use crate::advice::code_spans;
 use crate::advice::errors::{Attempt, run_with_uri, uris};
@@ -13,7 +14,7 @@ const MAX_CORRECTIONS: usize = 6;
 
 #[test]
 fn following_uri_help_leads_to_valid_uri() {
-    for (first, agent) in uris() {
+    for (first, agent) in sweep(uris()) {
         let mut uri = first.clone();
         let mut way = Vec::new();
         while let Some(help) = uri_help(&uri, agent) {

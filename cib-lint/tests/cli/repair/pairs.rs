@@ -1,6 +1,6 @@
 //! If each of two mistakes is repaired alone, both are repaired together.
 
-use cib_tests::sample_size::one_in;
+use cib_tests::sample_size::{one_in, sweep};
 
 use super::cluster::{COROSYNC, xml};
 use crate::sandbox::Sandbox;
@@ -77,7 +77,7 @@ fn repairs_pairs_of_mistakes() {
         .flat_map(|second| (0..second).map(move |first| [MISTAKES[first], MISTAKES[second]]));
 
     let mut left = Vec::new();
-    for pair in one_in(6, 0, pairs) {
+    for pair in sweep(one_in(6, 0, pairs)) {
         left.extend(
             problems(&pair, &FIX)
                 .into_iter()

@@ -126,7 +126,7 @@ fn no_subset_contradicts_all_files() {
         let parts = parts(&recording);
         let truth = incidents(&parts.concat());
         assert!(!truth.is_empty(), "{}", recording.display());
-        for subset in sweep(8, 1..(1_usize << parts.len()) - 1) {
+        for subset in sweep(1..(1_usize << parts.len()) - 1) {
             let chosen = parts
                 .iter()
                 .enumerate()

@@ -2,7 +2,7 @@
 
 use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
-use cib_tests::sample_size::sample_or_full;
+use cib_tests::sample_size::{sample_or_full, sweep_size};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
@@ -202,7 +202,7 @@ fn script() -> impl Strategy<Value = String> {
 /// Asserts that no output shows the secret. The random inputs are the same in every run.
 fn assert_never_leaks(cases: u32, texts: impl Strategy<Value = [String; 2]>, with_diff: bool) {
     let config = ProptestConfig {
-        cases,
+        cases: sweep_size(cases),
         failure_persistence: None,
         max_shrink_iters: 20,
         ..ProptestConfig::default()
