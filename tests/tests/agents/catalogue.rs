@@ -234,7 +234,9 @@ fn table_row(package: &Table) -> String {
     } else {
         &versions
     };
-    let agents = package["agent"].as_array().unwrap().len();
+    let names = strings_in(&package["agent"]).into_iter();
+    let types: Vec<_> = names.filter_map(|name| name.rsplit(':').next()).collect();
+    let agents = types.join("`, `");
     let source = package["source"].as_str().unwrap();
-    format!("| {source} | {versions} | {agents} |\n")
+    format!("| {source} | {versions} | `{agents}` |\n")
 }

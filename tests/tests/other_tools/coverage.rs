@@ -9,7 +9,7 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
 use std::{env, fs};
@@ -131,22 +131,22 @@ fn every_check_has_rules_or_a_reason() {
 }
 
 fn totals_page(tables: &[(Area, Vec<Check>)]) -> String {
-    let mut page = String::from(
+    let checks = tables.iter().flat_map(|(_, checks)| checks);
+    let covered = checks.filter(|check| !check.rules.is_empty()).count();
+    format!(
         "# Checks of other tools\n\n\
-         This page counts the checks of `crm_verify`, of Pacemaker's daemons (in their log), crmsh, pcs and hawk, the SAP checks of\n\
-         Trento and Azure, and the Ansible role `ha_cluster`. A check is covered if a rule of `cib-lint` finds the same\n\
-         problem. Some of these tools check only a change or a running cluster; `cib-lint` needs only the files. The repository has\n\
-         [every check with its rules](../../tests/tests/other_tools/coverage.md), or the reason why it has none.\n\n",
-    );
-    write_summary(tables, &mut page);
-    page
+         A rule of cib-lint finds the same problem as {covered} of the {CHECKS} checks in `crm_verify`, Pacemaker's daemons, crmsh, pcs, hawk,\n\
+         the SAP checks of Trento and Azure, and the Ansible role `ha_cluster`. The repository lists\n\
+         [every check with its rules](../../tests/tests/other_tools/coverage.md), or the reason why it has none.\n"
+    )
 }
 
 fn checks_page(tables: &[(Area, Vec<Check>)]) -> String {
     let mut page = String::from(
         "# Checks of other tools, by area\n\n\
-         This page is generated from the files in `coverage/`. The manual has the [totals](../../../docs/reference/coverage.md).\n",
+         This page is generated from the files in `coverage/`. The manual has the [totals](../../../docs/reference/coverage.md).\n\n",
     );
+    write_reasons(&mut page);
     for (area, checks) in tables {
         write!(
             page,
@@ -167,52 +167,11 @@ fn checks_page(tables: &[(Area, Vec<Check>)]) -> String {
     page
 }
 
-fn write_summary(tables: &[(Area, Vec<Check>)], page: &mut String) {
-    let all = || tables.iter().flat_map(|(_, checks)| checks);
-    let mut by_reason: BTreeMap<Reason, usize> = BTreeMap::new();
-    for reason in all().filter_map(|check| check.reason) {
-        *by_reason.entry(reason).or_default() += 1;
-    }
-    let named: BTreeSet<_> = all().flat_map(|check| &check.rules).collect();
-    let found = all().filter(|check| !check.rules.is_empty()).count();
-    write!(
-        page,
-        "{found} of {} checks are covered, by {} rules. The other rules find problems that none of these tools checks.\n\n\
-         | no rule | checks | the check |\n|---|--:|---|\n",
-        all().count(),
-        named.len(),
-    )
-    .unwrap();
+/// Explains the reasons why a check has no rule.
+fn write_reasons(page: &mut String) {
+    page.push_str("| no rule | the check |\n|---|---|\n");
     for reason in Reason::ALL {
-        let count = by_reason.get(&reason).copied().unwrap_or_default();
-        let _ = writeln!(
-            page,
-            "| {} | {count} | {} |",
-            reason.label(),
-            reason.meaning()
-        );
-    }
-    page.push_str("\n| area | checks | covered |");
-    for reason in Reason::ALL {
-        let _ = write!(page, " {} |", reason.label());
-    }
-    page.push_str("\n|---|--:|--:|");
-    page.push_str(&"--:|".repeat(Reason::ALL.len()));
-    page.push('\n');
-    for (area, checks) in tables {
-        let covered = checks
-            .iter()
-            .filter(|check| !check.rules.is_empty())
-            .count();
-        let _ = write!(page, "| {area} | {} | {covered} |", checks.len());
-        for reason in Reason::ALL {
-            let count = checks
-                .iter()
-                .filter(|check| check.reason == Some(reason))
-                .count();
-            let _ = write!(page, " {count} |");
-        }
-        page.push('\n');
+        let _ = writeln!(page, "| {} | {} |", reason.label(), reason.meaning());
     }
 }
 

@@ -1,6 +1,6 @@
 //! Runs other tools on the bad examples of the fencing and quorum rules, and generates `docs/reference/other-tools.md`.
 //!
-//! `mistakes.md` records the result for each example, and the page summarizes it by rule. `UPDATE=1` rewrites both.
+//! `mistakes.md` records the result for each example, and the page has the totals. `UPDATE=1` rewrites both.
 //! `crm_verify` checks every example in each run. `crmsh` and `pcs` take a second each, so they check a sample and any
 //! new examples, or all with `CIB_FULL=1`.
 
@@ -357,58 +357,34 @@ fn render_results(rows: &[Row]) -> String {
     table
 }
 
-/// Returns for each rule whether each tool reports its examples: `yes`, `some` or `no`.
-fn verdicts(results: &str) -> BTreeMap<String, [&'static str; 3]> {
-    let mut by_rule: BTreeMap<String, Vec<[bool; 3]>> = BTreeMap::new();
+/// Returns for each rule whether each tool misses all its examples.
+fn misses(results: &str) -> BTreeMap<String, [bool; 3]> {
+    let mut by_rule = BTreeMap::new();
     for (key, cells) in parse_result_cells(results.strip_prefix(RESULTS_HEADER).unwrap()) {
-        let is_silent = cells.map(|cell| {
-            cell == "accepts" || (cell.starts_with("accepts") && cell.ends_with(" 0 about it"))
-        });
         let rule = key.split(' ').nth(1).unwrap().to_owned();
-        by_rule.entry(rule).or_default().push(is_silent);
+        let tools = by_rule.entry(rule).or_insert([true; 3]);
+        for (is_missed, cell) in tools.iter_mut().zip(cells) {
+            *is_missed &=
+                cell == "accepts" || (cell.starts_with("accepts") && cell.ends_with(" 0 about it"));
+        }
     }
-    let verdict = |examples: &[[bool; 3]], tool: usize| match examples
-        .iter()
-        .filter(|is_silent| is_silent[tool])
-        .count()
-    {
-        0 => "yes",
-        silent if silent == examples.len() => "no",
-        _ => "some",
-    };
-    let rules = by_rule.into_iter();
-    rules
-        .map(|(rule, examples)| (rule, [0, 1, 2].map(|tool| verdict(&examples, tool))))
-        .collect()
+    by_rule
 }
 
 fn render_page(results: &str) -> String {
-    let verdicts = verdicts(results);
+    let misses = misses(results);
     let [verify, crmsh, pcs] = RELEASES.map(|(_, release)| release);
-    let missed = |tool: usize| verdicts.values().filter(|it| it[tool] == "no").count();
-    let mut page = format!(
+    let missed = |tool: usize| misses.values().filter(|it| it[tool]).count();
+    format!(
         "# Comparison with crm_verify, crmsh and pcs\n\n\
-         This page compares the fencing and quorum rules that need only the CIB with these tools of Debian 12:\n\
-         `crm_verify -V` ({verify}), `crm configure verify` ({crmsh}) and `pcs cluster verify` ({pcs}). The inputs are\n\
-         cib-lint's own examples of each rule. A tool reports an example if it rejects it for any reason, or prints a message\n\
-         about the wrong value or its element. [Checks of other tools](coverage.md) compares in the opposite direction.\n\n\
-         Of {} rules, crm_verify reports no example of {}, crmsh of {} and pcs of {}. The table has the rules whose examples at least\n\
-         one tool reports. The repository has the [result for each example](../../tests/tests/other_tools/mistakes.md).\n\n\
-         | rule | crm_verify | crmsh | pcs |\n| --- | --- | --- | --- |\n",
-        verdicts.len(),
+         Of the {} fencing and quorum rules that need only the CIB, `crm_verify -V` ({verify}) misses {}, `crm configure verify` ({crmsh})\n\
+         misses {}, and `pcs cluster verify` ({pcs}) misses {}. A tool misses a rule if it accepts all of cib-lint's own examples of it, without\n\
+         a message about the mistake. The repository has the [result for each example](../../tests/tests/other_tools/mistakes.md).\n",
+        misses.len(),
         missed(0),
         missed(1),
         missed(2)
-    );
-    for (rule, cells) in verdicts.iter().filter(|(_, cells)| **cells != ["no"; 3]) {
-        let cells = cells.join(" | ");
-        writeln!(page, "| [{rule}](rules/{rule}.md) | {cells} |").unwrap();
-    }
-    page.push_str("\n## Mistakes that crm_verify also rejects\n\n");
-    for (rule, reason) in ALSO_REJECTED_BY_CRM_VERIFY {
-        writeln!(page, "- `{rule}`: {reason}.").unwrap();
-    }
-    page
+    )
 }
 
 fn difference(committed: &str, text: &str) -> String {
