@@ -25,8 +25,7 @@ fn blocks<'p>(page: &'p str, language: &str) -> Vec<&'p str> {
 
 #[test]
 fn documented_examples_match_generated_devices() {
-    let (_, section) = PAGE.split_once("## The device of each agent").unwrap();
-    let (specs, devices) = (blocks(section, "toml"), blocks(section, "xml"));
+    let (specs, devices) = (blocks(PAGE, "toml"), blocks(PAGE, "xml"));
     assert_eq!((specs.len(), devices.len()), (4, 4));
     for (text, device) in specs.into_iter().zip(devices) {
         let spec = Spec::from_toml(text, Encryption::Required).unwrap();

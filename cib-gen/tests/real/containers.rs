@@ -1,4 +1,4 @@
-//! Tests the layouts of `docs/reference/cib-gen-examples.md` on real clusters of LXC containers.
+//! Tests the layouts of `containers/layouts.md` on real clusters of LXC containers.
 //!
 //! The specifications come from that page, and its sample output is compared with the tests' (`UPDATE=1` rewrites it).
 //! Tested with Pacemaker 2.1.5, cluster-glue 1.0.12 and libvirt 9.0 on Debian 12.

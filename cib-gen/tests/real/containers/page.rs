@@ -1,4 +1,4 @@
-//! Reads the specifications in `docs/reference/cib-gen-examples.md`, and checks or updates its sample output.
+//! Reads the specifications in `layouts.md`, and checks or updates its sample output.
 
 use std::fmt::Write as _;
 use std::path::PathBuf;
@@ -11,7 +11,7 @@ use cib_gen::{ClusterContext, Encryption, Plan, Spec, generate};
 static TURN: Mutex<()> = Mutex::new(());
 
 fn path() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../docs/reference/cib-gen-examples.md")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/real/containers/layouts.md")
 }
 
 /// A section of the page, identified by its heading.
