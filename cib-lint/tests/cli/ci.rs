@@ -21,16 +21,46 @@ const REPOSITORY: &str = "https://git.example.org/cib-lint.git";
 /// A mock `cargo` that records its arguments and installs the built command.
 const MOCK_CARGO: &str = "#!/bin/sh\necho \"$*\" >>asked\nln -s \"$BUILT\" bin/cib-lint\n";
 
-/// Returns the two workflows and two jobs of the page. The second workflow takes its first steps from the first.
-fn documented_jobs() -> [Yaml<'static>; 4] {
-    let (_, sections) = PAGE.split_once("## GitHub\n").unwrap();
-    let (_, steps) = sections.split_once("    steps:\n").unwrap();
-    let (build, _) = steps.split_once("      - run: cib-lint").unwrap();
-    let sections = sections.replace("      # the checkout and build, as above\n", build);
-    let blocks = sections.split("```yaml\n").skip(1).take(4);
+/// Returns the page's GitHub workflow, the job of the GitLab component, and the page's security job.
+///
+/// They run without `corosync.conf`, so that each must report that the votes were not checked.
+fn documented_jobs() -> [Yaml<'static>; 3] {
+    let page = PAGE.replace("cib.xml corosync.conf", "cib.xml");
+    let blocks = page.split("```yaml\n").skip(1).take(3);
     let texts = blocks.map(|block| block.split_once("```").unwrap().0);
     let documents = texts.map(|text| Yaml::load_from_str(text).unwrap().remove(0));
-    documents.collect::<Vec<_>>().try_into().unwrap()
+    let [github, include, security] = documents.collect::<Vec<_>>().try_into().unwrap();
+    let files = include["include"][0]["inputs"]["files"].as_str().unwrap();
+    [github, component_job(files), security]
+}
+
+/// Returns the job of the GitLab component, with the defaults of all inputs but `files`.
+fn component_job(files: &str) -> Yaml<'static> {
+    let (inputs, job) = COMPONENT.split_once("---\n").unwrap();
+    let inputs = Yaml::load_from_str(inputs).unwrap().remove(0);
+    let mut job = job.replace("$[[ inputs.files ]]", files);
+    for (name, input) in inputs["spec"]["inputs"].as_mapping().unwrap() {
+        let default = input["default"].as_str().unwrap();
+        job = job.replace(
+            &format!("$[[ inputs.{} ]]", name.as_str().unwrap()),
+            default,
+        );
+    }
+    assert!(!job.contains("$[["), "{job}");
+    Yaml::load_from_str(&job).unwrap().remove(0)
+}
+
+/// Returns the action's checking step with these inputs, for a runner that already has cib-lint.
+fn action_script(inputs: &Yaml<'_>) -> String {
+    let action = Yaml::load_from_str(ACTION).unwrap().remove(0);
+    let steps = action["runs"]["steps"].as_sequence().unwrap().iter();
+    let mut scripts = steps.filter_map(|step| step.as_mapping_get("run")?.as_str());
+    let check = scripts.find(|script| script.contains("--format github"));
+    let [files, arguments] = ["files", "arguments"].map(|name| inputs[name].as_str().unwrap());
+    format!(
+        "ln -s \"$BUILT\" bin/cib-lint\nFILES='{files}' ARGUMENTS='{arguments}'\n{}",
+        check.unwrap()
+    )
 }
 
 /// A simulated checkout on a CI runner.
@@ -80,15 +110,15 @@ fn run_github_job(workflow: &Yaml<'_>, cib: &str) -> (bool, Option<usize>, Strin
         if !succeeds && condition.is_none() {
             continue;
         }
-        if let Some(script) = step.as_mapping_get("run").and_then(Yaml::as_str) {
-            let (is_done, printed) = runner.run(&["-e"], script);
+        if step["uses"].as_str().unwrap() == "OWNER/cib-lint@COMMIT" {
+            let script = action_script(&step["with"]);
+            let (is_done, printed) = runner.run(&["-eo", "pipefail"], &script);
             succeeds &= is_done;
             log.push_str(&printed);
         } else if step["uses"].as_str().unwrap() == "github/codeql-action/upload-sarif@v4" {
             uploaded = Some(runner.count_findings(step["with"]["sarif_file"].as_str().unwrap()));
         }
     }
-    assert_eq!(runner.0.read("asked"), expected_cargo_arguments());
     (succeeds, uploaded, log)
 }
 
@@ -116,37 +146,33 @@ fn run_gitlab_job(job: &Yaml<'_>, cib: &str) -> (bool, Option<usize>, String) {
 
 #[test]
 fn faulty_configuration_fails_job_and_uploads_report() {
-    let [annotated, scanned, gitlab, security] = documented_jobs();
-    let (succeeds, uploaded, log) = run_github_job(&annotated, FAULTY);
-    assert_eq!((succeeds, uploaded), (false, None));
-    assert_eq!(log.matches(" file=cib.xml,line=").count(), 4, "{log}");
-    let permissions = &scanned["permissions"];
-    assert_eq!(permissions["security-events"].as_str(), Some("write"));
+    let [github, gitlab, security] = documented_jobs();
+    let (succeeds, uploaded, log) = run_github_job(&github, FAULTY);
     // All show a consequence with its cause. In SARIF, the undecided quorum is no result.
-    for ((succeeds, uploaded, log), expected) in [
-        (run_github_job(&scanned, FAULTY), 3),
-        (run_gitlab_job(&gitlab["cib-lint"], FAULTY), 4),
-    ] {
-        assert_eq!((succeeds, uploaded), (false, Some(expected)));
-        assert!(
-            log.contains("cib.xml:27:69: error[reset-method-reboot] "),
-            "{log}"
-        );
-    }
+    assert_eq!((succeeds, uploaded), (false, Some(3)));
+    assert_eq!(log.matches(" file=cib.xml,line=").count(), 4, "{log}");
+    let permissions = &github["permissions"];
+    assert_eq!(permissions["security-events"].as_str(), Some("write"));
+    let (succeeds, uploaded, log) = run_gitlab_job(&gitlab["cib-lint"], FAULTY);
+    assert_eq!((succeeds, uploaded), (false, Some(4)));
+    assert!(
+        log.contains("cib.xml:27:69: error[reset-method-reboot] "),
+        "{log}"
+    );
     let (succeeds, uploaded, _) = run_gitlab_job(&security["cib-lint-security"], FAULTY);
     assert_eq!((succeeds, uploaded), (true, Some(3)));
 }
 
 #[test]
 fn clean_configuration_passes_with_only_a_notice() {
-    let [annotated, scanned, gitlab, security] = documented_jobs();
-    let (succeeds, _, log) = run_github_job(&annotated, CLEAN);
+    let [github, gitlab, security] = documented_jobs();
+    let (succeeds, uploaded, log) = run_github_job(&github, CLEAN);
+    assert_eq!(uploaded, Some(0));
     assert!(
         succeeds && log.starts_with("::notice ") && log.lines().count() == 1,
         "{log}"
     );
     for ((succeeds, uploaded, log), notices) in [
-        (run_github_job(&scanned, CLEAN), 0),
         (run_gitlab_job(&gitlab["cib-lint"], CLEAN), 1),
         (run_gitlab_job(&security["cib-lint-security"], CLEAN), 0),
     ] {
@@ -157,10 +183,9 @@ fn clean_configuration_passes_with_only_a_notice() {
 #[test]
 fn unreadable_input_fails_every_job() {
     const UNREADABLE: &str = "no configuration";
-    let [annotated, scanned, gitlab, security] = documented_jobs();
+    let [github, gitlab, security] = documented_jobs();
     for (succeeds, ..) in [
-        run_github_job(&annotated, UNREADABLE),
-        run_github_job(&scanned, UNREADABLE),
+        run_github_job(&github, UNREADABLE),
         run_gitlab_job(&gitlab["cib-lint"], UNREADABLE),
         run_gitlab_job(&security["cib-lint-security"], UNREADABLE),
     ] {
@@ -203,24 +228,6 @@ fn github_action_annotates_and_fails() {
                 .starts_with("install --locked --path ")
         );
     }
-}
-
-#[test]
-fn gitlab_component_behaves_like_documented_job() {
-    let (inputs, job) = COMPONENT.split_once("---\n").unwrap();
-    let inputs = Yaml::load_from_str(inputs).unwrap().remove(0);
-    let mut job = job.to_owned();
-    for (name, input) in inputs["spec"]["inputs"].as_mapping().unwrap() {
-        let default = input["default"].as_str().unwrap();
-        job = job.replace(
-            &format!("$[[ inputs.{} ]]", name.as_str().unwrap()),
-            default,
-        );
-    }
-    assert!(!job.contains("$[["), "{job}");
-    let job = Yaml::load_from_str(&job).unwrap().remove(0);
-    let (succeeds, uploaded, _) = run_gitlab_job(&job["cib-lint"], FAULTY);
-    assert_eq!((succeeds, uploaded), (false, Some(4)));
 }
 
 #[test]
