@@ -74,3 +74,8 @@ pub use release::{pacemaker_release, pacemaker_version};
 #[cfg(doctest)]
 #[doc = include_str!("../../docs/library.md")]
 struct LibraryPage;
+
+/// Runs the Rust example of the README as a doctest.
+#[cfg(doctest)]
+#[doc = include_str!("../../README.md")]
+struct Readme;

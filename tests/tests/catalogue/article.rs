@@ -186,9 +186,11 @@ fn crm_verify_accepts_readme_example() {
     ) {
         return;
     }
-    let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/examples/cib.xml");
-    let ran = tools::crm_verify_file(&example).unwrap();
-    assert_eq!(ran.code, 0, "{}", ran.stderr);
+    let examples = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/examples");
+    for name in ["cib.xml", "wrong-target.xml"] {
+        let ran = tools::crm_verify_file(&examples.join(name)).unwrap();
+        assert_eq!(ran.code, 0, "{name}: {}", ran.stderr);
+    }
 }
 
 /// In the commands as printed, two lines lack their continuation, and two bans have an extra word.
