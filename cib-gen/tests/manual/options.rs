@@ -101,9 +101,8 @@ fn options_page_is_up_to_date() {
     };
     let texts = help_texts(&mut shell);
     let shared = shared_options(&texts);
-    let mut page = "# Options\n\nThis page is generated from `cib-lint help` and `--help`. \
-                    [Similar options](similar-options.md) explains those that are easy to confuse.\n\n"
-        .to_owned();
+    let mut page =
+        "# Options\n\nThis page is generated from `cib-lint help` and `--help`.\n\n".to_owned();
     for (command, _) in &texts {
         writeln!(page, "- [{command}](#{})", command.replace(' ', "-")).unwrap();
     }
