@@ -36,11 +36,11 @@ pub use terminal::{terminal, terminal_in};
 /// ```
 pub fn markdown(rule: &'static Rule) -> String {
     let mut page = format!("# {}\n\n{}.\n\n", rule.id, rule.summary);
-    page.push_str("| severity | category | area | since |\n| --- | --- | --- | --- |\n");
+    page.push_str("| severity | category | area |\n| --- | --- | --- |\n");
     let _ = writeln!(
         page,
-        "| {} | {} | {} | {} |",
-        rule.severity, rule.category, rule.area, rule.since
+        "| {} | {} | {} |",
+        rule.severity, rule.category, rule.area
     );
     if rule.requires_profile() {
         page.push_str("\nThis rule runs only with a [profile](../profiles.md) (`--profile`).\n");

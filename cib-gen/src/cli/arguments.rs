@@ -17,7 +17,7 @@ use crate::spec::Spec;
 ///
 /// Prints a cluster configuration with fencing enabled and a fence device for each guest. A ban keeps each device off the
 /// node that it fences. In a cluster of two nodes, a delay decides which node survives a split. With --base or --live,
-/// cib-gen adds the fencing to an existing configuration and changes nothing else.
+/// cib-gen adds the fencing to an existing configuration and keeps the rest of it.
 #[derive(Debug, Parser)]
 #[command(
     name = "cib-gen",
@@ -158,7 +158,7 @@ pub(super) struct GenerateArguments {
 /// What else a merge may change.
 #[derive(Debug, Args)]
 pub(super) struct Reach {
-    /// Add missing settings to fence devices that cib-gen did not create
+    /// Update fence devices that cib-gen did not create: add missing settings, and replace values that differ
     #[arg(long)]
     adopt: bool,
     /// Remove fence devices, constraints and levels that cib-gen created and the specification no longer needs

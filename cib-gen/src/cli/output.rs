@@ -39,7 +39,7 @@ fn format_value_parser() -> impl TypedValueParser<Value = Format> {
                 .alias("crm")
                 .help("The changes, for `crm configure load update`; `crm` is also accepted"),
             Format::Pcs => value.help("The changes as a script of pcs commands"),
-            Format::Json => value.help("The plan as JSON, without secrets"),
+            Format::Json => value.help("The devices and levels as JSON, without secrets"),
         }
     };
     PossibleValuesParser::new(Format::ALL.map(value)).map(move |name| {

@@ -106,7 +106,7 @@ pub(super) struct Args {
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(super) struct LintArgs {
     /// Files of one cluster, folders, or support archives; `-` reads standard input. Files can be a CIB, crm or pcs output
-    /// or scripts, variables of the Ansible role `ha_cluster`, corosync.conf, libvirt files, and host files (SBD, DRBD,
+    /// or scripts, variables of the Ansible role `ha_cluster`, corosync.conf, libvirt files, and node files (SBD, DRBD,
     /// LVM, fstab, systemd)
     ///
     /// The files are checked together. cib-lint reads the output of `cibadmin --query` (also for one section), `crm
@@ -148,7 +148,7 @@ pub(super) struct LintArgs {
     /// Exit with 1 for findings of this severity or higher [default: warning]
     #[arg(long, value_name = "SEVERITY", help_heading = REPORT)]
     pub(super) fail_on: Option<FailOn>,
-    /// Exit with 2 if a core check or a custom check could not be decided
+    /// Exit with 2 if a core check or a custom check was not checked
     ///
     /// The core checks are: fencing of every node, self-fencing, connections and URIs, votes and quorum. The last one needs
     /// corosync.conf. A Pacemaker release that is newer than cib-lint fails too.

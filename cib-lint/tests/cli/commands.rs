@@ -176,7 +176,7 @@ fn help_matches_golden_files() {
 fn help_flag_is_short_and_names_all_inputs() {
     let help = Sandbox::new(&[]).run(&["--help"]).stdout;
     assert!(help.lines().count() < 120, "{help}");
-    for words in ["Ansible", "host files", "cib-lint help", "cib-lint man"] {
+    for words in ["Ansible", "node files", "cib-lint help", "cib-lint man"] {
         assert!(help.contains(words), "{words}");
     }
 }

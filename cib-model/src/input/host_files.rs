@@ -147,7 +147,7 @@ impl<'c> HostFiles<'c> {
             return Err(SyntaxError::new(
                 Span::new(0, 0),
                 format!(
-                    "the file is larger than {} MiB, the limit for a host file",
+                    "the file is larger than {} MiB, the limit for a node file",
                     limits::HOST_FILE >> 20
                 ),
                 "remove the parts that do not concern the cluster",

@@ -1,7 +1,7 @@
 //! Measures wall-clock time, CPU time and memory of whole programs, including startup, next to parsing alone and
 //! `crm_verify`.
 //!
-//!     cargo build --release
+//!     cargo build --release -p cib-lint -p cib-gen
 //!     cargo bench -p cib-tests --bench programs -- target/release [FOLDER OF OTHER BINARIES]...
 //!
 //! Each figure is the best of several runs. Other load hardly affects CPU time, but wall-clock time needs an idle

@@ -17,6 +17,7 @@ use super::cases::Case;
 const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/fencings/lab.sh");
 
 /// The folder with the records: `CIB_FENCINGS`, which keeps them for the next run, or else a temporary one.
+/// After changing the probe, delete each `probe.json` there.
 pub(super) struct Lab {
     records: PathBuf,
     _temporary: TempDir,

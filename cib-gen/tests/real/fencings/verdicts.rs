@@ -1,4 +1,6 @@
 //! Compares the verdicts of `cib-lint fencing`, for the file alone and with the probe, with real fencings.
+//!
+//! `CIB_OTHER_BUILD=PATH` also counts the wrong verdicts of another `cib-lint`.
 
 use std::collections::BTreeMap;
 use std::env;

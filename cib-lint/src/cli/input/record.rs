@@ -52,7 +52,7 @@ fn kind(file: &InputFile) -> String {
     }
 
     if let Some(kind) = host::kind(source) {
-        return format!("a host file ({kind:?})");
+        return format!("a node file ({kind:?})");
     }
     match FileKind::of(source) {
         Some(FileKind::Cib) => "a CIB in XML",

@@ -1,4 +1,6 @@
 //! Compares the values of variables with those of `ansible-inventory` and `ansible-playbook`.
+//!
+//! `CIB_OTHER_BUILD=PATH` also counts the wrong values of another `cib-lint`.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;

@@ -76,8 +76,8 @@ pub(super) fn write_reports(
 }
 
 fn describe_rolling_upgrade(answer: RollingUpgrade) -> String {
-    const POSSIBLE: &str =
-        "Pacemaker and corosync allow a rolling upgrade; check that your vendor supports it";
+    const POSSIBLE: &str = "Pacemaker and corosync allow a rolling upgrade; check that your vendor supports it, \
+        and skip no major release of the distribution";
     const UNKNOWN: &str = "whether a rolling upgrade is possible is not known; \
         name the present distribution with --platform";
     let reason = match answer {
