@@ -106,7 +106,8 @@ fn add_opt_ins(
 }
 
 /// Computes the devices, levels and options that the configuration needs, without generating any text.
-/// [`generate_reviewed`](crate::review::generate_reviewed) also checks what the plan does to the cluster.
+/// [`generate_reviewed`](crate::review::generate_reviewed) also adds the constraints of an opt-in cluster, and refuses
+/// a plan that would harm the cluster or replace a domain with the default. Use it for anything that you apply.
 ///
 /// ```
 /// use cib_gen::{Encryption, Spec, ClusterContext, plan};

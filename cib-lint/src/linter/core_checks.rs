@@ -38,7 +38,7 @@ pub(super) fn selected(linter: &Linter) -> BTreeSet<CoreCheck> {
     rules.filter_map(|rule| traits(rule).core_check).collect()
 }
 
-/// Returns the result that each check has without findings.
+/// Returns the result of each check from the model and the verdicts on the nodes. The review later adds its findings.
 pub(super) fn outcomes(
     cluster: &Cluster<'_>,
     companions: &Companions<'_>,
@@ -82,6 +82,8 @@ fn fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
     if cluster.has_one_node() {
         return Outcome::new(Status::NotApplicable, "the cluster has one node");
     }
+
+    // A certain failure counts even if much else is unknown.
     if cluster.fencing_enabled() == Some(false) {
         return Outcome::new(Status::Failed, "fencing is disabled")
             .help("set up fence devices, then enable it");
@@ -91,6 +93,7 @@ fn fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
         return Outcome::new(Status::Failed, reason).help(SEE_FENCING);
     }
 
+    // Anything unknown prevents a pass. The widest gap is named: the nodes, then their devices, then one option.
     if cluster.nodes().is_none() {
         return match fencing_members(cluster) {
             Some(members) => {

@@ -156,11 +156,17 @@ pub(crate) fn is_default_path(path: &str) -> bool {
 pub(crate) fn with_host_from_path(text: &str, uri: &LibvirtUri<'_>) -> Option<String> {
     let path = uri.path.text.trim_start_matches('/');
     let (host, rest) = path.split_at(path.find('/').unwrap_or(path.len()));
-    let is_host = host.contains(['.', '@'])
-        || (uri.lacks_host() && !rest.is_empty() && !is_default_path(host) && host != "session");
-    if uri.host.is_some() || !is_host || !is_default_path(rest) {
+    if uri.host.is_some() || !is_default_path(rest) {
         return None;
     }
+
+    // A plain word, as in `qemu+ssh:///kvm1/system`, is a host only if the transport needs one, and a path follows.
+    let is_path = is_default_path(host) || host == "session";
+    let is_short_name = uri.lacks_host() && !rest.is_empty() && !is_path;
+    if !host.contains(['.', '@']) && !is_short_name {
+        return None;
+    }
+
     let before = &text[..uri.path.range.start];
     let after = &text[uri.path.range.end..];
     let slashes = if before.contains("//") { "" } else { "//" };

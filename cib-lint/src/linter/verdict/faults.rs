@@ -43,6 +43,38 @@ struct Fault {
     possible: Harm,
 }
 
+impl Fault {
+    fn new(cluster: &Cluster<'_>, rule: &Rule, finding: &Finding, meaning: Meaning) -> Self {
+        let possible = match meaning.effect {
+            FencingEffect::FalseSuccess | FencingEffect::SbdFails => Harm::FalseSuccess,
+            _ => Harm::Failure,
+        };
+
+        // The file of a libvirt daemon does not say which of several hosts it is from.
+        let is_host_unknown =
+            meaning.effect == FencingEffect::HypervisorFails && !cluster.has_one_hypervisor();
+        let is_suspicion = meaning.impact != Impact::Fails || is_host_unknown;
+
+        // Only an error or a finding about safety proves a false success. A device with an unknown domain, for example,
+        // certainly does not stop the node, but only some agents then report success.
+        let proves_worst_case = rule.category == Category::Safety
+            || finding.severity.unwrap_or(rule.severity) == Severity::Error;
+
+        let certain = if is_suspicion {
+            Harm::None
+        } else if proves_worst_case {
+            possible
+        } else {
+            Harm::Failure
+        };
+        Self {
+            rule: rule.id,
+            certain,
+            possible,
+        }
+    }
+}
+
 /// The findings that dispute the fencing of a cluster.
 pub(in crate::linter) struct Faults<'v, 'c> {
     cluster: &'v Cluster<'c>,
@@ -69,30 +101,7 @@ impl<'v, 'c> Faults<'v, 'c> {
 
     /// Records a finding.
     pub(in crate::linter) fn add(&mut self, rule: &Rule, finding: &Finding, meaning: Meaning) {
-        let possible = match meaning.effect {
-            FencingEffect::FalseSuccess | FencingEffect::SbdFails => Harm::FalseSuccess,
-            _ => Harm::Failure,
-        };
-
-        // The file of a libvirt daemon does not say which of several hosts it is from.
-        let is_host_unknown =
-            meaning.effect == FencingEffect::HypervisorFails && !self.cluster.has_one_hypervisor();
-        let certain = if meaning.impact != Impact::Fails || is_host_unknown {
-            Harm::None
-        } else if rule.category == Category::Safety
-            || finding.severity.unwrap_or(rule.severity) == Severity::Error
-        {
-            possible
-        } else {
-            // A device with an unknown domain does not stop the node, but only some agents then report success.
-            Harm::Failure
-        };
-
-        let fault = Fault {
-            rule: rule.id,
-            certain,
-            possible,
-        };
+        let fault = Fault::new(self.cluster, rule, finding, meaning);
         for scope in self.scopes(rule, finding, meaning) {
             let known = self.by_scope.entry(scope).or_default();
             if !known.contains(&fault) {
@@ -290,6 +299,7 @@ fn reports_false_success(
     step: &FencingStep<'_, '_>,
     harm: impl Fn(&StepDevice<'_, '_>) -> Harm,
 ) -> bool {
+    // Another device makes the step fail anyway. A single device is judged below, even if the model calls it unusable.
     if step.works() == Some(false) && step.devices.len() > 1 {
         return false;
     }

@@ -62,8 +62,8 @@ impl<'c> Cluster<'c> {
         let preference = on_target
             .reasons
             .iter()
-            .find(|reason| reason.score > Some(Score::ZERO));
-        let preferred = preference.map_or(OnOwnTarget::Free, |reason| {
+            .find(|reason| reason.score.is_some_and(|score| score > Score::ZERO));
+        let if_target_wins = preference.map_or(OnOwnTarget::Free, |reason| {
             OnOwnTarget::Preferred(reason.location)
         });
 
@@ -71,7 +71,7 @@ impl<'c> Cluster<'c> {
         if fencing_nodes(self).is_none() {
             return Some(match score {
                 Score::ZERO => OnOwnTarget::Free,
-                Score::INFINITY => preferred,
+                Score::INFINITY => if_target_wins,
                 _ => OnOwnTarget::Undecided,
             });
         }
@@ -80,6 +80,7 @@ impl<'c> Cluster<'c> {
             return Some(OnOwnTarget::Undecided);
         };
 
+        // A single node has no choice.
         let best_other_score = elsewhere.best_score?;
 
         // `location ban fence-a -inf: b` in a pair. An opt-in cluster has no ban, but only `location l fence-a 0: a`.
@@ -93,7 +94,7 @@ impl<'c> Cluster<'c> {
 
         // `location l fence-a 100: a`, unless another node has as much.
         Some(if score > best_other_score {
-            preferred
+            if_target_wins
         } else {
             OnOwnTarget::Free
         })

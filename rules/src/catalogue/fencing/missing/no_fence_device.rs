@@ -54,13 +54,17 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
 
+    // Diskless SBD fences without a device.
     let needed = is_fencing_enabled(cx) && !cluster.has_watchdog_fencing();
     if !needed || !cluster.knows_fence_devices() || !cluster.fence_devices().is_empty() {
         return;
     }
 
+    // The model knows each option by its newest name, so this also finds `stonith-enabled`.
     let option = cluster.option("fencing-enabled");
     let place = option.map_or(resources.place.tag, |option| option.value.span());
+
+    // While SBD runs, Pacemaker starts resources even if it does not use the watchdog for fencing.
     let effect = if cluster.has_watchdog() {
         "resources start, but no node can be fenced"
     } else {
@@ -88,7 +92,7 @@ fn check(cx: &mut Context<'_>) {
     cx.report(finding);
 }
 
-/// Returns whether fencing is enabled, also if a rule that no longer applies has disabled it.
+/// Returns whether fencing is enabled, also if the `<rule>` of a past maintenance window has disabled it.
 fn is_fencing_enabled(cx: &Context<'_>) -> bool {
     let cluster = cx.cluster;
     if let Some(is_enabled) = cluster.fencing_enabled() {
@@ -98,9 +102,13 @@ fn is_fencing_enabled(cx: &Context<'_>) -> bool {
     let has_rule = cluster
         .option("fencing-enabled")
         .is_some_and(|setting| setting.conditional);
-    let current = cluster.option_at("fencing-enabled", cx.now);
-    has_rule
-        && current.is_none_or(|setting| {
-            !setting.conditional && Boolean::read(setting.value.as_str()) == Ok(true)
-        })
+    if !has_rule {
+        return false;
+    }
+
+    match cluster.option_at("fencing-enabled", cx.now) {
+        Some(setting) => !setting.conditional && Boolean::read(setting.value.as_str()) == Ok(true),
+        // The default applies again.
+        None => true,
+    }
 }
