@@ -126,3 +126,14 @@ fn suggested_timeouts_satisfy_the_whole_chain() {
         "{text}"
     );
 }
+
+#[test]
+fn moved_ban_gets_the_advised_score() {
+    let device = "external/libvirt params hostlist=db2 hypervisor_uri=qemu+ssh://h/system";
+    let text = cluster(device, "\nlocation ban2 f2 -100: db1");
+    let result = Sandbox::new(&[]).feed(&["--format", "text", "-"], text.as_bytes());
+    assert!(
+        result.stdout.contains("location ban2 f2 -inf: db2"),
+        "{result:?}"
+    );
+}

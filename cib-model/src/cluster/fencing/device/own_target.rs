@@ -116,7 +116,7 @@ impl<'c> Cluster<'c> {
             let ban = placement
                 .reasons
                 .iter()
-                .find(|reason| reason.score < Some(Score::ZERO));
+                .find(|reason| reason.score.is_some_and(|score| score < Score::ZERO));
             elsewhere.best_score = elsewhere.best_score.max(Some(placement.score?));
             elsewhere.first_ban = elsewhere.first_ban.or(ban.map(|reason| reason.location));
         }

@@ -139,16 +139,22 @@ fn turn_into_ban(
         return None;
     }
 
-    let attribute = match relation {
-        OnOwnTarget::Preferred(_) => ("score", "-INFINITY".to_owned()),
+    let mut attributes = Vec::new();
+    if matches!(relation, OnOwnTarget::Confined(_)) {
         // In an opt-in cluster, this constraint is the only one that lets the device run.
-        _ if node.as_str().eq_ignore_ascii_case(target) => return None,
-        _ => ("node", target.to_owned()),
-    };
+        if node.as_str().eq_ignore_ascii_case(target) {
+            return None;
+        }
+        attributes.push(("node", target.to_owned()));
+    }
+    if location.score.as_ref()?.as_str() != "-INFINITY" {
+        attributes.push(("score", "-INFINITY".to_owned()));
+    }
+
     Some(Change::Attributes {
         tag: "rsc_location",
         id: location.id.as_ref()?.as_str().to_owned(),
-        attributes: vec![attribute],
+        attributes,
     })
 }
 
