@@ -1,6 +1,6 @@
 //! Reviews a change that a program is about to write: does it harm the running cluster?
 //!
-//! This is the comparison of `cib-lint diff`, without the simulation of later failures unless the change is a fix.
+//! This is the comparison of `cib-lint diff`, but of the later failures it simulates only those of nodes.
 //!
 //! ```
 //! use cib_lint::hazards::{ChangeReview, HazardKind};
@@ -17,8 +17,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use cib_model::diff::{Action, ActionKind, Diff, DiffOptions, Effects, Harm, Scenario};
-use cib_model::internal::check_only_failover;
+use cib_model::diff::{Action, ActionKind, DiffOptions, Effects};
+use cib_model::internal::{FailoverCheck, lost_failover};
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile};
@@ -90,7 +90,7 @@ pub enum HazardKind {
     ServiceMoves,
     /// The actions of the cluster cannot be predicted.
     Unpredicted,
-    /// A service no longer survives the failure of a node. Only fixes are checked for this.
+    /// A service no longer survives the failure of a node. This is checked for changed constraints, and for all fixes.
     FailoverLost,
 }
 
@@ -125,18 +125,18 @@ impl ChangeReview {
         linter: &Linter,
     ) -> Result<Self, CompareError> {
         let mut options = build::options(linter);
-        options.skips_failures = true;
+        FailoverCheck::Constraints.limit(&mut options);
         Self::with_options(old, new, linter, options)
     }
 
-    /// Like [`new`](Self::new), and also simulates the failure of each node: unlike a fence device, a fix can ban a service.
+    /// Like [`new`](Self::new), but checks the failover after any change: a fix can also put an option or an attribute into effect.
     pub(crate) fn of_fix(
         old: &[SourceFile],
         new: &[SourceFile],
         linter: &Linter,
     ) -> Result<Self, CompareError> {
         let mut options = build::options(linter);
-        check_only_failover(&mut options);
+        FailoverCheck::AllChanges.limit(&mut options);
 
         // The user may have selected other rules than those that find a race.
         let mut config = linter.config().clone();
@@ -163,7 +163,13 @@ impl ChangeReview {
             let mut hazards =
                 fenced_nodes(&comparison, old.project.cluster, new.project.cluster, now);
             hazards.extend(weaker_fencing(&comparison));
-            hazards.extend(lost_failover(&comparison.diff));
+            if let Some((service, node)) = lost_failover(&comparison.diff) {
+                hazards.push(HazardKind::FailoverLost.with_message(format!(
+                    "{} no longer survives the failure of {}",
+                    quote_value(service),
+                    quote_value(node)
+                )));
+            }
             match &comparison.diff.effects {
                 Ok(effects) => {
                     hazards.extend(disturbed_services(effects, old.project.cluster, now));
@@ -323,25 +329,6 @@ fn disturbed_services(effects: &Effects, old: &Cluster<'_>, now: DateTime) -> Ve
         hazards.push(kind.with_message(format!("Pacemaker {verb} {names}{cause}")));
     }
     hazards
-}
-
-/// Returns the first service that no longer survives the failure of a node.
-fn lost_failover(diff: &Diff) -> Option<Hazard> {
-    diff.events
-        .iter()
-        .filter(|event| event.is_worse)
-        .find_map(|event| {
-            let (Scenario::NodeFails(node), Harm::RunsNowhere | Harm::NotPromoted) =
-                (&event.scenario, &event.harm)
-            else {
-                return None;
-            };
-            let service = quote_value(&event.resource);
-            let node = quote_value(node);
-            Some(HazardKind::FailoverLost.with_message(format!(
-                "{service} no longer survives the failure of {node}"
-            )))
-        })
 }
 
 /// Returns the hazards that show only at the next failure.

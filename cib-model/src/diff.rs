@@ -32,11 +32,12 @@ mod causes;
 pub(crate) mod changes;
 mod checksum;
 mod effects;
+pub(crate) mod failover;
 pub(crate) mod interruptions;
 pub(crate) mod manual_stops;
 pub(crate) mod objects;
 mod outages;
-pub(crate) mod resilience;
+mod resilience;
 mod script;
 pub(crate) mod sections;
 mod shared;
@@ -91,14 +92,21 @@ pub struct DiffOptions {
     pub ignored: Vec<String>,
     /// What the files of the nodes add to the old and the new configuration.
     pub(crate) node_files: [NodeFiles; 2],
-    /// Whether [`Diff::events`] needs only what the failure of a node does to services.
-    checks_only_failover: bool,
+    /// Set if [`Diff::events`] needs only what the failure of a node does to services.
+    only_failover: Option<failover::FailoverCheck>,
 }
 
 impl DiffOptions {
     /// Uses what two clusters know from the files of their nodes, such as the settings of SBD.
     pub fn use_files_of(&mut self, old: &Cluster<'_>, new: &Cluster<'_>) {
         self.node_files = [old.node_files.clone(), new.node_files.clone()];
+    }
+
+    fn needs_failures<'c>(&self, clusters: [&'c Cluster<'c>; 2], changes: &[Change]) -> bool {
+        !self.skips_failures
+            && self
+                .only_failover
+                .is_none_or(|check| check.is_needed(clusters, changes))
     }
 }
 
@@ -233,7 +241,7 @@ impl Diff {
                         outages::find(&judgements, &applied, &diff.changes, &effects.stopped);
                     effects.unmanaged = unmanaged::find(&judgements, &diff.changes);
                 }
-                if !options.skips_failures {
+                if options.needs_failures([&old_cluster, &applied], &diff.changes) {
                     let relations = operations
                         .is_empty()
                         .then(|| Relations::new([&old_cluster, &applied], &diff.changes));

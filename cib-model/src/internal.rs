@@ -54,10 +54,10 @@ pub use crate::cluster::tickets::is_held_by_other_site;
 pub use crate::corosync::quorum::heuristics_commands;
 #[cfg(feature = "simulation")]
 pub use crate::diff::{
+    failover::{FailoverCheck, lost_failover},
     interruptions::{Interruption, interruptions},
     manual_stops::{ManualStop, manual_stops},
     objects::placement_summaries,
-    resilience::check_only_failover,
     unmanaged::{Unmanaged, left_unmanaged},
 };
 #[cfg(feature = "simulation")]

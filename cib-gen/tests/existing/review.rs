@@ -228,3 +228,24 @@ fn broken_fencing_is_refused_if_it_worked_before() {
     let working = merged(&running(ON, "", ""), &["a", "b"]).document;
     assert_refused(&swapped, &working, HazardKind::FencingLost);
 }
+
+#[test]
+fn refuses_ban_that_takes_away_failover() {
+    let spec = spec(&["a", "b"]);
+    let fenced = reviewed(&spec, &cib([ON, &nodes(&["a", "b"]), WEB, ""]))
+        .unwrap()
+        .generated
+        .document;
+    let ban = r#"<rsc_location id="fence-a-ban" rsc="fence-a" node="a" score="-INFINITY"/>"#;
+
+    for constraint in [
+        r#"<rsc_colocation id="c" rsc="web" with-rsc="fence-a" score="INFINITY"/>"#,
+        r#"<rsc_order id="c" first="fence-a" then="web"/>"#,
+    ] {
+        // Both already run on `b`, so the ban moves nothing now.
+        let preference = r#"<rsc_location id="l" rsc="fence-a" node="b" score="100"/>"#;
+        let base = fenced.replace(ban, &format!("{preference}{constraint}"));
+        assert_refused(&spec, &base, HazardKind::FailoverLost);
+    }
+    assert!(reviewed(&spec, &fenced.replace(ban, "")).is_ok());
+}

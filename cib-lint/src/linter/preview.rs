@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use cib_model::diff::{Diff, DiffOptions};
 use cib_model::input::FileKind;
-use cib_model::internal::{Play, translate};
+use cib_model::internal::{FailoverCheck, Play, translate};
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, Parsed, SourceFile};
 use cib_rules::{Category, Safety, Severity};
@@ -208,7 +208,7 @@ impl Linter {
         let mut options = DiffOptions::default();
         (options.pacemaker, options.now) = (self.config.pacemaker, self.config.now);
         options.agents.clone_from(&self.config.agents);
-        options.skips_failures = true;
+        FailoverCheck::Constraints.limit(&mut options);
         options.use_files_of(old, old);
         let diff = Diff::new(old.parsed(), new.parsed(), &options).ok()?;
         Some(Effect::of(&diff, [old, new]))

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use cib_model::Cluster;
 use cib_model::change::Impact;
 use cib_model::diff::{ActionKind, Diff, Harm, Outage, TrapKind};
+use cib_model::internal::lost_failover;
 use cib_model::secrets::Secrets;
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use foldhash::HashSet;
@@ -97,6 +98,16 @@ impl Effect {
         ));
         clauses.extend(clause("unfences", &unfenced, ""));
 
+        // This shows only at the next failure, so it is no disruption.
+        let is_disruptive = !clauses.is_empty();
+        if let Some((service, node)) = lost_failover(diff) {
+            clauses.push(format!(
+                "keeps {} from surviving the failure of {}",
+                quote_value(service),
+                quote_value(node)
+            ));
+        }
+
         let actions = actions.into_iter().map(|planned| ServiceAction {
             action: planned.kind.name(),
             resource: planned.resource.clone(),
@@ -104,7 +115,7 @@ impl Effect {
             to: planned.to.clone(),
         });
         Self {
-            is_disruptive: !clauses.is_empty(),
+            is_disruptive,
             summary: join(&clauses),
             actions: actions.collect(),
             fenced: effects.fenced.clone(),

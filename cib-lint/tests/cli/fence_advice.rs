@@ -137,3 +137,27 @@ fn moved_ban_gets_the_advised_score() {
         "{result:?}"
     );
 }
+
+#[test]
+fn no_ban_for_device_that_service_waits_for() {
+    let command = "pcs constraint location f2 avoids db2";
+    for (order, has_command) in [("Mandatory: f2 vip", false), ("Optional: f2 vip", true)] {
+        let text = lint(&ipmi("192.0.2.52"), &format!("\norder o {order}"));
+        assert_eq!(text.contains(command), has_command, "{text}");
+        assert_eq!(text.contains("remove the orders"), !has_command, "{text}");
+    }
+}
+
+#[test]
+fn command_announces_lost_failover() {
+    let device = "external/libvirt params hostlist=db2 hypervisor_uri=qemu+ssh://h/system";
+    for (rest, is_lost) in [
+        ("\nlocation l f2 100: db2\norder o Mandatory: f2 vip", true),
+        ("\nlocation l f2 100: db2", false),
+        ("\nlocation l vip -inf: db2.example.com", true),
+    ] {
+        let text = lint(device, rest);
+        let effect = "keeps `vip` from surviving the failure of `db1`";
+        assert_eq!(text.contains(effect), is_lost, "{text}");
+    }
+}

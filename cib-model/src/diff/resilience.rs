@@ -85,12 +85,6 @@ struct Expected<'v> {
     pairs: Vec<(&'v str, &'v str, bool)>,
 }
 
-/// Limits a comparison to the failures of nodes, and to changes that can affect a service. The caller must compare the
-/// fencing itself.
-pub fn check_only_failover(options: &mut DiffOptions) {
-    options.checks_only_failover = true;
-}
-
 /// Without `relations`, the failures of all resources are simulated.
 pub(super) fn compare<'v>(
     reconfiguration: &Reconfiguration<'v, '_>,
@@ -121,15 +115,10 @@ pub(super) fn compare<'v>(
     let relations = relations.filter(|_| !reconfiguration.couples_resources());
     let reach = relations.and_then(|it| it.reach(changes, moved.copied()));
 
-    // The monitor or the ban of a fence device usually concerns no service.
-    let concerns_service = reach
-        .as_ref()
-        .is_none_or(|reach| reach.iter().any(|id| old.fence_device(id).is_none()));
-
     let mut new_events = after.events();
     new_events.retain(|scenario, _| match (scenario, &reach) {
-        _ if options.checks_only_failover => {
-            concerns_service && matches!(scenario, Scenario::NodeFails(_))
+        _ if options.only_failover.is_some() => {
+            matches!(scenario, Scenario::NodeFails(_))
         }
         (Scenario::ResourceFails { resource, .. }, Some(reach)) => {
             reach.contains(resource.as_str())

@@ -94,6 +94,9 @@ fn safe_way(kind: HazardKind) -> &'static str {
         HazardKind::FencingLost => {
             "keep a device for the node that another node can run, usually by listing it in the specification, or remove the node from the cluster first"
         }
+        HazardKind::FailoverLost => {
+            "first remove the colocation or order between the service and a fence device, which `cib-lint` reports"
+        }
         HazardKind::FenceRace | HazardKind::SurvivorChanges => {
             "write `delay-max`, or give the survivor the longer `delay`, also in each of your own devices for it, which `cib-lint fencing` lists"
         }

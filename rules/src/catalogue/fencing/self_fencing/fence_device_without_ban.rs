@@ -2,7 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::change::Change;
-use cib_model::cluster::{FenceDevice, OnOwnTarget, Target};
+use cib_model::cluster::{FenceDevice, OnOwnTarget, OrderKind, Target};
 use cib_model::internal::fencing_nodes;
 use foldhash::HashSet;
 
@@ -75,6 +75,7 @@ fn check(cx: &mut Context<'_>) {
     }
 
     let mut colocated = None;
+    let mut prerequisites = None;
     for (device, target, relation) in cx.single_target_devices() {
         if !matches!(relation, OnOwnTarget::Free)
             || has_second_target(cluster, device, &target)
@@ -104,6 +105,17 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
 
+        // With the ban, the device stops when its target is the last node, and so does what is ordered after it.
+        if prerequisites
+            .get_or_insert_with(|| ordered_first(cx))
+            .contains(device.id())
+        {
+            cx.report(finding.help(format!(
+                "remove the orders that wait for {id}, then add {ban}"
+            )));
+            continue;
+        }
+
         let node = cluster
             .node(target.name)
             .map_or(target.name, |node| &node.name);
@@ -128,4 +140,15 @@ fn colocated_resources<'c>(cx: &Context<'c>) -> HashSet<&'c str> {
     cx.colocations()
         .flat_map(|pair| [pair.dependent.resource.id(), pair.primary.resource.id()])
         .collect()
+}
+
+/// Returns the resources that a mandatory order puts before another.
+fn ordered_first<'c>(cx: &Context<'c>) -> HashSet<&'c str> {
+    let mut ids = HashSet::default();
+    for ordering in cx.cluster.orderings() {
+        if ordering.kind == OrderKind::Mandatory && !ordering.is_inverse {
+            ids.extend(ordering.first.iter().map(|first| first.resource.id()));
+        }
+    }
+    ids
 }
