@@ -372,15 +372,15 @@ fn misses(results: &str) -> BTreeMap<String, [bool; 3]> {
 }
 
 fn render_page(results: &str) -> String {
-    let misses = misses(results);
+    let by_rule = misses(results);
     let [verify, crmsh, pcs] = RELEASES.map(|(_, release)| release);
-    let missed = |tool: usize| misses.values().filter(|it| it[tool]).count();
+    let missed = |tool: usize| by_rule.values().filter(|it| it[tool]).count();
     format!(
         "# Comparison with crm_verify, crmsh and pcs\n\n\
          Of the {} fencing and quorum rules that need only the CIB, `crm_verify -V` ({verify}) misses {}, `crm configure verify` ({crmsh})\n\
          misses {}, and `pcs cluster verify` ({pcs}) misses {}. A tool misses a rule if it accepts all of cib-lint's own examples of it, without\n\
          a message about the mistake. The repository has the [result for each example](../../tests/tests/other_tools/mistakes.md).\n",
-        misses.len(),
+        by_rule.len(),
         missed(0),
         missed(1),
         missed(2)
