@@ -1,6 +1,6 @@
 //! Turns a panic into a message that a user can report, and into the exit status of an error.
 
-use std::backtrace::Backtrace;
+use std::backtrace::{Backtrace, BacktraceStatus};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::io::{self, Write as _};
@@ -37,8 +37,9 @@ pub fn prepare(program: &'static str) {
             plain(&describe_input())
         );
 
-        if std::env::var_os("RUST_BACKTRACE").is_some() {
-            let _ = writeln!(io::stderr(), "{}", Backtrace::capture());
+        let backtrace = Backtrace::capture();
+        if backtrace.status() == BacktraceStatus::Captured {
+            let _ = writeln!(io::stderr(), "{backtrace}");
         }
 
         let status = MONITORING.get().map_or(EXIT_ERROR, |report| report(&error));
