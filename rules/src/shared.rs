@@ -7,6 +7,7 @@ pub(crate) mod connection;
 pub(crate) mod constraints;
 pub(crate) mod corosync;
 pub(crate) mod dependencies;
+pub(crate) mod device_bans;
 pub(crate) mod drill;
 pub(crate) mod guests;
 pub(crate) mod host;

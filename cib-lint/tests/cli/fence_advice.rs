@@ -139,12 +139,44 @@ fn moved_ban_gets_the_advised_score() {
 }
 
 #[test]
-fn no_ban_for_device_that_service_waits_for() {
-    let command = "pcs constraint location f2 avoids db2";
-    for (order, has_command) in [("Mandatory: f2 vip", false), ("Optional: f2 vip", true)] {
-        let text = lint(&ipmi("192.0.2.52"), &format!("\norder o {order}"));
-        assert_eq!(text.contains(command), has_command, "{text}");
-        assert_eq!(text.contains("remove the orders"), !has_command, "{text}");
+fn no_ban_for_device_that_service_depends_on() {
+    let order = "remove the orders that wait for `f2`, then";
+    let separation = "separate `f2` from its group, clone or colocations, then";
+    for (relation, preparation) in [
+        ("order o Optional: f2 vip", None),
+        ("order o Mandatory: vip f2", None),
+        ("order o Mandatory: f2 vip", Some(order)),
+        ("order o Mandatory: vip:stop f2:stop", Some(order)),
+        ("colocation c inf: vip f2", Some(separation)),
+        ("group g f2 vip", Some(separation)),
+    ] {
+        for (hosts, location, command) in [
+            ("db2", "", Some("pcs constraint location f2 avoids db2")),
+            (
+                "db2",
+                "location l f2 100: db2",
+                Some("pcs constraint location"),
+            ),
+            // The domain may be the wrong one, so the ban is advised only in words.
+            ("db2:vm2", "location l f2 100: db2", None),
+        ] {
+            let device = format!(
+                "external/libvirt params hostlist={hosts} hypervisor_uri=qemu+ssh://h/system"
+            );
+            let text = lint(&device, &format!("\n{relation}\n{location}"));
+
+            let advised = [order, separation]
+                .into_iter()
+                .find(|step| text.contains(step));
+            assert_eq!(advised, preparation, "{relation}: {text}");
+            if let Some(command) = command {
+                assert_eq!(
+                    text.contains(command),
+                    preparation.is_none(),
+                    "{relation}: {text}"
+                );
+            }
+        }
     }
 }
 
@@ -152,7 +184,6 @@ fn no_ban_for_device_that_service_waits_for() {
 fn command_announces_lost_failover() {
     let device = "external/libvirt params hostlist=db2 hypervisor_uri=qemu+ssh://h/system";
     for (rest, is_lost) in [
-        ("\nlocation l f2 100: db2\norder o Mandatory: f2 vip", true),
         ("\nlocation l f2 100: db2", false),
         ("\nlocation l vip -inf: db2.example.com", true),
     ] {

@@ -7,6 +7,7 @@ use cib_model::cluster::{FenceDevice, OnOwnTarget, Target};
 use cib_model::facts::FenceAgent;
 
 use crate::prelude::*;
+use crate::shared::device_bans::BanObstacles;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-prefers-target",
@@ -64,6 +65,7 @@ pub(crate) const TRAITS: Traits = Traits {
 };
 
 fn check(cx: &mut Context<'_>) {
+    let mut obstacles = None;
     for (device, target, relation) in cx.single_target_devices() {
         let (OnOwnTarget::Preferred(location) | OnOwnTarget::Confined(location)) = relation else {
             continue;
@@ -79,8 +81,15 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = finding(device, &target, location, relation);
         let id = quote_value(device.id());
         let name = quote_value(target.name);
-        let help =
+        let mut help =
             format!("ban {id} from {name} with the score -INFINITY, and allow it on other nodes");
+
+        let preparation = obstacles
+            .get_or_insert_with(|| BanObstacles::new(cx))
+            .preparation(device);
+        if let Some(preparation) = &preparation {
+            help = format!("{preparation}, then {help}");
+        }
 
         // With `ip=bmc2 pcmk_host_list=node1`, the constraint may be right and the host list wrong. A ban would then make
         // `node2` switch itself off, so there is no command.
@@ -94,7 +103,9 @@ fn check(cx: &mut Context<'_>) {
         }
 
         finding = finding.help(help);
-        if let Some(ban) = turn_into_ban(location, device.id(), target.name, relation) {
+        if preparation.is_none()
+            && let Some(ban) = turn_into_ban(location, device.id(), target.name, relation)
+        {
             // A ban from the other node may be intended, so `--fix` changes only a preference.
             finding = finding.fix_if(matches!(relation, OnOwnTarget::Preferred(_)), ban);
         }

@@ -2,11 +2,11 @@
 
 use cib_model::Cluster;
 use cib_model::change::Change;
-use cib_model::cluster::{FenceDevice, OnOwnTarget, OrderKind, Target};
+use cib_model::cluster::{FenceDevice, OnOwnTarget, Target};
 use cib_model::internal::fencing_nodes;
-use foldhash::HashSet;
 
 use crate::prelude::*;
+use crate::shared::device_bans::BanObstacles;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-without-ban",
@@ -74,8 +74,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
 
-    let mut colocated = None;
-    let mut prerequisites = None;
+    let mut obstacles = None;
     for (device, target, relation) in cx.single_target_devices() {
         if !matches!(relation, OnOwnTarget::Free)
             || has_second_target(cluster, device, &target)
@@ -95,24 +94,10 @@ fn check(cx: &mut Context<'_>) {
             finding = finding.severity(Severity::Warning);
         }
 
-        // A ban would also apply to the rest of a group, and to colocated resources.
         let ban = format!("a location constraint for {id} on {name} with the score -INFINITY");
-        let colocated = colocated.get_or_insert_with(|| colocated_resources(cx));
-        if device.resource.container.is_some() || colocated.contains(device.id()) {
-            let help =
-                format!("separate {id} from its group, clone or colocations, then add {ban}");
-            cx.report(finding.help(help));
-            continue;
-        }
-
-        // With the ban, the device stops when its target is the last node, and so does what is ordered after it.
-        if prerequisites
-            .get_or_insert_with(|| ordered_first(cx))
-            .contains(device.id())
-        {
-            cx.report(finding.help(format!(
-                "remove the orders that wait for {id}, then add {ban}"
-            )));
+        let obstacles = obstacles.get_or_insert_with(|| BanObstacles::new(cx));
+        if let Some(preparation) = obstacles.preparation(device) {
+            cx.report(finding.help(format!("{preparation}, then add {ban}")));
             continue;
         }
 
@@ -134,21 +119,4 @@ fn has_second_target(cluster: &Cluster<'_>, device: &FenceDevice<'_>, target: &T
         return false;
     };
     !target.is(plug) && device.can_fence(plug) == Some(true) && cluster.node(plug).is_some()
-}
-
-fn colocated_resources<'c>(cx: &Context<'c>) -> HashSet<&'c str> {
-    cx.colocations()
-        .flat_map(|pair| [pair.dependent.resource.id(), pair.primary.resource.id()])
-        .collect()
-}
-
-/// Returns the resources that a mandatory order puts before another.
-fn ordered_first<'c>(cx: &Context<'c>) -> HashSet<&'c str> {
-    let mut ids = HashSet::default();
-    for ordering in cx.cluster.orderings() {
-        if ordering.kind == OrderKind::Mandatory && !ordering.is_inverse {
-            ids.extend(ordering.first.iter().map(|first| first.resource.id()));
-        }
-    }
-    ids
 }

@@ -1,0 +1,55 @@
+//! Decides whether a fence device can be banned from its target without affecting other resources.
+
+use cib_model::cluster::{FenceDevice, OrderAction, OrderKind};
+use foldhash::HashSet;
+
+use crate::prelude::*;
+
+/// The resources that constraints connect to others.
+pub(crate) struct BanObstacles<'c> {
+    colocated: HashSet<&'c str>,
+    /// The resources for whose start another must wait.
+    awaited: HashSet<&'c str>,
+}
+
+impl<'c> BanObstacles<'c> {
+    pub(crate) fn new(cx: &Context<'c>) -> Self {
+        let colocated = cx
+            .colocations()
+            .flat_map(|pair| [pair.dependent.resource.id(), pair.primary.resource.id()])
+            .collect();
+
+        let mut awaited = HashSet::default();
+        for (_, orderings) in cx.orders().iter() {
+            let starts = orderings
+                .iter()
+                .flatten()
+                .filter(|ordering| ordering.kind == OrderKind::Mandatory)
+                .flat_map(|ordering| &ordering.first)
+                .filter(|first| first.action == OrderAction::Start);
+            awaited.extend(starts.map(|first| first.resource.id()));
+        }
+
+        Self { colocated, awaited }
+    }
+
+    /// Returns what the user must do before the ban, or `None` if it is harmless.
+    pub(crate) fn preparation(&self, device: &FenceDevice<'_>) -> Option<String> {
+        let id = quote_value(device.id());
+        let mut steps = Vec::new();
+
+        // A ban would also apply to the rest of a group, and to colocated resources.
+        if device.resource.container.is_some() || self.colocated.contains(device.id()) {
+            steps.push(format!(
+                "separate {id} from its group, clone or colocations"
+            ));
+        }
+
+        // With the ban, the device stops when its target is the last node, and so does what is ordered after it.
+        if self.awaited.contains(device.id()) {
+            steps.push(format!("remove the orders that wait for {id}"));
+        }
+
+        (!steps.is_empty()).then(|| steps.join(", "))
+    }
+}
