@@ -11,6 +11,8 @@ use crate::system::crash;
 
 /// The size in bytes up to which the fixes of a file are tried before a report offers them.
 const MAX_VERIFIED_SIZE: usize = 256 << 10;
+/// The same limit for nodes. A trial runs the scheduler, whose work is the product of nodes and resources.
+const MAX_VERIFIED_NODES: usize = 32;
 
 /// The findings of all clusters.
 #[derive(Default)]
@@ -64,11 +66,13 @@ impl LintResults {
                     continue;
                 }
 
-                if args.fixes.fix || self.sources[file].text().len() <= MAX_VERIFIED_SIZE {
+                let is_small = self.sources[file].text().len() <= MAX_VERIFIED_SIZE
+                    && self.review.origins[file].identity.node_count() <= MAX_VERIFIED_NODES;
+                if args.fixes.fix || is_small {
                     files.push((file, &self.sources[job.clone()], linter));
                 } else {
                     log::debug!(
-                        "limit: above {MAX_VERIFIED_SIZE} bytes, only --fix tries the fixes"
+                        "limit: above {MAX_VERIFIED_SIZE} bytes or {MAX_VERIFIED_NODES} nodes, only --fix tries the fixes"
                     );
                 }
             }

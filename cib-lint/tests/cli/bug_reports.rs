@@ -143,3 +143,14 @@ fn panic_names_version_and_input() {
         assert!(!result.stderr.contains("failed to spawn"), "{result:?}");
     }
 }
+
+#[test]
+fn debug_says_if_offered_fixes_are_not_tried() {
+    for (nodes, is_limited) in [(32, false), (33, true)] {
+        let cib = large_cib::Shape::OwnDevices.cib(nodes);
+        let log = Sandbox::new(&[])
+            .feed(&["--debug", "--format", "text", "-"], cib.as_bytes())
+            .stderr;
+        assert_eq!(log.contains("only --fix tries"), is_limited, "{log}");
+    }
+}
