@@ -10,6 +10,7 @@
 //! | `apply`, `edited` | the XML edits of a change, and the changes of such edits |
 //! | `impact` | the usual effect of a change on services |
 //! | `definition` | an element in the syntax of crm or pcs |
+//! | `verbs` | the commands that several writers need |
 //! | `difference`, `script`, `patch` | the differences between two configurations, as commands or as a patch |
 //!
 //! ```
@@ -42,6 +43,7 @@ mod pacemaker;
 pub(crate) mod patch;
 mod pcs;
 pub(crate) mod script;
+mod verbs;
 
 pub use action::Action;
 pub use commands::Commands;

@@ -30,7 +30,7 @@ impl Commands<'_, '_> {
     /// Returns the command for an action on the resource, node or ticket `name`. Uses Pacemaker's own tools for XML, and
     /// if crm or pcs has no such command.
     pub fn action(&self, action: Action<'_>, name: &str) -> String {
-        let noun = pcs::noun(self, name);
+        let noun = pcs::noun(self, name).word();
         let name = shell_word(name);
         match (action, self.language()) {
             (Action::Cleanup, Xml) => format!("crm_resource --cleanup --resource {name}"),

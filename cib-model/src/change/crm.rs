@@ -6,6 +6,7 @@ use super::commands::{self, CommandLine, Commands, Container, displayable_value}
 use super::definition::words::Tool::Crm;
 use super::element::with_element;
 use super::pacemaker::{self, cibadmin_modify};
+use super::verbs::crm::{self as verbs, Values};
 use super::{Change, ChangeTarget, constraint};
 use crate::cluster::BOOTSTRAP_OPTIONS;
 
@@ -32,7 +33,7 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
             let resource = quote_word(&format!("{resource}{role}"))
                 .filter(|_| commands.has_resource(resource));
             let often = quote_word(&format!("{interval}{}", timeout.collect::<String>()))?;
-            format!("crm configure monitor {} {often}", resource?)
+            format!("crm {}", verbs::add_monitor(&resource?, &often))
         }
         Change::Attributes {
             tag,
@@ -55,9 +56,9 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
         }
         // The resource may be running, in which case crmsh requires `--force`.
         Change::RemoveResource { id } => {
-            format!("crm --force configure delete {}", quote_word(id)?)
+            format!("crm --force {}", verbs::delete(&quote_word(id)?))
         }
-        Change::RemoveConstraint { id } => format!("crm configure delete {}", quote_word(id)?),
+        Change::RemoveConstraint { id } => format!("crm {}", verbs::delete(&quote_word(id)?)),
         Change::Release { primitives } => release(commands, primitives)?,
         Change::FenceDevice { node } => format!(
             "crm configure primitive {} stonith:fence_ipmilan params ip=ADDRESS username=USER \
@@ -86,13 +87,13 @@ fn release(commands: &Commands<'_, '_>, primitives: &[String]) -> Option<String>
             let mut removals = Vec::new();
             for id in primitives {
                 let id = quote_word(id)?;
-                removals.push(format!("crm configure modgroup {group} remove {id}"));
+                removals.push(format!("crm {}", verbs::leave_group(&group, &id)));
             }
             Some(removals.join(" && "))
         }
         // Deleting a group or clone keeps its primitives.
         Container::Group(id, _) | Container::Clone(id) => {
-            Some(format!("crm configure delete {}", quote_word(id)?))
+            Some(format!("crm {}", verbs::delete(&quote_word(id)?)))
         }
     }
 }
@@ -115,11 +116,8 @@ fn value_command(
     name: &str,
     value: Option<&str>,
 ) -> Option<String> {
-    let of_resource = |kind: &str, id: &str| {
-        let id = quote_word(id).filter(|_| commands.has_resource(id))?;
-        Some(format!("resource {kind} {id}"))
-    };
-    let holder = match (among, name, value) {
+    let resource = |id: &str| commands.has_resource(id).then(|| quote_word(id))?;
+    let (values, owner) = match (among, name, value) {
         // crmsh has no command that removes a cluster option or a default.
         (ChangeTarget::ResourceDefaults, _, None) => {
             return pacemaker::remove_default("rsc_defaults", name);
@@ -153,20 +151,18 @@ fn value_command(
         }
         // crmsh calls `crm_resource`, which would change the inner resource instead.
         (ChangeTarget::MetaAttributes(id), ..) if commands.is_set_inside(id, name) => return None,
-        (ChangeTarget::MetaAttributes(id), ..) => of_resource("meta", id)?,
-        (ChangeTarget::Parameters(id), ..) => of_resource("param", id)?,
-        (ChangeTarget::Utilization(id), ..) => of_resource("utilization", id)?,
-        (ChangeTarget::NodeAttributes(node), ..) => format!("node attribute {}", quote_word(node)?),
+        (ChangeTarget::MetaAttributes(id), ..) => (Values::MetaAttributes, resource(id)?),
+        (ChangeTarget::Parameters(id), ..) => (Values::Parameters, resource(id)?),
+        (ChangeTarget::Utilization(id), ..) => (Values::Utilization, resource(id)?),
+        (ChangeTarget::NodeAttributes(node), ..) => (Values::NodeAttributes, quote_word(node)?),
     };
-    let name = (quote_word(name)?, name);
-    Some(match value {
-        Some(value) => format!(
-            "crm {holder} set {} {}",
-            name.0,
-            quote_word(&displayable_value(name.1, value)?)?
-        ),
-        None => format!("crm {holder} delete {}", name.0),
-    })
+
+    let value = match value {
+        Some(value) => Some(quote_word(&displayable_value(name, value)?)?),
+        None => None,
+    };
+    let arguments = values.change(&owner, &quote_word(name)?, value.as_deref());
+    Some(format!("crm {arguments}"))
 }
 
 /// Returns the command that sets a cluster option or a default. Without a set id, crmsh writes to the set with its

@@ -53,5 +53,8 @@ fn update_with_pcs(commands: &Commands<'_, '_>, id: &str, pair: ElementPair<'_>)
         return None;
     }
     let update = pcs::update_command(commands, resource)?;
-    Some(format!("{update} op {}", Tool::Pcs.operation(new).ok()?))
+    Some(format!(
+        "pcs {update} op {}",
+        Tool::Pcs.operation(new).ok()?
+    ))
 }

@@ -2,11 +2,12 @@
 
 use super::commands::{CommandLine, Commands, Container, quote_pair, quote_word};
 use super::pacemaker::{self, cibadmin_modify};
+use super::verbs::pcs::{self as verbs, Noun};
 use super::{Change, ChangeTarget};
 use crate::facts;
 
 pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<CommandLine> {
-    let command = match change {
+    let arguments = match change {
         Change::Value { among, name, value } => {
             if !commands.can_edit_effective_value(among, name, value.is_none()) {
                 return None;
@@ -23,17 +24,16 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
             interval,
             timeout,
         } => add_monitor(commands, resource, *role, interval, timeout.as_deref())?,
-        Change::Reorder { member, before } => format!(
-            "pcs resource group add {} {} --before {}",
-            quote_word(commands.group_of(member)?)?,
-            quote_word(member)?,
-            quote_word(before)?
+        Change::Reorder { member, before } => verbs::join_group(
+            &quote_word(commands.group_of(member)?)?,
+            &quote_word(member)?,
+            Some(&quote_word(before)?),
         ),
         Change::Attributes {
             tag,
             id,
             attributes,
-        } => cibadmin_modify(tag, id, attributes)?,
+        } => return cibadmin_modify(tag, id, attributes).map(CommandLine::from),
         Change::Location {
             resource,
             node,
@@ -42,29 +42,27 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
             let resource = quote_word(resource)?;
             if *allowed {
                 format!(
-                    "pcs constraint location {resource} prefers {}",
+                    "constraint location {resource} prefers {}",
                     quote_pair(node, "0")?
                 )
             } else {
                 format!(
-                    "pcs constraint location {resource} avoids {}",
+                    "constraint location {resource} avoids {}",
                     quote_word(node)?
                 )
             }
         }
-        Change::RemoveResource { id } => {
-            format!("pcs {} delete {}", noun(commands, id), quote_word(id)?)
-        }
-        Change::RemoveConstraint { id } => format!("pcs constraint remove {}", quote_word(id)?),
+        Change::RemoveResource { id } => noun(commands, id).delete(&quote_word(id)?),
+        Change::RemoveConstraint { id } => verbs::remove_constraint(&quote_word(id)?),
         Change::Release { primitives } => release(commands, primitives)?,
         Change::FenceDevice { node } => format!(
-            "pcs stonith create {} fence_ipmilan ip=ADDRESS username=USER password=PASSWORD {} \
+            "stonith create {} fence_ipmilan ip=ADDRESS username=USER password=PASSWORD {} \
              op monitor interval=60s",
             quote_word(&format!("fence-{node}"))?,
             quote_pair("pcmk_host_list", node)?
         ),
     };
-    Some(command.into())
+    Some(format!("pcs {arguments}").into())
 }
 
 fn value_command(
@@ -73,11 +71,7 @@ fn value_command(
     name: &str,
     value: Option<&str>,
 ) -> Option<CommandLine> {
-    let of_resource = |verb: &str, id: &str| {
-        let id = quote_word(id).filter(|_| commands.has_resource(id))?;
-        Some(format!("pcs resource {verb} {id}"))
-    };
-    let command = match (among, name, value) {
+    let arguments = match (among, name, value) {
         (ChangeTarget::ClusterOptions, _, None) if is_set_by_cluster(name) => {
             return pacemaker::value_command(among, name, None).map(CommandLine::from);
         }
@@ -93,9 +87,9 @@ fn value_command(
         (ChangeTarget::NodeAttributes(node), "maintenance", None) => {
             return Some(format!("pcs node unmaintenance {}", quote_word(node)?).into());
         }
-        (ChangeTarget::ClusterOptions, ..) => "pcs property set".to_owned(),
-        (ChangeTarget::ResourceDefaults, ..) => "pcs resource defaults update".to_owned(),
-        (ChangeTarget::OperationDefaults, ..) => "pcs resource op defaults update".to_owned(),
+        (ChangeTarget::ClusterOptions, ..) => verbs::SET_OPTIONS.to_owned(),
+        (ChangeTarget::ResourceDefaults, ..) => format!("{} update", verbs::RESOURCE_DEFAULTS),
+        (ChangeTarget::OperationDefaults, ..) => format!("{} update", verbs::OPERATION_DEFAULTS),
         (ChangeTarget::MetaAttributes(id), ..) if commands.is_fence_device(id) => {
             format!("{} meta", update_command(commands, id)?)
         }
@@ -103,25 +97,25 @@ fn value_command(
         (ChangeTarget::MetaAttributes(_), "remote-node" | "remote-addr" | "remote-port", _) => {
             return None;
         }
-        (ChangeTarget::MetaAttributes(id), ..) if commands.kind(id) == Some("bundle") => {
-            format!("{} meta", of_resource("bundle update", id)?)
-        }
-        (ChangeTarget::MetaAttributes(id), ..) => of_resource("meta", id)?,
+        (ChangeTarget::MetaAttributes(id), ..) => verbs::set_meta(
+            commands.kind(id).unwrap_or_default(),
+            &resource_word(commands, id)?,
+        ),
         // For a clone, `resource update` changes the meta-attributes.
         (ChangeTarget::Parameters(id), ..) if commands.kind(id) != Some("primitive") => {
             return None;
         }
         (ChangeTarget::Parameters(id), ..) => update_command(commands, id)?,
-        (ChangeTarget::Utilization(id), ..) => of_resource("utilization", id)?,
-        (ChangeTarget::NodeAttributes(node), ..) => {
-            format!("pcs node attribute {}", quote_word(node)?)
+        (ChangeTarget::Utilization(id), ..) => {
+            verbs::set_utilization(&resource_word(commands, id)?)
         }
+        (ChangeTarget::NodeAttributes(node), ..) => verbs::set_node_attributes(&quote_word(node)?),
     };
     let pair = match value {
         Some(value) => quote_pair(name, value)?,
         None => quote_word(&format!("{name}="))?,
     };
-    Some(CommandLine::mergeable(command, pair))
+    Some(CommandLine::mergeable(format!("pcs {arguments}"), pair))
 }
 
 /// Returns whether the cluster sets this option itself, in which case pcs refuses to change it.
@@ -129,19 +123,22 @@ fn is_set_by_cluster(name: &str) -> bool {
     facts::cluster_option(name).is_some_and(|option| option.by_cluster)
 }
 
-/// Returns `stonith` for a fence device, else `resource`.
-pub(super) fn noun(commands: &Commands<'_, '_>, id: &str) -> &'static str {
+pub(super) fn noun(commands: &Commands<'_, '_>, id: &str) -> Noun {
     if commands.is_fence_device(id) {
-        "stonith"
+        Noun::Stonith
     } else {
-        "resource"
+        Noun::Resource
     }
 }
 
-/// Returns `pcs resource update ID` or, for a fence device, `pcs stonith update ID`.
+/// Quotes the id of a resource, if it exists.
+fn resource_word(commands: &Commands<'_, '_>, id: &str) -> Option<String> {
+    commands.has_resource(id).then(|| quote_word(id))?
+}
+
+/// Returns `resource update ID` or, for a fence device, `stonith update ID`.
 pub(super) fn update_command(commands: &Commands<'_, '_>, id: &str) -> Option<String> {
-    let word = quote_word(id).filter(|_| commands.has_resource(id))?;
-    Some(format!("pcs {} update {word}", noun(commands, id)))
+    Some(noun(commands, id).update(&resource_word(commands, id)?))
 }
 
 fn add_monitor(
@@ -163,8 +160,8 @@ fn add_monitor(
         return Some(format!("{update} op monitor {options}"));
     }
 
-    let resource = quote_word(resource).filter(|_| commands.has_resource(resource))?;
-    Some(format!("pcs resource op add {resource} monitor {options}"))
+    let resource = resource_word(commands, resource)?;
+    Some(format!("resource op add {resource} monitor {options}"))
 }
 
 fn release(commands: &Commands<'_, '_>, primitives: &[String]) -> Option<String> {
@@ -173,10 +170,7 @@ fn release(commands: &Commands<'_, '_>, primitives: &[String]) -> Option<String>
         .map(|id| quote_word(id))
         .collect::<Option<_>>()?;
     Some(match commands.container(primitives.first()?)? {
-        Container::Group(group, _) => {
-            let group = quote_word(group)?;
-            format!("pcs resource group remove {group} {}", ids.join(" "))
-        }
-        Container::Clone(_) => format!("pcs resource unclone {}", ids.first()?),
+        Container::Group(group, _) => verbs::leave_group(&quote_word(group)?, &ids.join(" ")),
+        Container::Clone(_) => verbs::unclone(ids.first()?),
     })
 }

@@ -4,6 +4,7 @@ use super::words::Tool::Pcs;
 use super::words::{Result, operations};
 use super::{Statement, clause, members, objects, wrap};
 use crate::change::Element;
+use crate::change::verbs::pcs as verbs;
 use crate::cluster::WATCHDOG;
 
 /// Returns the commands that create all objects in a section.
@@ -74,11 +75,7 @@ fn primitive(primitive: Element<'_>) -> Result<Vec<Statement>> {
     let parameters = Pcs.only_set(primitive, "instance_attributes")?;
     let meta = Pcs.only_set(primitive, "meta_attributes")?;
     let create = with_settings(head, parameters, &operations(primitive)?, meta)?;
-    let utilization = set_command(
-        &format!("resource utilization {id}"),
-        primitive,
-        "utilization",
-    )?;
+    let utilization = set_command(&verbs::set_utilization(&id), primitive, "utilization")?;
     Ok([create].into_iter().chain(utilization).collect())
 }
 

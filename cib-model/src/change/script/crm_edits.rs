@@ -11,57 +11,65 @@ use crate::change::definition::words::{
     Result, bare_crm_word, check_crm_rule_value, is_crm_id, operations, survives_quoting,
 };
 use crate::change::pacemaker::{cibadmin_delete, cibadmin_modify};
+use crate::change::verbs::crm::{self as verbs, Values};
 use crate::change::{Element, ElementPair};
 use crate::secrets::has_secret;
 use crate::text::shell_word;
 
 pub(crate) fn commands(edit: &Edit<'_>, difference: &Difference<'_>) -> Result<Vec<String>> {
-    let words = match *edit {
+    let arguments = match *edit {
         // crm refuses a configuration without a fence device, also in a file.
         Edit::Remove(old) if is_device(old) && !difference.keeps_device() => {
             let id = shell_word(old.required("id")?);
-            return Ok(vec![format!("crm --force configure delete {id}")]);
+            return Ok(vec![format!("crm --force {}", verbs::delete(&id))]);
         }
-        Edit::Remove(old) => vec!["delete", old.id().unwrap_or("fencing_topology")],
+        Edit::Remove(old) => verbs::delete(&shell_word(old.id().unwrap_or("fencing_topology"))),
         Edit::Create(new) if matches!(new.tag(), "group" | "clone" | "master") => {
-            let keyword = if new.tag() == "master" {
-                "ms"
-            } else {
-                new.tag()
-            };
-            [keyword]
-                .into_iter()
-                .chain(new.id())
-                .chain(members(new).filter_map(Element::id))
-                .collect()
+            return Ok(create_container(new));
         }
         Edit::Create(new) => return Ok(vec![load(&new_definition(new)?)]),
-        Edit::Rename { old, new } => vec!["rename", old, new],
-        Edit::Leave { group, member } => vec!["modgroup", group, "remove", member],
+        Edit::Rename { old, new } => {
+            format!("configure rename {} {}", shell_word(old), shell_word(new))
+        }
+        Edit::Leave { group, member } => {
+            verbs::leave_group(&shell_word(group), &shell_word(member))
+        }
         Edit::Join {
             group,
             member,
-            next: None,
-        } => vec!["modgroup", group, "add", member],
-        Edit::Join {
-            group,
-            member,
-            next: Some(next),
-        } => vec!["modgroup", group, "add", member, "before", next],
+            next,
+        } => {
+            let [group, member] = [group, member].map(shell_word);
+            let position = next
+                .map(|next| format!(" before {}", shell_word(next)))
+                .unwrap_or_default();
+            format!("configure modgroup {group} add {member}{position}")
+        }
         Edit::Update(pair) => return update(pair, difference),
     };
-    let words: Vec<_> = words.into_iter().map(shell_word).collect();
-    let words = words.join(" ");
-    let mut commands = vec![format!("crm $force configure {words}")];
+    Ok(vec![format!("crm $force {arguments}")])
+}
+
+/// Creates a group or clone of existing resources.
+fn create_container(new: Element<'_>) -> Vec<String> {
+    let keyword = match new.tag() {
+        "master" => "ms",
+        tag => tag,
+    };
+    let ids: Vec<_> = new
+        .id()
+        .into_iter()
+        .chain(members(new).filter_map(Element::id))
+        .map(shell_word)
+        .collect();
+    let definition = format!("{keyword} {}", ids.join(" "));
+    let mut commands = vec![format!("crm $force configure {definition}")];
 
     // crmsh 4.4.2 and later add `interleave` and `promotable` to a new clone. One with settings is loaded later anyway.
-    if let Edit::Create(new) = *edit
-        && new.tag() == "clone"
-        && new.children().count() == members(new).count()
-    {
-        commands.push(load(&format!("{words}\n")));
+    if new.tag() == "clone" && new.children().count() == members(new).count() {
+        commands.push(load(&format!("{definition}\n")));
     }
-    Ok(commands)
+    commands
 }
 
 fn load(definition: &str) -> String {
@@ -176,26 +184,24 @@ fn value_command(
         return None;
     }
 
-    let (command, subject) = match (owner.tag(), set.tag()) {
-        ("node", "instance_attributes") => ("node attribute", "uname"),
-        ("node", "utilization") => ("node utilization", "uname"),
-        ("primitive", "instance_attributes") => ("resource param", "id"),
-        ("primitive", "utilization") => ("resource utilization", "id"),
+    let (values, subject) = match (owner.tag(), set.tag()) {
+        ("node", "instance_attributes") => (Values::NodeAttributes, "uname"),
+        ("node", "utilization") => (Values::NodeUtilization, "uname"),
+        ("primitive", "instance_attributes") => (Values::Parameters, "id"),
+        ("primitive", "utilization") => (Values::Utilization, "id"),
         ("primitive", "meta_attributes") if !difference.new.is_cloned(owner.id()?) => {
-            ("resource meta", "id")
+            (Values::MetaAttributes, "id")
         }
         _ => return None,
     };
     let subject = quote_word(owner.attribute(subject)?)?;
-    let name = quote_word(name)?;
-    match value {
-        Some("") => None,
-        Some(value) => Some(format!(
-            "crm {command} {subject} set {name} {}",
-            quote_word(value)?
-        )),
-        None => Some(format!("crm {command} {subject} delete {name}")),
-    }
+    let value = match value {
+        Some("") => return None,
+        Some(value) => Some(quote_word(value)?),
+        None => None,
+    };
+    let arguments = values.change(&subject, &quote_word(name)?, value.as_deref());
+    Some(format!("crm {arguments}"))
 }
 
 fn operation_command(owner: Element<'_>, pair: ElementPair<'_>) -> Option<String> {
@@ -211,12 +217,8 @@ fn operation_command(owner: Element<'_>, pair: ElementPair<'_>) -> Option<String
             .iter()
             .filter_map(|name| new.attribute(name))
             .collect();
-        let command = format!(
-            "crm $force configure monitor {} {}",
-            quote_word(resource)?,
-            quote_word(&times.join(":"))?
-        );
-        return (action == "monitor").then_some(command);
+        let arguments = verbs::add_monitor(&quote_word(resource)?, &quote_word(&times.join(":"))?);
+        return (action == "monitor").then(|| format!("crm $force {arguments}"));
     }
 
     let is_unique = operations(owner)

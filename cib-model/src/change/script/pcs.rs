@@ -9,6 +9,7 @@ use crate::change::definition::Statement;
 use crate::change::definition::pcs::{definition, with_settings};
 use crate::change::definition::words::Tool::Pcs;
 use crate::change::definition::words::{Result, operations, plain_name};
+use crate::change::verbs::pcs::{self as verbs, Noun};
 use crate::change::{Element, ElementPair};
 use crate::cluster::BOOTSTRAP_OPTIONS;
 use crate::text::Span;
@@ -50,7 +51,7 @@ pub fn pcs_script(configuration: ElementPair<'_>) -> Result<String> {
                 devices.extend(update_primitive(before, after)?);
             }
             ("resources", "primitive", Some(before), None) if is_device(before) => {
-                removals.push(format!("stonith delete {}", Pcs.word(before, "id")?));
+                removals.push(Noun::Stonith.delete(&Pcs.word(before, "id")?));
             }
             ("constraints", "rsc_location", _, Some(after)) => {
                 pair.allow_only(&PLAIN_LOCATION, &[])?;
@@ -59,7 +60,7 @@ pub fn pcs_script(configuration: ElementPair<'_>) -> Result<String> {
             ("constraints", "rsc_location", Some(before), None) => {
                 // pcs removes constraints with their device.
                 if !is_removed_resource(before.attribute("rsc")) {
-                    removals.push(format!("constraint remove {}", Pcs.word(before, "id")?));
+                    removals.push(verbs::remove_constraint(&Pcs.word(before, "id")?));
                 }
             }
             ("fencing-topology", "fencing-level", before, after) => {
@@ -72,7 +73,7 @@ pub fn pcs_script(configuration: ElementPair<'_>) -> Result<String> {
             }
             ("crm_config", "cluster_property_set", _, Some(set)) => {
                 ensure_first_option_set(set, configuration.before)?;
-                options.push(format!("property set {}", changed_values(pair)?.join(" ")));
+                options.push(with_changed_values(verbs::SET_OPTIONS, pair)?);
             }
             _ => return Err(pair.inexpressible()),
         }
@@ -143,9 +144,9 @@ pub(super) fn update_primitive(before: Element<'_>, after: Element<'_>) -> Resul
 
     let id = Pcs.word(after, "id")?;
     let (noun, operation) = if is_device(before) {
-        ("stonith", "$operation")
+        (Noun::Stonith, "$operation")
     } else {
-        ("resource", "resource op")
+        (Noun::Resource, "resource op")
     };
     let mut changed = Vec::new();
     let mut commands = Vec::new();
@@ -159,10 +160,9 @@ pub(super) fn update_primitive(before: Element<'_>, after: Element<'_>) -> Resul
         match pair.tag() {
             "instance_attributes" if is_first => parameters.extend(changed_values(pair)?),
             "meta_attributes" if is_first => meta.extend(changed_values(pair)?),
-            "utilization" if is_first => commands.push(format!(
-                "resource utilization {id} {}",
-                changed_values(pair)?.join(" ")
-            )),
+            "utilization" if is_first => {
+                commands.push(with_changed_values(&verbs::set_utilization(&id), pair)?);
+            }
             "operations" => {
                 pair.allow_only(&[], &["op"])?;
                 ops.extend(pair.changed_children());
@@ -205,7 +205,7 @@ pub(super) fn update_primitive(before: Element<'_>, after: Element<'_>) -> Resul
 
     commands.append(&mut additions);
     if parameters.len() + changed.len() + meta.len() > 0 {
-        let update = with_settings(format!("{noun} update {id}"), parameters, &changed, meta)?;
+        let update = with_settings(noun.update(&id), parameters, &changed, meta)?;
         commands.insert(0, line(&update));
     }
     Ok(commands)
@@ -219,8 +219,12 @@ pub(super) fn first_operation(device: Element<'_>, name: Option<&str>) -> Result
         .map(Element::span))
 }
 
+pub(super) fn with_changed_values(command: &str, sets: ElementPair<'_>) -> Result<String> {
+    Ok(format!("{command} {}", changed_values(sets)?.join(" ")))
+}
+
 /// Returns the new and changed pairs of an nvset as `name=value`, and the removed ones as `name=`.
-pub(super) fn changed_values(sets: ElementPair<'_>) -> Result<Vec<String>> {
+fn changed_values(sets: ElementPair<'_>) -> Result<Vec<String>> {
     sets.allow_only(&[], &["nvpair"])?;
     let pairs = sets.changed_children();
     let new = pairs.clone().filter_map(|pair| sets.after.zip(pair.after));

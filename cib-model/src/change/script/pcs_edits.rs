@@ -3,12 +3,14 @@
 use super::cibadmin::create_constraint;
 use super::edits::{Difference, Edit, changed_settings, has_other_attributes, references};
 use super::pcs::{
-    add_location, changed_values, delete_level, first_operation, is_device, line, update_primitive,
+    add_location, delete_level, first_operation, is_device, line, update_primitive,
+    with_changed_values,
 };
 use crate::change::definition::pcs::definition;
 use crate::change::definition::words::Result;
 use crate::change::definition::words::Tool::Pcs;
 use crate::change::definition::wrap;
+use crate::change::verbs::pcs::{self as verbs, Noun};
 use crate::change::{Element, ElementPair};
 use crate::text::shell_word;
 
@@ -32,25 +34,18 @@ pub(crate) fn commands(edit: &Edit<'_>, difference: &Difference<'_>) -> Result<V
         }
         Edit::Create(new) => create(new)?,
         Edit::Rename { .. } => Vec::new(),
-        Edit::Leave { group, member } => vec![format!(
-            "resource group remove {} {}",
-            shell_word(group),
-            shell_word(member)
-        )],
+        Edit::Leave { group, member } => {
+            vec![verbs::leave_group(&shell_word(group), &shell_word(member))]
+        }
         Edit::Join {
             group,
             member,
             next,
-        } => {
-            let position = next
-                .map(|next| format!(" --before {}", shell_word(next)))
-                .unwrap_or_default();
-            vec![format!(
-                "resource group add {} {}{position}",
-                shell_word(group),
-                shell_word(member)
-            )]
-        }
+        } => vec![verbs::join_group(
+            &shell_word(group),
+            &shell_word(member),
+            next.map(shell_word).as_deref(),
+        )],
         Edit::Update(pair) => update(pair)?,
     };
     let line = |command: &String| format!("pcs {}{}", force_option(command), command.trim_end());
@@ -79,18 +74,17 @@ fn force_option(command: &str) -> &'static str {
 }
 
 fn remove(old: Element<'_>) -> Result<String> {
-    let command = match old.tag() {
-        "fencing-level" => return delete_level(old),
-        "primitive" if is_device(old) => "stonith delete",
-        "primitive" | "bundle" => "resource delete",
-        "group" => "resource ungroup",
-        "clone" | "master" => "resource unclone",
-        "tag" => "tag delete",
-        "alert" => "alert delete",
-        tag if tag.starts_with("rsc_") => "constraint delete",
+    let id = || Pcs.word(old, "id");
+    Ok(match old.tag() {
+        "fencing-level" => delete_level(old)?,
+        "primitive" if is_device(old) => Noun::Stonith.delete(&id()?),
+        "primitive" | "bundle" => Noun::Resource.delete(&id()?),
+        "group" => format!("resource ungroup {}", id()?),
+        "clone" | "master" => verbs::unclone(&id()?),
+        tag @ ("tag" | "alert") => format!("{tag} delete {}", id()?),
+        tag if tag.starts_with("rsc_") => format!("constraint delete {}", id()?),
         _ => return Err(ElementPair::new(Some(old), None).inexpressible()),
-    };
-    Ok(format!("{command} {}", Pcs.word(old, "id")?))
+    })
 }
 
 fn create(new: Element<'_>) -> Result<Vec<String>> {
@@ -200,22 +194,17 @@ fn update(pair: ElementPair<'_>) -> Result<Vec<String>> {
             })
         };
         let command = match (new.tag(), set.tag()) {
-            ("crm_config", _) => "property set".to_owned(),
-            ("rsc_defaults", _) => defaults("resource defaults")?,
-            ("op_defaults", _) => defaults("resource op defaults")?,
-            ("node", "instance_attributes") => {
-                format!("node attribute {}", Pcs.word(new, "uname")?)
-            }
+            ("crm_config", _) => verbs::SET_OPTIONS.to_owned(),
+            ("rsc_defaults", _) => defaults(verbs::RESOURCE_DEFAULTS)?,
+            ("op_defaults", _) => defaults(verbs::OPERATION_DEFAULTS)?,
+            ("node", "instance_attributes") => verbs::set_node_attributes(&Pcs.word(new, "uname")?),
             ("node", "utilization") => format!("node utilization {}", Pcs.word(new, "uname")?),
-            ("group" | "clone" | "master", "meta_attributes") => {
-                format!("resource meta {}", Pcs.word(new, "id")?)
-            }
-            ("bundle", "meta_attributes") => {
-                format!("resource bundle update {} meta", Pcs.word(new, "id")?)
+            (tag @ ("group" | "clone" | "master" | "bundle"), "meta_attributes") => {
+                verbs::set_meta(tag, &Pcs.word(new, "id")?)
             }
             _ => return Err(pair.inexpressible()),
         };
-        commands.push(format!("{command} {}", changed_values(set)?.join(" ")));
+        commands.push(with_changed_values(&command, set)?);
     }
     Ok(commands)
 }
