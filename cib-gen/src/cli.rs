@@ -18,11 +18,9 @@ use std::io::{self, IsTerminal as _, Write as _};
 use std::process::ExitCode;
 
 use arguments::{Arguments, Command};
+use cib_lint::system::EXIT_ERROR;
 use done::CommandOutput;
 use message::{Failure, Messages, use_color};
-
-/// The exit status for an error, with nothing printed to stdout.
-const EXIT_ERROR: u8 = 2;
 
 /// Runs `cib-gen` with the process's arguments. The exit status is 0 for success, 1 if a probe check fails, and 2 for
 /// an error.

@@ -30,14 +30,12 @@ use crate::compare::CompareError;
 use crate::linter::project::LoadError;
 use crate::report::hints;
 use crate::status::Verdict;
-use crate::system::debug_log;
+use crate::system::{EXIT_ERROR, debug_log};
 
 /// Exit status: no finding at or above `--fail-on`.
 const EXIT_CLEAN: u8 = 0;
 /// Exit status: at least one finding at or above `--fail-on`.
 const EXIT_FINDINGS: u8 = 1;
-/// Exit status: wrong usage, or an input or output error.
-const EXIT_ERROR: u8 = 2;
 
 const PROBE_NEEDS_NODE: &str = "--probe asks the fence devices of a running cluster: run it on a node, with --live and no file";
 

@@ -33,3 +33,6 @@ pub mod signals;
 
 /// The version of both commands, followed by the commit if the build knows it.
 pub const VERSION: &str = env!("CIB_VERSION");
+
+/// The exit status of both commands for wrong usage, an input or output error, or a panic.
+pub const EXIT_ERROR: u8 = 2;

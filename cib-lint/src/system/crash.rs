@@ -9,10 +9,9 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 
 use cib_model::text::truncated_list;
 
-use super::VERSION;
+use super::{EXIT_ERROR, VERSION};
 use crate::text::sanitize::plain;
 
-const EXIT_ERROR: u8 = 2;
 const MAX_NAMES: usize = 10;
 
 /// The inputs that the user has named.

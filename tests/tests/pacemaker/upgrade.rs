@@ -133,10 +133,6 @@ fn changed_elements(before: &str, after: &str) -> Vec<ChangedElement> {
     losses
 }
 
-fn is_within(inner: Span, outer: Span) -> bool {
-    outer.start() <= inner.start() && inner.end() <= outer.end()
-}
-
 /// Asserts that every change by the upgrade is reported, and that no reported rewrite is false.
 fn assert_changes_are_reported(name: &str) {
     let source = fixture(name);
@@ -169,14 +165,14 @@ fn assert_changes_are_reported(name: &str) {
     }
     let unsaid: Vec<_> = losses
         .iter()
-        .filter(|loss| !places.iter().any(|place| is_within(*place, loss.place)))
+        .filter(|loss| !places.iter().any(|place| loss.place.contains(*place)))
         .map(|loss| &loss.what)
         .collect();
     assert!(unsaid.is_empty(), "{name}: cibadmin {unsaid:#?}");
     for finding in report.findings() {
         let is_lost = losses
             .iter()
-            .any(|loss| is_within(finding.primary.span, loss.place));
+            .any(|loss| loss.place.contains(finding.primary.span));
         // The comparison ignores the order of elements.
         let says_so =
             finding.message.contains("the upgrade") && !finding.message.contains("their order");
