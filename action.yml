@@ -45,12 +45,14 @@ runs:
       id: version
       shell: bash
       run: |
+        if command -v cib-lint; then exit 0; fi
         cd -- "$GITHUB_ACTION_PATH"
         sources=$(find . -path ./target -prune -o -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum)
         echo "hash=${sources%% *}" >>"$GITHUB_OUTPUT"
     # actions/cache would save the build only if the job succeeds, that is, if there are no findings.
     - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       id: cache
+      if: ${{ steps.version.outputs.hash != '' }}
       with:
         path: ~/.local/cib-lint
         key: cib-lint-${{ runner.os }}-${{ runner.arch }}-${{ steps.version.outputs.hash }}
