@@ -12,9 +12,15 @@ pub(super) fn section(section: Element<'_>) -> Result<String> {
     let options = |command, tag| Ok(set_command(command, section, tag)?.into_iter().collect());
     let statements: Result<Vec<_>> = match section.tag() {
         "nodes" => return nodes(section),
-        "crm_config" => options("property set", "cluster_property_set"),
-        "rsc_defaults" => options("resource defaults update", "meta_attributes"),
-        "op_defaults" => options("resource op defaults update", "meta_attributes"),
+        "crm_config" => options(verbs::SET_OPTIONS, "cluster_property_set"),
+        "rsc_defaults" => options(
+            &format!("{} update", verbs::RESOURCE_DEFAULTS),
+            "meta_attributes",
+        ),
+        "op_defaults" => options(
+            &format!("{} update", verbs::OPERATION_DEFAULTS),
+            "meta_attributes",
+        ),
         _ => {
             let objects: Vec<_> = objects(section).map(definition).collect::<Result<_>>()?;
             Ok(objects.concat())
@@ -100,11 +106,15 @@ fn group_or_clone(resource: Element<'_>) -> Result<Vec<Statement>> {
     let ids: Result<Vec<_>> = members(resource).map(|it| Pcs.word(it, "id")).collect();
     let is_flat = members(resource).all(|member| member.tag() == "primitive");
     let create = match (resource.tag(), &ids?[..]) {
-        ("group", ids @ [_, ..]) if is_flat => format!("resource group add {id} {}", ids.join(" ")),
+        ("group", ids @ [_, ..]) if is_flat => verbs::join_group(&id, &ids.join(" "), None),
         ("clone", [member]) => format!("resource clone {member} {id}"),
         _ => return Err(resource.inexpressible("the members")),
     };
-    let meta = set_command(&format!("resource meta {id}"), resource, "meta_attributes")?;
+    let meta = set_command(
+        &verbs::set_meta(resource.tag(), &id),
+        resource,
+        "meta_attributes",
+    )?;
     Ok([vec![vec![create]]].into_iter().chain(meta).collect())
 }
 

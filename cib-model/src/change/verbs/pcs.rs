@@ -44,12 +44,12 @@ pub(crate) fn set_node_attributes(node: &str) -> String {
     format!("node attribute {node}")
 }
 
-/// Adds or moves a member before `next`, or else to the end.
-pub(crate) fn join_group(group: &str, member: &str, next: Option<&str>) -> String {
+/// Adds or moves members before `next`, or else to the end.
+pub(crate) fn join_group(group: &str, members: &str, next: Option<&str>) -> String {
     let position = next
         .map(|next| format!(" --before {next}"))
         .unwrap_or_default();
-    format!("resource group add {group} {member}{position}")
+    format!("resource group add {group} {members}{position}")
 }
 
 pub(crate) fn leave_group(group: &str, members: &str) -> String {
