@@ -155,7 +155,7 @@ fn no_ban_for_device_that_service_depends_on() {
             (
                 "db2",
                 "location l f2 100: db2",
-                Some("pcs constraint location"),
+                Some("run: cibadmin --modify"),
             ),
             // The domain may be the wrong one, so the ban is advised only in words.
             ("db2:vm2", "location l f2 100: db2", None),
