@@ -36,9 +36,20 @@ pub(crate) fn generated_with(after: &str) -> Generated {
     }
 }
 
+/// Renders a result for the installed Pacemaker. The bases name 2.1.5, whose form of patch 3.0.2 rejects.
+fn emit_for_installed(
+    generated: &Generated,
+    base: &SourceFile,
+    format: Format,
+) -> Result<String, Problem> {
+    let mut generated = generated.clone();
+    generated.plan.version = cib_tests::pacemaker_release();
+    emit(&generated, Some(base), format).map_err(|error| error.problem)
+}
+
 pub(crate) fn emit_change(before: &str, after: &str, format: Format) -> Result<String, Problem> {
     let base = SourceFile::new("base", before);
-    emit(&generated_with(after), Some(&base), format).map_err(|error| error.problem)
+    emit_for_installed(&generated_with(after), &base, format)
 }
 
 pub(crate) fn apply_patch(file: &CibFile, patch: &str) -> RunOutput {
@@ -132,7 +143,7 @@ fn all_formats_give_same_configuration() {
     for (base, spec) in merge_cases(CibFile::empty().unwrap().text().unwrap()) {
         let source = SourceFile::new("base", base.as_str());
         let generated = generate(&spec, &ClusterContext::of(&source)).unwrap();
-        let text = |format| emit(&generated, Some(&source), format).unwrap();
+        let text = |format| emit_for_installed(&generated, &source, format).unwrap();
         let file = || CibFile::with(base.as_bytes()).unwrap();
 
         let replaced = file();
@@ -203,7 +214,7 @@ fn assert_pruning_applies(base: &str) {
         ),
         (Format::Pcs, apply_pcs),
     ] {
-        let text = emit(&two, Some(&source), format).unwrap();
+        let text = emit_for_installed(&two, &source, format).unwrap();
         let file = CibFile::with(source.text().as_bytes()).unwrap();
         let ran = run(&file, &text);
         assert_eq!(ran.code, 0, "{text}\n{ran:?}");

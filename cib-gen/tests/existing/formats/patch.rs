@@ -13,12 +13,14 @@ use proptest::prelude::*;
 
 use crate::bases::{ON, cib, nodes, spec};
 use crate::formats::summary::elements;
-use crate::formats::{VIP, apply_patch, emit_change};
+use crate::formats::{VIP, apply_patch, emit_change, emit_for_installed};
 
 /// The exit status of `cibadmin` for "Update was older than existing configuration".
 pub(crate) const OLD: i32 = 103;
 /// The exit status of `cibadmin` if the patch expects a newer version than the CIB has.
 pub(crate) const AHEAD: i32 = 1;
+/// The exit status of `cibadmin` 3.0.2 and later for a version that lacks a number.
+pub(crate) const INVALID: i32 = 70;
 
 #[test]
 #[ignore = "offline: needs cibadmin"]
@@ -36,7 +38,7 @@ fn patch_applies_once_and_detects_concurrent_change() {
 fn assert_applies_once(base: &str) {
     let source = SourceFile::new("base", base);
     let generated = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
-    let patch = emit(&generated, Some(&source), Format::Patch).unwrap();
+    let patch = emit_for_installed(&generated, &source, Format::Patch).unwrap();
     let file = |version: &str| {
         let moved = base.replace(r#"epoch="5" num_updates="7""#, version);
         assert!(moved.contains(version));
@@ -59,7 +61,7 @@ fn assert_applies_once(base: &str) {
     // A second run gives an empty patch.
     let source = SourceFile::new("base", once.as_str());
     let again = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
-    let nothing = emit(&again, Some(&source), Format::Patch).unwrap();
+    let nothing = emit_for_installed(&again, &source, Format::Patch).unwrap();
     assert!(!nothing.contains("<change"), "{nothing}");
     assert_eq!(apply_patch(&moved, &nothing).code, 0);
     assert_eq!(elements(&moved.text().unwrap()), elements(&once));

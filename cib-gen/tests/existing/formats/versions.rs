@@ -131,7 +131,7 @@ fn cibadmin_matches_modelled_version_check() {
                 Verdict::Applied => 0,
                 Verdict::Old => crate::formats::patch::OLD,
                 Verdict::Behind => crate::formats::patch::AHEAD,
-                Verdict::Invalid => unreachable!("no release of this kind calls a patch invalid"),
+                Verdict::Invalid => crate::formats::patch::INVALID,
             };
             assert_eq!(
                 apply_patch(&file, &patch).code,
