@@ -29,7 +29,7 @@ use crate::base::ids::Ids;
 use crate::base::membership::Membership;
 use crate::base::release::standalone_release;
 use crate::base::schema::is_future_schema;
-use crate::base::status::is_configured_for_state;
+use crate::base::status::{is_configured_for_state, note_pending_action};
 use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
 use crate::spec::{Guest, Spec};
@@ -215,6 +215,7 @@ fn note_base(
     notes.extend(left.map(|id| Note::LeftBehind { id }));
 
     notes.extend(note_schema(cluster));
+    notes.extend(note_pending_action(cluster));
     if cluster.node_statuses().is_empty() && is_configured_for_state(cluster) {
         notes.push(Note::StatusMissing);
     }

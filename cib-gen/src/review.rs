@@ -133,7 +133,8 @@ pub fn generate_reviewed(
         .map(|report| fencing::note_broken_guests(report, spec))
         .unwrap_or_default();
 
-    let safety = if !broken.is_empty()
+    let safety = if generated.pending_action().is_some()
+        || !broken.is_empty()
         || hazards
             .iter()
             .any(|hazard| hazard.kind != HazardKind::Unpredicted)

@@ -1,8 +1,10 @@
-//! Decides whether a document must keep the status section, which `cibadmin --replace` overwrites too.
+//! Finds what `cibadmin --replace` could lose, because it overwrites the status section too.
 
 use cib_model::cluster::{NodeKind, NodeStatus};
 use cib_model::value::DateTime;
 use cib_model::{Cib, Cluster};
+
+use crate::diagnostic::note::Note;
 
 /// Whether the status section has, or can get, something that the nodes do not report again at once.
 ///
@@ -14,6 +16,8 @@ pub(crate) fn has_state(cluster: &Cluster<'_>) -> bool {
     is_configured_for_state(cluster)
         || tickets.any(|tickets| !tickets.states.is_empty())
         || cluster.node_statuses().iter().any(has_node_state)
+        || may_start_migration(cluster)
+        || note_pending_action(cluster).is_some()
         || !cluster.unseen_members().is_empty()
         || !cluster
             .recorded_failures(DateTime::from_epoch_seconds(0))
@@ -29,6 +33,39 @@ pub(crate) fn is_configured_for_state(cluster: &Cluster<'_>) -> bool {
             .unwrap_or_default()
             .iter()
             .any(|node| node.kind != NodeKind::Member)
+}
+
+/// Warns of an action on a service that is in progress.
+///
+/// A replacement starts an election. If another node wins, it does not know the action, and schedules it again. (A live
+/// cluster of 3.0.3 ran `migrate_to` twice.)
+pub(crate) fn note_pending_action(cluster: &Cluster<'_>) -> Option<Note> {
+    cluster
+        .active_instances(DateTime::from_epoch_seconds(0))
+        .iter()
+        .find_map(|instance| {
+            let action = instance.pending?;
+            // The last action of a crashed node stays pending until the node is fenced.
+            if is_online(cluster.cib, instance.node) == Some(false)
+                || cluster.fence_device(instance.resource).is_some()
+            {
+                return None;
+            }
+
+            Some(Note::ActionPending {
+                action: action.to_owned(),
+                resource: instance.resource.to_owned(),
+            })
+        })
+}
+
+/// Whether a live migration can begin before the document is applied.
+fn may_start_migration(cluster: &Cluster<'_>) -> bool {
+    !cluster.node_statuses().is_empty()
+        && cluster
+            .primitives()
+            .iter()
+            .any(|primitive| cluster.allows_migration(primitive))
 }
 
 fn has_node_state(status: &NodeStatus<'_>) -> bool {

@@ -402,6 +402,14 @@ pub enum Note {
         /// A phrase that names the findings.
         reason: String,
     },
+    /// An action on a service is in progress, so the configuration must not be replaced now. A patch is safe.
+    #[non_exhaustive]
+    ActionPending {
+        /// The name of the action, such as `migrate_to`.
+        action: String,
+        /// The id of the resource.
+        resource: String,
+    },
 }
 
 impl Note {
@@ -455,6 +463,7 @@ impl Note {
                 | Self::LanguageNotSet { .. }
                 | Self::Hazard(_)
                 | Self::StatusMissing
+                | Self::ActionPending { .. }
                 | Self::FencingBroken { .. }
                 | Self::UnlistedDeviceStays { .. }
                 | Self::NoSchema
@@ -553,6 +562,7 @@ impl Note {
             Self::StatusMissing => "the base has no status: replacing the CIB of a running cluster would erase its tickets, shutdown locks or remote node states; use `--live`, or `--format patch`".to_owned(),
             Self::UnlistedDeviceStays { device } => format!("`{device}` has no host list, so Pacemaker may use it for any guest, with its own domain and delay: give it a `pcmk_host_map`, and run cib-gen again"),
             Self::FencingBroken { node, reason } => format!("`{node}` cannot be fenced, {reason}"),
+            Self::ActionPending { action, resource } => format!("the action `{action}` of `{resource}` is in progress: after `cibadmin --replace`, Pacemaker can run it a second time"),
             Self::NothingToChange => "nothing to change: the configuration already has this fencing, so do not load it again".to_owned(),
         }
     }

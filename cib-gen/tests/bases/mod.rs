@@ -236,3 +236,8 @@ pub(crate) fn survivor(document: &str) -> Option<String> {
         _ => None,
     }
 }
+
+/// Like [`history`], for an action that is in progress.
+pub(crate) fn pending(action: &str) -> String {
+    history(action, 193).replace(r#"op-status="0""#, r#"op-status="-1""#)
+}

@@ -4,7 +4,7 @@ use std::fs;
 
 use cib_gen::Format;
 
-use crate::bases::{ON, WEB, cib, history, nodes, online, with_status};
+use crate::bases::{ON, WEB, cib, history, nodes, online, pending, with_status};
 use crate::common::{URI, cib_gen, generated, refused};
 
 fn pair() -> String {
@@ -38,6 +38,29 @@ fn every_format_refuses_harm_and_preview_shows_it() {
         );
         assert_eq!(ran.stderr.contains("refuses this change"), flag == "--diff");
     }
+}
+
+#[test]
+fn only_replacement_is_refused_during_action() {
+    let run = |status: &str, flags: &[&str]| {
+        let base = with_status(&pair(), &(online(0, "a", status) + &online(1, "b", "")));
+        cib_gen(&[&["--base", "-", "--uri", URI], flags].concat(), &base)
+    };
+    let harm = "`start` of `web` is in progress";
+
+    for format in Format::ALL {
+        let ran = run(&pending("start"), &["--format", format.name()]);
+        if matches!(format, Format::Xml | Format::Configuration) {
+            refused(&ran, &[harm, "`--format patch`"]);
+        } else {
+            assert_eq!(ran.code, 0, "{ran:?}");
+        }
+    }
+    for flag in ["--force", "--diff"] {
+        let ran = run(&pending("start"), &[flag]);
+        assert!(ran.code == 0 && ran.stderr.contains(harm), "{ran:?}");
+    }
+    assert_eq!(run(&pending("monitor"), &[]).code, 0);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use cib_gen::Note;
 
-use crate::bases::{ON, WEB, cib, history, merged, nodes, online, option, with_status};
+use crate::bases::{ON, WEB, cib, history, merged, nodes, online, option, pending, with_status};
 
 const TICKET: &str = r#"<rsc_ticket id="t" rsc="web" ticket="site"/>"#;
 
@@ -45,7 +45,10 @@ fn cluster_with_state_keeps_status_and_version() {
         r#"type="Dummy" shutdown-lock="1790000000""#,
     );
     let remote = r#"<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>"#;
+    let guest = r#"<primitive id="vm" class="ocf" provider="pacemaker" type="Dummy"><meta_attributes id="vm-m"><nvpair id="vm-1" name="allow-migrate" value="true"/></meta_attributes></primitive>"#;
     for (base, status) in [
+        (&pair("", guest, ""), both("")),
+        (&plain, both(&pending("start"))),
         (
             &plain,
             both("") + r#"<tickets><ticket_state id="site" granted="true"/></tickets>"#,

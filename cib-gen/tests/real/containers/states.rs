@@ -41,7 +41,8 @@ fn set_meta(scenario: &Scenario, name: &str, value: &str) {
     ));
 }
 
-/// Applies the specification while an action of `web` is pending on `a`. `trigger` causes that action.
+/// Runs the pipe while an action of `web` is pending on `a`, and then applies the patch that its refusal advises. `trigger`
+/// causes that action.
 fn apply_during(scenario: &Scenario, action: &str, trigger: impl FnOnce()) {
     scenario.clear_actions();
     scenario.run(&format!("touch /run/hold-{action}"));
@@ -49,7 +50,20 @@ fn apply_during(scenario: &Scenario, action: &str, trigger: impl FnOnce()) {
     wait_for(&scenario.cluster, "the action is pending", |_| {
         scenario.actions().contains(&format!("{action} web on a"))
     });
-    scenario.apply();
+    // The node records the action at about the time at which its agent starts.
+    wait_for(&scenario.cluster, "the action is recorded", |_| {
+        scenario
+            .run("cibadmin --query")
+            .contains(r#"op-status="-1""#)
+    });
+
+    let ran = scenario.pipe();
+    assert!(
+        ran.code == 2 && ran.stderr.contains("is in progress"),
+        "{ran:?}"
+    );
+    scenario.patch();
+
     // Give the cluster time to react. It cannot settle before the action ends.
     thread::sleep(Duration::from_secs(5));
     scenario.run(&format!("rm /run/hold-{action}"));

@@ -205,6 +205,14 @@ impl Scenario {
             .unwrap()
     }
 
+    /// Applies the specification as a patch.
+    pub(super) fn patch(&self) {
+        self.run(&format!(
+            "{} --format patch | cibadmin --patch --xml-pipe",
+            generator()
+        ));
+    }
+
     /// Runs the two halves of the pipe with an event between them, and returns the exit code of `cibadmin`. Asserts
     /// that the state remains as the event left it, and the configuration too if `cibadmin` fails.
     pub(super) fn pipe_around(&self, event: impl FnOnce()) -> i32 {
