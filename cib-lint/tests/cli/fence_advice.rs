@@ -181,6 +181,23 @@ fn no_ban_for_device_that_service_depends_on() {
 }
 
 #[test]
+fn shared_location_is_not_reversed() {
+    let device = "external/libvirt params hostlist=db2 hypervisor_uri=qemu+ssh://h/system";
+    for location in [
+        "tag t f2 vip\nlocation l t 100: db2",
+        "location l { f2 vip } 100: db2",
+        "location l /f2|vip/ 100: db2",
+    ] {
+        let text = lint(device, &format!("\n{location}"));
+        assert!(
+            text.contains("give `f2` a location constraint of its own"),
+            "{text}"
+        );
+        assert!(!text.contains("run: cibadmin --modify"), "{text}");
+    }
+}
+
+#[test]
 fn command_announces_lost_failover() {
     let device = "external/libvirt params hostlist=db2 hypervisor_uri=qemu+ssh://h/system";
     for (rest, is_lost) in [

@@ -33,8 +33,8 @@ impl<'c> BanObstacles<'c> {
         Self { colocated, awaited }
     }
 
-    /// Returns what the user must do before the ban, or `None` if it is harmless.
-    pub(crate) fn preparation(&self, device: &FenceDevice<'_>) -> Option<String> {
+    /// Returns what the user must do before the ban. Empty if it is harmless.
+    pub(crate) fn preparations(&self, device: &FenceDevice<'_>) -> Vec<String> {
         let id = quote_value(device.id());
         let mut steps = Vec::new();
 
@@ -50,6 +50,6 @@ impl<'c> BanObstacles<'c> {
             steps.push(format!("remove the orders that wait for {id}"));
         }
 
-        (!steps.is_empty()).then(|| steps.join(", "))
+        steps
     }
 }

@@ -19,8 +19,9 @@ pub(crate) const RULE: Rule = Rule {
     why: "A failed node cannot fence itself. A device with a positive score for its target is monitored from \
           there, and starts elsewhere only while the target is already being fenced. If the device can run \
           only on its target, no other node can use it, and the target is not fenced.",
-    remedy: "Reverse the constraint: ban the device from its target with the score -INFINITY, and allow it on all \
-          other nodes.",
+    remedy: "Check that the device switches this node and no other. Then ban it from its target with the score -INFINITY, \
+          and allow it on all other nodes. Reverse the constraint only if it applies to nothing but the device. If a \
+          service is grouped or colocated with the device, or ordered after it, separate them first.",
     references: &[references::FENCING, references::CONSTRAINTS],
     bad: &[Example::new(
         "`fence-node1` runs on `node1`",
@@ -84,11 +85,21 @@ fn check(cx: &mut Context<'_>) {
         let mut help =
             format!("ban {id} from {name} with the score -INFINITY, and allow it on other nodes");
 
-        let preparation = obstacles
-            .get_or_insert_with(|| BanObstacles::new(cx))
-            .preparation(device);
-        if let Some(preparation) = &preparation {
-            help = format!("{preparation}, then {help}");
+        let obstacles = obstacles.get_or_insert_with(|| BanObstacles::new(cx));
+        let mut preparations = obstacles.preparations(device);
+
+        // Reversing a constraint on a tag, set or pattern would ban its other resources too.
+        let names_device = location
+            .rsc
+            .as_ref()
+            .is_some_and(|rsc| rsc.as_str() == device.id());
+        if !names_device && device.resource.container.is_none() {
+            preparations.push(format!(
+                "give {id} a location constraint of its own instead of this one"
+            ));
+        }
+        if !preparations.is_empty() {
+            help = format!("{}, then {help}", preparations.join(", "));
         }
 
         // With `ip=bmc2 pcmk_host_list=node1`, the constraint may be right and the host list wrong. A ban would then make
@@ -103,8 +114,8 @@ fn check(cx: &mut Context<'_>) {
         }
 
         finding = finding.help(help);
-        if preparation.is_none()
-            && let Some(ban) = turn_into_ban(location, device.id(), target.name, relation)
+        if preparations.is_empty()
+            && let Some(ban) = turn_into_ban(location, target.name, relation)
         {
             // A ban from the other node may be intended, so `--fix` changes only a preference.
             finding = finding.fix_if(matches!(relation, OnOwnTarget::Preferred(_)), ban);
@@ -140,15 +151,11 @@ fn finding(
 /// Returns the change that turns a constraint into a ban of the device from its target.
 fn turn_into_ban(
     location: &Location<'_>,
-    device: &str,
     target: &str,
     relation: OnOwnTarget<'_>,
 ) -> Option<Change> {
-    // A rule or a group covers more than this device on one node.
+    // A rule can cover several nodes.
     let node = location.node.as_ref()?;
-    if location.rsc.as_ref()?.as_str() != device {
-        return None;
-    }
 
     let mut attributes = Vec::new();
     if matches!(relation, OnOwnTarget::Confined(_)) {

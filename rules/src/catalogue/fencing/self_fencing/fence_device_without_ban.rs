@@ -21,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           wrong one. For other agents it is advice; vendors recommend a ban.",
     remedy: "Ban the device from its target: add an `rsc_location` with this node and the score -INFINITY. For \
           the two libvirt agents, `cib-lint --fix --unsafe-fixes` adds it; the device then moves to another \
-          node.",
+          node. If a service is grouped or colocated with the device, or ordered after it, separate them first.",
     references: &[references::FENCING, references::CONSTRAINTS],
     bad: &[Example::new(
         "No location constraint",
@@ -96,8 +96,9 @@ fn check(cx: &mut Context<'_>) {
 
         let ban = format!("a location constraint for {id} on {name} with the score -INFINITY");
         let obstacles = obstacles.get_or_insert_with(|| BanObstacles::new(cx));
-        if let Some(preparation) = obstacles.preparation(device) {
-            cx.report(finding.help(format!("{preparation}, then add {ban}")));
+        let preparations = obstacles.preparations(device);
+        if !preparations.is_empty() {
+            cx.report(finding.help(format!("{}, then add {ban}", preparations.join(", "))));
             continue;
         }
 
