@@ -53,7 +53,7 @@ fn only_replacement_is_refused_during_action() {
         if matches!(format, Format::Xml | Format::Configuration) {
             refused(&ran, &[harm, "`--format patch`"]);
         } else {
-            assert_eq!(ran.code, 0, "{ran:?}");
+            assert!(ran.code == 0 && !ran.stderr.contains(harm), "{ran:?}");
         }
     }
     for flag in ["--force", "--diff"] {

@@ -12,6 +12,7 @@ use crate::base::context::ClusterContext;
 use crate::cli::arguments::GenerateArguments;
 use crate::cli::message::{Failure, Messages, input_secrets, use_color};
 use crate::cli::{new_configuration, summary};
+use crate::diagnostic::note::Note;
 use crate::emit::Format;
 use crate::generate::output::Generated;
 use crate::review::{ReviewOptions, Reviewed, generate_reviewed};
@@ -54,7 +55,9 @@ pub(in crate::cli) fn run(
     }
 
     for note in &generated.plan.notes {
-        messages.note(note, &secrets);
+        if replaces || arguments.diff || !matches!(note, Note::ActionPending { .. }) {
+            messages.note(note, &secrets);
+        }
     }
     for finding in &reviewed.findings {
         messages.finding(finding);
