@@ -107,7 +107,7 @@ fn diskless_sbd_sets_watchdog_timeout_and_levels() {
         Some(Version::new(3, 0, 2)),
     )
     .unwrap();
-    assert!(options(&newest).contains(&("fencing-watchdog-timeout", "10s")));
+    assert!(options(&newest).contains(&("fencing-watchdog-timeout", "10")));
 }
 
 #[test]

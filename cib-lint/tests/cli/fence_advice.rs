@@ -120,6 +120,8 @@ fn suggested_timeouts_satisfy_the_whole_chain() {
     let text = lint("stonith-watchdog-timeout=10", 20);
     let help = "first raise `SBD_DELAY_START` to 80s, `stonith-timeout` to 80s; then set `stonith-watchdog-timeout` to at least 80s";
     assert!(text.contains(help), "{text}");
+    let text = lint("stonith-watchdog-timeout=10 stonith-timeout=80", 80);
+    assert!(text.contains("set stonith-watchdog-timeout=80 "), "{text}");
     let text = lint("stonith-watchdog-timeout=80 stonith-timeout=80", 80);
     assert!(
         !text.contains("[timeout-chain-broken]") && !text.contains("[watchdog-timeout-"),

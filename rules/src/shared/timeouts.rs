@@ -136,7 +136,9 @@ impl<'c> TimeoutAdvice<'c> {
             Timer::WatchdogWait => {
                 let (_, setting) = cluster.watchdog_timeout()?;
                 let options = ChangeTarget::ClusterOptions;
-                Some(Change::set(options, setting.name, value.to_string()))
+                // crmsh 5.1 rejects a unit in this option.
+                let seconds = value.milliseconds().div_ceil(1000);
+                Some(Change::set(options, setting.name, seconds.to_string()))
             }
             Timer::ClusterFencing => {
                 Some(set_limit(None, cluster.option("fencing-timeout"), value))

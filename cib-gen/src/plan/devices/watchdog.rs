@@ -3,7 +3,7 @@
 use cib_model::cib::FencingLevel;
 use cib_model::cluster::WATCHDOG;
 use cib_model::corosync::{CorosyncConf, EvenSplit};
-use cib_model::value::{Boolean, Scalar as _};
+use cib_model::value::{Boolean, Duration, Scalar as _};
 use cib_model::{Cluster, Version};
 
 use crate::base::Base;
@@ -16,6 +16,9 @@ use crate::plan::topology;
 use crate::spec::{Sbd, Spec};
 
 pub(crate) const OPTION: &str = "fencing-watchdog-timeout";
+
+/// The first release that is used with crmsh 5.1, which changes no cluster option while [`OPTION`] has a unit.
+const PLAIN_SECONDS_SINCE: Version = Version::new(3, 0, 0);
 
 /// Plans the watchdog timeout option, which makes the other nodes wait for a lost node to reset itself.
 ///
@@ -32,7 +35,14 @@ pub(in crate::plan) fn plan_options(
     if let Some(has) = has.filter(|has| Boolean::read(has.value.as_str()) == Ok(false)) {
         return Err(Problem::NoWatchdog.at(Input::Base, has.value.span()));
     }
-    options::plan_option(base, version, OPTION, timeout)
+
+    let value = match Duration::read(timeout) {
+        Ok(time) if version >= PLAIN_SECONDS_SINCE => {
+            time.milliseconds().div_ceil(1000).to_string()
+        }
+        _ => timeout.clone(),
+    };
+    options::plan_option(base, version, OPTION, &value)
 }
 
 /// Returns a note if a watchdog level is stale but the cluster's watchdog timeout remains set.

@@ -25,4 +25,11 @@ pub(super) const ALL: &[Known] = &[
             "clone-without-notify: clone-anon-probe-2",
         ],
     },
+    Known {
+        reason: "crmsh 5.1 refuses the unit in the existing `stonith-watchdog-timeout`, whichever option is set",
+        release: "3.0.3",
+        cases: &[
+            "watchdog-timeout-exceeds-fencing-timeout: Longer than the default `stonith-timeout`",
+        ],
+    },
 ];
