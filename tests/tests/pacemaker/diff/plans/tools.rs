@@ -163,10 +163,12 @@ fn failure_of_any_command_changes_nothing() {
         let plan = plan(&new, format);
         assert_applies(&plan, &new);
         let steps = plan.find("\n# Step").unwrap();
-        let starts = ["\n  pcs ", "\n  CIB_file=", "\n  prepare "];
+        let end = plan.find("\n# Run this plan").unwrap();
+        // The end of a step comes just before its result becomes a patch.
+        let starts = ["\n  pcs ", "\n  CIB_file=", "\n}\n"];
         for (at, _) in starts
             .iter()
-            .flat_map(|start| plan[steps..].match_indices(start))
+            .flat_map(|start| plan[steps..end].match_indices(start))
         {
             // The real tool refuses a file that is no CIB.
             let (before, after) = plan.split_at(steps + at);
