@@ -87,6 +87,8 @@ impl Explanation {
 
 pub(super) struct Explainer<'d, 'c> {
     changes: &'d [Change],
+    /// The indexes of the changes of cluster options and defaults.
+    option_changes: Vec<usize>,
     relations: Relations<'c>,
 }
 
@@ -94,6 +96,9 @@ impl<'d, 'c> Explainer<'d, 'c> {
     pub(super) fn new(clusters: [&'c Cluster<'c>; 2], changes: &'d [Change]) -> Self {
         Self {
             changes,
+            option_changes: (0..changes.len())
+                .filter(|index| changes[*index].object.is_options())
+                .collect(),
             relations: Relations::new(clusters, changes),
         }
     }
@@ -233,7 +238,7 @@ impl<'d, 'c> Explainer<'d, 'c> {
             (property.property == PropertyKind::Meta || change.object.is_options())
                 && SWITCHES.contains(&property.name.as_str())
         };
-        let options = (0..self.changes.len()).filter(|it| self.changes[*it].object.is_options());
+        let options = self.option_changes.iter().copied();
         let switches = self.select(own().chain(options), is_switch);
         Explanation::direct(switches)
             .or_else(|| Explanation::direct(self.select(own(), affects_placement)))

@@ -11,7 +11,7 @@ pub(crate) mod values;
 use std::collections::BTreeMap;
 
 use crate::cib::gap::{hides_capacities, hides_node_attributes};
-use crate::cib::{Attr, AttributeSet};
+use crate::cib::{Attr, AttributeSet, FencingLevel};
 use crate::cluster::{BOOTSTRAP_OPTIONS, Cluster};
 use crate::text::Span;
 use crate::text::hash::HashMap;
@@ -233,6 +233,18 @@ pub(super) fn collect(cluster: &Cluster<'_>, renames: &Renames) -> Vec<Object> {
     builder.objects
 }
 
+fn describe_target(level: &FencingLevel<'_>) -> String {
+    match (&level.target, &level.target_pattern) {
+        (Some(node), _) => node.as_str().to_owned(),
+        (None, Some(pattern)) => format!("pattern {}", pattern.as_str()),
+        (None, None) => format!(
+            "{}={}",
+            text(level.target_attribute.as_ref()),
+            text(level.target_value.as_ref())
+        ),
+    }
+}
+
 fn text<'a, T>(attribute: Option<&'a Attr<'_, T>>) -> &'a str {
     attribute.map_or("", Attr::as_str)
 }
@@ -314,34 +326,23 @@ impl Builder<'_, '_> {
     }
 
     fn add_fencing_levels(&mut self) {
+        // crmsh numbers the levels of a target from 1, so only the rank of an index is comparable.
+        let index = |level: &FencingLevel<'_>| level.index.as_ref()?.get().ok();
+        let mut sorted: Vec<_> = self
+            .cluster
+            .cib
+            .fencing_levels()
+            .map(|level| (describe_target(level), index(level)))
+            .collect();
+        sorted.sort_unstable();
+
         for level in self.cluster.cib.fencing_levels() {
-            let target = match (&level.target, &level.target_pattern) {
-                (Some(node), _) => node.as_str().to_owned(),
-                (None, Some(pattern)) => format!("pattern {}", pattern.as_str()),
-                (None, None) => format!(
-                    "{}={}",
-                    text(level.target_attribute.as_ref()),
-                    text(level.target_value.as_ref())
-                ),
+            let target = describe_target(level);
+            let position = |wanted| {
+                sorted.partition_point(|(name, number)| (name, *number) < (&target, wanted))
             };
-            // crmsh numbers the levels of a target from 1, so only the rank of an index is comparable.
-            let levels = self.cluster.cib.fencing_levels().filter(|other| {
-                (
-                    &other.target,
-                    &other.target_pattern,
-                    &other.target_attribute,
-                    &other.target_value,
-                ) == (
-                    &level.target,
-                    &level.target_pattern,
-                    &level.target_attribute,
-                    &level.target_value,
-                )
-            });
-            let index = |level: &crate::cib::FencingLevel<'_>| {
-                level.index.as_ref().and_then(|it| it.get().ok())
-            };
-            let rank = 1 + levels.filter(|other| index(other) < index(level)).count();
+            let rank = 1 + position(index(level)) - position(None);
+
             let mut object = Object::new(
                 ObjectKind::FencingLevel,
                 &format!("{rank} of {target}"),

@@ -32,6 +32,8 @@ pub(in crate::cluster) struct SetAttributes {
     /// The ids of all primitives, which agents use in the names of their own attributes.
     ids: HashSet<String>,
     id_lengths: BTreeSet<usize>,
+    /// The indexes of the promotable resources, whose agents may report the state of their replication.
+    promotable: Vec<usize>,
 }
 
 impl SetAttributes {
@@ -50,6 +52,12 @@ impl SetAttributes {
                     Some(prefix) => set.prefixes.insert(prefix.to_owned()),
                     None => set.names.insert(name),
                 };
+            }
+        }
+
+        for (index, resource) in cluster.resources().iter().enumerate() {
+            if cluster.is_promotable(resource) == Some(true) {
+                set.promotable.push(index);
             }
         }
         set
@@ -98,10 +106,8 @@ impl<'c> Cluster<'c> {
             let mut nodes = self.nodes().unwrap_or_default().iter();
             nodes.any(|node| self.node_attribute(node, name).is_some())
         };
-        let replicas = self
-            .resources()
-            .iter()
-            .filter(|it| self.is_promotable(it) == Some(true));
+        let set = self.set_attributes.get_or_init(|| SetAttributes::new(self));
+        let replicas = set.promotable.iter().map(|index| &self.resources()[*index]);
         replicas.filter_map(|it| self.resolved(it)).any(|replica| {
             let needs = replica.agent_needs();
             let sets = needs.into_iter().flat_map(|it| it.sets);
