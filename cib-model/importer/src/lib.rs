@@ -6,7 +6,7 @@
 
 pub mod collect;
 // The build script reads the files that this crate writes.
-#[path = "../../build/agents/format.rs"]
+// A link to the file of the build script. Unlike `#[path]`, `cargo package` follows it.
 mod format;
 mod rows;
 

@@ -1,0 +1,1 @@
+../../build/agents/format.rs
