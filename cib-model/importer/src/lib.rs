@@ -5,8 +5,7 @@
 //! Descriptions are omitted, because they are the agent authors' own text.
 
 pub mod collect;
-// The build script reads the files that this crate writes.
-// A link to the file of the build script. Unlike `#[path]`, `cargo package` follows it.
+// A link to the build script's module, which reads what this crate writes. `cargo package` does not follow `#[path]`.
 mod format;
 mod rows;
 

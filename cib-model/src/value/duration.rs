@@ -36,6 +36,11 @@ impl Duration {
         self.0
     }
 
+    /// Returns the duration in whole seconds, rounded up. SBD and most agents accept nothing finer.
+    pub const fn seconds_rounded_up(self) -> u64 {
+        self.0.div_ceil(1000)
+    }
+
     /// Returns whether Pacemaker parses `text` as a reader would expect. It reads `1.5h` as one hour, and `5month` as
     /// five minutes.
     pub fn is_literal(text: &str) -> bool {

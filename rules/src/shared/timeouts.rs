@@ -137,7 +137,7 @@ impl<'c> TimeoutAdvice<'c> {
                 let (_, setting) = cluster.watchdog_timeout()?;
                 let options = ChangeTarget::ClusterOptions;
                 // crmsh 5.1 rejects a unit in this option.
-                let seconds = value.milliseconds().div_ceil(1000);
+                let seconds = value.seconds_rounded_up();
                 Some(Change::set(options, setting.name, seconds.to_string()))
             }
             Timer::ClusterFencing => {
@@ -173,7 +173,7 @@ impl<'c> TimeoutAdvice<'c> {
 
 /// Returns the change that sets a parameter of a device to whole seconds, which is all that older releases and agents read.
 pub(crate) fn set_seconds(device: &FenceDevice<'_>, name: &str, value: Duration) -> Change {
-    let seconds = value.milliseconds().div_ceil(1000);
+    let seconds = value.seconds_rounded_up();
     let parameters = ChangeTarget::Parameters(device.id().to_owned());
     Change::set(parameters, name, seconds.to_string())
 }

@@ -37,9 +37,7 @@ pub(in crate::plan) fn plan_options(
     }
 
     let value = match Duration::read(timeout) {
-        Ok(time) if version >= PLAIN_SECONDS_SINCE => {
-            time.milliseconds().div_ceil(1000).to_string()
-        }
+        Ok(time) if version >= PLAIN_SECONDS_SINCE => time.seconds_rounded_up().to_string(),
         _ => timeout.clone(),
     };
     options::plan_option(base, version, OPTION, &value)

@@ -37,7 +37,7 @@ pub(in crate::plan) fn plan_options(
         };
         let needed = own.plus(waits);
         if own > Duration::ZERO && needed > limit {
-            let seconds = seconds_rounded_up(needed.plus(MIN_AGENT_TIME)).to_string();
+            let seconds = needed.plus(MIN_AGENT_TIME).seconds_rounded_up().to_string();
             let mut names = vec!["pcmk_off_timeout", "pcmk_reboot_timeout"];
             // Keep a timeout that the specification sets explicitly.
             names.retain(|name| device.parameter(name).is_none());
@@ -59,7 +59,7 @@ pub(in crate::plan) fn plan_options(
     match asked {
         Some(asked) => Err(Problem::FencingTimeout {
             value: asked.to_owned(),
-            needed: format!("{}s", seconds_rounded_up(needed)),
+            needed: format!("{}s", needed.seconds_rounded_up()),
             what,
         }
         .in_spec(None)),
@@ -67,7 +67,7 @@ pub(in crate::plan) fn plan_options(
             base,
             version,
             OPTION,
-            &format!("{}s", seconds_rounded_up(needed)),
+            &format!("{}s", needed.seconds_rounded_up()),
         ),
     }
 }
@@ -146,8 +146,4 @@ fn total_agent_wait_time(spec: &Spec, device: &Device) -> Duration {
             .saturating_add(waits)
             .saturating_add(seconds_of("power_timeout")),
     )
-}
-
-fn seconds_rounded_up(time: Duration) -> u64 {
-    time.milliseconds().div_ceil(1000)
 }

@@ -120,7 +120,7 @@ fn check_timeout_unit(
     } else {
         Severity::Warning
     };
-    let seconds = meant.milliseconds().div_ceil(1000).to_string();
+    let seconds = meant.seconds_rounded_up().to_string();
     let mut edits = cluster.edits();
     edits.set(setting.value, &seconds);
     let title = describe_setting(setting.name, &seconds);
