@@ -49,6 +49,8 @@ pub struct DiffReport {
     pub old: String,
     /// The name of the new configuration.
     pub new: String,
+    /// The release that is assumed for the new configuration.
+    pacemaker: String,
     /// A warning if the new configuration is an earlier export of the same cluster, and so undoes later changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outdated: Option<String>,

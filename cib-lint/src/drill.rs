@@ -63,6 +63,8 @@ pub struct DrillReport {
     assumed: Assumed,
     /// Whether the input has a status section.
     has_status: bool,
+    /// The release that is assumed.
+    pacemaker: String,
     /// The name of the cluster, if the document has it.
     pub cluster: Option<String>,
     /// The cluster nodes, in document order.

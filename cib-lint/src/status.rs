@@ -160,6 +160,8 @@ pub enum StatusError {
 #[derive(Debug, Clone, Serialize)]
 #[non_exhaustive]
 pub struct StatusReport {
+    /// The release that is assumed.
+    pacemaker: String,
     /// The state in one sentence, with the first cause.
     pub summary: String,
     /// Each active instance, and one entry for each primitive without one.

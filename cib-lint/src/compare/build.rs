@@ -102,6 +102,7 @@ impl Comparison {
         let report = DiffReport {
             old: old.source.name().to_owned(),
             new: new.source.name().to_owned(),
+            pacemaker: new.cluster.version.to_string(),
             outdated: if changes.is_empty() {
                 None
             } else {

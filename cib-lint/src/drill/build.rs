@@ -213,6 +213,7 @@ impl DrillReport {
             lacks_fencing: cluster.lacks_fencing(),
             idle_by: blocking_option(cluster).map(str::to_owned),
             has_status: !cluster.node_statuses().is_empty(),
+            pacemaker: cluster.version.to_string(),
             running: Vec::new(),
             found: Vec::new(),
             assumed: Assumed::default(),

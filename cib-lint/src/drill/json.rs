@@ -11,6 +11,7 @@ use crate::report::not_checked::NotChecked;
 #[derive(Serialize)]
 struct Document<'r> {
     schema: u32,
+    pacemaker: &'r str,
     events: Vec<Entry<'r>>,
     not_checked: &'r [NotChecked],
 }
@@ -68,6 +69,7 @@ pub fn json_with_record(
     });
     let document = Document {
         schema: 1,
+        pacemaker: &report.pacemaker,
         events: entries.collect(),
         not_checked,
     };

@@ -114,6 +114,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
     });
     DrillReport {
         has_status: false,
+        pacemaker: "2.1.5".to_owned(),
         cluster: None,
         nodes: nodes.split_whitespace().map(str::to_owned).collect(),
         remote_nodes: Vec::new(),

@@ -109,6 +109,7 @@ impl StatusReport {
 
         let problems = groups.iter().enumerate();
         Ok(Self {
+            pacemaker: cluster.version.to_string(),
             summary: builder.message(&match selected {
                 Some(resource) => summary::of_resource(&investigator, resource, &groups),
                 None => summary::of_cluster(&investigator, &groups),

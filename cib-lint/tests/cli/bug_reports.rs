@@ -123,6 +123,29 @@ fn json_names_release_and_origin() {
 }
 
 #[test]
+fn json_of_other_commands_names_release() {
+    let cib = r#"<cib><configuration><nodes><node id="1" uname="a"/></nodes><resources/></configuration><status>
+        <node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member"/></status></cib>"#;
+    let sandbox = Sandbox::new(&[]);
+    sandbox.write("cib.xml", cib);
+
+    for command in [
+        &["fencing"][..],
+        &["drill"],
+        &["status"],
+        &["diff", "cib.xml"],
+    ] {
+        let args = [
+            command,
+            &["cib.xml", "--pacemaker", "2.0.5", "--format", "json"],
+        ]
+        .concat();
+        let report: Value = serde_json::from_str(&sandbox.run(&args).stdout).unwrap();
+        assert_eq!(report["pacemaker"], "2.0.5", "{command:?}");
+    }
+}
+
+#[test]
 fn panic_names_version_and_input() {
     let sandbox = Sandbox::new(&[]);
     let error = format!("internal error in {}", sandbox.run(&["--version"]).stdout);
