@@ -56,6 +56,11 @@ impl Format {
             Self::Json => "json",
         }
     }
+
+    /// Whether the output is applied with `cibadmin --replace`.
+    pub(crate) fn replaces_configuration(self) -> bool {
+        matches!(self, Self::Xml | Self::Configuration)
+    }
 }
 
 /// Renders the result of [`generate`](crate::review::generate) in the given format.

@@ -50,6 +50,13 @@ pub struct Plan {
 }
 
 impl Plan {
+    /// Returns the warning that the cluster is too busy for a replacement.
+    pub(crate) fn pending_action(&self) -> Option<&Note> {
+        self.notes
+            .iter()
+            .find(|note| matches!(note, Note::ActionPending { .. }))
+    }
+
     /// Returns the ids of the planned devices and levels.
     pub(crate) fn element_ids(&self) -> impl Iterator<Item = &str> {
         let levels = self.levels.iter().map(|level| level.id.as_str());

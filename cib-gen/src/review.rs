@@ -14,6 +14,7 @@ pub use findings::LintMessage;
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
+use crate::emit::Format;
 use crate::generate::draft;
 use crate::generate::output::Generated;
 use crate::plan::AGENT_DELAY;
@@ -27,6 +28,8 @@ pub struct ReviewOptions {
     pub force: bool,
     /// The time for rules with dates; by default, the current one. Without it, their effect is unknown.
     pub now: Option<DateTime>,
+    /// The format in which the result will be applied. A replacement is refused while an action is in progress.
+    pub format: Format,
 }
 
 impl Default for ReviewOptions {
@@ -34,6 +37,7 @@ impl Default for ReviewOptions {
         Self {
             force: false,
             now: Config::standard().now,
+            format: Format::Xml,
         }
     }
 }
@@ -76,19 +80,20 @@ pub enum Safety {
 ///
 /// # Errors
 ///
-/// As for [`generate_reviewed`].
+/// As for [`generate_reviewed`], but an action in progress only gives [`Note::ActionPending`], because the format is unknown.
 pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
     let is_running = context
         .read(|base, _| Ok(base.is_some_and(|base| !base.cluster.node_statuses().is_empty())))?;
+    let generated = draft(spec, context)?;
     if is_running {
         let options = ReviewOptions {
             force: false,
             now: None,
+            format: Format::Xml,
         };
-        return Ok(generate_reviewed(spec, context, options)?.generated);
+        return Ok(review(generated, spec, context, options)?.generated);
     }
 
-    let generated = draft(spec, context)?;
     findings::check_no_false_success(&generated)?;
     Ok(generated)
 }
@@ -98,14 +103,36 @@ pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, 
 /// # Errors
 ///
 /// Fails if an input file is unusable, or the specification conflicts with the cluster; see [`Problem`]. The review adds
-/// [`Problem::LintError`] for a mistake in a planned device, and [`Problem::Harmful`].
+/// [`Problem::LintError`] for a mistake in a planned device, [`Problem::Harmful`] and [`Problem::ActionPending`].
 pub fn generate_reviewed(
     spec: &Spec,
     context: &ClusterContext<'_>,
     options: ReviewOptions,
 ) -> Result<Reviewed, Error> {
     let mut generated = draft(spec, context)?;
+    if !options.format.replaces_configuration() {
+        let notes = &mut generated.plan.notes;
+        notes.retain(|note| !matches!(note, Note::ActionPending { .. }));
+    }
 
+    let mut reviewed = review(generated, spec, context, options)?;
+    if let Some(note) = reviewed.generated.plan.pending_action() {
+        let problem = Problem::ActionPending(note.to_string());
+        if !options.force {
+            return Err(problem.in_spec(None));
+        }
+        reviewed.overridden.get_or_insert(problem);
+    }
+    Ok(reviewed)
+}
+
+/// Reviews the change itself, whichever format applies it.
+fn review(
+    mut generated: Generated,
+    spec: &Spec,
+    context: &ClusterContext<'_>,
+    options: ReviewOptions,
+) -> Result<Reviewed, Error> {
     let (hazards, comparison) = match context.base {
         Some(base) if !generated.edits.is_empty() => {
             match review_merge(base, &generated, context, options.now) {
@@ -133,7 +160,7 @@ pub fn generate_reviewed(
         .map(|report| fencing::note_broken_guests(report, spec))
         .unwrap_or_default();
 
-    let safety = if generated.pending_action().is_some()
+    let safety = if generated.plan.pending_action().is_some()
         || !broken.is_empty()
         || hazards
             .iter()

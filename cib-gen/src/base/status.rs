@@ -17,7 +17,6 @@ pub(crate) fn has_state(cluster: &Cluster<'_>) -> bool {
         || tickets.any(|tickets| !tickets.states.is_empty())
         || cluster.node_statuses().iter().any(has_node_state)
         || may_start_migration(cluster)
-        || note_pending_action(cluster).is_some()
         || !cluster.unseen_members().is_empty()
         || !cluster
             .recorded_failures(DateTime::from_epoch_seconds(0))

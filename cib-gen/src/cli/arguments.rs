@@ -164,7 +164,7 @@ pub(super) struct Reach {
     /// Remove fence devices, constraints and levels that cib-gen created and the specification no longer needs
     #[arg(long)]
     prune: bool,
-    /// Write the result even if it fences an online node, stops a service, removes a node's fencing or starts a fence race
+    /// Write the result even if it fences an online node, stops a service, removes a node's fencing, starts a fence race or can repeat an action in progress
     #[arg(long)]
     pub(super) force: bool,
 }

@@ -44,7 +44,7 @@ pub(crate) fn merge(plan: &Plan, base: &Base<'_>) -> Result<Merged, Error> {
     let edits = configuration_edits(plan, base);
     let configuration = apply_edits(base.source.text(), &edits);
 
-    let document = if status::has_state(&base.cluster) {
+    let document = if plan.pending_action().is_some() || status::has_state(&base.cluster) {
         configuration.clone()
     } else {
         let mut whole = apply_plan(plan, base);

@@ -59,8 +59,8 @@ fn only_replacement_is_refused_during_action() {
     for flag in ["--force", "--diff"] {
         let ran = run(&pending("start"), &[flag]);
         assert!(ran.code == 0 && ran.stderr.contains(harm), "{ran:?}");
+        assert_eq!(ran.stderr.contains("refuses this change"), flag == "--diff");
     }
-    assert_eq!(run(&pending("monitor"), &[]).code, 0);
 }
 
 #[test]

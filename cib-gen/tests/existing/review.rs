@@ -10,7 +10,7 @@ use cib_lint::hazards::HazardKind;
 
 use crate::bases::{
     ON, WEB, cib, forced, history, host_table, merge_into, merged, meta, nodes, note_text, online,
-    option, parsed_spec, reviewed, spec, with_status,
+    option, parsed_spec, pending, reviewed, spec, with_status,
 };
 
 /// Builds a running pair in which the node `a` has this history.
@@ -248,4 +248,40 @@ fn refuses_ban_that_takes_away_failover() {
         assert_refused(&spec, &base, HazardKind::FailoverLost);
     }
     assert!(reviewed(&spec, &fenced.replace(ban, "")).is_ok());
+}
+
+#[test]
+fn refuses_replacement_during_action() {
+    let spec = spec(&["a", "b"]);
+    let base = running(&off(), WEB, &pending("start"));
+
+    let problem = reviewed(&spec, &base).unwrap_err().problem;
+    assert!(matches!(problem, Problem::ActionPending(_)), "{problem:?}");
+    let result = forced(&spec, &base).unwrap();
+    assert_eq!(
+        (result.safety, result.overridden),
+        (Safety::NeedsAttention, Some(problem))
+    );
+
+    // The caller of `generate` may still choose a patch.
+    assert!(note_text(&merge_into(&spec, &base).unwrap()).contains("is in progress"));
+}
+
+#[test]
+fn ignores_pending_action_of_monitor_device_or_lost_node() {
+    let start = running(&off(), WEB, &pending("start"));
+    for base in [
+        running(&off(), WEB, &pending("monitor")),
+        start.replace(
+            r#"class="ocf" provider="pacemaker" type="Dummy""#,
+            r#"class="stonith" type="fence_kdump""#,
+        ),
+        start.replace(
+            r#"uname="a" in_ccm="true" crmd="online""#,
+            r#"uname="a" in_ccm="false" crmd="offline""#,
+        ),
+    ] {
+        let notes = note_text(&forced(&spec(&["a", "b"]), &base).unwrap().generated);
+        assert!(!notes.contains("is in progress"), "{base}");
+    }
 }

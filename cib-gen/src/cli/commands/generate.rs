@@ -2,25 +2,21 @@
 
 use std::io::{self, IsTerminal as _};
 
-use crate::cli::summary::effects;
 use cib_lint::system::diff;
 use cib_model::SourceFile;
-use cib_model::secrets::Secrets;
 use clap::ColorChoice;
 
 use crate::base::context::ClusterContext;
 use crate::cli::arguments::GenerateArguments;
 use crate::cli::message::{Failure, Messages, input_secrets, use_color};
+use crate::cli::summary::effects;
 use crate::cli::{new_configuration, summary};
-use crate::diagnostic::note::Note;
 use crate::emit::Format;
 use crate::generate::output::Generated;
 use crate::review::{ReviewOptions, Reviewed, generate_reviewed};
 
 const APPLY_AT_ONCE: &str = "if `cibadmin` exits with 103, the cluster has changed and nothing was applied: run cib-gen \
     again with `--live`. To apply the result later, use `--format patch`";
-const WAIT_OR_PATCH: &str = "use `--format patch` with `cibadmin --patch --xml-pipe`, or run `crm_resource --wait` and read the \
-    configuration again; `--force` writes the result anyway";
 
 /// Returns the configuration or its diff, for stdout. Notes and the summary go to stderr.
 pub(in crate::cli) fn run(
@@ -38,6 +34,7 @@ pub(in crate::cli) fn run(
     // A preview applies nothing, so it shows the harm instead of refusing it.
     let options = ReviewOptions {
         force: arguments.reach.force || arguments.diff,
+        format: arguments.output.format,
         ..ReviewOptions::default()
     };
     let reviewed = generate_reviewed(&spec, &context, options)
@@ -49,15 +46,8 @@ pub(in crate::cli) fn run(
     let generated = &reviewed.generated;
     let secrets = input_secrets(file.as_ref(), &context);
 
-    let replaces = matches!(arguments.output.format, Format::Xml | Format::Configuration);
-    if replaces && !options.force {
-        check_no_pending_action(generated, &secrets)?;
-    }
-
     for note in &generated.plan.notes {
-        if replaces || arguments.diff || !matches!(note, Note::ActionPending { .. }) {
-            messages.note(note, &secrets);
-        }
+        messages.note(note, &secrets);
     }
     for finding in &reviewed.findings {
         messages.finding(finding);
@@ -87,21 +77,6 @@ pub(in crate::cli) fn run(
         }
     }
     Ok(output)
-}
-
-fn check_no_pending_action(generated: &Generated, secrets: &Secrets<'_>) -> Result<(), Failure> {
-    let Some(note) = generated.pending_action() else {
-        return Ok(());
-    };
-
-    let mut message = note.to_string();
-    secrets.hide_in_message(&mut message);
-    Err(Failure::Refused {
-        message,
-        help: Some(WAIT_OR_PATCH.to_owned()),
-        place: None,
-        reason: None,
-    })
 }
 
 /// Returns the summary, with the lines that depend on the output format.

@@ -495,6 +495,9 @@ pub enum Problem {
     /// Applying the result would harm the cluster in these ways, the worst first.
     #[error("the result would harm the cluster: {}", join_hazards(.0))]
     Harmful(Vec<Hazard>),
+    /// The configuration would be replaced while an action on a service is in progress. The message names both.
+    #[error("{0}")]
+    ActionPending(String),
 }
 
 fn join_hazards(hazards: &[Hazard]) -> String {

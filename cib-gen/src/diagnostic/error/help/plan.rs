@@ -82,6 +82,11 @@ fn help_with_names(problem: &Problem) -> Option<String> {
             "{}; `--force` accepts the harm",
             safe_way(hazards.first()?.kind)
         ),
+        Problem::ActionPending(_) => {
+            "use `--format patch` with `cibadmin --patch --xml-pipe`, or run `crm_resource --wait` \
+            and read the configuration again; `--force` writes the result anyway"
+                .to_owned()
+        }
         _ => return None,
     })
 }
