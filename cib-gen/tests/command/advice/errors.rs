@@ -7,7 +7,9 @@ use cib_gen::{
 use cib_model::{SourceFile, Version, facts};
 
 use crate::advice::refused_bases;
-use crate::bases::{MONITOR, ON, URI, cib, device, merged, nodes, reviewed};
+use crate::bases::{
+    MONITOR, ON, URI, WEB, cib, device, merged, nodes, online, pending, reviewed, with_status,
+};
 
 /// The inputs and outcome of one run of cib-gen.
 pub(crate) struct Attempt {
@@ -329,8 +331,9 @@ fn format_error() -> Option<Error> {
     emit(&generated, Some(&base), Format::Crmsh).err()
 }
 
-/// Returns the errors for a forgotten domain, a node that loses its fencing, and a device that fakes success.
-fn review_errors() -> [Error; 3] {
+/// Returns the errors for a forgotten domain, a node that loses its fencing, a device that fakes success, and a start
+/// in progress.
+fn review_errors() -> [Error; 4] {
     let base = merged(
         &cib([ON, &nodes(&["a", "b", "c"]), "", ""]),
         &["a", "b", "c:vm"],
@@ -341,10 +344,16 @@ fn review_errors() -> [Error; 3] {
         r#"<nvpair id="x" name="reset_method" value="reboot"/></instance_attributes>"#,
         1,
     );
+    let busy = with_status(
+        &cib([ON, &nodes(&["a", "b"]), WEB, ""]),
+        &(online(0, "a", &pending("start")) + &online(1, "b", "")),
+    )
+    .replace("<cib ", r#"<cib have-quorum="1" "#);
     [
         reviewed(&crate::bases::spec(&["c"]), &base),
         reviewed(&crate::bases::spec(&["a", "b"]).pruning(), &base),
         reviewed(&crate::bases::spec(&["a"]), &faked),
+        reviewed(&crate::bases::spec(&["a", "b"]), &busy),
     ]
     .map(Result::unwrap_err)
 }
