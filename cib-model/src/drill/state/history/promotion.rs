@@ -25,6 +25,11 @@ pub(super) fn read_scores(model: &Model<'_>, cluster: &Cluster<'_>, state: &mut 
                 && let Some(unit) = model.unit_for_promotion_attribute(name.as_str())
                 && let Ok(score) = Score::read(value.as_str())
             {
+                // Old releases number the scores of anonymous instances too. The first instance holds them all.
+                let unit = match model.instances_of(model.units[unit].id) {
+                    [first, ..] if model.is_anonymous(unit) => *first,
+                    _ => unit,
+                };
                 for node in nodes_with_attribute(model, state, unit, node) {
                     record(model, state, (unit, node), score);
                 }
