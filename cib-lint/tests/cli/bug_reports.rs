@@ -124,8 +124,7 @@ fn json_names_release_and_origin() {
 
 #[test]
 fn json_of_other_commands_names_release() {
-    let cib = r#"<cib><configuration><nodes><node id="1" uname="a"/></nodes><resources/></configuration><status>
-        <node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member"/></status></cib>"#;
+    let cib = include_str!("../../../docs/examples/status.xml");
     let sandbox = Sandbox::new(&[]);
     sandbox.write("cib.xml", cib);
 
@@ -137,11 +136,11 @@ fn json_of_other_commands_names_release() {
     ] {
         let args = [
             command,
-            &["cib.xml", "--pacemaker", "2.0.5", "--format", "json"],
+            &["cib.xml", "--pacemaker", "2.1.2", "--format", "json"],
         ]
         .concat();
         let report: Value = serde_json::from_str(&sandbox.run(&args).stdout).unwrap();
-        assert_eq!(report["pacemaker"], "2.0.5", "{command:?}");
+        assert_eq!(report["pacemaker"], "2.1.2", "{command:?}");
     }
 }
 
