@@ -5,7 +5,8 @@ use roxmltree::Node;
 use crate::parity::messages::Object;
 
 /// The elements that a message can be about, including their content.
-const OBJECTS: [&str; 16] = [
+const OBJECTS: [&str; 17] = [
+    "cluster_property_set",
     "primitive",
     "group",
     "clone",

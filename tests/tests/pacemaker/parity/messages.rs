@@ -113,7 +113,8 @@ pub(crate) const MESSAGES: &[Message] = &[
     message(
         "unpack_config",
         "Blind faith: not fencing unseen nodes",
-        &["startup-fencing-disabled"],
+        // Pacemaker 3.0.3 also logs this if fencing is disabled.
+        &["startup-fencing-disabled", "fencing-disabled"],
     ),
     message(
         "unpack_influence",
