@@ -1,4 +1,4 @@
-//! Differential test of the schema validator against libxml2, which Pacemaker uses. Both must agree on every document.
+//! Differential test of the schema validator against libxml2, which Pacemaker uses. Both must agree on every document but one.
 //!
 //! The documents are real configurations under every schema (if a corpus is given), configurations generated from the
 //! grammar, and mutations of both. Each run validates a few thousand, or 200,000 with `CIB_FULL=1`, and `CIB_SEED`
