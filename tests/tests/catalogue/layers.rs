@@ -28,7 +28,7 @@ const LAYERS: [(&str, &str); 5] = [
     ),
     (
         "cib-gen/src",
-        "agent diagnostic spec inventory base plan generate review recover emit probe checklist cli compat",
+        "agent diagnostic spec inventory base plan generate emit review recover probe checklist cli compat",
     ),
 ];
 
