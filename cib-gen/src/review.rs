@@ -86,12 +86,8 @@ pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, 
         .read(|base, _| Ok(base.is_some_and(|base| !base.cluster.node_statuses().is_empty())))?;
     let generated = draft(spec, context)?;
     if is_running {
-        let options = ReviewOptions {
-            force: false,
-            now: None,
-            format: Format::Xml,
-        };
-        return Ok(review(generated, spec, context, options)?.generated);
+        let reviewed = review(generated, spec, context, None)?;
+        return Ok(refuse_harm(reviewed)?.generated);
     }
 
     findings::check_no_false_success(&generated)?;
@@ -115,27 +111,37 @@ pub fn generate_reviewed(
         notes.retain(|note| !matches!(note, Note::ActionPending { .. }));
     }
 
-    let mut reviewed = review(generated, spec, context, options)?;
-    if let Some(note) = reviewed.generated.plan.pending_action() {
-        let problem = Problem::ActionPending(note.to_string());
-        if !options.force {
-            return Err(problem.in_spec(None));
-        }
+    let mut reviewed = review(generated, spec, context, options.now)?;
+    if let Some(Note::ActionPending { action, resource }) =
+        reviewed.generated.plan.pending_action().cloned()
+    {
+        let problem = Problem::ActionPending { action, resource };
         reviewed.overridden.get_or_insert(problem);
     }
-    Ok(reviewed)
+    if options.force {
+        Ok(reviewed)
+    } else {
+        refuse_harm(reviewed)
+    }
 }
 
-/// Reviews the change itself, whichever format applies it.
+fn refuse_harm(reviewed: Reviewed) -> Result<Reviewed, Error> {
+    match reviewed.overridden {
+        Some(problem) => Err(problem.in_spec(None)),
+        None => Ok(reviewed),
+    }
+}
+
+/// Reviews the change itself, whichever format applies it, as if it were forced.
 fn review(
     mut generated: Generated,
     spec: &Spec,
     context: &ClusterContext<'_>,
-    options: ReviewOptions,
+    now: Option<DateTime>,
 ) -> Result<Reviewed, Error> {
     let (hazards, comparison) = match context.base {
         Some(base) if !generated.edits.is_empty() => {
-            match review_merge(base, &generated, context, options.now) {
+            match review_merge(base, &generated, context, now) {
                 Ok(review) => (review.hazards, Some(review.comparison)),
                 Err(error) => (vec![Hazard::unpredicted(&error)], None),
             }
@@ -149,10 +155,7 @@ fn review(
         .filter(|hazard| is_refused(hazard, spec))
         .cloned()
         .collect();
-    let overridden = match (!harms.is_empty()).then_some(Problem::Harmful(harms)) {
-        Some(problem) if !options.force => return Err(problem.in_spec(None)),
-        refusal => refusal,
-    };
+    let overridden = (!harms.is_empty()).then_some(Problem::Harmful(harms));
 
     let fencing = fencing::fencing_report(&generated, context.corosync);
     let broken = fencing

@@ -562,10 +562,16 @@ impl Note {
             Self::StatusMissing => "the base has no status: replacing the CIB of a running cluster would erase its tickets, shutdown locks or remote node states; use `--live`, or `--format patch`".to_owned(),
             Self::UnlistedDeviceStays { device } => format!("`{device}` has no host list, so Pacemaker may use it for any guest, with its own domain and delay: give it a `pcmk_host_map`, and run cib-gen again"),
             Self::FencingBroken { node, reason } => format!("`{node}` cannot be fenced, {reason}"),
-            Self::ActionPending { action, resource } => format!("the action `{action}` of `{resource}` is in progress: after `cibadmin --replace`, Pacemaker can run it a second time"),
+            Self::ActionPending { action, resource } => pending_action_message(action, resource),
             Self::NothingToChange => "nothing to change: the configuration already has this fencing, so do not load it again".to_owned(),
         }
     }
+}
+
+pub(super) fn pending_action_message(action: &str, resource: &str) -> String {
+    format!(
+        "the action `{action}` of `{resource}` is in progress: after `cibadmin --replace`, Pacemaker can run it a second time"
+    )
 }
 
 /// Returns the warning that a secret is readable in the configuration.

@@ -61,6 +61,7 @@ fn only_replacement_is_refused_during_action() {
         assert!(ran.code == 0 && ran.stderr.contains(harm), "{ran:?}");
         assert_eq!(ran.stderr.contains("refuses this change"), flag == "--diff");
     }
+    assert_eq!(run(&pending("monitor"), &[]).code, 0);
 }
 
 #[test]

@@ -256,7 +256,10 @@ fn refuses_replacement_during_action() {
     let base = running(&off(), WEB, &pending("start"));
 
     let problem = reviewed(&spec, &base).unwrap_err().problem;
-    assert!(matches!(problem, Problem::ActionPending(_)), "{problem:?}");
+    assert!(
+        matches!(problem, Problem::ActionPending { .. }),
+        "{problem:?}"
+    );
     let result = forced(&spec, &base).unwrap();
     assert_eq!(
         (result.safety, result.overridden),

@@ -5,6 +5,7 @@ use cib_model::cib::{FencingLevel, Mention};
 
 use super::inventory::InventoryProblem;
 use crate::agent::{Agent, Layout};
+use crate::diagnostic::note::pending_action_message;
 use crate::diagnostic::text::quoted_alternatives;
 
 /// The cause of an [`Error`](super::Error).
@@ -495,9 +496,15 @@ pub enum Problem {
     /// Applying the result would harm the cluster in these ways, the worst first.
     #[error("the result would harm the cluster: {}", join_hazards(.0))]
     Harmful(Vec<Hazard>),
-    /// The configuration would be replaced while an action on a service is in progress. The message names both.
-    #[error("{0}")]
-    ActionPending(String),
+    /// The configuration would be replaced while an action on a service is in progress.
+    #[error("{}", pending_action_message(action, resource))]
+    #[non_exhaustive]
+    ActionPending {
+        /// The name of the action, such as `migrate_to`.
+        action: String,
+        /// The id of the resource.
+        resource: String,
+    },
 }
 
 fn join_hazards(hazards: &[Hazard]) -> String {

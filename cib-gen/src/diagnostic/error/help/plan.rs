@@ -82,7 +82,7 @@ fn help_with_names(problem: &Problem) -> Option<String> {
             "{}; `--force` accepts the harm",
             safe_way(hazards.first()?.kind)
         ),
-        Problem::ActionPending(_) => {
+        Problem::ActionPending { .. } => {
             "use `--format patch` with `cibadmin --patch --xml-pipe`, or run `crm_resource --wait` \
             and read the configuration again; `--force` writes the result anyway"
                 .to_owned()
