@@ -50,6 +50,7 @@ pub use crate::cluster::shipping::{
     MissingAgent, missing_agent, missing_cluster_glue, unlisted_agents,
 };
 pub use crate::cluster::status::fencing_history::{FencingResult, fencing_results};
+pub use crate::cluster::status::promotion_scores::{PromotionScores, ScoreOwner, promotion_scores};
 pub use crate::cluster::tickets::is_held_by_other_site;
 pub use crate::corosync::quorum::heuristics_commands;
 #[cfg(feature = "simulation")]

@@ -12,7 +12,7 @@ use std::cell::Cell;
 use cib_model::change::Commands;
 use cib_model::cluster::{FailureBan, MissingTicket, RecordedFailure};
 use cib_model::drill::{Drill, Event, NodeScore, NotKnown};
-use cib_model::internal::Judgement;
+use cib_model::internal::{Judgement, PromotionScores, promotion_scores};
 use cib_model::text::{Language, quote_value};
 use dependencies::Dependencies;
 
@@ -124,6 +124,7 @@ pub(super) struct Investigator<'s, 'v> {
     pub(super) judgement: Result<Judgement<'s, 'v, 'v>, NotKnown<'v>>,
     dependencies: Dependencies<'v>,
     tickets: Vec<MissingTicket<'v, 'v>>,
+    scores: PromotionScores<'v>,
     explained: Cell<usize>,
 }
 
@@ -145,6 +146,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
             judgement: Judgement::new(drill),
             dependencies: Dependencies::new(snapshot),
             tickets: snapshot.cluster.missing_tickets(),
+            scores: promotion_scores(snapshot.cluster),
             explained: Cell::new(0),
         }
     }

@@ -8,6 +8,7 @@ mod history;
 mod migration;
 mod node_conditions;
 mod on_fail;
+pub(crate) mod promotion_scores;
 pub(crate) mod recorded_failures;
 mod replay;
 mod results;

@@ -250,8 +250,11 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
     pub fn unpromotable_replicas(&self, id: &str) -> Vec<&'v str> {
         let mut nodes = Vec::new();
         for (&(unit, node), score) in self.state.promotion.iter() {
-            if self.model.units[unit].id == id && *score < Score::ZERO {
-                nodes.push(self.model.nodes[node].name);
+            if self.model.units[unit].id == id
+                && *score < Score::ZERO
+                && let Some(running) = self.state.scored_instance(self.model, (unit, node))
+            {
+                nodes.push(self.model.nodes[running.node].name);
             }
         }
         nodes

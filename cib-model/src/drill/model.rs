@@ -7,6 +7,7 @@ mod constraints;
 mod exclusive;
 pub(super) mod health;
 mod inheritance;
+mod promotion;
 mod recovery;
 mod remotes;
 mod resources;
@@ -28,6 +29,7 @@ use super::release::{Change, Release};
 
 use super::scores::Scores;
 use crate::cib::{Attr, Colocation, Location, Order, Ticket};
+use crate::cluster::status::promotion_scores::permanent_scores;
 use crate::cluster::{Cluster, OrderAction};
 use crate::value::{DateTime, Role, Score};
 
@@ -316,6 +318,7 @@ impl<'v> Model<'v> {
             }
         }
 
+        model.promotion = model.index_scores(&permanent_scores(cluster));
         unknown::check_implicit_references(&model, cluster)?;
         health::add_health_scores(&mut model, cluster)?;
         constraints::add_constraints(&mut model, cluster, &unit_map, clock, origin)?;
@@ -427,21 +430,6 @@ impl<'v> Model<'v> {
         }
     }
 
-    /// Returns the instance that a promotion score attribute, such as `master-db:1`, refers to.
-    pub(super) fn unit_for_promotion_attribute(&self, attribute: &str) -> Option<UnitId> {
-        let (id, number) = promotion_attribute(attribute)?;
-        self.units
-            .find_id(|it| it.id == id && it.number.to_string() == number)
-    }
-
-    /// Returns the primitives under which an instance's promotion scores are stored: its own in a unique clone,
-    /// otherwise those of the first instance.
-    pub(super) fn promotion_score_keys(&self, instances: &[UnitId], instance: UnitId) -> &[UnitId] {
-        let first = instances.first().copied().unwrap_or(instance);
-        let is_unique = self.units[instance].is_unique;
-        self.leaves(if is_unique { instance } else { first })
-    }
-
     /// Returns whether a unit is part of an anonymous clone, whose instances count as one resource.
     pub(super) fn is_anonymous(&self, unit: UnitId) -> bool {
         !self.units[unit].is_unique
@@ -489,11 +477,4 @@ fn history_ids<'v>(cluster: &'v Cluster<'_>) -> Vec<&'v str> {
         .map(Attr::as_str)
         .collect();
     ids.into_iter().collect()
-}
-
-/// Splits the name of a promotion score attribute, such as `master-db:1`, into the resource and the instance.
-fn promotion_attribute(attribute: &str) -> Option<(&str, &str)> {
-    let mut prefixes = ["master-", "promotion-"].into_iter();
-    let name = prefixes.find_map(|it| attribute.strip_prefix(it))?;
-    Some(name.split_once(':').unwrap_or((name, "0")))
 }

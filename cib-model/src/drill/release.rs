@@ -31,6 +31,8 @@ pub(super) enum Change {
     KeepInstances,
     /// Colocations apply to the roles of a bundle's primitive.
     BundleRoles,
+    /// A replica that keeps its attributes on the host has the promotion score of its next host, not of its current one.
+    ScoreOfAssignedHost,
     /// A colocation of the promoted role counts once, also for a cloned group or if the primary is stopped.
     CountPromotionColocationOnce,
     /// A later group member passes the locations of its group on to its primaries.
@@ -42,7 +44,7 @@ pub(super) enum Change {
 /// Each change, with the first release that may have it and the first that certainly does. The two differ where a
 /// release has only a part of the change. The comments name the commits in Pacemaker's repository.
 #[rustfmt::skip]
-const CHANGES: [(Change, Version, Version); 15] = [
+const CHANGES: [(Change, Version, Version); 16] = [
     (Change::Influence,                        v(2, 1, 0), v(2, 1, 0)), // 7ae21be9c9
     (Change::IgnoreNegativeStickiness,         v(2, 1, 3), v(2, 1, 3)), // bf8f66dbba
     (Change::SortInheritedColocations,         v(2, 1, 5), v(2, 1, 5)), // 018dc240fe
@@ -55,6 +57,7 @@ const CHANGES: [(Change, Version, Version); 15] = [
     (Change::MatchNegativeRoles,               v(2, 1, 7), v(2, 1, 7)), // 1560e47524
     (Change::KeepInstances,                    v(2, 1, 7), v(2, 1, 7)), // 512556ebd8
     (Change::BundleRoles,                      v(2, 1, 7), v(2, 1, 7)), // d774d070fa, d7649873a3
+    (Change::ScoreOfAssignedHost,              v(2, 1, 7), v(2, 1, 7)), // 870e74dbfb
     (Change::CountPromotionColocationOnce,     v(2, 1, 8), v(2, 1, 8)), // 456c46ba74, e1d0562875
     (Change::PropagateGroupLocations,          v(2, 1, 8), v(2, 1, 8)), // cf7cb041f8
     (Change::PromotedByAttribute,              v(3, 0, 2), v(3, 0, 2)), // b5c2ab8736

@@ -2,6 +2,7 @@
 
 mod fencing;
 pub(super) mod history;
+mod promotion;
 mod strays;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,7 +12,7 @@ pub(super) use fencing::FencingCause;
 pub(super) use strays::{Stray, StrayKind};
 
 use super::assumptions::AgentScores;
-use super::index::{NodeId, PerNode, PerUnit, UnitId, on_any_node};
+use super::index::{NodeId, PerNode, PerUnit, UnitId};
 use super::model::{Model, ModelNode, UnitKind};
 use super::outcome::InstanceRole;
 use crate::cluster::NoQuorumPolicy;
@@ -40,19 +41,15 @@ pub(super) struct ClusterState {
     /// The policy that applies because the cluster has no quorum. `None` with quorum, or if its loss is ignored.
     pub(super) no_quorum: Option<NoQuorumPolicy>,
     /// The current promotion scores, keyed by primitive and node. An anonymous clone uses the primitives of its first
-    /// instance. They are shared, because most transitions do not change them.
+    /// instance, and a bundle can use its hosts. They are shared, because most transitions do not change them.
     pub(super) promotion: Arc<BTreeMap<(UnitId, NodeId), Score>>,
-    /// The promotion scores from the status section, each with whether the instance was promoted.
-    pub(super) recorded_scores: BTreeMap<(UnitId, NodeId), (Score, bool)>,
+    /// The promotion scores of the running cluster, each with the role that its instance had.
+    pub(super) recorded_scores: BTreeMap<(UnitId, NodeId), (Score, InstanceRole)>,
     /// The promotion scores to use instead of the default ones, in a what-if simulation.
     agent_scores: Option<AgentScores>,
     /// Whether every resource has a stickiness of at least 1, in a what-if simulation.
     pub(super) force_stickiness: bool,
 }
-
-/// The promotion scores assumed for promoted and unpromoted instances when the real ones are unknown.
-const DEFAULT_PROMOTED_SCORE: i64 = 10;
-const DEFAULT_UNPROMOTED_SCORE: i64 = 5;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum NodeState {
@@ -321,50 +318,6 @@ impl ClusterState {
             for (at, leaf) in model.leaves(*instance).iter().copied().enumerate() {
                 self.running[leaf] = states.get(at).copied().flatten();
             }
-        }
-    }
-
-    fn update_promotion_scores(&mut self, model: &Model<'_>, instances: &[UnitId]) {
-        for instance in instances {
-            let names = model.promotion_score_keys(instances, *instance);
-            for (leaf, &name) in model.leaves(*instance).iter().copied().zip(names) {
-                if let Some(running) = self.running[leaf] {
-                    let score = self.agent_score(name, running);
-                    if self.promotion.get(&(name, running.node)) != Some(&score) {
-                        self.promotion_mut().insert((name, running.node), score);
-                    }
-                }
-            }
-        }
-    }
-
-    /// Returns the promotion score that the agent would set for an instance. Uses the recorded score if the role is
-    /// unchanged, then the highest recorded score for that role on any node, then the assumed score.
-    fn agent_score(&self, name: UnitId, running: Running) -> Score {
-        let is_promoted = running.role == InstanceRole::Promoted;
-        let recorded_scores = self.recorded_scores.get(&(name, running.node));
-        if let Some((score, _)) = recorded_scores.filter(|(_, was)| *was == is_promoted) {
-            return *score;
-        }
-
-        let all = self.recorded_scores.range(on_any_node(name));
-        // A negative score is about the data of one instance.
-        let alike = all.filter(|(_, (score, was))| *was == is_promoted && *score >= Score::ZERO);
-        let known = alike.map(|(_, (score, _))| *score).max();
-        let default = if is_promoted {
-            DEFAULT_PROMOTED_SCORE
-        } else {
-            DEFAULT_UNPROMOTED_SCORE
-        };
-        let tried = self
-            .agent_scores
-            .map(|it| it.score_for(running.node, is_promoted));
-        let usual = known.or(tried).unwrap_or(Score::new(default));
-        // Otherwise two instances would swap their scores with their roles, again and again.
-        match recorded_scores {
-            Some((own, _)) if is_promoted => usual.max(*own),
-            Some((own, _)) => usual.min(*own),
-            None => usual,
         }
     }
 }

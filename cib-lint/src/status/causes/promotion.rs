@@ -2,6 +2,7 @@
 
 use cib_model::cib::{Attr, Location};
 use cib_model::cluster::ActiveInstance;
+use cib_model::internal::ScoreOwner;
 use cib_model::text::quote_value;
 use cib_model::value::{Role, Scalar as _, Score};
 
@@ -59,30 +60,27 @@ impl<'v> Investigator<'_, 'v> {
     /// Returns whether the agent has given an instance a score that allows its promotion.
     fn has_score(&self, service: &Service<'v>, instance: &ActiveInstance<'v>) -> bool {
         let cluster = self.snapshot.cluster;
-        let name = format!("master-{}", service.id());
-        let numbered = |number| format!("{name}:{number}");
-        let names: Vec<_> = if let Some(number) = instance.instance {
-            vec![numbered(number)]
-        } else {
-            // Old releases also numbered the instances of an anonymous clone.
-            let numbers = (0..).take(self.snapshot.nodes.len());
-            std::iter::once(name.clone())
-                .chain(numbers.map(numbered))
-                .collect()
-        };
         // The scores of a bundle can be on the host of its container.
-        let mut connections = service.parts.iter();
-        let host = connections.find(|it| it.resource == instance.node);
-        let nodes = [Some(instance.node), host.map(|it| it.node)];
-        let mut nodes = nodes
-            .into_iter()
-            .flatten()
-            .filter_map(|it| cluster.node(it));
-        nodes.any(|node| {
-            let mut scores = names
-                .iter()
-                .filter_map(|it| cluster.recorded_attribute(node, it));
-            scores.any(|it| Score::read(it.value.as_str()).is_ok_and(|it| it >= Score::ZERO))
+        let replicas = cluster.replicas_of(&cluster.outermost(service.resource));
+        let container = replicas
+            .unwrap_or_default()
+            .iter()
+            .find(|replica| replica.node.as_deref() == Some(instance.node))
+            .and_then(|replica| {
+                service
+                    .parts
+                    .iter()
+                    .find(|part| part.resource == replica.container)
+            });
+        [instance].into_iter().chain(container).any(|holder| {
+            let owner = ScoreOwner {
+                node: holder.node.to_ascii_lowercase(),
+                resource: instance.resource,
+                instance: instance.instance,
+            };
+            self.scores
+                .get(&owner)
+                .is_some_and(|score| *score >= Score::ZERO)
         })
     }
 

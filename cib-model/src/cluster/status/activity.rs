@@ -117,10 +117,9 @@ impl<'c> Cluster<'c> {
         let resource = history.resource_id();
         let configured = self.resource(resource);
         let is_promotable = configured.is_some_and(|it| self.is_promotable(it) == Some(true));
-        let number = self.fail_count_id(history.id).strip_prefix(resource);
         ActiveInstance {
             resource,
-            instance: number.and_then(|it| it.strip_prefix(':')?.parse().ok()),
+            instance: self.unique_instance(history.id),
             node: history.node.name,
             role: match (replay.is_promoted, is_promotable) {
                 (true, _) => Role::Promoted,

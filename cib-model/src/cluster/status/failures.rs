@@ -107,6 +107,13 @@ impl<'c> Cluster<'c> {
         counts
     }
 
+    /// Returns the number in an id such as `db:1`, unless the clone is anonymous.
+    pub(super) fn unique_instance(&self, instance: &str) -> Option<u32> {
+        let name = strip_instance_number(instance);
+        let suffix = self.fail_count_id(instance).strip_prefix(name)?;
+        suffix.strip_prefix(':')?.parse().ok()
+    }
+
     /// Returns the id under which an instance's failures are counted. The instances of an anonymous clone share their
     /// primitive's id (tested with `crm_simulate`).
     pub(super) fn fail_count_id<'n>(&self, instance: &'n str) -> &'n str {

@@ -110,7 +110,6 @@ pub(super) fn add_resources<'v>(
     }
 
     reader.link_remote_nodes()?;
-    reader.find_promotion_scores();
     Ok(reader.unit_map)
 }
 
@@ -225,22 +224,6 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
         };
         self.model.units[at].kind = kind;
         Ok(at)
-    }
-
-    /// Reads promotion scores from permanent node attributes, such as `master-RESOURCE`.
-    fn find_promotion_scores(&mut self) {
-        for (node, model_node) in self.model.nodes.indexed() {
-            let Some(element) = self.cluster.node(model_node.name) else {
-                continue;
-            };
-            for setting in self.cluster.node_attributes(element) {
-                let unit = self.model.unit_for_promotion_attribute(setting.name);
-                let score = Score::read(setting.value.as_str()).ok();
-                if let (Some(unit), Some(score)) = (unit, score) {
-                    self.model.promotion.insert((unit, node), score);
-                }
-            }
-        }
     }
 
     fn add_clone_instances(

@@ -6,10 +6,11 @@ use std::collections::HashMap;
 use super::resources::UnitMap;
 use super::setters::{self, AttributeSetter, ChangedValues};
 use super::unknown::{unconditional_value, with_rule_id};
-use super::{DynamicLocation, ModelNode, promotion_attribute};
+use super::{DynamicLocation, ModelNode};
 use crate::cib::gap::hides_node_attributes;
 use crate::cib::{Attr, Condition, Rule};
 use crate::cluster::rules::evaluate::{AttributeValue, Environment, Subject, Undecided};
+use crate::cluster::status::promotion_scores::scored_resource;
 use crate::cluster::{Cluster, ClusterNode};
 use crate::drill::index::{NodeId, PerNode};
 use crate::drill::model::Clock;
@@ -112,7 +113,7 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
 
     /// Returns whether an attribute, such as `master-db`, is the promotion score of a resource. It changes with the roles.
     fn is_promotion_score(&self, name: &str) -> bool {
-        let resource = promotion_attribute(name).and_then(|(id, _)| self.cluster.resource(id));
+        let resource = scored_resource(name).and_then(|id| self.cluster.resource(id));
         resource.is_some_and(|it| self.cluster.is_promotable(it) == Some(true))
     }
 

@@ -96,6 +96,7 @@ pub(super) fn carry_over<'v>(
     state.recorded_scores = recorded
         .filter_map(|(old, score)| Some((to_new_ids(old)?, *score)))
         .collect::<BTreeMap<_, _>>();
+    history::apply_changed_targets(old_model, model, &mut state);
     state.normalize_clones(model);
     state
 }

@@ -15,10 +15,21 @@ use crate::value::{Role, Score};
 impl Scheduler<'_, '_> {
     /// Returns the sum of the promotion scores of these primitives on a node, or `None` if no agent has set one.
     fn promotion_score(&self, first: &[UnitId], node: NodeId) -> Option<Score> {
-        let scores = first
-            .iter()
-            .filter_map(|leaf| self.state.promotion.get(&(*leaf, node)));
+        let scores = first.iter().filter_map(|leaf| {
+            self.state
+                .promotion
+                .get(&(*leaf, self.attribute_node(*leaf, node)?))
+        });
         scores.copied().reduce(Score::plus)
+    }
+
+    /// Returns the node on which Pacemaker looks for the attributes of an instance on `node`.
+    fn attribute_node(&self, unit: UnitId, node: NodeId) -> Option<NodeId> {
+        if self.has(Change::ScoreOfAssignedHost) && self.model.has_host_attributes(unit) {
+            self.nodes[self.model.nodes[node].container?]
+        } else {
+            Some(self.state.attribute_node(self.model, unit, node))
+        }
     }
 
     /// Returns, for each node, whether one of the instances runs on it.

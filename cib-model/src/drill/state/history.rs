@@ -11,7 +11,7 @@ mod unfencing;
 
 pub(in crate::drill) use instances::free_instance;
 pub(in crate::drill) use nodes::{check_no_node_joins, quorum_policy};
-pub(in crate::drill) use promotion::apply_changed_scores;
+pub(in crate::drill) use promotion::{apply_changed_scores, apply_changed_targets};
 pub(in crate::drill) use running::read_lasting_failures;
 
 use super::{ClusterState, Condition, FencingCause};

@@ -50,11 +50,6 @@ pub(super) const REAL: &[Known] = &[
         ],
     },
     Known {
-        reason: "a replica moves to a host that already has a higher promotion score",
-        release: "2.1.",
-        cases: &["288 bundle-interleave-promote"],
-    },
-    Known {
         reason: "crm_simulate cannot read the times that 2.1.7 writes to `in_ccm`, and sees no node online",
         release: "2.1.5",
         cases: &["438 coloc-cloned-group-promoted-dependent1"],

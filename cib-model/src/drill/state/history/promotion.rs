@@ -1,40 +1,23 @@
 //! Reads the promotion scores of a running cluster, and the lack of them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::cluster::Cluster;
 use crate::cluster::replication::broken_replication;
+use crate::cluster::status::promotion_scores::promotion_scores;
 use crate::drill::index::{NodeId, UnitId, on_any_node};
 use crate::drill::model::{Model, UnitKind};
 use crate::drill::outcome::InstanceRole;
 use crate::drill::state::{ClusterState, Condition};
-use crate::value::{Scalar as _, Score};
+use crate::value::Score;
 
 /// The score that Pacemaker uses for an instance without one.
 const MISSING_SCORE: i64 = -1;
 
-/// Records the scores in the transient node attributes, and those of the other running instances.
+/// Records the scores in the node attributes, and that the other running instances have none.
 pub(super) fn read_scores(model: &Model<'_>, cluster: &Cluster<'_>, state: &mut ClusterState) {
-    for status in cluster.node_statuses() {
-        let Some(node) = model.node_index(status.name) else {
-            continue;
-        };
-
-        for pair in status.transient_sets().flat_map(|set| &set.pairs) {
-            if let (Some(name), Some(value)) = (&pair.name, &pair.value)
-                && let Some(unit) = model.unit_for_promotion_attribute(name.as_str())
-                && let Ok(score) = Score::read(value.as_str())
-            {
-                // Old releases number the scores of anonymous instances too. The first instance holds them all.
-                let unit = match model.instances_of(model.units[unit].id) {
-                    [first, ..] if model.is_anonymous(unit) => *first,
-                    _ => unit,
-                };
-                for node in nodes_with_attribute(model, state, unit, node) {
-                    record(model, state, (unit, node), score);
-                }
-            }
-        }
+    for (key, score) in model.index_scores(&promotion_scores(cluster)) {
+        record(model, state, key, score);
     }
 
     for top in &model.top {
@@ -55,56 +38,38 @@ pub(in crate::drill) fn apply_changed_scores(
     clusters: [&Cluster<'_>; 2],
     state: &mut ClusterState,
 ) {
-    let [old, new] = clusters.map(score_attributes);
-    for key in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
-        if old.get(key) != new.get(key)
-            && let Some(node) = model.node_index(&key.0)
-            && let Some(unit) = model.unit_for_promotion_attribute(key.1)
-        {
-            for node in nodes_with_attribute(model, state, unit, node) {
-                let mut instances = model.instances_of(model.units[unit].id).iter();
-                let runs_there = instances.any(|at| state.node_of(model, *at) == Some(node));
-                match new.get(key) {
-                    Some(score) => record(model, state, (unit, node), *score),
-                    None if runs_there => {
-                        record(model, state, (unit, node), Score::new(MISSING_SCORE));
-                    }
-                    // The agent sets a score when it starts.
-                    None => {}
-                }
+    let [old, new] = clusters.map(|cluster| model.index_scores(&promotion_scores(cluster)));
+    let keys: BTreeSet<_> = old.keys().chain(new.keys()).collect();
+    for key in keys.into_iter().filter(|key| old.get(key) != new.get(key)) {
+        match new.get(key) {
+            Some(score) => record(model, state, *key, *score),
+            None if state.scored_instance(model, *key).is_some() => {
+                record(model, state, *key, Score::new(MISSING_SCORE));
             }
+            // The agent sets a score when it starts.
+            None => {}
         }
     }
 }
 
-/// Returns the promotion scores by node and attribute. A transient one replaces a permanent one.
-fn score_attributes<'c>(cluster: &Cluster<'c>) -> BTreeMap<(String, &'c str), Score> {
-    let mut scores = BTreeMap::new();
-    let mut add = |node: &str, name: &'c str, value: &str| {
-        if name.starts_with("master-")
-            && let Ok(score) = Score::read(value)
+/// Applies a change of `container-attribute-target`, after which Pacemaker looks for the scores where no agent has set them.
+pub(in crate::drill) fn apply_changed_targets(
+    old_model: &Model<'_>,
+    model: &Model<'_>,
+    state: &mut ClusterState,
+) {
+    for inner in model.bundles.iter().filter_map(|bundle| bundle.inner) {
+        let instances = model.children(inner);
+        if let Some(&new) = instances.first()
+            && let Some(&old) = old_model.instances_of(model.units[new].id).first()
+            && old_model.has_host_attributes(old) != model.has_host_attributes(new)
         {
-            scores.insert((node.to_ascii_lowercase(), name), score);
-        }
-    };
-
-    for node in cluster.nodes().unwrap_or_default() {
-        for setting in cluster.node_attributes(node) {
-            add(&node.name, setting.name, setting.value.as_str());
+            record_other_instances(model, state, instances);
         }
     }
-
-    for status in cluster.node_statuses() {
-        for pair in status.transient_sets().flat_map(|set| &set.pairs) {
-            if let (Some(name), Some(value)) = (&pair.name, &pair.value) {
-                add(status.name, name.as_str(), value.as_str());
-            }
-        }
-    }
-    scores
 }
 
-/// Records the permanent or missing score of each running instance that has no transient one.
+/// Records the missing score of each running instance that has none.
 fn record_other_instances(model: &Model<'_>, state: &mut ClusterState, instances: &[UnitId]) {
     let has_evidence = instances
         .iter()
@@ -129,9 +94,10 @@ fn record_other_instances(model: &Model<'_>, state: &mut ClusterState, instances
         };
 
         let keys = model.promotion_score_keys(instances, *instance);
+        let node = state.attribute_node(model, *instance, running.node);
         let has_score = keys
             .iter()
-            .any(|key| state.promotion.contains_key(&(*key, running.node)));
+            .any(|key| state.promotion.contains_key(&(*key, node)));
 
         for (at, key) in keys.iter().enumerate() {
             // The scores of a group's members add up.
@@ -140,8 +106,8 @@ fn record_other_instances(model: &Model<'_>, state: &mut ClusterState, instances
             } else {
                 Score::ZERO
             };
-            let score = state.promotion.get(&(*key, running.node)).copied();
-            record(model, state, (*key, running.node), score.unwrap_or(missing));
+            let score = state.promotion.get(&(*key, node)).copied();
+            record(model, state, (*key, node), score.unwrap_or(missing));
         }
     }
 }
@@ -162,56 +128,22 @@ pub(super) fn exclude_outdated_replicas(
     };
 
     let recorded = state.recorded_scores.clone();
-    for (&key, &(score, is_promoted)) in &recorded {
+    for (&key, &(score, role)) in &recorded {
         let mut peers = recorded.range(on_any_node(key.0));
-        if !is_promoted
+        if role != InstanceRole::Promoted
             && score >= Score::ZERO
             && is_broken(key)
-            && peers.any(|(peer, (_, is_primary))| *is_primary && !is_broken(*peer))
+            && peers.any(|(peer, (_, role))| *role == InstanceRole::Promoted && !is_broken(*peer))
         {
             record(model, state, key, Score::MINUS_INFINITY);
         }
     }
 }
 
-fn record(
-    model: &Model<'_>,
-    state: &mut ClusterState,
-    (unit, node): (UnitId, NodeId),
-    score: Score,
-) {
-    let mut running = model
-        .instances_of(model.units[unit].id)
-        .iter()
-        .filter_map(|at| state.running[*at]);
-    let is_promoted =
-        running.any(|running| running.node == node && running.role == InstanceRole::Promoted);
-    state.promotion_mut().insert((unit, node), score);
-    state
-        .recorded_scores
-        .insert((unit, node), (score, is_promoted));
-}
-
-/// Returns the nodes to which an attribute of `unit` on `node` applies. These are the bundle nodes that it hosts, if the
-/// bundle keeps its attributes on the host.
-fn nodes_with_attribute(
-    model: &Model<'_>,
-    state: &ClusterState,
-    unit: UnitId,
-    node: NodeId,
-) -> Vec<NodeId> {
-    let mut bundles = model.bundles.iter();
-    let Some(bundle) =
-        bundles.find(|it| it.has_host_attributes && it.inner == model.units[unit].parent)
-    else {
-        return vec![node];
-    };
-
-    let hosted = bundle
-        .replicas
-        .iter()
-        .filter(|it| state.running[it.container].is_some_and(|it| it.node == node));
-    hosted
-        .filter_map(|it| model.units[it.connection?].connects_to)
-        .collect()
+fn record(model: &Model<'_>, state: &mut ClusterState, key: (UnitId, NodeId), score: Score) {
+    let role = state
+        .scored_instance(model, key)
+        .map_or(InstanceRole::Stopped, |running| running.role);
+    state.promotion_mut().insert(key, score);
+    state.recorded_scores.insert(key, (score, role));
 }
