@@ -2,18 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use cib_model::cib::Attr;
 use cib_model::drill::Event;
-use cib_model::internal::{
-    Judgement, Loss, Shortfall, acts_without, broken_replication, is_drbd_constraint,
-};
+use cib_model::internal::{Judgement, Loss, Shortfall, acts_without, broken_replication};
 use cib_model::text::quote_value;
 use cib_model::value::Role;
 
 use super::availability::Availability;
 use super::causes::Investigator;
 use super::snapshot::Snapshot;
-use super::wording::names;
+use super::wording::{names, outdated_peer};
 
 /// The maximum work for simulating the failure of each node: nodes times nodes times services.
 const MAX_WORK: usize = 2_000_000;
@@ -175,19 +172,8 @@ fn replication_problem(
     let snapshot = investigator.snapshot;
     let cluster = investigator.snapshot.cluster;
     let service = &snapshot.services[snapshot.service_of(loss.service)?];
-    let clone = cluster.outermost(service.resource).id();
-    let own = cluster
-        .cib
-        .locations()
-        .filter(|location| location.rsc.as_ref().map(Attr::as_str) == Some(clone));
-    if let Some(id) = own
-        .filter_map(|location| Some(location.id.as_ref()?.as_str()))
-        .find(|id| is_drbd_constraint(id))
-    {
-        return Some(format!(
-            "DRBD has marked its peer as outdated with {}, which must stay until a resync removes it",
-            quote_value(id)
-        ));
+    if let Some(id) = snapshot.drbd_constraint(service) {
+        return Some(outdated_peer(id));
     }
 
     let mut replicas = judgement.unpromotable_replicas(loss.service);

@@ -2,12 +2,12 @@
 
 use std::cell::LazyCell;
 
-use cib_model::cib::{LrmOperation, Setting};
+use cib_model::cib::{Attr, LrmOperation, Setting};
 use cib_model::cluster::{
     ActiveInstance, ClusterNode, ClusterResource, FailureBan, FencingHistory, NoQuorumPolicy,
     NodeCondition, NodeKind, RecordedFailure, Replica, ResolvedPrimitive, UncleanReason,
 };
-use cib_model::internal::exceeded_timeout;
+use cib_model::internal::{exceeded_timeout, is_drbd_constraint};
 use cib_model::value::{DateTime, Role, Score};
 use cib_model::{Cluster, Span};
 use foldhash::HashMap;
@@ -359,7 +359,19 @@ impl<'v> Snapshot<'v> {
     }
 
     pub(super) fn is_promoted(&self, service: &Service<'v>) -> bool {
-        self.working(service).any(|it| it.role == Role::Promoted)
+        self.working(service)
+            .any(|it| it.role == Role::Promoted && it.pending != Some("promote"))
+    }
+
+    /// Returns the constraint with which DRBD keeps outdated replicas of a service from being promoted.
+    pub(super) fn drbd_constraint(&self, service: &Service<'v>) -> Option<&'v str> {
+        let clone = self.cluster.outermost(service.resource).id();
+        self.cluster
+            .cib
+            .locations()
+            .filter(|location| location.rsc.as_ref().map(Attr::as_str) == Some(clone))
+            .filter_map(|location| Some(location.id.as_ref()?.as_str()))
+            .find(|id| is_drbd_constraint(id))
     }
 
     /// Returns whether the cluster has no quorum, and does not ignore that.

@@ -1,5 +1,7 @@
 //! The sentences that sum up a status report: its first line, and what Pacemaker does next.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use cib_model::cluster::ClusterResource;
 use cib_model::text::quote_value;
 use cib_model::value::Role;
@@ -8,6 +10,7 @@ use super::causes::{Investigator, Subject};
 use super::diagnosis::Diagnosis;
 use super::fencing::Outlook;
 use super::forecast::describe_actions;
+use super::snapshot::Snapshot;
 use super::wording::{self, names};
 use super::{Cause, State};
 use crate::text::phrases::count;
@@ -250,6 +253,31 @@ pub(super) fn placement(investigator: &Investigator<'_, '_>, index: usize) -> Ve
     lines.collect()
 }
 
+/// Describes the actions that have begun. The forecast treats a start or promotion among them as done.
+fn actions_in_progress(snapshot: &Snapshot<'_>) -> Vec<String> {
+    let mut resources = BTreeMap::<_, BTreeSet<_>>::new();
+    for service in &snapshot.services {
+        for instance in service.instances.iter().chain(&service.parts) {
+            if let (Some(action), None) = (instance.pending, snapshot.lost_node_of(instance)) {
+                resources
+                    .entry(action)
+                    .or_default()
+                    .insert(instance.resource);
+            }
+        }
+    }
+    resources
+        .into_iter()
+        .map(|(action, ids)| {
+            format!(
+                "the action {} of {} is in progress",
+                quote_value(action),
+                names(ids)
+            )
+        })
+        .collect()
+}
+
 /// Describes what Pacemaker does next.
 pub(super) fn next(
     investigator: &Investigator<'_, '_>,
@@ -281,6 +309,7 @@ pub(super) fn next(
         return lines;
     }
 
+    lines.extend(actions_in_progress(snapshot));
     let actions = describe_actions(snapshot, &forecast.lasting_actions(snapshot)).into_iter();
     let condition = if forecast.fenced.iter().any(|it| !it.is_guest) {
         "if fencing succeeds, "

@@ -72,6 +72,14 @@ pub(super) fn operation<'f>(failure: &RecordedFailure<'f>) -> &'f str {
     }
 }
 
+/// Explains the constraint that DRBD's fence handler has added.
+pub(super) fn outdated_peer(constraint: &str) -> String {
+    format!(
+        "DRBD has marked its peer as outdated with {}, which must stay until a resync removes it",
+        quote_value(constraint)
+    )
+}
+
 /// Returns the result of a failed operation with the message of its agent, such as `(error): "no such device"`.
 pub(super) fn result(failure: &RecordedFailure<'_>) -> String {
     let words = failure.failure.words();

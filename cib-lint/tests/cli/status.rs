@@ -5,6 +5,7 @@ mod history;
 mod incidents;
 mod logs;
 mod monitoring;
+mod promotion;
 mod risks;
 mod subsets;
 mod variants;

@@ -82,8 +82,11 @@ impl<'v> Drill<'v, '_> {
             restarted: after.log.restarted(model, &after.state),
         };
         let is_connected = |node: NodeId| {
-            let connection = model.nodes[node].connection;
-            connection.is_none_or(|it| after.decision.nodes[it].is_some())
+            let needed = [model.nodes[node].connection, model.nodes[node].container];
+            needed
+                .into_iter()
+                .flatten()
+                .all(|it| after.decision.nodes[it].is_some())
         };
         let score =
             |node: NodeId| match after.state.nodes[node] {

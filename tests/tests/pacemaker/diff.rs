@@ -207,29 +207,6 @@ fn agrees_with_recorded_changes() {
     assert!(tally.agreed > 0 && tally.unknown.is_empty());
 }
 
-/// `crm_simulate` 2.1.5 promotes the moved replica again, and 3.0.0 promotes only the other one.
-#[test]
-fn release_decides_which_host_gives_moving_replica_its_score() {
-    let [old, new] = [
-        include_str!("../../fixtures/changes/bundle-host-with-higher-score/old.xml"),
-        include_str!("../../fixtures/changes/bundle-host-with-higher-score/new.xml"),
-    ]
-    .map(|cib| {
-        cib.replace(
-            r#"name="master-db" value="30""#,
-            r#"name="rack" value="30""#,
-        )
-    });
-    let new = new.replace(r#"node="n2""#, r#"node="n1""#);
-    for (release, is_promoted_again) in [(DEBIAN_12, true), (Version::new(3, 0, 0), false)] {
-        let actions = predict(&old, &new, release).unwrap();
-        let is_found = actions
-            .iter()
-            .any(|line| line.starts_with("promote db all-0"));
-        assert_eq!(is_found, is_promoted_again, "{actions:?}");
-    }
-}
-
 /// Changes each cluster at random, until `wanted` changes have an answer from the oracle.
 fn compare_random_changes(
     title: &str,

@@ -11,12 +11,22 @@ use super::{Explanation, Investigator};
 use crate::status::Cause;
 use crate::status::remedy::{Remedy, is_manual};
 use crate::status::snapshot::Service;
-use crate::status::wording::names;
+use crate::status::wording::{names, outdated_peer};
 
 impl<'v> Investigator<'_, 'v> {
     /// Explains why no instance of the service with this index is promoted.
     pub(in crate::status) fn why_unpromoted(&self, index: usize) -> Explanation<'v> {
         let service = &self.snapshot.services[index];
+        let mut instances = self.snapshot.working(service);
+        if let Some(instance) = instances.find(|it| it.pending == Some("promote")) {
+            let summary = format!("{} is still being promoted", quote_value(service.id()));
+            let message = format!(
+                "its promotion on {} is in progress",
+                quote_value(instance.node)
+            );
+            return Explanation::new(Cause::Pending, summary, message);
+        }
+
         let dependency = || self.dependencies.unmet(self.snapshot, service, true);
         let next = self.forecast.nodes_of(index, true);
         // The drill assumes that agents set promotion scores, so a missing one overrides its forecast.
@@ -182,9 +192,12 @@ impl<'v> Investigator<'_, 'v> {
                 Obstacle::Scheduler(part.words.clone(), part.span),
             ))
         });
+        let constraint = self.snapshot.drbd_constraint(service);
+        let warning = constraint.map(|id| Remedy::advice(outdated_peer(id)));
         match self.combine(service, obstacles.collect()) {
             Some(explanation) => Explanation {
                 summary: format!("no node can promote {}", quote_value(service.id())),
+                remedy: warning.or(explanation.remedy),
                 ..explanation
             },
             None => Self::unknown(service, "the scores show no reason"),

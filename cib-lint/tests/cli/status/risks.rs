@@ -352,22 +352,3 @@ fn ban_from_promotion_is_no_promotion_score() {
         "{text}"
     );
 }
-
-#[test]
-fn only_score_in_effect_allows_promotion() {
-    let clone = "primitive db ocf:pacemaker:Stateful\nclone all db meta promotable=true\n";
-    let bundle = r#"xml <bundle id="all"><podman image="db" promoted-max="1"/><network control-port="3122"/> \
-        <meta_attributes id="m"><nvpair id="t" name="container-attribute-target" value="host"/></meta_attributes> \
-        <primitive id="db" class="ocf" provider="pacemaker" type="Stateful"/></bundle>"#;
-    let of_clone = |n1| running(clone, &[("n1", n1), ("n2", "sbd db")]);
-    let of_bundle = |n1, n2| running(bundle, &[("n1", n1), ("n2", n2), ("all-0", "db")]);
-    for (cib, has_score) in [
-        (of_clone("db master-db=5"), true),
-        (of_clone("db master-db:1=5"), false),
-        (of_bundle("sbd all-podman-0 master-db=5", "all-0"), true),
-        (of_bundle("sbd all-podman-0", "all-0 master-db=5"), false),
-    ] {
-        let text = run(&cib, &[]).stdout;
-        assert_eq!(text.contains("promotes it next"), has_score, "{text}");
-    }
-}

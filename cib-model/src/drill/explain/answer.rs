@@ -202,6 +202,10 @@ impl<'v> Explainer<'_, 'v> {
             unit,
             resource: self.resource,
             was_there: self.after.log.ran_initially(self.model, unit, node),
+            is_score_assumed: self
+                .after
+                .state
+                .lacks_recorded_score(self.model, unit, node),
         }
     }
 }

@@ -8,13 +8,20 @@ use crate::drill::outcome::InstanceRole;
 impl<'v> ReasonFormatter<'_, 'v> {
     /// Returns the nodes assigned to a resource, or only those of its promoted instances.
     pub(super) fn nodes_of(&self, unit: UnitId, is_promoted: bool) -> Vec<&'v str> {
+        let holder = if is_promoted {
+            self.model.role_holder(unit)
+        } else {
+            unit
+        };
         let leaves = self
             .model
-            .leaves(unit)
+            .leaves(holder)
             .iter()
             .copied()
             .filter(|it| !is_promoted || self.decision.roles[*it] == InstanceRole::Promoted);
-        let mut nodes: Vec<_> = leaves.filter_map(|it| self.decision.nodes[it]).collect();
+        let mut nodes: Vec<_> = leaves
+            .filter_map(|it| self.decision.nodes[self.model.placed_unit(it)])
+            .collect();
         nodes.sort_unstable();
         nodes.dedup();
         nodes

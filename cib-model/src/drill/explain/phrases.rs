@@ -22,6 +22,8 @@ pub(super) struct ReasonFormatter<'d, 'v> {
     pub(super) resource: &'d str,
     /// Whether the primitive ran on this node before the event.
     pub(super) was_there: bool,
+    /// Whether the promotion score on this node is assumed, while those on others are recorded.
+    pub(super) is_score_assumed: bool,
 }
 
 impl<'v> ReasonFormatter<'_, 'v> {
@@ -61,6 +63,9 @@ impl<'v> ReasonFormatter<'_, 'v> {
             Cause::LostTieBreak(node, tie_breaker) => self.describe_tie_break(node, tie_breaker),
             Cause::NoStickiness => {
                 "nothing keeps it there: its `resource-stickiness` is 0".to_owned()
+            }
+            Cause::Promotion if self.is_score_assumed => {
+                "an assumed promotion score: its agent has set none there yet".to_owned()
             }
             Cause::Promotion if reason.own < Score::new(-1) => {
                 "its agent does not allow a promotion there".to_owned()
@@ -138,7 +143,7 @@ impl<'v> ReasonFormatter<'_, 'v> {
             return None;
         };
         let is_drawn = self.model.colocations[at].score > Score::ZERO;
-        is_drawn.then(|| self.group_or_own_name(reason.unit))
+        is_drawn.then(|| self.group_or_own_name(self.model.role_holder(reason.unit)))
     }
 
     /// Returns the subject of the sentence, such as `it` or `` `shop`, which must run with it, ``.

@@ -39,6 +39,24 @@ impl ClusterState {
             .find(|running| self.attribute_node(model, unit, running.node) == node)
     }
 
+    /// Returns whether the cluster has recorded promotion scores of a primitive, but none for its instance on `node`.
+    pub(in crate::drill) fn lacks_recorded_score(
+        &self,
+        model: &Model<'_>,
+        unit: UnitId,
+        node: NodeId,
+    ) -> bool {
+        let node = self.attribute_node(model, unit, node);
+        let keys = model.promotion_score_keys(model.instances_of(model.units[unit].id), unit);
+        keys.iter().any(|key| {
+            self.recorded_scores
+                .range(on_any_node(*key))
+                .next()
+                .is_some()
+                && !self.recorded_scores.contains_key(&(*key, node))
+        })
+    }
+
     /// Sets the scores that the agents of the running instances would set.
     pub(super) fn update_promotion_scores(&mut self, model: &Model<'_>, instances: &[UnitId]) {
         for instance in instances {
@@ -68,8 +86,7 @@ impl ClusterState {
 
         let highest = |role: InstanceRole| {
             let all = self.recorded_scores.range(on_any_node(name));
-            // A negative score is about the data of one instance.
-            let alike = all.filter(|(_, (score, was))| *was == role && *score >= Score::ZERO);
+            let alike = all.filter(|(_, (_, was))| *was == role);
             alike.map(|(_, (score, _))| *score).max()
         };
         let default = if is_promoted {
@@ -80,15 +97,17 @@ impl ClusterState {
         let tried = self
             .agent_scores
             .map(|it| it.score_for(running.node, is_promoted));
-        let usual = highest(running.role)
-            .or(tried)
-            .unwrap_or(Score::new(default));
+        // A negative score is about the data of one instance.
+        let known = highest(running.role).filter(|score| *score >= Score::ZERO);
+        let usual = known.or(tried).unwrap_or(Score::new(default));
+        let best_replica = highest(InstanceRole::Unpromoted).unwrap_or(usual);
         // Otherwise two instances would swap their scores with their roles, again and again.
         match recorded_scores {
             Some((own, _)) if is_promoted => usual.max(*own),
             Some((own, _)) => usual.min(*own),
-            None if is_promoted => usual.max(highest(InstanceRole::Unpromoted).unwrap_or(usual)),
-            None => usual,
+            None if is_promoted => usual.max(best_replica),
+            // A new instance has no better data than those that were replicating.
+            None => best_replica,
         }
     }
 }
