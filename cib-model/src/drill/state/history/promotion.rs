@@ -47,7 +47,10 @@ pub(in crate::drill) fn apply_changed_scores(
                 record(model, state, *key, Score::new(MISSING_SCORE));
             }
             // The agent sets a score when it starts.
-            None => {}
+            None => {
+                state.promotion_mut().remove(key);
+                state.recorded_scores.remove(key);
+            }
         }
     }
 }
