@@ -128,6 +128,19 @@ pub(super) const REAL_EVENTS: &[Known] = &[BEFORE_GUESTS];
 
 pub(super) const REAL_STATUS: &[Known] = &[
     Known {
+        reason: "the running replica has no promotion score, and only the simulated agent sets one",
+        release: "",
+        cases: &["bug-lf-2606"],
+    },
+    Known {
+        reason: "crm_simulate cannot read the times that 2.1.7 writes to `in_ccm`, and sees no node online",
+        release: "2.1.5",
+        cases: &[
+            "coloc-cloned-group-promoted-dependent1",
+            "coloc-cloned-group-promoted-dependent2",
+        ],
+    },
+    Known {
         reason: "the drill keeps a resource stopped after an expired failure of its stop",
         release: "2.1.",
         cases: &["expired-stop-1"],
