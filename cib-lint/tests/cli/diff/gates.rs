@@ -134,6 +134,27 @@ fn changed_promotion_scores_are_used() {
 }
 
 #[test]
+fn changed_promotion_score_is_compared_with_permanent_ones_without_status() {
+    let old = "\
+node 1: n1 attributes master-db=1001
+node 2: n2 attributes master-db=1000
+node 3: n3 attributes master-db=990
+primitive sbd stonith:external/sbd
+primitive db ocf:pacemaker:Stateful
+clone main db meta promotable=true
+property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync
+";
+    for (node, score, text) in [
+        ("n1", 900, "promote db on n2"),
+        ("n2", 980, "no resource starts"),
+        ("n2", -1, "no resource starts"),
+    ] {
+        let script = format!("crm_attribute --node {node} --name master-db --update={score}\n");
+        assert_gate(old, &script, 0, text);
+    }
+}
+
+#[test]
 fn missing_score_attribute_bans_before_pacemaker_3() {
     let cluster = |attributes: &str| {
         let services =

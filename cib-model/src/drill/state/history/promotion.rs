@@ -41,6 +41,17 @@ pub(in crate::drill) fn apply_changed_scores(
     let [old, new] = clusters.map(|cluster| model.index_scores(&promotion_scores(cluster)));
     let keys: BTreeSet<_> = old.keys().chain(new.keys()).collect();
     for key in keys.into_iter().filter(|key| old.get(key) != new.get(key)) {
+        // Without a status, the other instances have assumed scores. Their permanent ones are comparable with this one.
+        let peers: Vec<_> = state
+            .promotion
+            .range(on_any_node(key.0))
+            .filter(|(peer, _)| !state.recorded_scores.contains_key(peer))
+            .map(|(peer, assumed)| (*peer, *new.get(peer).unwrap_or(assumed)))
+            .collect();
+        for (peer, score) in peers {
+            record(model, state, peer, score);
+        }
+
         match new.get(key) {
             Some(score) => record(model, state, *key, *score),
             None if state.scored_instance(model, *key).is_some() => {
