@@ -27,6 +27,8 @@ struct Platform {
     pcs: Option<String>,
     #[serde(default)]
     corosync_2: bool,
+    #[serde(default)]
+    old_glib: bool,
     #[serde(default = "yes")]
     cluster_glue: bool,
     #[serde(default)]
@@ -92,11 +94,12 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             .collect();
         writeln!(
             details,
-            "platforms::Details {{ aliases: &{:?}, minors: &[{}], pcs: {}, has_corosync_2: {} }},",
+            "platforms::Details {{ aliases: &{:?}, minors: &[{}], pcs: {}, has_corosync_2: {}, has_old_glib: {} }},",
             platform.aliases,
             minors?,
             optional_version_code(platform.pcs.as_deref())?,
-            platform.corosync_2
+            platform.corosync_2,
+            platform.old_glib
         )?;
     }
     writeln!(code, "static PLATFORMS: &[Platform] = &[{majors}];")?;

@@ -40,7 +40,7 @@ pub use crate::cluster::platform::set_corosync_release;
 #[cfg(feature = "readers")]
 pub use crate::cluster::platform::tool_releases;
 pub use crate::cluster::plug_conflict::{
-    CONFLICTING_NAMES, PlugConflict, PlugReading, plug_conflict,
+    CONFLICTING_NAMES, PlugConflict, PlugReading, assumes_current_glib, plug_conflict,
 };
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::recorded_failures::ignored_failures;

@@ -100,7 +100,12 @@ impl Project<'_> {
         let status = unjudged::status(file, self.cluster, self.config.now);
         let agents = unjudged::agents(file, self.cluster, agent_classes);
         let assumed = unjudged::assumed(file, self.cluster);
-        status.into_iter().chain(agents).chain(assumed).collect()
+        let plug_order =
+            unjudged::plug_order(file, self.cluster).filter(|_| agent_classes.contains(&"stonith"));
+        [status, agents, assumed, plug_order]
+            .into_iter()
+            .flatten()
+            .collect()
     }
 
     /// Returns the line of [`source`](Self::source) for a span of the cluster. `None` if the file only implies that part.

@@ -124,6 +124,7 @@ impl CibInfo {
             self.unjudged.extend(unjudged::nodes(file, cluster));
         }
         self.unjudged.extend(unjudged::assumed(file, cluster));
+        self.unjudged.extend(unjudged::plug_order(file, cluster));
         self.unjudged.extend(unjudged::script(file, cluster));
         self.unjudged.extend(unjudged::constraints(file, cluster));
         self.unjudged.extend(unjudged::set_order(file, cluster));

@@ -129,7 +129,8 @@ impl Command {
     }
 
     fn agent(check: &Check, mut pairs: Vec<(String, String)>, action: &str) -> Self {
-        // An agent uses the last of `port` and `plug`, and a device is probed only if the fencer puts `plug` there.
+        // An agent uses the last of `port` and `plug`. A device for which that may be a different `port`, as with any
+        // GLib before 2.60, is not probed: see `PlugReading::UsesEither`.
         pairs.sort_by_key(|(name, _)| name == "plug");
         if check.is_of_cluster_glue() {
             pairs.push(("plugin".to_owned(), check.agent.clone()));

@@ -85,6 +85,27 @@ fn new_pcs_output_is_checked_with_stated_assumption() {
 }
 
 #[test]
+fn order_of_plugs_is_assumed_only_on_unknown_system() {
+    for (build, plug, is_assumed) in [
+        ("2.1.7", "vm1", true),
+        ("2.1.7", "n1", false),
+        ("2.1.7-5.el9_4-0f7f88312", "vm1", false),
+        // This one has a finding instead.
+        ("2.1.7-5.el8_10-0f7f88312", "vm1", false),
+    ] {
+        let text = format!(
+            "node 1: n1\nproperty cib-bootstrap-options: dc-version={build}\n\
+             primitive f stonith:fence_virsh params ip=192.0.2.1 username=root identity_file=/root/key pcmk_host_list=n1 plug={plug}\n"
+        );
+        let review = Linter::new(Config::default()).review(&[SourceFile::new("cib.crm", text)]);
+        let mut entries = review.not_checked.iter();
+        let is_stated =
+            entries.any(|entry| entry.cause == Cause::Assumed && entry.message.contains("GLib"));
+        assert_eq!(is_stated, is_assumed, "{build} {plug}");
+    }
+}
+
+#[test]
 fn option_set_of_agent_leaves_fencing_unchecked() {
     let text =
         pcs_config(DUMMY).replace("cib-bootstrap-options\n  dc-version", "SAPHanaSR\n  site");

@@ -69,6 +69,48 @@ impl Cluster<'_> {
     }
 }
 
+/// The `GLib` that the fencer runs with. Its hash tables, and so the order of an agent's parameters, changed in 2.60.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Glib {
+    /// A release before 2.60.
+    Older,
+    /// 2.60 or later.
+    Current,
+    /// Nothing shows the distribution.
+    Unknown,
+}
+
+/// Returns the `GLib` that distributions ship with this cluster's Pacemaker.
+pub(super) fn glib(cluster: &Cluster<'_>) -> Glib {
+    /// The first release after `GLib` 2.60 of March 2019. Debian 10 and SLES 15 SP1 have the one before.
+    const FIRST_WITH_CURRENT_GLIB: Version = Version::new(2, 0, 2);
+
+    if cluster.surely_runs(Version::new(3, 0, 0)) {
+        return Glib::Current;
+    }
+    if cluster.version < FIRST_WITH_CURRENT_GLIB {
+        return Glib::Older;
+    }
+    match cluster.platform() {
+        Some(platform) if platform.has_old_glib() => return Glib::Older,
+        Some(_) => return Glib::Current,
+        None => {}
+    }
+
+    let Some(build) = cluster.option("dc-version") else {
+        return Glib::Unknown;
+    };
+    let build = build.value.as_str();
+    if enterprise_linux_release(build).is_some_and(|release| release < 8) {
+        Glib::Older
+    } else if shipped_with(build) == Generation::Unknown {
+        Glib::Unknown
+    } else {
+        // A build of Debian, Ubuntu or SUSE.
+        Glib::Current
+    }
+}
+
 /// Returns the major release of Enterprise Linux that a build is for: 9 for `2.1.10-2.el9`.
 pub(super) fn enterprise_linux_release(build: &str) -> Option<u32> {
     let after_el = build.split(".el").nth(1)?;
@@ -106,7 +148,31 @@ fn shipped_with(build: &str) -> Generation {
 
 #[cfg(test)]
 mod tests {
-    use super::{Generation, shipped_with};
+    use super::{Cluster, Generation, Glib, glib, shipped_with};
+    use crate::cib::parse;
+    use crate::text::SourceFile;
+
+    #[test]
+    fn recognizes_glib_by_build() {
+        for (build, expected) in [
+            ("2.1.7-5.el8_10-0f7f88312", Glib::Older),
+            ("2.0.4-578.6e1b582.git.el7_8-6e1b582", Glib::Older),
+            ("2.0.1-9e909a5bdd", Glib::Older),
+            ("2.1.10-2.el9-5693eaeee", Glib::Current),
+            ("2.1.5-a3f44794f94", Glib::Current),
+            ("2.1.5+20221208.a3f44794f-150500.6.5.8", Glib::Current),
+            ("3.0.0", Glib::Current),
+            ("2.1.5-1.own-a3f44794f94", Glib::Unknown),
+            ("2.1.5", Glib::Unknown),
+        ] {
+            let text = format!(
+                r#"<crm_config><cluster_property_set id="o"><nvpair id="v" name="dc-version" value="{build}"/></cluster_property_set></crm_config>"#
+            );
+            let source = SourceFile::new("cib.xml", text);
+            let parsed = parse(&source).unwrap();
+            assert_eq!(glib(&Cluster::new(&parsed, None)), expected, "{build}");
+        }
+    }
 
     #[test]
     fn recognizes_distribution_by_build() {

@@ -26,12 +26,18 @@ pub(super) struct Details {
     pub(super) minors: &'static [Platform],
     pub(super) pcs: Option<Version>,
     pub(super) has_corosync_2: bool,
+    pub(super) has_old_glib: bool,
 }
 
 impl Platform {
     /// Returns whether the platform has corosync 2 instead of 3.
     pub fn has_corosync_2(&self) -> bool {
         self.details().is_some_and(|details| details.has_corosync_2)
+    }
+
+    /// Returns whether the platform has a `GLib` before 2.60 in all its minor releases.
+    pub(crate) fn has_old_glib(&self) -> bool {
+        self.details().is_some_and(|details| details.has_old_glib)
     }
 
     /// Returns the release of pcs, unless that of Pacemaker implies it.

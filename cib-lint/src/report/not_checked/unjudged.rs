@@ -7,7 +7,8 @@ use cib_model::cluster::{Membership, ResolvedPrimitive};
 use cib_model::facts::{self, Platform};
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::internal::{
-    assumption, fencing_members, hides_set_order, sets_up_cluster, status_line,
+    assumes_current_glib, assumption, fencing_members, hides_set_order, sets_up_cluster,
+    status_line,
 };
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::DateTime;
@@ -38,6 +39,25 @@ pub(crate) fn assumed(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
     let message = assumption(cluster.parsed())?.to_owned();
     let help = "`cibadmin --query` shows all";
     Some(entry(file, cluster, Cause::Assumed, message, help))
+}
+
+/// Returns an entry for the devices that work only if the fencer sends `plug` after `port`, on an unknown system.
+pub(crate) fn plug_order(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    let devices = cluster.fence_devices().iter();
+    let names: BTreeSet<_> = devices
+        .filter(|device| assumes_current_glib(cluster, device))
+        .map(|device| device.id().to_owned())
+        .collect();
+    if names.is_empty() {
+        return None;
+    }
+
+    let message = format!(
+        "the nodes have GLib 2.60 or later, unlike Enterprise Linux 8: otherwise, the node name can override the `plug` of {}",
+        list(&names)
+    );
+    let help = "use `--platform`, or move the plug into `pcmk_host_map`";
+    Some(entry(file, cluster, Cause::Assumed, message, help).about(Topic::Fencing))
 }
 
 /// Returns an entry for the nodes whose fencing the configuration leaves open.

@@ -3,11 +3,12 @@
 use super::argument_order::plug_comes_last;
 use super::arguments::{PREFERS_PLUG_SINCE, PREFERS_PORT_UNTIL, device_arguments};
 use super::host_list::mapped_plug;
-use super::machines::is_certain;
+use super::machines::{is_certain, switched_machines};
 use super::plugs::{received_plugs, uses_plug};
 use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::{Connection, FenceDevice};
+use crate::cluster::platform::{Glib, glib};
 use crate::facts::Through;
 use crate::facts::fence_parameters::exclusive_plug_names;
 use crate::libvirt::is_readable_uuid;
@@ -54,6 +55,31 @@ pub fn plug_conflict<'c>(
     node: &str,
 ) -> Option<PlugConflict<'c>> {
     cluster.first_parameter(device, &CONFLICTING_NAMES)?;
+    conflict_with(cluster, device, node, glib(cluster))
+}
+
+/// Returns whether a device has no conflict only if `GLib` is 2.60 or later, which the input does not show.
+pub fn assumes_current_glib<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
+    if cluster
+        .first_parameter(device, &CONFLICTING_NAMES)
+        .is_none()
+        || glib(cluster) != Glib::Unknown
+    {
+        return false;
+    }
+
+    switched_machines(cluster, device).iter().any(|machine| {
+        let has_conflict = |glib| conflict_with(cluster, device, machine.node, glib).is_some();
+        has_conflict(Glib::Older) && !has_conflict(Glib::Current)
+    })
+}
+
+fn conflict_with<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    node: &str,
+    glib: Glib,
+) -> Option<PlugConflict<'c>> {
     if device.resource.is_of_cluster_glue() {
         return replaced_node_name(cluster, device, node);
     }
@@ -61,7 +87,7 @@ pub fn plug_conflict<'c>(
         return None;
     }
 
-    let conflict_in = |release| conflict_in(cluster, device, node, release);
+    let conflict_in = |release| conflict_in(cluster, device, node, release, glib);
     if let Some(release) = cluster.known_version {
         return conflict_in(release);
     }
@@ -106,6 +132,7 @@ fn conflict_in<'c>(
     device: &FenceDevice<'c>,
     node: &str,
     release: Version,
+    glib: Glib,
 ) -> Option<PlugConflict<'c>> {
     let arguments = device_arguments(cluster, device, release)?;
     let plugs = received_plugs(device, &arguments);
@@ -157,7 +184,8 @@ fn conflict_in<'c>(
     if second_plug.unwrap_or(node).replace('\\', "") == plug {
         return None;
     }
-    if plugs.len() > 1 && !plug_comes_last(&arguments) {
+    // The order of an older GLib is not predicted: with 2.56, the fencer sent `port` last for 14 of 22 usual devices.
+    if plugs.len() > 1 && (glib == Glib::Older || !plug_comes_last(&arguments)) {
         return Some(PlugConflict::new(setting, other, PlugReading::UsesEither));
     }
     // The agent uses a configured plug, or the map of a device for several nodes.

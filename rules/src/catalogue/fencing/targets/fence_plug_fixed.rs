@@ -18,8 +18,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A fixed plug makes a fence device miss its target",
     why: "With a fixed `plug` or `port`, a device stops the same machine for every target, whatever `pcmk_host_map` \
           says. Pacemaker also passes the target itself: as `port` up to 3.0.0, and as `plug` in 3.0.1 and later. \
-          `fence_xvm` and `fence_virt` reject two such parameters, and other agents use the last, usually `plug`. \
-          The monitor still succeeds.",
+          `fence_xvm` and `fence_virt` reject two such parameters, and other agents use the last, usually `plug`, \
+          but often `port` on Enterprise Linux 8 and older systems. The monitor still succeeds.",
     remedy: "Remove the parameter, and map each node to its plug: `pcmk_host_map=\"node1:plug1;node2:plug2\"`. This \
           works in every release. For a device with one target, `cib-lint --fix --unsafe-fixes` does it.",
     references: &[references::FENCING],
