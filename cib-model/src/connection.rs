@@ -28,6 +28,7 @@ use host::HostSyntax;
 
 use crate::facts::{self, Agent, ConnectionType};
 use crate::libvirt::LibvirtUri;
+use crate::libvirt::uri::parse_hypervisor_uri;
 use crate::text::quote_value;
 
 /// A mistake in a connection parameter of a fence device.
@@ -138,7 +139,7 @@ pub(crate) fn defects_with(
     let mut defects = Vec::new();
     for (parameter, (name, value)) in parameters.iter().enumerate() {
         let found = if agent == "external/libvirt" && *name == "hypervisor_uri" {
-            LibvirtUri::parse(value).map_or_else(|_| Vec::new(), |uri| uri::check(&uri))
+            parse_hypervisor_uri(value).map_or_else(|_| Vec::new(), |uri| uri::check(&uri))
         } else {
             let defect = check_value(agent, metadata, name, value);
             Vec::from_iter(defect.or_else(|| settings::check(&checks, name, value, all_names)))

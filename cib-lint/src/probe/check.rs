@@ -211,7 +211,7 @@ impl Check {
     /// Returns a key that is equal for all checks that log in to the same host and port.
     pub fn endpoint(&self) -> (&str, Option<&str>) {
         let uri = self.parameter(&["hypervisor_uri"]);
-        let uri = uri.and_then(|uri| LibvirtUri::parse(uri).ok());
+        let uri = uri.and_then(|uri| LibvirtUri::parse(uri.trim()).ok());
         let port = uri.and_then(|uri| uri.port).map(|port| port.text);
         (&self.endpoint, port.or(self.parameter(&["ipport"])))
     }

@@ -40,6 +40,7 @@ use super::resources::ResolvedPrimitive;
 use super::{Cluster, ClusterNode};
 use crate::cib::{Attr, Setting};
 use crate::facts::{self, FenceAction, FenceAgent, TargetSyntax};
+use crate::libvirt::uri::parse_hypervisor_uri;
 use crate::libvirt::{LibvirtUri, UriError};
 use crate::text::Span;
 use crate::value::{Duration, Version};
@@ -246,7 +247,7 @@ impl<'c> Cluster<'c> {
                 .map(move |setting| HypervisorUri {
                     device,
                     setting,
-                    uri: LibvirtUri::parse(setting.value.as_str()),
+                    uri: parse_hypervisor_uri(setting.value.as_str()),
                 })
         })
     }

@@ -243,7 +243,7 @@ fn read_only_socket_defect(path: &UriPart<'_>) -> Defect {
 
 /// Finds values that libvirt rejects only with ssh (`remoteGetUNIXSocket`, `virNetClientSSHHelperCommand`).
 fn check_conflicts(uri: &LibvirtUri<'_>) -> Option<Defect> {
-    if !uri.transport()?.name.contains("ssh") {
+    if !uri.is_ssh() {
         return None;
     }
 

@@ -298,7 +298,8 @@ impl<'a> LibvirtUri<'a> {
 
     /// Returns the driver if it rejects the path, or if the path selects only one user's session.
     ///
-    /// Exceptions: the parameter `name` overrides the path, and `socket` selects a session daemon on purpose.
+    /// Exceptions: the parameter `name` overrides the path, and `socket` selects a session daemon on purpose. Root has
+    /// no session, and reaches the domains of the system with either path.
     pub fn path_refused_by(&self) -> Option<&'static LibvirtDriver> {
         let path = &*self.path.decoded();
         let has = |name| self.effective_parameter(name).is_some();
@@ -306,9 +307,26 @@ impl<'a> LibvirtUri<'a> {
             let accepts = driver.paths.contains(&path)
                 || driver.late_paths.contains(&path)
                 || (driver.session.contains(&path) && has("socket"))
+                || (driver.session.contains(&path)
+                    && path == "/session"
+                    && self.is_served_as_root())
                 || has("name");
             driver.hypervisor && !driver.paths.is_empty() && !accepts
         })
+    }
+
+    /// Returns whether the transport is `ssh`, `libssh` or `libssh2`.
+    pub(crate) fn is_ssh(&self) -> bool {
+        self.transport()
+            .is_some_and(|transport| transport.name.contains("ssh"))
+    }
+
+    /// Returns whether a fence agent, which runs as root, reaches root's daemon. Only ssh logs in as another user.
+    fn is_served_as_root(&self) -> bool {
+        match &self.user {
+            Some(user) if self.is_ssh() => user.decoded().split(':').next() == Some("root"),
+            _ => !self.is_command(),
+        }
     }
 
     /// Returns the byte range of the scheme: the driver and the transport before `://`.
@@ -329,6 +347,34 @@ impl<'a> LibvirtUri<'a> {
         let colon = user.text.find(':')?;
         Some(user.range.start + colon + 1..user.range.end)
     }
+}
+
+/// Parses the `hypervisor_uri` of a fence device. The ranges refer to the whole value.
+///
+/// `external/libvirt` passes the value to `virsh` without quotes, so its shell drops the blanks at both ends.
+pub fn parse_hypervisor_uri(value: &str) -> Result<LibvirtUri<'_>, UriError> {
+    const BLANKS: [char; 2] = [' ', '\t'];
+    let offset = value.len() - value.trim_start_matches(BLANKS).len();
+    let shift = |range: &Range<usize>| range.start + offset..range.end + offset;
+
+    let mut uri = LibvirtUri::parse(value.trim_matches(BLANKS))
+        .map_err(|wrong| error(wrong.kind, shift(&wrong.range)))?;
+    let mut parts = vec![&mut uri.driver, &mut uri.path];
+    for optional in [
+        &mut uri.written_transport,
+        &mut uri.user,
+        &mut uri.host,
+        &mut uri.port,
+    ] {
+        parts.extend(optional);
+    }
+    for parameter in &mut uri.parameters {
+        parts.extend([&mut parameter.name, &mut parameter.value]);
+    }
+    for part in parts {
+        part.range = shift(&part.range);
+    }
+    Ok(uri)
 }
 
 fn error(kind: UriErrorKind, range: Range<usize>) -> UriError {

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use cib_model::cluster::HypervisorUri;
+use cib_model::internal::parse_hypervisor_uri;
 use cib_model::libvirt::LibvirtUri;
 use cib_model::text::suggest;
 use cib_model::{Cluster, facts};
@@ -59,7 +60,7 @@ pub(crate) fn uris_with<'c>(
 impl Finding {
     /// Attaches a fix for the whole URI, if each of its mistakes has an evident correction.
     pub(crate) fn fix_uri(self, cluster: &Cluster<'_>, found: &HypervisorUri<'_, '_>) -> Self {
-        let Some(repaired) = repair(found.setting.value.as_str()) else {
+        let Some(repaired) = repair(found.setting.value.as_str().trim()) else {
             return self.corrected_by_other_value(&found.setting);
         };
 
@@ -170,5 +171,5 @@ pub(crate) fn with_host_from_path(text: &str, uri: &LibvirtUri<'_>) -> Option<St
     let before = &text[..uri.path.range.start];
     let after = &text[uri.path.range.end..];
     let slashes = if before.contains("//") { "" } else { "//" };
-    Some([before, slashes, path, after].concat()).filter(|text| LibvirtUri::parse(text).is_ok())
+    Some([before, slashes, path, after].concat()).filter(|text| parse_hypervisor_uri(text).is_ok())
 }

@@ -173,6 +173,7 @@ fn stopped_device_for_former_host_does_not_count() {
 fn device_that_may_not_work_still_needs_hypervisor() {
     let text = cluster(&[1, 2], false, "")
         .text()
+        .replace("ssh://", "ssh://fence@")
         .replace("/system", "/session");
     let (_, reaction) = reports(&SourceFile::new("cib.xml", text));
     assert_eq!(reaction, [Some(NotFenced::Impossible)]);

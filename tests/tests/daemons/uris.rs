@@ -167,6 +167,7 @@ fn uris() -> BTreeSet<String> {
         uris.extend(PATHS.iter().map(|it| format!("{scheme}://192.0.2.1{it}")));
         uris.insert(format!("{scheme}://192.0.2.1/x?name=lxc:///"));
         uris.insert(format!("'{scheme}://192.0.2.1/'"));
+        uris.insert(format!(" {scheme}://192.0.2.1/ "));
     }
     for start in [
         "lxc+ssh://192.0.2.1/?",

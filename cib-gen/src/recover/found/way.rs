@@ -48,7 +48,7 @@ impl ExistingDevice<'_, '_> {
     pub(super) fn uri(&self) -> Result<String, String> {
         match self.agent {
             Agent::Libvirt => match self.parameter("hypervisor_uri") {
-                Some(uri) => Ok(uri.to_owned()),
+                Some(uri) => Ok(uri.trim().to_owned()),
                 None => Err("it has no `hypervisor_uri`".to_owned()),
             },
             Agent::Virsh => self.virsh_uri(),

@@ -2,6 +2,7 @@
 
 use cib_model::connection::{Defect, DefectKind, uri_defects};
 use cib_model::facts;
+use cib_model::internal::parse_hypervisor_uri;
 use cib_model::libvirt::{LibvirtUri, UriParameter};
 
 use super::direct::{self, UriRejection};
@@ -85,7 +86,7 @@ pub(in crate::spec) fn check(
 /// Whether two URIs lead to the same domains, regardless of user and transport.
 pub(crate) fn same_hypervisor(one: &str, other: &str) -> bool {
     let read = |text| {
-        let uri = LibvirtUri::parse(text).ok()?;
+        let uri = parse_hypervisor_uri(text).ok()?;
         let host = uri.host.map(|host| host.text.to_ascii_lowercase());
         let port = uri.port.map(|port| port.text.to_owned());
         let path = uri.path.text.trim_end_matches('/').to_owned();

@@ -8,7 +8,8 @@ use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 use crate::connection::{Defect, defects_with, placeholders};
 use crate::facts::{self, ConnectionType, Through};
-use crate::libvirt::{LibvirtUri, UriErrorKind};
+use crate::libvirt::UriErrorKind;
+use crate::libvirt::uri::parse_hypervisor_uri;
 
 /// The reason why `fence_virt` or `fence_xvm` cannot send a request to an address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -188,7 +189,7 @@ fn check_address(setting: &Setting<'_>) -> Option<RefusedAddress> {
 }
 
 fn connection_for_uri(text: &str) -> Connection {
-    let uri = match LibvirtUri::parse(text) {
+    let uri = match parse_hypervisor_uri(text) {
         Ok(uri) => uri,
         // The meaning of an alias depends on the node's `libvirt.conf`.
         Err(error) if error.kind == UriErrorKind::Alias => return Connection::Possible,

@@ -8,7 +8,7 @@ use crate::cluster::fencing::FenceDevice;
 use crate::facts::Through;
 use crate::facts::fence_parameters::hypervisor_parameters;
 use crate::input::Companions;
-use crate::libvirt::LibvirtUri;
+use crate::libvirt::uri::parse_hypervisor_uri;
 use crate::text::Span;
 
 /// The host or disk that a fence device connects to, such as a BMC or a hypervisor.
@@ -111,7 +111,7 @@ impl<'c> Cluster<'c> {
     fn uri_host(&self, device: &FenceDevice<'c>) -> Option<Range<usize>> {
         let parse = || {
             let setting = self.device_parameter(device, "hypervisor_uri")?;
-            let uri = LibvirtUri::parse(setting.value.as_str()).ok();
+            let uri = parse_hypervisor_uri(setting.value.as_str()).ok();
             Some(uri.filter(|uri| !uri.is_command())?.host?.range)
         };
 

@@ -13,8 +13,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A `hypervisor_uri` has a path that its driver does not accept",
     why: "Each driver accepts only a few paths: `qemu` needs `/system`, `lxc` needs `/`. With \
           another path, libvirt rejects the connection and the device fails to start. \
-          `qemu:///session` connects, but only to the domains of one user, and not to the guests \
-          of the cluster.",
+          For a user other than root, `/session` connects, but only to the domains of that user, and \
+          not to the guests of the cluster.",
     remedy: "Write the path that the driver expects. `cib-lint --fix --unsafe-fixes` does that if the path is \
           missing or misspelt; the device can then reach domains that it did not reach before.",
     references: &[references::LIBVIRT_URI],
