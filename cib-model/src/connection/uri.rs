@@ -97,6 +97,13 @@ fn invalid_parameter_defect(part: &UriPart<'_>, problem: &str, help: String) -> 
     Defect::fatal(kind, part.range.clone(), problem, help)
 }
 
+/// Returns a defect that covers both the name and the value of a parameter, because the value may be empty.
+fn invalid_value_defect(parameter: &UriParameter<'_>, problem: &str, help: String) -> Defect {
+    let mut defect = invalid_parameter_defect(&parameter.value, problem, help);
+    defect.range.start = parameter.name.range.start;
+    defect
+}
+
 fn unknown_parameter_defect(
     parameter: &UriParameter<'_>,
     known: impl Iterator<Item = &'static str>,
@@ -131,6 +138,8 @@ fn check_value(
         UriValueType::Number => check_number(fact, parameter),
         UriValueType::Word | UriValueType::Words => check_enum_value(fact, parameter),
         UriValueType::File | UriValueType::PrivateKey => check_file(uri, fact, parameter),
+        UriValueType::Uri => check_opened_uri(uri, parameter),
+        UriValueType::Program => check_program(uri, fact, parameter),
         UriValueType::Text => None,
     };
     let Some(at) = parameter.value.text.find('?') else {
@@ -162,12 +171,7 @@ fn check_number(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Option
         "1"
     };
     let problem = format!("has a value of `{name}` that is not a number");
-    let mut defect = invalid_parameter_defect(
-        &parameter.value,
-        &problem,
-        format!("set `{name}` to `{number}`"),
-    );
-    defect.range.start = parameter.name.range.start;
+    let defect = invalid_value_defect(parameter, &problem, format!("set `{name}` to `{number}`"));
     Some(defect.with_replacement(format!("{name}={number}")))
 }
 
@@ -194,9 +198,46 @@ fn check_enum_value(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Op
     let values = fact.values.join("`, `");
     let problem = format!("has an invalid value of `{name}`");
     let help = format!("remove `{name}` from the URI, or write one of `{values}`");
-    let mut defect = invalid_parameter_defect(&parameter.value, &problem, help);
-    defect.range.start = parameter.name.range.start;
-    Some(defect)
+    Some(invalid_value_defect(parameter, &problem, help))
+}
+
+/// Checks `name`, which the daemon opens instead of the driver and the path.
+fn check_opened_uri(uri: &LibvirtUri<'_>, parameter: &UriParameter<'_>) -> Option<Defect> {
+    let value = parameter.value.decoded();
+    // The daemon then chooses a driver, but over ssh, virt-ssh-helper needs to know it.
+    if value.is_empty() && !uri.is_ssh() {
+        return None;
+    }
+
+    let problem = match LibvirtUri::parse(&value) {
+        Err(_) => "has a `name` that is not a URI",
+        Ok(opened) if !opened.has_driver() => "has a `name` with an unknown driver",
+        Ok(opened) if opened.path_refused_by().is_some() => "has a `name` with a wrong path",
+        Ok(_) => return None,
+    };
+    let help = "remove `name` from the URI; a domain belongs in `hostlist`";
+    Some(invalid_value_defect(parameter, problem, help.to_owned()))
+}
+
+/// Checks `command` or `netcat`. libvirt takes the whole value for the name of a program.
+fn check_program(
+    uri: &LibvirtUri<'_>,
+    fact: &UriParameterFact,
+    parameter: &UriParameter<'_>,
+) -> Option<Defect> {
+    let name = fact.name;
+    let value = parameter.value.decoded();
+    // `/opt/my tools/ssh` may exist, but `ssh -4` and `sudo nc` do not.
+    let has_arguments = value.contains(" -") || (value.contains(' ') && !value.starts_with('/'));
+    let problem = if has_arguments {
+        format!("has a `{name}` with arguments")
+    } else if value.is_empty() && !uri.lacks_command() {
+        format!("has an empty `{name}`")
+    } else {
+        return None;
+    };
+    let help = format!("write only the name or path of a program in `{name}`");
+    Some(invalid_value_defect(parameter, &problem, help))
 }
 
 /// Checks a path in a URI parameter. A bad path is fatal only for libssh's key: the ssh command and libvirt fall back

@@ -22,6 +22,8 @@ pub(crate) enum UriValueType {
     Words,
     File,
     PrivateKey,
+    Uri,
+    Program,
     Text,
 }
 

@@ -6,7 +6,7 @@
 mod loopback;
 mod query;
 
-use std::net::{Ipv4Addr, Ipv6Addr};
+use std::net::Ipv6Addr;
 use std::ops::Range;
 
 pub use loopback::is_loopback;
@@ -133,6 +133,9 @@ pub enum UriErrorKind {
     /// An IPv6 address that is not in brackets.
     #[error("has an IPv6 address without brackets")]
     UnbracketedAddress,
+    /// Nothing is before the `@` of an ssh login, as from an unset variable. libvirt does not use the default user then.
+    #[error("has no user before the `@`")]
+    EmptyUser,
 }
 
 impl UriError {
@@ -162,6 +165,7 @@ impl UriErrorKind {
             Self::Quoted => Some("remove the quotation marks"),
             Self::Placeholder => Some("replace the placeholder with its value"),
             Self::UnbracketedAddress => Some("put the address in brackets, as in `[2001:db8::1]`"),
+            Self::EmptyUser => Some("write the user before the `@`, such as `root`"),
             _ => None,
         }
     }
@@ -208,6 +212,13 @@ impl<'a> LibvirtUri<'a> {
             path,
             parameters,
         };
+        if let Some(user) = &uri.user
+            && uri.is_ssh()
+            && (user.text.is_empty() || user.text.starts_with(':'))
+        {
+            let at = user.range.end;
+            return Err(error(UriErrorKind::EmptyUser, at..at + 1));
+        }
         match &uri.host {
             Some(host) if uri.is_socket() => {
                 Err(error(UriErrorKind::SocketHost, host.range.clone()))
@@ -377,6 +388,22 @@ pub fn parse_hypervisor_uri(value: &str) -> Result<LibvirtUri<'_>, UriError> {
     Ok(uri)
 }
 
+/// Returns the byte range of a driver that only simulates domains, in the scheme or in the parameter `name`.
+pub fn simulating_driver(uri: &LibvirtUri<'_>) -> Option<Range<usize>> {
+    let simulates =
+        |uri: &LibvirtUri<'_>| uri.known_driver().is_some_and(|driver| !driver.hypervisor);
+    if simulates(uri) {
+        return Some(uri.driver.range.clone());
+    }
+
+    // For `qemu+ssh://kvm1/system?name=test:///default`, the daemon opens `test:///default`.
+    let name = &uri.effective_parameter("name")?.value;
+    let decoded = name.decoded();
+    let opened = LibvirtUri::parse(&decoded).ok()?;
+    let start = name.range.start;
+    simulates(&opened).then(|| start..start + opened.driver.text.len())
+}
+
 fn error(kind: UriErrorKind, range: Range<usize>) -> UriError {
     UriError { kind, range }
 }
@@ -537,10 +564,8 @@ fn parse_host_and_port(text: &str, authority: Range<usize>) -> Result<HostAndPor
         };
 
         let close = authority.start + close;
-        if whole[1..close - authority.start]
-            .parse::<Ipv4Addr>()
-            .is_ok()
-        {
+        // libvirt keeps the brackets of `[192.0.2.1]` and `[kvm1]`, and cannot resolve the result.
+        if !whole[1..close - authority.start].contains(':') {
             return Err(error(
                 UriErrorKind::StrayBracket,
                 authority.start..close + 1,

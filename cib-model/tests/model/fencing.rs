@@ -686,6 +686,7 @@ fn device_address_decides_connection_and_verdict() {
         (uri("qemu+ssh://root@hv/system "), Connection::Possible),
         (uri("qemu+ssh://root@hv /system"), Connection::Refused),
         (uri("test:///default"), Connection::Pretended),
+        (uri("lxc://hv/?name=test:///default"), Connection::Pretended),
         (("fence_virt", "ipaddr", "hv"), Connection::Refused),
         (("fence_virt", "ipaddr", "fd00::1"), Connection::Possible),
         (

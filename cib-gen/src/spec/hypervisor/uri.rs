@@ -2,7 +2,7 @@
 
 use cib_model::connection::{Defect, DefectKind, uri_defects};
 use cib_model::facts;
-use cib_model::internal::parse_hypervisor_uri;
+use cib_model::internal::{parse_hypervisor_uri, simulating_driver};
 use cib_model::libvirt::{LibvirtUri, UriParameter};
 
 use super::direct::{self, UriRejection};
@@ -115,6 +115,10 @@ fn check_driver(uri: &LibvirtUri<'_>) -> Result<(), UriRejection> {
             "has the driver `{name}`, which only simulates domains: nothing would be fenced"
         );
         return Err((reason, known()));
+    }
+    if simulating_driver(uri).is_some() {
+        let reason = "has a `name` whose driver only simulates domains: nothing would be fenced";
+        return Err((reason.to_owned(), "remove `name` from the URI".to_owned()));
     }
     if !driver.supported {
         return Err((

@@ -80,6 +80,9 @@ fn reports_each_error_with_its_range() {
     assert_eq!(parse_error("lxc:system"), (Kind::NoAuthority, ":system"));
     assert_eq!(parse_error("lxc+ssh://root@x@h/"), (Kind::At, "@"));
     assert_eq!(parse_error("lxc+ssh://root:a@b/c@h/"), (Kind::At, "@"));
+    assert_eq!(parse_error("lxc+ssh://@h/"), (Kind::EmptyUser, "@"));
+    assert_eq!(parse_error("lxc+libssh://:pw@h/"), (Kind::EmptyUser, "@"));
+    assert_eq!(parse_error("lxc+ssh://[h]/"), (Kind::StrayBracket, "[h]"));
     assert_eq!(parse_error("lxc+unix://h/"), (Kind::SocketHost, "h"));
     assert_eq!(parse_error("lxc+UNIX://[::1]/"), (Kind::SocketHost, "::1"));
     assert_eq!(parse_error("lxc+ssh://h[x/"), (Kind::StrayBracket, "["));
@@ -115,7 +118,7 @@ fn accepts_unusual_uris_that_libvirt_accepts() {
         "lxc+ssh://root@h/a@b",
         "lxc+ssh://h/?a@b",
         "lxc+ssh://h/#[a]",
-        "lxc+ssh://@h/",
+        "lxc+tcp://@h/",
         "lxc+unix://root@/",
         "l.x-c2+a.b-c://h/",
     ] {

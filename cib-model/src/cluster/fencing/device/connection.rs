@@ -9,7 +9,7 @@ use crate::cluster::fencing::FenceDevice;
 use crate::connection::{Defect, defects_with, placeholders};
 use crate::facts::{self, ConnectionType, Through};
 use crate::libvirt::UriErrorKind;
-use crate::libvirt::uri::parse_hypervisor_uri;
+use crate::libvirt::uri::{parse_hypervisor_uri, simulating_driver};
 
 /// The reason why `fence_virt` or `fence_xvm` cannot send a request to an address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -202,7 +202,7 @@ fn connection_for_uri(text: &str) -> Connection {
         || uri.lacks_command()
     {
         Connection::Refused
-    } else if uri.known_driver().is_some_and(|driver| !driver.hypervisor) {
+    } else if simulating_driver(&uri).is_some() {
         Connection::Pretended
     } else if refusing.is_some_and(|driver| driver.session.contains(&uri.path.text)) {
         Connection::OfOneUser

@@ -13,8 +13,8 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "A parameter in a `hypervisor_uri` has a value that libvirt rejects",
     why: "libvirt checks the parameters of a URI before it connects. `no_verify`, `no_tty` and `no_sanity` \
-          need a number, and `mode`, `proxy` and `auth` one of a few words. With any other value, the device \
-          fails to start and cannot fence.",
+          need a number; `mode`, `proxy` and `auth` one of a few words; `name` a URI; and `command` and `netcat` a \
+          program without arguments. With any other value, the device fails to start and cannot fence.",
     remedy: "Correct the value, and separate parameters with `&`, written as `&amp;` in XML.",
     references: &[references::LIBVIRT_URI],
     bad: &[Example::new(

@@ -1,5 +1,7 @@
 //! `hypervisor-uri-test-driver`: a `hypervisor_uri` uses libvirt's test driver, which fences nothing
 
+use cib_model::internal::simulating_driver;
+
 use crate::finding::{Finding, quote_uri_part};
 use crate::prelude::*;
 
@@ -52,17 +54,17 @@ fn check(cx: &mut Context<'_>) {
         let Ok(uri) = &found.uri else {
             continue;
         };
-        if uri.known_driver().is_none_or(|driver| driver.hypervisor) {
+        let Some(driver) = simulating_driver(uri) else {
             continue;
-        }
+        };
 
         let id = quote_value(found.device.id());
-        let name = quote_uri_part(found.setting.value.as_str(), &uri.driver.range);
+        let name = quote_uri_part(found.setting.value.as_str(), &driver);
         let message = format!(
             "the fence device {id} uses libvirt's driver {name}: it reports success but fences nothing"
         );
         cx.report(
-            Finding::for_device(found.device, found.setting.value.part(&uri.driver.range), message)
+            Finding::for_device(found.device, found.setting.value.part(&driver), message)
                 .corrected_by_other_value(&found.setting)
                 .help("write the driver and host of the real hypervisor, for example `lxc+ssh://root@HOST/`"),
         );
