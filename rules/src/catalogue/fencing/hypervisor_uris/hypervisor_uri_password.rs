@@ -12,9 +12,8 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     since: "0.1.0",
     summary: "A `hypervisor_uri` contains a password",
-    why: "libvirt takes no password from a URI. With ssh, it uses everything before the `@` as the user name, \
-          so the login fails. The password is also readable in the configuration, its backups and every \
-          support report.",
+    why: "libvirt takes no password from a URI, so the login works only with a key or with `auth.conf`. The \
+          password is also readable in the configuration, its backups and every support report.",
     remedy: "Remove the password from the URI, and change it. Log in with an ssh key, or write the password into \
           `/etc/libvirt/auth.conf` on every node.",
     references: &[references::LIBVIRT_URI, references::LIBVIRT_AUTH],
