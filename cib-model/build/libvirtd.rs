@@ -33,6 +33,9 @@ struct Setting {
     default: Option<String>,
     #[serde(default)]
     values: Vec<String>,
+    syntax: Option<String>,
+    min: Option<u32>,
+    max: Option<u32>,
     #[serde(default)]
     port: bool,
     #[serde(default)]
@@ -60,7 +63,7 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         )?;
     }
     writeln!(code, "];\nstatic DAEMON_SETTINGS: &[DaemonSetting] = &[")?;
-    for setting in facts.setting {
+    for setting in &facts.setting {
         writeln!(
             code,
             "    DaemonSetting {{ name: {:?}, kind: DaemonSettingKind::{}, default: {:?}, values: &{:?}, port: {}, network: {}, tells: {} }},",
@@ -72,6 +75,19 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             setting.network,
             setting.tells,
         )?;
+    }
+    writeln!(
+        code,
+        "];\nstatic DAEMON_SYNTAX: &[(&str, SettingSyntax)] = &["
+    )?;
+    for setting in &facts.setting {
+        let syntax = match (&setting.syntax, setting.min, setting.max) {
+            (Some(syntax), ..) => variant_name(syntax),
+            (None, Some(min), _) => format!("AtLeast({min})"),
+            (None, None, Some(max)) => format!("AtMost({max})"),
+            (None, None, None) => continue,
+        };
+        writeln!(code, "    ({:?}, SettingSyntax::{syntax}),", setting.name)?;
     }
     writeln!(code, "];\nstatic DOMAIN_TYPES: &[DomainType] = &[")?;
     for kind in facts.domain_type {

@@ -59,6 +59,7 @@ pub use libvirt::daemons::{
     DaemonSetting, DaemonSettingKind, DomainType, LibvirtDaemon, daemon_of_driver, daemon_setting,
     daemon_settings, domain_type, domain_types, libvirt_daemon, libvirt_daemons,
 };
+pub(crate) use libvirt::daemons::{SettingSyntax, daemon_setting_syntax};
 pub use libvirt::drivers::{DirectDriver, direct_driver};
 pub use pacemaker::meta::{
     MetaAttribute, MetaKind, former_meta_attribute, is_meta_attribute_alone,

@@ -104,6 +104,7 @@ pub use crate::input::{
     script::{Unfollowed, UnfollowedReason},
     shell::prompt::has_prompt,
 };
+pub use crate::libvirt::daemon::syntax::expected_syntax;
 pub use crate::libvirt::uri::{parse_hypervisor_uri, simulating_driver};
 #[cfg(feature = "simulation")]
 pub use crate::plan::{causes::verify_causes, header::add_review};

@@ -4,6 +4,7 @@
 //! repeated, the first one wins. Tested with libvirtd 9.0.
 
 mod scan;
+pub(crate) mod syntax;
 
 pub(crate) use scan::recognises;
 

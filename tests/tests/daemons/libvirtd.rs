@@ -368,6 +368,51 @@ fn connection_findings_match_libvirtd() {
     }
 }
 
+/// Settings with a syntax of their own. The daemon checks most of them only after it has read the file.
+const VALUES: &[&str] = &[
+    r#"listen_addr = "192.0.2.1""#,
+    r#"listen_addr = "*""#,
+    r#"listen_addr = "192.0.2.1,192.0.2.2""#,
+    r#"listen_addr = "192.0.2.1:16509""#,
+    r#"listen_addr = """#,
+    r#"unix_sock_ro_perms = "777""#,
+    r#"unix_sock_rw_perms = "0778""#,
+    r#"log_outputs = "3:stderr  1:file:/run/x.log""#,
+    r#"log_outputs = """#,
+    r#"log_outputs = "3:syslog""#,
+    r#"log_outputs = "5:stderr""#,
+    r#"log_filters = "1:+qemu 3:*""#,
+    r#"log_filters = "qemu""#,
+    r#"log_filters = "1:""#,
+    r#"host_uuid = "4dea22b3-1d52-d8f3-2516-782e98ab3fa0""#,
+    r#"host_uuid = "00000000-0000-0000-0000-000000000000""#,
+    r#"host_uuid_source = "dmi""#,
+    r#"access_drivers = ["none"]"#,
+    r#"access_drivers = ["selinux"]"#,
+    "log_level = 0",
+    "log_level = 5",
+    "tcp_min_ssf = 112",
+    "tcp_min_ssf = 56",
+    "max_workers = 0",
+];
+
+#[test]
+#[ignore = "live: needs libvirtd"]
+fn invalid_values_match_libvirtd() {
+    if !libvirt_host::require("the values with which libvirtd starts") {
+        return;
+    }
+    for line in VALUES {
+        let conf = format!(
+            "auth_unix_rw = \"none\"\nlisten_tls = 0\nlisten_tcp = 1\nauth_tcp = \"none\"\n{line}\n"
+        );
+        let ran =
+            libvirt_host::connect(&conf, &["--listen"], "test+tcp://192.0.2.1/default").unwrap();
+        let is_reported = has_finding(&["libvirtd-setting-invalid"], "lxc+tcp://192.0.2.1/", &conf);
+        assert_eq!(is_reported, ran.code != 0, "{line}: {}", ran.stderr);
+    }
+}
+
 #[test]
 #[ignore = "live: needs libvirtd"]
 fn libvirtd_opens_no_port_without_listen() {

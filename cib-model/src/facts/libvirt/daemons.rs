@@ -1,6 +1,6 @@
 //! libvirt's daemons, their configuration settings, and the domain types.
 
-use crate::facts::{DAEMON_SETTINGS, DOMAIN_TYPES, LIBVIRT_DAEMONS};
+use crate::facts::{DAEMON_SETTINGS, DAEMON_SYNTAX, DOMAIN_TYPES, LIBVIRT_DAEMONS};
 
 /// A libvirt daemon, such as `libvirtd` or `virtproxyd`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -92,6 +92,24 @@ pub fn libvirt_daemons() -> &'static [LibvirtDaemon] {
 /// Returns the daemon setting with this name, which is case-sensitive as in libvirt.
 pub fn daemon_setting(name: &str) -> Option<&'static DaemonSetting> {
     DAEMON_SETTINGS.iter().find(|setting| setting.name == name)
+}
+
+/// The form that the value of a setting needs, beyond its type.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum SettingSyntax {
+    Host,
+    Mode,
+    Uuid,
+    LogOutputs,
+    LogFilters,
+    AtLeast(u64),
+    AtMost(u64),
+}
+
+/// Returns the form that the value of a daemon setting needs, if it has one.
+pub(crate) fn daemon_setting_syntax(name: &str) -> Option<SettingSyntax> {
+    let found = DAEMON_SYNTAX.iter().find(|(setting, _)| *setting == name);
+    found.map(|(_, syntax)| *syntax)
 }
 
 /// Returns all settings of the libvirt daemons.

@@ -1,8 +1,8 @@
 //! `libvirtd-setting-invalid`: a libvirt daemon does not accept the value of a setting
 
 use cib_model::facts::{self, DaemonSetting, DaemonSettingKind};
-use cib_model::internal::is_unknown;
-use cib_model::libvirt::WrittenSetting;
+use cib_model::internal::{expected_syntax, is_unknown};
+use cib_model::libvirt::{DaemonValue, WrittenSetting};
 use cib_model::text::{quote_value, suggest};
 
 use crate::prelude::*;
@@ -14,10 +14,10 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     since: "0.1.0",
     summary: "A libvirt daemon does not accept the value of a setting",
-    why: "If a setting has a number instead of a text, or an unknown authentication method, the \
-          daemon does not start, and fence devices that connect through it cannot fence. With a \
-          port above 65535, it starts but listens on another port.",
-    remedy: "Write a value of the correct type: ports in quotes, flags as 0 or 1.",
+    why: "If a setting has a number instead of a text, an unknown authentication method or a malformed \
+          log output, the daemon does not start, and fence devices that connect through it cannot fence. \
+          With a port above 65535, it starts but listens on another port.",
+    remedy: "Write a value of the correct type and form: ports in quotes, flags as 0 or 1.",
     references: &[references::LIBVIRT_REMOTE, references::LIBVIRT_AUTH],
     bad: &[
         Example::with_files(
@@ -52,7 +52,8 @@ fn check(cx: &mut Context<'_>) {
             let Some(written) = conf.get(setting.name) else {
                 continue;
             };
-            if written.value.text().is_some_and(is_unknown) {
+            let is_ignored = setting.network && !conf.may_listen();
+            if is_ignored || written.value.text().is_some_and(is_unknown) {
                 continue;
             }
 
@@ -88,13 +89,23 @@ fn value_problem(
         return Some((Severity::Error, wrong));
     }
 
-    let text = written.value.text()?;
-    if !setting.values.is_empty() && !setting.values.contains(&text) {
+    if let Some(text) = unlisted_value(setting, written) {
         let text = quote_value(text);
         let wrong = format!("has the invalid value {text}: the daemon does not start");
         return Some((Severity::Error, wrong));
     }
 
+    if expected_syntax(written).is_some() {
+        // A daemon that gets its sockets from systemd never resolves the address.
+        let (severity, when) = match setting.name {
+            "listen_addr" => (Severity::Warning, " with `--listen`"),
+            _ => (Severity::Error, ""),
+        };
+        let wrong = format!("has an invalid value: the daemon does not start{when}");
+        return Some((severity, wrong));
+    }
+
+    let text = written.value.text()?;
     let is_name = text.starts_with(|c: char| c.is_ascii_alphabetic());
     let is_port = text.parse::<u16>().is_ok_and(|port| port > 0);
     (setting.port && !is_name && !is_port).then(|| {
@@ -106,8 +117,28 @@ fn value_problem(
     })
 }
 
+/// Returns the text, or the first text of a list, that is not one of the values of a setting.
+fn unlisted_value<'c>(setting: &DaemonSetting, written: &WrittenSetting<'c>) -> Option<&'c str> {
+    if setting.values.is_empty() {
+        return None;
+    }
+
+    let items = match &written.value {
+        DaemonValue::List(items) => items.as_slice(),
+        value => std::slice::from_ref(value),
+    };
+    let mut texts = items.iter().filter_map(DaemonValue::text);
+    texts.find(|text| !setting.values.contains(text) && !is_unknown(text))
+}
+
 fn help(setting: &DaemonSetting, written: &WrittenSetting<'_>) -> String {
     let name = setting.name;
+    if written.value.is_a(setting.kind)
+        && let Some(expected) = expected_syntax(written)
+    {
+        return format!("set `{name}` to {expected}");
+    }
+
     let text = written.value.text().or(written.value.number());
     match setting.kind {
         _ if setting.port => {
@@ -116,6 +147,12 @@ fn help(setting: &DaemonSetting, written: &WrittenSetting<'_>) -> String {
             format!("write `{name} = \"{port}\"`")
         }
         DaemonSettingKind::Flag => format!("write `{name} = 1` or `{name} = 0`"),
+        DaemonSettingKind::List if !setting.values.is_empty() => {
+            format!(
+                "write a list with values from `{}`",
+                setting.values.join("`, `")
+            )
+        }
         DaemonSettingKind::List => format!("write `{name} = [\"one\", \"two\"]`"),
         DaemonSettingKind::Text if setting.values.is_empty() => {
             "put the value in quotes".to_owned()
