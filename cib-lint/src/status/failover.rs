@@ -198,7 +198,7 @@ fn replication_problem(
             )
         }
         None => format!(
-            "the agent gives the replica on {} no positive promotion score, as when it is not in sync",
+            "the agent gives the replica on {} no promotion score of 0 or more, as when it is not in sync",
             names(&replicas)
         ),
     })

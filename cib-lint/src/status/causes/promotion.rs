@@ -132,7 +132,7 @@ impl<'v> Investigator<'_, 'v> {
             "the agent of {} allows no promotion",
             quote_value(service.id())
         );
-        let message = format!("its agent has not set a positive promotion score on {nodes}");
+        let message = format!("its agent has set no promotion score of 0 or more on {nodes}");
         let advice = "agents withhold the score while the data may be out of date: check the replication, and the agent's messages in the system log";
         let explanation = Explanation::new(Cause::PromotionScore, summary, message);
         Some(explanation.with_remedy(Remedy::advice(advice)))

@@ -24,6 +24,9 @@ fn only_score_in_effect_allows_promotion() {
     let of_bundle = |n1, n2| running(BUNDLE, &[("n1", n1), ("n2", n2), ("all-0", "db")]);
     for (cib, has_score) in [
         (of_clone("db master-db=5"), true),
+        (of_clone("db master-db="), true),
+        (of_clone("db master-db=high"), true),
+        (of_clone("db master-db=-1"), false),
         (of_clone("db master-db:1=5"), false),
         (of_bundle("sbd all-podman-0 master-db=5", "all-0"), true),
         (of_bundle("sbd all-podman-0", "all-0 master-db=5"), false),

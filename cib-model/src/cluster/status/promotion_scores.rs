@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use super::History;
 use super::history::strip_instance_number;
 use crate::cluster::Cluster;
+use crate::value::placeholder::is_unknown;
 use crate::value::{Scalar as _, Score};
 
 /// The instance and the node that a promotion score belongs to.
@@ -71,9 +72,11 @@ fn select_scores<'c>(
     let mut scores = PromotionScores::new();
     let mut numbered = PromotionScores::new();
     for &(node, name, value) in attributes {
-        let (Some(id), Ok(score)) = (scored_instance(name), Score::read(value)) else {
+        let Some(id) = scored_instance(name).filter(|_| !is_unknown(value)) else {
             continue;
         };
+        // Pacemaker reads `master-db=""` and `master-db=high` as 0, which allows a promotion (crm_simulate 2.1.5).
+        let score = Score::read(value).unwrap_or(Score::ZERO);
         let owner = owner_of(cluster, node, id);
         if owner.instance.is_some() || id == owner.resource {
             scores.insert(owner, score);

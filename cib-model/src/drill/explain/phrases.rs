@@ -71,7 +71,7 @@ impl<'v> ReasonFormatter<'_, 'v> {
                 "its agent does not allow a promotion there".to_owned()
             }
             Cause::Promotion if reason.own < Score::ZERO => {
-                "its agent has set no positive promotion score".to_owned()
+                "its agent has set no promotion score of 0 or more".to_owned()
             }
             Cause::Promotion => "the promotion score of its agent".to_owned(),
             _ => {
