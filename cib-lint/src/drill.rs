@@ -434,9 +434,19 @@ impl DrillReport {
                     && self.should_run(instance)
                     && is_sure(*instance)
                     && !has_replica(instance)
+                    && !self.waits_to_reconnect(event, instance.member())
             })
         });
         stopped.map(PlacedInstance::member)
+    }
+
+    /// Returns whether a resource that an event stops is the failing connection to a remote node, and will be back. The
+    /// simulation reports an outage for any other stopped connection, as after `on-fail=stop`.
+    fn waits_to_reconnect(&self, event: &PlayedEvent, resource: &str) -> bool {
+        let mut harms = event.assumed_outcome().harms.iter();
+        event.subject.as_deref() == Some(resource)
+            && self.remote_nodes.iter().any(|node| node == resource)
+            && !harms.any(|harm| harm.subject == resource && harm.kind.is_outage())
     }
 
     /// Returns whether an instance is stopped, and neither disabled nor a fence device.

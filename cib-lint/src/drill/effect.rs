@@ -97,6 +97,8 @@ pub(super) enum Kind {
     Detours,
     Restarts,
     DoesNotReturn,
+    /// The connection to a failed remote node waits for its `reconnect_interval`.
+    Reconnects,
     DeviceStops,
     /// The cause of an outage.
     OutageCause,
@@ -232,6 +234,7 @@ impl Kind {
             Self::Detours => format!("{who} move{s} to {node} and back"),
             Self::Restarts => format!("{who} restart{s}{on}"),
             Self::DoesNotReturn => format!("{who} {does} not start{on} again"),
+            Self::Reconnects => format!("{who} reconnect{s} later (`reconnect_interval`)"),
             Self::DeviceStops => format!("{who} stop{s}, but {is} still used for fencing"),
             Self::OutageCause => format!("cause for {who}{cause}"),
             Self::HealthyFenced if who.is_empty() => format!("the healthy node is fenced{cause}"),

@@ -230,6 +230,22 @@ impl<'v> Judge<'_, 'v, '_> {
             && avoids_partner()
     }
 
+    /// Returns whether a primitive is the connection to the remote node that has failed, and stays stopped only for its
+    /// `reconnect_interval`. The services of that node are judged on their own.
+    fn waits_for_failed_node(&self, unit: UnitId) -> bool {
+        let connection = &self.model.units[unit];
+        if !connection.recovery.waits_to_reconnect {
+            return false;
+        }
+
+        match self.event {
+            Event::NodeFails(node) => connection.connects_to == self.model.node_index(node),
+            _ => self.failure().is_some_and(|(failing, _, reaction)| {
+                failing == unit && reaction.recovery == Recovery::Restart
+            }),
+        }
+    }
+
     /// Returns the services that are down, and those that leave a node although nothing that they need has failed.
     fn displaced(&self, initial: &ClusterState) -> Vec<Harm<'v>> {
         let model = self.model;
@@ -262,7 +278,10 @@ impl<'v> Judge<'_, 'v, '_> {
                     && last[*candidate] == initial.running[*candidate]
                     && !model.units[*candidate].is_replica
             };
-            if (!loses_quorum && units.iter().all(is_same)) || !self.is_service(id) {
+            if (!loses_quorum && units.iter().all(is_same))
+                || !self.is_service(id)
+                || self.waits_for_failed_node(units[0])
+            {
                 continue;
             }
 

@@ -145,6 +145,13 @@ impl<'r> Context<'r> {
             ([_, _, ..], []) if self.failing.is_some() => {
                 vec![(Kind::StopsEverywhere, Place::Unnamed)]
             }
+            (_, [])
+                if self
+                    .report
+                    .waits_to_reconnect(self.event, &part.service.name) =>
+            {
+                vec![(Kind::Reconnects, Place::Unnamed)]
+            }
             (_, []) => vec![(Kind::Nowhere, Place::Unnamed)],
             ([], after) => self.on_nodes(Kind::Starts, after.iter().map(|it| it.0).collect()),
             // A clone with a single instance moves like a primitive.

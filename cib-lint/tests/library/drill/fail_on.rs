@@ -97,3 +97,24 @@ fn event_selects_a_variant_of_a_failure() {
         Some(2)
     );
 }
+
+#[test]
+fn remote_connection_is_an_outage_only_if_it_stays_stopped() {
+    let drill = |on_fail: &str, args: &[&str]| {
+        let text = format!(
+            "node 1: n1\nnode 2: n2\nnode 3: n3\nproperty cib-bootstrap-options: dc-version=2.1.5\n\
+             primitive r1 ocf:pacemaker:remote params reconnect_interval=60s op monitor interval=20s {on_fail}\n\
+             primitive f stonith:fence_xvm params pcmk_host_list=\"n1 n2 n3 r1\" op monitor interval=60s\n"
+        );
+        run_drill_on(&text, args)
+    };
+    for args in [["--fail-on", "outage"], ["--event", "r1 fails"]] {
+        let output = drill("", &args);
+        assert!(
+            stdout(&output).contains("r1 reconnects later"),
+            "{output:?}"
+        );
+        assert_eq!(output.status.code(), Some(0), "{output:?}");
+        assert_eq!(drill("on-fail=stop", &args).status.code(), Some(1));
+    }
+}

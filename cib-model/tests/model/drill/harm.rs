@@ -52,6 +52,24 @@ fn harms(resources: &str, constraints: &str, event: &Event<'static>) -> Vec<Stri
 }
 
 #[test]
+fn connection_that_waits_to_reconnect_is_no_outage() {
+    let remote = r#"<primitive id="r1" class="ocf" provider="pacemaker" type="remote">
+<instance_attributes id="p"><nvpair id="p1" name="reconnect_interval" value="60s"/></instance_attributes>
+<operations><op id="m" name="monitor" interval="20s"/></operations></primitive>"#;
+    let resources = format!("{remote}{}", primitive("a", ""));
+    let event = Event::NodeFails("r1");
+    assert_eq!(harms(&resources, PREFERS, &event), [""; 0]);
+
+    let pinned =
+        format!(r#"{BANNED}<rsc_location id="ban-n1" rsc="a" node="n1" score="-INFINITY"/>"#);
+    let found = harms(&resources, &pinned, &event);
+    assert!(
+        matches!(&found[..], [only] if only.starts_with("RunsNowhere a")),
+        "{found:?}"
+    );
+}
+
+#[test]
 fn outage_names_the_ban() {
     assert_eq!(
         harms(&primitive("a", ""), BANNED, &Event::NodeFails("n1")),
