@@ -143,3 +143,17 @@ fn commands_are_safe_to_copy() {
         assert_eq!(command(Language::Xml), None, "{change:?}");
     }
 }
+
+#[test]
+fn cluster_with_sbd_gets_no_command_for_ipmi() {
+    for (rule, is_enabled) in [("no-fence-device", true), ("fencing-disabled", false)] {
+        for has_sbd in [true, false] {
+            let text = format!(
+                "node 1: n1\nnode 2: n2\nprimitive d ocf:pacemaker:Dummy\n\
+                 property cib-bootstrap-options: dc-version=2.1.5 have-watchdog={has_sbd} stonith-enabled={is_enabled}\n"
+            );
+            let help = help(rule, &text, None).unwrap();
+            assert_eq!(help.contains("fence_ipmilan"), !has_sbd, "{help}");
+        }
+    }
+}

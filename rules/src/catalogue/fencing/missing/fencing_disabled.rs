@@ -78,8 +78,8 @@ fn check(cx: &mut Context<'_>) {
 
     let message = format!("fencing is disabled ({what}): resources can run on two nodes at once");
     let mut finding = Finding::for_option(&setting, message);
-    if cx.cluster.fence_devices().is_empty() {
-        // Enabling fencing without a device would prevent all resources from starting.
+    if cx.cluster.fence_devices().is_empty() && !cx.cluster.has_watchdog() {
+        // Enabling fencing without a device or SBD would prevent all resources from starting.
         let members = cx.cluster.members().unwrap_or_default();
         let node = members.first().map_or("NODE", |node| &node.name);
         finding = finding.change(Change::FenceDevice {

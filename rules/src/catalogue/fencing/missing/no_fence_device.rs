@@ -75,12 +75,17 @@ fn check(cx: &mut Context<'_>) {
         place,
         format!("fencing is enabled, but there is no fence device: {effect}"),
     )
-    .help(if is_single_node(cx) {
+    .help(if cluster.has_watchdog() {
+        "if SBD has a disk, add an SBD fence device; otherwise, set `stonith-watchdog-timeout` to twice the timeout of the watchdog"
+    } else if is_single_node(cx) {
         "add a fence device, or set `stonith-enabled` to `false` until a second node joins"
     } else {
         "add a fence device for every node (a primitive of class `stonith`)"
     });
-    if let Some(node) = cluster.members().unwrap_or_default().first() {
+    // The command is for a BMC, which a cluster with SBD does not need.
+    if !cluster.has_watchdog()
+        && let Some(node) = cluster.members().unwrap_or_default().first()
+    {
         finding = finding.change(Change::FenceDevice {
             node: node.name.to_string(),
         });
