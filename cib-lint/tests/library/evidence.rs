@@ -320,3 +320,30 @@ fn flag_counts_in_both_spellings() {
         );
     }
 }
+
+#[test]
+fn colocation_whose_sets_have_scores_is_not_called_ineffective() {
+    for (first, second, severity, is_ineffective) in [
+        ("INFINITY", "INFINITY", Info, false),
+        ("INFINITY", "0", Warning, false),
+        ("0", "0", Warning, true),
+    ] {
+        let text = format!(
+            r#"<constraints><rsc_colocation id="pairs">
+<resource_set id="s1" score="{first}"><resource_ref id="a"/><resource_ref id="b"/></resource_set>
+<resource_set id="s2" score="{second}"><resource_ref id="c"/><resource_ref id="d"/></resource_set>
+</rsc_colocation></constraints>"#
+        );
+        let report = Linter::new(Config::default()).lint(&SourceFile::new("cib.xml", text));
+        let mut findings = report.findings();
+        let finding = findings
+            .find(|finding| {
+                finding
+                    .message
+                    .starts_with("the colocation `pairs` has no score")
+            })
+            .unwrap();
+        assert_eq!(finding.severity, severity);
+        assert_eq!(finding.message.contains("no effect"), is_ineffective);
+    }
+}

@@ -13,7 +13,8 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     since: "0.1.0",
     summary: "A colocation has no score, or a score of 0",
-    why: "The default score of a colocation is 0, and Pacemaker ignores a colocation with a score of 0.",
+    why: "The default score of a colocation is 0, and Pacemaker ignores a colocation with a score of 0. A \
+          resource set with a score of its own still colocates its members, but not with those of other sets.",
     remedy: "Write `score=\"INFINITY\"` for a mandatory colocation, or another number for a preference. \
           Otherwise, remove the constraint.",
     references: &[references::CONSTRAINTS],
@@ -55,12 +56,12 @@ fn check(cx: &mut Context<'_>) {
         if !is_sum_of_sets && is_zero_or_unset(colocation.score.as_ref()) {
             let place = id.map_or(colocation.place.tag, Attr::span);
             let place = colocation.score.as_ref().map_or(place, Attr::span);
-            cx.report(finding(
-                "rsc_colocation",
-                text,
-                place,
-                colocation.score.is_some(),
-            ));
+            let is_written = colocation.score.is_some();
+            if sets.iter().any(works_alone) {
+                cx.report(unrelated_sets_finding(text, place, is_written, sets));
+            } else {
+                cx.report(finding("rsc_colocation", text, place, is_written));
+            }
         }
 
         let others = sets
@@ -86,12 +87,42 @@ fn is_unordered(set: &ResourceSet<'_>) -> bool {
     sequential.is_some_and(|it| it.get() != Ok(true))
 }
 
-fn finding(tag: &'static str, id: &str, place: Span, is_written: bool) -> Finding {
-    let what = if is_written {
+/// Returns whether a set colocates its members with a score of its own, whatever the score of the constraint is.
+fn works_alone(set: &ResourceSet<'_>) -> bool {
+    set.references.len() > 1 && !is_unordered(set) && !is_zero_or_unset(set.score.as_ref())
+}
+
+fn describe_score(is_written: bool) -> &'static str {
+    if is_written {
         "the score 0"
     } else {
         "no score"
-    };
+    }
+}
+
+fn unrelated_sets_finding(
+    id: &str,
+    place: Span,
+    is_written: bool,
+    sets: &[ResourceSet<'_>],
+) -> Finding {
+    let message = format!(
+        "the colocation {} has {}: it applies only within the sets that have a score, and not between sets",
+        quote_value(id),
+        describe_score(is_written)
+    );
+    let finding = Finding::new(Subject::new("rsc_colocation", id), place, message)
+        .help("give the colocation a score, or write one colocation for each independent set");
+    // Two pairs in one constraint may be meant to be independent.
+    if sets.iter().all(works_alone) {
+        finding.severity(Severity::Info)
+    } else {
+        finding
+    }
+}
+
+fn finding(tag: &'static str, id: &str, place: Span, is_written: bool) -> Finding {
+    let what = describe_score(is_written);
     let kind = if tag == "resource_set" {
         "resource set"
     } else {
