@@ -35,6 +35,7 @@ pub(super) fn hypervisor_section(host: &Host<'_>, input: &ChecklistInput<'_>) ->
     if !host.migrating.is_empty() {
         items.push(no_autostart_item(host));
     }
+    items.extend(no_saving_item(host));
     Section { title, items }
 }
 
@@ -143,4 +144,26 @@ fn no_autostart_item(host: &Host<'_>) -> Item {
         ),
         format!("no line with {}", quoted_alternatives(&domains)),
     )
+}
+
+/// Returns the item against managed save images, unless the guests are containers, which libvirt cannot save.
+fn no_saving_item(host: &Host<'_>) -> Option<Item> {
+    if host.uri.driver.text == "lxc" || host.uri.direct().is_some() {
+        return None;
+    }
+
+    let text = "No node is saved (`virsh managedsave`), also not by libvirt-guests when the hypervisor shuts down. Its next start, even by fencing, would resume services that already run elsewhere.";
+    let guests = host.targets.iter().chain(&host.migrating);
+    let domains: Vec<_> = guests.map(|target| &target.domain).collect();
+    let item = Item::new(text).verified_by(
+        format!(
+            "virsh -c {} list --all --with-managed-save --uuid --name",
+            quoted(&host.local_uri())
+        ),
+        format!("no line with {}", quoted_alternatives(&domains)),
+    );
+    Some(item.with_file(
+        "/etc/default/libvirt-guests or /etc/sysconfig/libvirt-guests",
+        "ON_SHUTDOWN=shutdown",
+    ))
 }

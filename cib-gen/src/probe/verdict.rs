@@ -191,7 +191,10 @@ impl<'p> PlannedChecks<'p> {
                 format!("the hypervisor has no domain `{}`", target.domain),
                 "correct the domain or the hypervisor of the guest",
             ));
-        } else if let Err(error) = machine.require_persistent(check) {
+        } else if let Err(error) = machine
+            .require_persistent(check)
+            .and_then(|()| machine.require_fresh_boot(check))
+        {
             verdict.problem = Some(obstacle(&error));
         } else {
             verdict.state = Some(machine.state.clone());

@@ -262,12 +262,16 @@ impl<'v, 'c> Probe<'v, 'c> {
             if let Some(uuid) = &self.own_uuid {
                 machine.require_identity(check, &self.this_node.name, uuid)?;
             }
+            let stays_off = entry.action.as_deref() == Some("off");
+            if !stays_off {
+                machine.require_fresh_boot(check)?;
+            }
             // `fence_virsh` asks for the state after the stop, and `external/libvirt` only starts the domain again.
             let may_vanish = match check.agent.as_str() {
                 "fence_virsh" => check
                     .parameter(&["missing_as_off", "missing-as-off"])
                     .is_some(),
-                _ => entry.action.as_deref() == Some("off"),
+                _ => stays_off,
             };
             if !may_vanish {
                 machine.require_persistent(check)?;

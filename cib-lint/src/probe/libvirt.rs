@@ -247,6 +247,7 @@ fn read_dominfo(reply: &Reply) -> Option<Machine> {
     Some(Machine {
         uuid: field("UUID").map(str::to_owned),
         is_persistent,
+        is_saved: field("Managed save") == Some("yes"),
         ..Machine::new(power, state)
     })
 }

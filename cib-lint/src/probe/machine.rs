@@ -23,6 +23,8 @@ pub struct Machine {
     pub uuid: Option<String>,
     /// Whether libvirt keeps the domain after a stop, if that is known.
     pub is_persistent: Option<bool>,
+    /// Whether libvirt reports a managed save image, which the next start of the domain resumes.
+    pub(super) is_saved: bool,
 }
 
 /// The power state that a fence device reports.
@@ -46,6 +48,7 @@ impl Machine {
             state: state.to_owned(),
             uuid: None,
             is_persistent: None,
+            is_saved: false,
         }
     }
 
@@ -98,6 +101,23 @@ impl Machine {
             format!("the domain `{name}` is transient: it cannot be started again after a stop"),
             format!(
                 "on the hypervisor, run `virsh dumpxml {word} > {file}` and `virsh define {file}`"
+            ),
+        ))
+    }
+
+    /// Fails if a reboot would resume the saved memory of the domain, in which the node still runs its services.
+    pub fn require_fresh_boot(&self, check: &Check) -> Result<(), Obstacle> {
+        if !self.is_saved {
+            return Ok(());
+        }
+        let name = check.mask(&check.machine);
+        Err(Obstacle::false_success(
+            format!(
+                "the domain `{name}` has a managed save image: a reboot would resume the node with its old services"
+            ),
+            format!(
+                "on the hypervisor, run `virsh managedsave-remove {}`, and set `ON_SHUTDOWN=shutdown` for libvirt-guests",
+                shell_word(&name)
             ),
         ))
     }

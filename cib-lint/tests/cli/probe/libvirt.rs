@@ -129,6 +129,33 @@ fn external_libvirt_needs_a_persistent_domain() {
 }
 
 #[test]
+fn managed_save_image_fails_a_reboot() {
+    let probe = |device: &str, saved: &str| {
+        let virsh = format!("{VIRSH}\necho 'Managed save:   {saved}'");
+        Node::new(device).answers("virsh", &virsh).probe().1
+    };
+    for device in [external("f", "node2"), virsh("f", "192.0.2.1", KEY)] {
+        assert_eq!(probe(&device, "no")["result"], "passed");
+        assert_failed(
+            &probe(&device, "yes"),
+            "has a managed save image",
+            "virsh managedsave-remove",
+        );
+    }
+
+    let only_stops = device(
+        "f",
+        "external/libvirt",
+        &[
+            ("hostlist", "node2"),
+            ("hypervisor_uri", "qemu+ssh://root@192.0.2.1/system"),
+            ("pcmk_reboot_action", "off"),
+        ],
+    );
+    assert_eq!(probe(&only_stops, "yes")["result"], "passed");
+}
+
+#[test]
 fn fence_xvm_names_a_missing_domain_and_the_key() {
     let xvm = device(
         "f",
