@@ -121,14 +121,42 @@ fn ssh_login_item(host: &Host<'_>) -> Item {
     }
 
     let key = key.map_or_else(String::new, |key| format!("-i {} ", quoted(key)));
+    let (host_key, options) = match libvirt_known_hosts(host) {
+        Some(file) => (
+            format!(
+                "the host key is in `{file}`, because libvirt does not read the files of ssh with this transport"
+            ),
+            format!(
+                "-o GlobalKnownHostsFile=/dev/null -o UserKnownHostsFile={} ",
+                quoted(file)
+            ),
+        ),
+        None => ("root's ssh knows the host key".to_owned(), String::new()),
+    };
     let text = format!(
-        "root can log in to `{0}` without a prompt: the key has no passphrase, and root's ssh knows the host key{1}.",
+        "root can log in to `{0}` without a prompt: the key has no passphrase, and {host_key}{1}.",
         host.name(),
         etc_hosts_advice(host)
     );
     Item::new(text).verified_by(
-        format!("ssh -o BatchMode=yes {key}{port}{} true", quoted(&target)),
+        format!(
+            "ssh -o BatchMode=yes {options}{key}{port}{} true",
+            quoted(&target)
+        ),
         "no output, exit status 0 (`echo $?`)",
+    )
+}
+
+/// Returns the file with the host keys, if the agent uses one of libvirt's built-in ssh clients (tested with 9.0).
+fn libvirt_known_hosts<'h>(host: &'h Host<'_>) -> Option<&'h str> {
+    let is_built_in = host.uri.transport()?.name.starts_with("libssh");
+    // `fence_virsh` runs the ssh command, whatever the transport is.
+    if !is_built_in || host.agent() != Agent::Libvirt {
+        return None;
+    }
+    Some(
+        host.uri_parameter("known_hosts")
+            .unwrap_or("/root/.config/libvirt/known_hosts"),
     )
 }
 

@@ -199,6 +199,30 @@ fn checklist_uses_configured_certificates_and_logins() {
 }
 
 #[test]
+fn checklist_names_known_hosts_of_built_in_ssh() {
+    for (uri, file) in [
+        (
+            "qemu+libssh2://host1/system",
+            Some("/root/.config/libvirt/known_hosts"),
+        ),
+        (
+            "qemu+libssh://host1/system?known_hosts=/etc/cluster/hosts",
+            Some("/etc/cluster/hosts"),
+        ),
+        ("qemu+ssh://host1/system", None),
+    ] {
+        let spec = spec(&format!("uri = \"{uri}\"\nguests = [\"a\", \"b\"]"));
+        let list = checklist_text(&spec, &ClusterContext::default());
+        let option = list.split_once("UserKnownHostsFile=");
+        assert_eq!(
+            option.and_then(|(_, rest)| rest.split(' ').next()),
+            file,
+            "{list}"
+        );
+    }
+}
+
+#[test]
 fn checklist_contains_no_secrets() {
     for (name, hypervisor) in SPECS {
         let list = checklist_text(&spec(hypervisor), &ClusterContext::default());
