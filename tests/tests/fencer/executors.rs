@@ -1,6 +1,7 @@
 //! The nodes that may run each device.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::cluster::{NODE, OneNodeCluster};
@@ -152,4 +153,50 @@ fn resource_defaults_can_stop_a_device() {
     let ours: Vec<_> = ours.iter().map(|device| device.id()).collect();
     assert_eq!(ours, ["d1"]);
     assert!(super::devices_for_target(&live, "a").contains("d1"));
+}
+
+/// The fencer itself does not notice the end of a ban. It gets the device because the scheduler starts it on this node.
+#[test]
+#[ignore = "live: needs a cluster"]
+fn stopped_device_works_again_after_ban_expires() {
+    let Some(live) = OneNodeCluster::require("a ban that expires", None) else {
+        return;
+    };
+    let run = |program, args: &[&str]| live.run(program, args, "").unwrap();
+    let end = run("date", &["--utc", "--date", "40 seconds", "+%F %T Z"]).stdout;
+    let end = end.trim();
+    // `d1` has no ban, and shows when the fencer has read the configuration.
+    let devices = super::device("d0", "null", "", &[("hostlist", "x")])
+        + &super::device("d1", "null", "", &[("hostlist", "y")]);
+    let configuration = format!(
+        r##"<configuration>
+<crm_config><cluster_property_set id="o"><nvpair id="o1" name="startup-fencing" value="false"/></cluster_property_set></crm_config>
+<nodes><node id="1" uname="{NODE}"/><node id="2" uname="x"/></nodes><resources>{devices}</resources>
+<constraints><rsc_location id="own" rsc="d0" node="x" score="-INFINITY"/>
+<rsc_location id="timed" rsc="d0"><rule id="r" score="-INFINITY" boolean-op="and">
+<expression id="e" attribute="#uname" operation="eq" value="{NODE}"/><date_expression id="t" operation="lt" end="{end}"/>
+</rule></rsc_location></constraints></configuration>"##
+    );
+    let replace = ["--replace", "--scope", "configuration", "--xml-pipe"];
+    assert_eq!(
+        live.run("cibadmin", &replace, configuration).unwrap().code,
+        0
+    );
+
+    let limit = Duration::from_secs(600);
+    let wait_for_only = |expected: &[&str]| {
+        live.wait_until("the devices are registered", limit, |live| {
+            let ran = live.run("stonith_admin", &["--list-registered"], "")?;
+            Ok(devices_in(&ran.stdout).iter().eq(expected))
+        })
+        .unwrap();
+    };
+    let reboot = || run("stonith_admin", &["--reboot", "x", "--timeout", "20"]);
+    wait_for_only(&["d1"]);
+    let refused = reboot();
+    assert!(refused.stderr.contains("No such device"), "{refused:?}");
+
+    wait_for_only(&["d0", "d1"]);
+    let fenced = reboot();
+    assert_eq!(fenced.code, 0, "{fenced:?}");
 }
