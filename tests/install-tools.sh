@@ -5,7 +5,7 @@ set -euo pipefail
 exec </dev/null
 PATH=$PATH:/usr/sbin:/sbin
 
-packages=(pacemaker pacemaker-cli-utils corosync cluster-glue resource-agents
+packages=(pacemaker pacemaker-cli-utils corosync corosync-qdevice corosync-qnetd cluster-glue resource-agents
     libvirt-daemon libvirt-daemon-driver-lxc libvirt-clients crmsh pcs fence-agents fence-virt fence-virtd
     booth-pacemaker resource-agents-paf sbd drbd-utils
     openssh-client openssh-server netcat-openbsd libxml2-utils iproute2 procps util-linux graphviz jq chromium gcc libc6-dev valgrind
@@ -28,7 +28,7 @@ missing() {
     local program
     for program in pacemakerd crm_verify corosync stonith libvirtd virsh crm pcs fence_virsh fence_xvm fence_virtd xmllint \
         ip pgrep unshare ssh sshd nc dot chromium cc sbd drbdadm boothd valgrind jq git openssl ipmitool ipmi_sim shellcheck sudo \
-        ansible-playbook ping pacemaker-remoted; do
+        ansible-playbook ping pacemaker-remoted corosync-qdevice corosync-qnetd; do
         command -v "$program" >/dev/null || printf '%s ' "$program"
     done
     [[ -e /usr/lib/libvirt/libvirt_lxc ]] || printf 'libvirt-daemon-driver-lxc '
@@ -63,7 +63,8 @@ install_remote_daemon() {
 install_packages() {
     local log=$scratch/apt.log daemon services=()
     # Disable only newly installed services, because the user may want those that were already there.
-    for daemon in corosync pacemakerd=pacemaker pcsd fence_virtd sshd=ssh sbd boothd=booth drbdadm=drbd ipmi_sim=openipmi; do
+    for daemon in corosync corosync-qdevice corosync-qnetd pacemakerd=pacemaker pcsd fence_virtd sshd=ssh sbd boothd=booth \
+        drbdadm=drbd ipmi_sim=openipmi; do
         command -v "${daemon%=*}" >/dev/null || services+=("${daemon#*=}")
     done
     forbid_services

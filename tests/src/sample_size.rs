@@ -1,6 +1,7 @@
 //! The sample size of the slowest comparisons: a subset by default, and everything on request.
 
 use std::env;
+use std::ops::RangeInclusive;
 
 /// The environment variable that requests the full comparisons if set to `1`.
 pub const FULL: &str = "CIB_FULL";
@@ -61,4 +62,24 @@ pub fn seed() -> u64 {
     let Ok(text) = env::var(SEED) else { return 1 };
     let seed = text.parse();
     seed.unwrap_or_else(|_| panic!("{SEED} is no number: {text}"))
+}
+
+/// Returns the numbers of the random clusters to test: `0..usual`, or those in `CIB_CLUSTERS`.
+///
+/// # Panics
+///
+/// If `CIB_CLUSTERS` is not a list such as `29,100-150`.
+#[expect(clippy::panic, reason = "this is how a test fails")]
+pub fn cluster_numbers(usual: u64) -> Vec<u64> {
+    let Ok(wanted) = env::var("CIB_CLUSTERS") else {
+        return (0..usual).collect();
+    };
+    let range = |part: &str| -> Option<RangeInclusive<u64>> {
+        let (first, last) = part.split_once('-').unwrap_or((part, part));
+        Some(first.parse().ok()?..=last.parse().ok()?)
+    };
+    let ranges = wanted
+        .split(',')
+        .map(|part| range(part).unwrap_or_else(|| panic!("CIB_CLUSTERS has no numbers: {part}")));
+    ranges.flatten().collect()
 }

@@ -39,6 +39,10 @@ pub enum Tool {
     Pacemakerd,
     /// The membership layer below a live cluster.
     Corosync,
+    /// The client of a quorum device.
+    Qdevice,
+    /// The server of a quorum device.
+    Qnetd,
     /// Brings up the loopback interface in a network namespace.
     Ip,
     /// Enters the namespaces of a live cluster.
@@ -114,6 +118,8 @@ impl Tool {
             Self::Schemas => "/usr/share/pacemaker/pacemaker-3.9.rng",
             Self::Pacemakerd => "pacemakerd",
             Self::Corosync => "corosync",
+            Self::Qdevice => "corosync-qdevice",
+            Self::Qnetd => "corosync-qnetd",
             Self::Ip => "ip",
             Self::Nsenter => "nsenter",
             Self::Pgrep => "pgrep",
@@ -160,6 +166,8 @@ impl Tool {
             Self::Schemas => "pacemaker-common",
             Self::Pacemakerd => "pacemaker",
             Self::Corosync => "corosync",
+            Self::Qdevice => "corosync-qdevice",
+            Self::Qnetd => "corosync-qnetd",
             Self::Ip => "iproute2",
             Self::Nsenter | Self::Unshare => "util-linux",
             Self::Pgrep => "procps",

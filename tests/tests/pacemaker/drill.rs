@@ -21,8 +21,6 @@ mod transition;
 mod verdicts;
 
 use std::collections::BTreeMap;
-use std::env;
-use std::ops::RangeInclusive;
 use std::time::SystemTime;
 
 use cib_model::drill::{Drill, Event, NodeScore, Placement};
@@ -30,7 +28,7 @@ use cib_model::value::{DateTime, Version};
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::corpus;
 use cib_tests::differences::{Differences, Known};
-use cib_tests::sample_size::{is_full, sample_or_full, seed};
+use cib_tests::sample_size::{cluster_numbers, is_full, sample_or_full, seed};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 use prepared::{release, with_status, without_status};
@@ -411,22 +409,6 @@ fn start_scores_match_scheduler() {
         }
     }
     tally.check("the scores behind a start", MIN_KNOWN_PERCENT, &[]);
-}
-
-/// Returns the numbers of the random clusters to test: `0..usual`, or those in `CIB_CLUSTERS`.
-#[expect(clippy::panic, reason = "this is how a test fails")]
-fn cluster_numbers(usual: u64) -> Vec<u64> {
-    let Ok(wanted) = env::var("CIB_CLUSTERS") else {
-        return (0..usual).collect();
-    };
-    let range = |part: &str| -> Option<RangeInclusive<u64>> {
-        let (first, last) = part.split_once('-').unwrap_or((part, part));
-        Some(first.parse().ok()?..=last.parse().ok()?)
-    };
-    let ranges = wanted
-        .split(',')
-        .map(|part| range(part).unwrap_or_else(|| panic!("CIB_CLUSTERS has no numbers: {part}")));
-    ranges.flatten().collect()
 }
 
 /// Compares every `step`th cluster of the corpus.

@@ -1,0 +1,42 @@
+//! Checks whether cib-lint knows which generated clusters survive the loss of a node, or a split.
+//!
+//! The truth comes from `crm_simulate` and from counting votes. No module here uses the crates of the product: they only
+//! run the command.
+//!
+//! | module | job |
+//! |---|---|
+//! | [`cluster`], [`period`] | a cluster as plain data |
+//! | [`generator`], [`mistakes`] | a random healthy cluster, and the mistakes to plant in it |
+//! | [`cib_xml`], [`corosync_conf`] | its two files |
+//! | [`votes`], [`scheduler`], [`fencer`], [`truth`] | what really happens |
+//! | [`command`], [`evidence`], [`grading`], [`tally`] | what cib-lint says, and whether that is right |
+//! | [`comparison`] | runs all that on many clusters |
+//! | [`real_corosync`] | checks [`votes`] against corosync |
+
+#![expect(
+    clippy::unwrap_used,
+    clippy::panic,
+    clippy::print_stdout,
+    reason = "this program is nothing but tests, which print their figures"
+)]
+
+mod cib_xml;
+mod cluster;
+mod command;
+mod comparison;
+mod corosync_conf;
+mod evidence;
+mod fencer;
+mod generator;
+mod grading;
+mod mistakes;
+mod parallel;
+mod period;
+#[path = "../../../tests/tests/pacemaker/random.rs"]
+#[expect(dead_code, reason = "other test programs use the rest")]
+mod random;
+mod real_corosync;
+mod scheduler;
+mod tally;
+mod truth;
+mod votes;
