@@ -11,6 +11,7 @@ mod reread;
 mod verify;
 
 use cib_model::text::apply_edits;
+use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile};
 
 use crate::base::context::ClusterContext;
@@ -29,7 +30,11 @@ use crate::plan::{Plan, build_plan};
 use crate::spec::Spec;
 
 /// Generates a new configuration, or merges the specification into the base. The caller reviews the result.
-pub(crate) fn draft(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
+pub(crate) fn draft(
+    spec: &Spec,
+    context: &ClusterContext<'_>,
+    now: Option<DateTime>,
+) -> Result<Generated, Error> {
     // A guest without a domain gets the name of its node, which must not replace the domain that the cluster fences.
     context.read(|base, _| match base {
         Some(base) => check_default_domains(spec, &base.cluster),
@@ -38,7 +43,7 @@ pub(crate) fn draft(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generat
 
     // Devices that are no longer wanted are removed first, and the rest is merged into what remains.
     let inputs = Inputs::prepare(spec, context)?;
-    let mut generated = inputs.pass_to(generate_or_merge)?;
+    let mut generated = inputs.pass_to(|spec, context| generate_or_merge(spec, context, now))?;
     if let Some(pruned) = inputs.pruned {
         pruned.map_to_base(&mut generated);
     }
@@ -54,7 +59,11 @@ pub(crate) fn draft(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generat
 }
 
 /// Generates a new configuration, or merges into a base that is already pruned.
-fn generate_or_merge(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
+fn generate_or_merge(
+    spec: &Spec,
+    context: &ClusterContext<'_>,
+    now: Option<DateTime>,
+) -> Result<Generated, Error> {
     context.read(|base, corosync| {
         let mut plan = build_plan(spec, base, corosync, context.pacemaker)?;
         let Some(base) = base else {
@@ -67,7 +76,7 @@ fn generate_or_merge(spec: &Spec, context: &ClusterContext<'_>) -> Result<Genera
         }
 
         let merged = merge(&plan, base)?;
-        let warnings = verify_merged_result(spec, context, &plan, &merged, base)?;
+        let warnings = verify_merged_result(spec, context, &plan, &merged, base, now)?;
         plan.notes.extend(merged.notes.into_iter().chain(warnings));
         Ok(Generated {
             document: merged.document,

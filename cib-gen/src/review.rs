@@ -84,7 +84,7 @@ pub enum Safety {
 pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
     let is_running = context
         .read(|base, _| Ok(base.is_some_and(|base| !base.cluster.node_statuses().is_empty())))?;
-    let generated = draft(spec, context)?;
+    let generated = draft(spec, context, None)?;
     if is_running {
         let reviewed = review(generated, spec, context, None)?;
         return Ok(refuse_harm(reviewed)?.generated);
@@ -105,7 +105,7 @@ pub fn generate_reviewed(
     context: &ClusterContext<'_>,
     options: ReviewOptions,
 ) -> Result<Reviewed, Error> {
-    let mut generated = draft(spec, context)?;
+    let mut generated = draft(spec, context, options.now)?;
     if !options.format.replaces_configuration() {
         let notes = &mut generated.plan.notes;
         notes.retain(|note| !matches!(note, Note::ActionPending { .. }));
@@ -149,7 +149,8 @@ fn review(
         _ => (Vec::new(), None),
     };
 
-    let findings = findings::relevant_findings(&generated, context.corosync, comparison.as_ref())?;
+    let findings =
+        findings::relevant_findings(&generated, context.corosync, comparison.as_ref(), now)?;
     let harms: Vec<_> = hazards
         .iter()
         .filter(|hazard| is_refused(hazard, spec))
@@ -157,7 +158,7 @@ fn review(
         .collect();
     let overridden = (!harms.is_empty()).then_some(Problem::Harmful(harms));
 
-    let fencing = fencing::fencing_report(&generated, context.corosync);
+    let fencing = fencing::fencing_report(&generated, context.corosync, now);
     let broken = fencing
         .as_ref()
         .map(|report| fencing::note_broken_guests(report, spec))

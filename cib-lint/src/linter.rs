@@ -28,6 +28,7 @@ mod core_checks;
 pub(crate) mod diagnostic;
 mod document;
 mod loading;
+mod periods;
 pub(crate) mod preview;
 pub(crate) mod project;
 mod read_errors;

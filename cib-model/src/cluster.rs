@@ -35,6 +35,9 @@
 //! |---|---|
 //! | whether Pacemaker manages a resource | `resources/management` |
 //! | whether a rule applies | `rules` |
+//! | what depends on the time | `clock` |
+//! | whether the remaining nodes have quorum | `quorum` |
+//! | whether two nodes fence each other at once | `fencing/race` |
 //! | what the fencer sends to an agent | `fencing/device/arguments` |
 //! | which machine a device switches for a node | `fencing/device/machines` |
 //! | the nodes of a document that lists none | `fencing/named_nodes` |
@@ -42,6 +45,7 @@
 
 #[cfg(feature = "simulation")]
 pub(crate) mod changed;
+pub(crate) mod clock;
 mod constraints;
 pub(crate) mod effective;
 pub(crate) mod fencing;
@@ -51,6 +55,7 @@ pub(crate) mod node_files;
 mod nodes;
 mod options;
 pub(crate) mod platform;
+pub(crate) mod quorum;
 pub(crate) mod release;
 pub(crate) mod replication;
 mod resources;
@@ -137,7 +142,7 @@ use crate::facts::{self, Agent};
 use crate::secrets::Secrets;
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
-use crate::value::{Scalar, Version};
+use crate::value::{DateTime, Scalar, Version};
 
 /// A cluster configuration as one Pacemaker release interprets it.
 ///
@@ -192,6 +197,8 @@ pub struct Cluster<'c> {
     pub root_tag: Span,
     /// The Pacemaker version if the caller or the document specifies it, `None` if `version` is a guess.
     pub(crate) known_version: Option<Version>,
+    /// The time at which rules with dates are evaluated. Without it, their result is unknown.
+    pub(crate) now: Option<DateTime>,
     parsed: &'c Parsed<'c>,
     // Caches that only fixes need, but many fixes may query. They own their strings, so that no cell has a lifetime.
     ids: OnceLock<HashSet<String>>,
@@ -285,6 +292,7 @@ impl<'c> Cluster<'c> {
             version,
             known_version,
             root_tag: parsed.root_tag,
+            now: None,
             parsed,
             ids: OnceLock::new(),
             referred_ids: OnceLock::new(),

@@ -162,7 +162,8 @@ impl Diff {
         script: Option<&Translation>,
         options: &DiffOptions,
     ) -> Result<Self, Fragment> {
-        let mut old_cluster = Cluster::with_agents(old, options.pacemaker, &options.agents);
+        let mut old_cluster =
+            Cluster::with_agents(old, options.pacemaker, &options.agents).at(options.now);
         old_cluster.node_files = options.node_files[0].clone();
         let new_cluster = changed_cluster(&old_cluster, new, &options.agents);
         let mut comparison = changes::compare(&old_cluster, &new_cluster);

@@ -28,9 +28,11 @@ pub use crate::cluster::arguments::{
 };
 #[cfg(feature = "simulation")]
 pub use crate::cluster::changed::changed_cluster;
+pub use crate::cluster::clock::{Periods, periods};
 pub use crate::cluster::durations::exceeded_timeout;
 pub use crate::cluster::fencing::is_connection_parameter;
 pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node, fencing_nodes};
+pub use crate::cluster::fencing::race::{FenceRace, RaceTarget, lacks_priorities};
 pub use crate::cluster::fencing::steps::left_out_of_levels;
 pub use crate::cluster::host_lists::{host_machine_entries, mapped_plug};
 pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};
@@ -43,6 +45,7 @@ pub use crate::cluster::plug_conflict::{
     CONFLICTING_NAMES, PlugConflict, PlugReading, assumes_current_glib, plug_conflict,
 };
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
+pub use crate::cluster::quorum::{Quorum, QuorumAid};
 pub use crate::cluster::recorded_failures::ignored_failures;
 pub use crate::cluster::release::{ReleaseOrigin, known_release};
 pub use crate::cluster::replication::{broken_replication, doubtful_drbd_score};

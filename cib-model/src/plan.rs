@@ -116,7 +116,8 @@ impl Plan {
         format: PlanFormat,
         options: &PlanOptions,
     ) -> Result<Self, PlanError> {
-        let mut cluster = Cluster::with_agents(old, options.diff.pacemaker, &options.diff.agents);
+        let mut cluster = Cluster::with_agents(old, options.diff.pacemaker, &options.diff.agents)
+            .at(options.diff.now);
         cluster.node_files = options.diff.node_files[0].clone();
         let plan = |format| {
             Planner {

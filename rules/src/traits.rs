@@ -125,6 +125,8 @@ pub struct Traits {
     pub is_about_timeout: bool,
     /// Whether the rule finds that `corosync.conf` does not name the nodes of the cluster.
     pub is_about_node_list: bool,
+    /// Whether a finding can explain why the other nodes lack quorum after one has failed.
+    pub explains_lost_quorum: bool,
     /// Whether some of the findings have a fix.
     pub has_fix: bool,
 }
@@ -144,7 +146,14 @@ impl Traits {
         reports_conflict: false,
         is_about_timeout: false,
         is_about_node_list: false,
+        explains_lost_quorum: false,
         has_fix: false,
+    };
+
+    /// The traits of a rule about votes that can leave the survivors of a failure without quorum.
+    pub(crate) const LOST_QUORUM: Self = Self {
+        explains_lost_quorum: true,
+        ..Self::core(CoreCheck::Quorum, FencingEffect::None)
     };
 
     /// Returns the traits of a rule that belongs to a core check.

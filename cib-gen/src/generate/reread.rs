@@ -2,7 +2,8 @@
 
 use cib_model::cluster::FenceDevice;
 use cib_model::text::Edit;
-use cib_model::{SourceFile, Span};
+use cib_model::value::DateTime;
+use cib_model::{Cluster, SourceFile, Span};
 
 use super::merge::{self, Merged};
 use super::verify;
@@ -22,6 +23,7 @@ pub(super) fn verify_merged_result(
     planned: &Plan,
     merged: &Merged,
     before: &Base<'_>,
+    now: Option<DateTime>,
 ) -> Result<Vec<Note>, Error> {
     let source = SourceFile::new("the result", merged.document.as_str());
     let result = ClusterContext {
@@ -41,10 +43,12 @@ pub(super) fn verify_merged_result(
             return Err(override_error(&again, result, edit, before));
         }
 
-        verify::check_fencing_possible(planned, &result.cluster, &before.cluster)?;
+        // A ban with a lifetime counts until it ends.
+        let current = Cluster::new(result.parsed, Some(result.cluster.version)).at(now);
+        verify::check_fencing_possible(planned, &current, &before.cluster)?;
         Ok(startup::note_stopped_devices(
             &planned.devices,
-            &result.cluster,
+            &current,
             &before.cluster,
         ))
     })

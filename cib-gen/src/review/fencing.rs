@@ -3,6 +3,7 @@
 use cib_lint::fencing::FencingReport;
 use cib_model::input::Companions;
 use cib_model::text::apply_edits;
+use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile, parse};
 
 use crate::diagnostic::note::Note;
@@ -32,17 +33,18 @@ pub(super) fn note_broken_guests(report: &FencingReport, spec: &Spec) -> Vec<Not
 pub(super) fn fencing_report(
     generated: &Generated,
     corosync: Option<&SourceFile>,
+    now: Option<DateTime>,
 ) -> Option<FencingReport> {
     let companions = Companions::read(corosync.map_or(&[], std::slice::from_ref));
     let source = SourceFile::new("the result", generated.document.as_str());
     let parsed = parse(&source).ok()?;
-    let cluster = Cluster::new(&parsed, Some(generated.plan.version));
+    let cluster = Cluster::new(&parsed, Some(generated.plan.version)).at(now);
     if cluster.nodes().is_some() {
         return FencingReport::for_display(&cluster, &companions);
     }
     let source = source.with_text(with_guests_as_nodes(&cluster, &generated.plan)?);
     let parsed = parse(&source).ok()?;
-    let cluster = Cluster::new(&parsed, Some(generated.plan.version));
+    let cluster = Cluster::new(&parsed, Some(generated.plan.version)).at(now);
     FencingReport::for_display(&cluster, &companions)
 }
 

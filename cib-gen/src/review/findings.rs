@@ -5,6 +5,7 @@ use std::collections::{HashMap, HashSet};
 
 use cib_lint::compare::DiffReport;
 use cib_lint::{Area, Config, FileReport, Linter, ReportedFinding, Rule, Severity};
+use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 use cib_rules::internal::{FencingEffect, ids, traits};
 
@@ -42,10 +43,11 @@ pub(super) fn relevant_findings(
     generated: &Generated,
     corosync: Option<&SourceFile>,
     comparison: Option<&DiffReport>,
+    now: Option<DateTime>,
 ) -> Result<Vec<LintMessage>, Error> {
     let result = SourceFile::new("the result", generated.document.as_str());
     let sources: Vec<_> = [result].into_iter().chain(corosync.cloned()).collect();
-    let linter = linter(Some(generated.plan.version));
+    let linter = linter(Some(generated.plan.version), now);
     let report = linter.lint_cluster(&sources);
     let devices = &generated.plan.devices;
     let is_ours = |finding: &ReportedFinding| {
@@ -174,16 +176,17 @@ fn repeats_note(finding: &ReportedFinding, notes: &[Note]) -> bool {
 /// Returns the first schema violation of the base.
 #[cfg(feature = "cli")]
 pub(crate) fn first_schema_violation(base: &SourceFile) -> Option<LintMessage> {
-    let report = linter(None).lint(base);
+    let report = linter(None, None).lint(base);
     let mut findings = report
         .findings()
         .filter(|finding| finding.rule.area == Area::Schema && finding.severity == Severity::Error);
     findings.next().map(|finding| to_message(finding, None))
 }
 
-fn linter(pacemaker: Option<Version>) -> Linter {
+fn linter(pacemaker: Option<Version>, now: Option<DateTime>) -> Linter {
     let mut config = Config::default();
     config.pacemaker = pacemaker;
+    config.now = now;
     Linter::new(config)
 }
 

@@ -7,13 +7,12 @@ mod truncate;
 use std::collections::{BTreeMap, BTreeSet};
 
 use cib_model::cluster::{
-    ClusterNode, Connection, FenceDevice, FencingStep, FencingVerdict, NoQuorumPolicy, NodeFencing,
-    NodeKind, SplitOutcome, StepDevice, TargetCondition, Targets, Weakness as ModelWeakness,
+    ClusterNode, Connection, FenceDevice, FencingStep, FencingVerdict, NodeFencing, NodeKind,
+    Partition, SplitOutcome, StepDevice, TargetCondition, Targets, Weakness as ModelWeakness,
 };
-use cib_model::corosync::EvenSplit;
 use cib_model::facts::Through;
 use cib_model::input::Companions;
-use cib_model::internal::{fencing_members, fencing_nodes};
+use cib_model::internal::{Quorum, QuorumAid, fencing_members, fencing_nodes};
 use cib_model::secrets::password_in_uri;
 use cib_model::value::Duration;
 use cib_model::{Cluster, SourceFile, Version};
@@ -117,10 +116,11 @@ impl FencingReport {
             }
         }
 
-        let mut split = split(cluster, quorum_in_even_split(companions));
+        let mut split = split(cluster, &Quorum::new(cluster, companions));
         // Delays decide a split only between devices that work.
         let is_doubtful = |(node, judged): (&FencedNode, &NodeVerdict)| {
             node.kind == Kind::Member
+                && !judged.is_decided_by_quorum
                 && matches!(
                     judged.verdict,
                     Fenceability::Broken | Fenceability::Disputed
@@ -166,7 +166,18 @@ fn in_terms_of_model(node: &NodeVerdict) -> FencingVerdict {
 /// Explains a verdict that the devices in the report do not show.
 fn reason_for(node: &NodeVerdict) -> Option<Weakness> {
     let rules = list_rules(&node.rules).replace('`', "");
+    let see_rules = if node.rules.is_empty() {
+        String::new()
+    } else {
+        format!(" ({rules})")
+    };
     let text = match node.verdict {
+        Fenceability::Broken if node.is_decided_by_quorum => {
+            format!("without it, the other nodes have no quorum{see_rules}")
+        }
+        Fenceability::Disputed if node.is_decided_by_quorum => {
+            format!("unknown: quorum depends on a node that the CIB lacks{see_rules}")
+        }
         Fenceability::Disputed => format!("unknown: may not work, because of {rules}"),
         _ if !node.has_hidden_fault() => return None,
         _ if node.rules.is_empty() => "the probe has failed".to_owned(),
@@ -502,55 +513,54 @@ fn unused_devices(cluster: &Cluster<'_>, nodes: &[FencedNode]) -> Vec<IdleDevice
     .collect()
 }
 
-/// Returns which partition keeps quorum in an even split, if all `corosync.conf` files agree.
-fn quorum_in_even_split(companions: &Companions<'_>) -> Option<Tie> {
-    let mut ties = companions.corosync.iter().map(|conf| conf.even_split());
-    let first = ties.next()??;
-    ties.all(|tie| tie == Some(first)).then_some(match first {
-        EvenSplit::Both => Tie::Both,
-        EvenSplit::TieBreaker => Tie::TieBreaker,
-        EvenSplit::Device => Tie::QuorumDevice,
-        EvenSplit::Neither => Tie::Neither,
-    })
-}
-
 /// Analyzes one split of the cluster into two halves; for two nodes, it is the only one. With an odd number of nodes,
 /// the larger half has quorum, so there is nothing to report unless quorum is ignored.
-fn split(cluster: &Cluster<'_>, tie: Option<Tie>) -> Option<Split> {
+fn split(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> Option<Split> {
     let members = fencing_members(cluster)?;
-    if cluster.fencing_enabled() == Some(false) {
+    let is_even = members.len().is_multiple_of(2);
+    if cluster.fencing_enabled() == Some(false) || !(is_even || quorum.is_ignored()) {
         return None;
     }
 
-    let is_even = members.len().is_multiple_of(2);
-    let policy = cluster.no_quorum_policy();
-    let is_ignored = policy.is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore);
-    // The tie-breaking settings of corosync.conf apply only to halves of equal size.
-    let tie = tie.filter(|_| is_even);
-    let first = members.get(..members.len() / 2);
-    let split = cluster.split(first.filter(|_| is_even || is_ignored)?)?;
-    let outcome = match (tie, outcome(split.outcome)) {
-        (Some(Tie::Neither), _) if !is_ignored => Outcome::Nobody,
-        (Some(Tie::TieBreaker | Tie::QuorumDevice), _) if !is_ignored => Outcome::ByQuorum,
-        (_, outcome) => outcome,
-    };
-    let quorum = match tie {
-        Some(Tie::Both) => Some(true),
-        Some(Tie::Neither) => Some(false),
+    let split = quorum.split(&members[..members.len() / 2])?;
+    let has_quorum = split.halves.each_ref().map(|half| half.has_quorum);
+    let tie = match (quorum.aid(), has_quorum) {
+        _ if !is_even => None,
+        (_, [Some(true), Some(true)]) => Some(Tie::Both),
+        (_, [Some(false), Some(false)]) => Some(Tie::Neither),
+        (Some(QuorumAid::Device), _) => Some(Tie::QuorumDevice),
+        (Some(QuorumAid::TieBreaker), _) => Some(Tie::TieBreaker),
         _ => None,
     };
-    let half = |half: &cib_model::cluster::Partition<'_, '_>| Half {
+
+    // The partition that gets quorum must also be able to fence.
+    let is_decided = matches!(tie, Some(Tie::TieBreaker | Tie::QuorumDevice));
+    let can_fence = split
+        .halves
+        .iter()
+        .all(|half| half.may_fence == Some(false) || half.can_fence_other != Some(false));
+    // Equal delays do not always make a race: a disk lets only one node remove the key of the other.
+    let is_fixed = |half: &Partition<'_, '_>| half.delay.is_some_and(|(min, max)| min == max);
+    let avoids_race = members.len() == 2
+        && split.outcome == SplitOutcome::Either
+        && split.halves.iter().all(is_fixed)
+        && quorum.fence_race().is_none();
+    let outcome = if is_decided && can_fence && !quorum.is_ignored() {
+        Outcome::ByQuorum
+    } else if avoids_race {
+        Outcome::Undecided
+    } else {
+        outcome(split.outcome)
+    };
+
+    let half = |half: &Partition<'_, '_>| Half {
         nodes: half
             .nodes
             .iter()
             .map(|node| node.name.to_string())
             .collect(),
-        quorum: quorum.or(half.has_quorum),
-        may_fence: match outcome {
-            Outcome::ByQuorum => None,
-            Outcome::Nobody if quorum == Some(false) => Some(false),
-            _ => half.may_fence,
-        },
+        quorum: half.has_quorum,
+        may_fence: half.may_fence,
         can_fence: half.can_fence_other,
         delay: half.delay.map(delay),
     };

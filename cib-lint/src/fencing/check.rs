@@ -7,20 +7,24 @@ use cib_model::SourceFile;
 use super::{FencingReport, ListDetail, Timeouts, json, table_with_timeouts};
 use crate::linter::Config;
 use crate::linter::project::{LoadError, Project};
-use crate::linter::verdict::{Fenceability, FencingFindings, NodeVerdict};
+use crate::linter::verdict::{Fenceability, FencingFindings, NodeVerdict, list_rules};
 use crate::probe::report::{Outcome as ProbeOutcome, ProbeReport};
 use crate::report::not_checked::{Cause, NotChecked, unjudged};
 use crate::report::outcome::Outcome;
 use crate::text::sanitize::plain;
+use crate::text::terminal::{Page, Style};
 
 /// Whether every node of a cluster can be fenced, according to its configuration, its related files and the findings about both.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct FencingCheck {
-    /// The answer for the whole cluster. It has failed if a node is broken, or a device has failed the probe.
+    /// The answer for the whole cluster. It has failed if a node is broken, there are [`failures`](Self::failures), or a
+    /// device has failed the probe.
     pub outcome: Outcome,
     /// The verdict on each node, in the order of the nodes of the report.
     pub nodes: Vec<NodeVerdict>,
+    /// The ids of the rules whose findings fail the check although no node is broken, such as `startup-fencing-disabled`.
+    pub failures: Vec<&'static str>,
     /// The devices and weak points of each node.
     pub report: FencingReport,
     /// The chain of timeouts, and the longest failover time.
@@ -117,19 +121,28 @@ impl FencingCheck {
         not_checked.extend(unjudged::nodes(file, cluster));
         not_checked.extend(unjudged::variables(file, cluster));
         not_checked.extend(unjudged::unseen_nodes(file, cluster, companions));
+        not_checked.extend(unjudged::two_node(file, cluster, companions));
 
         let is_complete = cluster.nodes().is_some()
             && report.enabled.is_some()
             && !not_checked
                 .iter()
                 .any(|entry| entry.cause == Cause::Nodes || entry.leaves_cluster_open());
+        let mut failures = findings.failures;
+        let is_broken = |node: &NodeVerdict| node.verdict == Fenceability::Broken;
+        if findings.verdicts.iter().any(is_broken) {
+            failures.clear();
+        }
+
         let outcome = match outcome(&findings.verdicts, probe.as_ref()) {
+            _ if !failures.is_empty() => Outcome::Failed,
             Outcome::Passed if !is_complete => Outcome::Unknown,
             outcome => outcome,
         };
         Ok(Self {
             outcome: outcome.with_unread(&project.unread),
             nodes: findings.verdicts,
+            failures,
             report,
             timeouts: Timeouts::new(cluster, companions, hosts),
             not_checked,
@@ -148,6 +161,12 @@ impl FencingCheck {
     /// Writes the report of the command for a terminal with `width` columns.
     pub fn write_text(&self, color: bool, width: usize, out: &mut dyn Write) -> io::Result<()> {
         table_with_timeouts(&self.report, Some(&self.timeouts), color, width, out)?;
+        if !self.failures.is_empty() {
+            let rules = list_rules(&self.failures).replace('`', "");
+            let mut page = Page::new(color, width);
+            page.paragraph(&format!("The check FAILS because of {rules}."), Style::Bad);
+            page.write(out)?;
+        }
         match &self.probe {
             Some(probe) => probe.write_text(color, width, out),
             None => Ok(()),

@@ -24,6 +24,8 @@ struct Document<'r> {
     #[serde(skip_serializing_if = "Option::is_none")]
     verdicts: Option<&'r [NodeVerdict]>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    failures: Option<&'r [&'static str]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     outcome: Option<Outcome>,
     summary: Tally,
     not_checked: &'r [NotChecked],
@@ -77,6 +79,7 @@ pub(super) fn write(
         timeouts,
         probe: check.and_then(|check| check.probe.as_ref()),
         verdicts: check.map(|check| &check.nodes[..]),
+        failures: check.map(|check| &check.failures[..]),
         outcome: check.map(|check| check.outcome),
         summary: report.tally(),
         not_checked,

@@ -139,6 +139,7 @@ impl Config {
         companions: &Companions<'_>,
     ) -> Cluster<'c> {
         let cluster = Cluster::with_agents(parsed, self.pacemaker, &self.agents)
+            .at(self.now)
             .with_platform(self.current_platform);
         for conf in &companions.corosync {
             set_corosync_release(conf, self.corosync, &cluster);

@@ -1,19 +1,22 @@
 //! Decides whether a configuration lets the core checks pass. A finding can still fail them.
 
+mod areas;
+mod evidence;
 mod nodes;
 
 use std::collections::BTreeSet;
 
 use cib_model::Cluster;
-use cib_model::cluster::{FenceDevice, NodeKind};
-use cib_model::facts::{self, Through};
+use cib_model::cluster::{FenceDevice, OnOwnTarget, Targets};
+use cib_model::facts::{self, FenceAgent, Through};
 use cib_model::input::Companions;
-use cib_model::internal::fencing_members;
+use cib_model::internal::{Quorum, fencing_members};
 use cib_model::text::quote_value;
 use cib_model::value::{Scalar as _, Score};
 use cib_rules::internal::{CoreCheck, Skip, traits};
 use cib_rules::{Area, Rule};
 
+pub(super) use areas::areas;
 pub(super) use nodes::NodeSummary;
 
 use super::Linter;
@@ -47,6 +50,7 @@ pub(super) fn outcomes(
     linter: &Linter,
 ) -> Outcomes {
     let selected = selected(linter);
+    let votes = Quorum::new(cluster, companions);
     Outcomes(CoreCheck::ALL.map(|check| {
         if linter.config.target_release().is_some() {
             return Outcome::new(Status::NotSelected, "--target checks only the upgrade")
@@ -60,10 +64,10 @@ pub(super) fn outcomes(
         }
 
         let outcome = match check {
-            CoreCheck::Fencing => fencing(cluster, nodes),
+            CoreCheck::Fencing => fencing(cluster, &votes, nodes),
             CoreCheck::SelfFencing => self_fencing(cluster, nodes),
             CoreCheck::Connections => connections(cluster),
-            CoreCheck::Quorum => quorum(cluster, companions),
+            CoreCheck::Quorum => quorum(cluster, companions, &votes),
             _ => Outcome::unread(),
         };
         match skips
@@ -78,8 +82,8 @@ pub(super) fn outcomes(
     }))
 }
 
-fn fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
-    if cluster.has_one_node() {
+fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -> Outcome {
+    if cluster.has_one_node() && votes.voting_nodes() < 2 {
         return Outcome::new(Status::NotApplicable, "the cluster has one node");
     }
 
@@ -91,6 +95,11 @@ fn fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
     if !nodes.broken.is_empty() {
         let reason = format!("{} cannot be fenced", list(&nodes.broken));
         return Outcome::new(Status::Failed, reason).help(SEE_FENCING);
+    }
+    if !nodes.essential.is_empty() {
+        let names = list(&nodes.essential);
+        let reason = format!("{names} cannot be fenced: the other nodes lose quorum");
+        return Outcome::new(Status::Failed, reason).help(refer_to("fix", &nodes.quorum_rules));
     }
 
     // Anything unknown prevents a pass. The widest gap is named: the nodes, then their devices, then one option.
@@ -110,7 +119,7 @@ fn fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
     if !nodes.disputed.is_empty() {
         let reason = format!("the fencing of {} may not work", list(&nodes.disputed));
         return Outcome::new(Status::NotChecked, reason)
-            .help(format!("see {}", list_rules(&nodes.disputing_rules)));
+            .help(refer_to("see", &nodes.disputing_rules));
     }
     if cluster.fencing_enabled().is_none() && !cluster.knows_options() {
         return Outcome::excerpt();
@@ -133,17 +142,18 @@ fn fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
     if nodes.is_partial {
         return too_large();
     }
-
-    if nodes.has_condition {
-        return Outcome::new(
-            Status::Passed,
-            "if the disk or cloud agent knows each node (see `cib-lint fencing`)",
-        );
-    }
-    Outcome::PASSED
+    evidence::fencing(cluster, votes, nodes)
 }
 
-fn self_fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
+/// Returns a help such as "fix `two-node-missing`".
+fn refer_to(verb: &str, rules: &BTreeSet<&'static str>) -> String {
+    if rules.is_empty() {
+        return SEE_FENCING.to_owned();
+    }
+    format!("{verb} {}", list_rules(rules))
+}
+
+fn self_fencing<'c>(cluster: &Cluster<'c>, nodes: &NodeSummary) -> Outcome {
     if !nodes.alone.is_empty() && !cluster.has_one_node() {
         let reason = format!("no other node can fence {}", list(&nodes.alone));
         return Outcome::new(Status::Failed, reason).help(SEE_FENCING);
@@ -162,10 +172,35 @@ fn self_fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
         return Outcome::new(Status::NotChecked, reason)
             .help("write a number, `INFINITY` or `-INFINITY`");
     }
+
+    let mut devices = cluster.fence_devices().iter();
+    if let Some(device) = devices.find(|device| may_prefer_target(cluster, device)) {
+        let id = quote_value(device.id());
+        let reason = format!("the file does not tell whether {id} prefers its own target");
+        return Outcome::new(Status::NotChecked, reason)
+            .help("name its target in `pcmk_host_list`, and ban the device from that node");
+    }
     if nodes.is_partial {
         return too_large();
     }
-    Outcome::PASSED
+    evidence::self_fencing(cluster)
+}
+
+/// Returns whether the constraints of a device may tie it to its target, and the file does not show that.
+fn may_prefer_target<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
+    if let Some((_, relation)) = cluster.on_own_target(device) {
+        return matches!(relation, OnOwnTarget::Undecided);
+    }
+
+    // A BMC without a host list belongs to one node, which is unknown.
+    let has_one_machine = device.known.is_some_and(FenceAgent::is_onboard);
+    if !has_one_machine || matches!(device.targets, Targets::Known(_)) {
+        return false;
+    }
+    let nodes = cluster.representative_nodes(&device.resource);
+    let score = |node| cluster.placement(&device.resource, node).score;
+    let scores: BTreeSet<_> = nodes.into_iter().map(score).collect();
+    scores.len() > 1
 }
 
 /// Returns a fence device with a constraint that can be a ban or a preference, such as one with `score="inf"`.
@@ -202,7 +237,7 @@ fn connections(cluster: &Cluster<'_>) -> Outcome {
 
     let mut unknown_agents = BTreeSet::new();
     let mut unknown_values = BTreeSet::new();
-    for device in devices {
+    for device in &devices {
         if device.resource.known_agent().is_none() {
             unknown_agents.insert(device.agent().to_owned());
         }
@@ -225,16 +260,16 @@ fn connections(cluster: &Cluster<'_>) -> Outcome {
         let reason = format!("the value of {} is not known", list(&unknown_values));
         return Outcome::new(Status::NotChecked, reason).help(QUERY);
     }
-    Outcome::PASSED
+    evidence::connections(cluster, &devices)
 }
 
-fn quorum(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Outcome {
+fn quorum(cluster: &Cluster<'_>, companions: &Companions<'_>, votes: &Quorum<'_, '_>) -> Outcome {
     if !cluster.knows_options() {
         return Outcome::excerpt();
     }
     if cluster
         .option("no-quorum-policy")
-        .is_some_and(|policy| policy.is_hidden())
+        .is_some_and(|policy| policy.is_hidden() || policy.conditional)
     {
         return Outcome::new(
             Status::NotChecked,
@@ -258,7 +293,28 @@ fn quorum(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Outcome {
         )
         .help("pass the corosync.conf of a node");
     }
-    Outcome::PASSED
+    if votes.is_assumed() || votes.voting_nodes() == 0 {
+        return Outcome::new(Status::NotChecked, "corosync.conf does not show the votes")
+            .help("run `corosync-quorumtool` on a node");
+    }
+
+    let nodes_with = |answer| -> BTreeSet<_> {
+        let failures = votes.single_failures();
+        let matching = failures.filter(|(_, may_act)| *may_act == answer);
+        matching.map(|(name, _)| name.to_owned()).collect()
+    };
+    let essential = nodes_with(Some(false));
+    if !essential.is_empty() {
+        let reason = format!("quorum depends on {}", list(&essential));
+        return Outcome::new(Status::Failed, reason).help("correct the votes in corosync.conf");
+    }
+    if !nodes_with(None).is_empty() {
+        let absent = list(&votes.absent_nodes().map(str::to_owned).collect());
+        let reason = format!("quorum after a failure depends on {absent}, which the CIB lacks");
+        return Outcome::new(Status::NotChecked, reason)
+            .help("start the missing nodes, or remove them from corosync.conf");
+    }
+    evidence::quorum(votes)
 }
 
 /// Returns the outcome of a check of the devices if the document has none.
@@ -289,50 +345,4 @@ fn too_large() -> Outcome {
         "there are too many devices for each node",
     )
     .help(SEE_FENCING)
-}
-
-/// Returns the areas with a selected rule in which the cluster has something to check. Fencing and quorum have the core
-/// checks instead.
-pub(super) fn areas(
-    cluster: &Cluster<'_>,
-    companions: &Companions<'_>,
-    linter: &Linter,
-) -> Vec<Area> {
-    let cib = cluster.cib;
-    let has_resource = |tags: &[&str]| {
-        cluster
-            .resources()
-            .iter()
-            .any(|resource| tags.contains(&resource.tag()))
-    };
-    let nodes = cluster.nodes().unwrap_or_default();
-    let applies = |area: &Area| match area {
-        Area::Acls => cib
-            .configuration
-            .as_ref()
-            .is_some_and(|sections| sections.acls.is_some()),
-        Area::Alerts => cib.alerts().next().is_some(),
-        Area::Bundles => has_resource(&["bundle"]),
-        Area::Clones => has_resource(&["clone", "master"]),
-        Area::ClusterOptions => cib.property_sets().next().is_some(),
-        Area::Colocation => cib.colocations().next().is_some(),
-        Area::Corosync => !companions.corosync.is_empty(),
-        Area::FencingTopology => cib.fencing_levels().next().is_some(),
-        Area::Groups => has_resource(&["group"]),
-        Area::Location => cib.locations().next().is_some(),
-        Area::Nodes => !nodes.is_empty(),
-        Area::Operations | Area::Primitives => !cluster.primitives().is_empty(),
-        Area::Ordering => cib.orders().next().is_some(),
-        Area::Remote => nodes
-            .iter()
-            .any(|node| matches!(node.kind, NodeKind::Remote | NodeKind::Guest)),
-        Area::Rules => cib.locations().any(|location| !location.rules.is_empty()),
-        Area::Schema => !is_placeholder(cluster.parsed().source),
-        Area::Status => !cluster.node_statuses().is_empty(),
-        Area::Tags => cib.tags().next().is_some() || cib.templates().next().is_some(),
-        Area::Tickets => cib.tickets().next().is_some(),
-        Area::Fencing | Area::Quorum => false,
-    };
-    let selected: BTreeSet<_> = linter.config.rules.iter().map(|rule| rule.area).collect();
-    selected.into_iter().filter(applies).collect()
 }

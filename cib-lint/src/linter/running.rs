@@ -80,6 +80,10 @@ impl Linter {
         }
         original.reveal(&mut by_rule, &ignored);
 
+        // The present is checked even if there are too many later periods, so this skip decides no core check.
+        let skipped_periods = original.add_periods(&mut by_rule);
+        info.add_skips(file, skipped_periods.as_slice());
+
         // Keep the suggested changes for the previews.
         if self.previews != Previews::None && !options.omits_commands {
             add_proposals(&mut by_rule, options.document);
@@ -253,7 +257,7 @@ impl Linter {
         let mut context = Context::new(cluster, validation, &related.companions);
         context.hosts = &related.hosts;
         context.upgrade = target.map(|target| Upgrade::new(cluster.parsed(), target).on(platform));
-        context.now = self.config.now;
+        context.now = cluster.now();
         context.profiles = &self.config.profiles;
         context.overrides = &self.config.overrides;
         context.drills_all = self.config.drill;

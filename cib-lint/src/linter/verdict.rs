@@ -5,17 +5,19 @@
 //! | `findings` | runs the rules about fencing, for the reports other than the lint |
 //! | `scopes` | finds the devices, levels and nodes that a finding is about |
 //! | `faults` | follows the fencer through the levels of a node, with these findings |
+//! | `judge` | adds whether the other nodes have quorum, and gives the verdict |
 
 mod faults;
 mod findings;
+mod judge;
 mod scopes;
 
 use cib_model::cluster::{FencingVerdict, NodeFencing, NodeKind};
 use cib_model::text::{quote_value, truncated_list};
 use serde::Serialize;
 
-pub(super) use faults::Faults;
 pub(crate) use findings::FencingFindings;
+pub(super) use judge::Judge;
 
 /// The maximum number of rules that a sentence names.
 const MAX_RULES: usize = 2;
@@ -25,13 +27,13 @@ const MAX_RULES: usize = 2;
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Fenceability {
-    /// A device, a level or the watchdog stops the node, and no finding says otherwise.
+    /// The other nodes may fence, a device, a level or the watchdog stops the node, and no finding says otherwise.
     Fenceable,
     /// The files have too little information, as for a device without a host list.
     Unknown,
     /// A warning says that the fencing may not work, depending on what the files do not show.
     Disputed,
-    /// The node cannot be fenced, or would count as fenced while it still runs.
+    /// No device works, the other nodes lose quorum with the node, or it would count as fenced while it still runs.
     Broken,
     /// The node is listed as a remote node, but no resource connects to it. It never needs fencing.
     Unused,
@@ -45,11 +47,14 @@ pub struct NodeVerdict {
     pub node: String,
     /// Whether the node can be fenced.
     pub verdict: Fenceability,
-    /// The ids of the rules whose findings break or dispute the fencing. Empty if only a probe has failed.
+    /// The ids of the rules whose findings break or dispute the fencing. Can be empty, as when only a probe has failed.
     pub rules: Vec<&'static str>,
     /// The answer of the model, which knows neither findings nor a probe.
     #[serde(skip)]
     pub(crate) model: FencingVerdict,
+    /// Whether the verdict is `Broken` or `Disputed` only because of the votes.
+    #[serde(skip)]
+    pub(crate) is_decided_by_quorum: bool,
 }
 
 impl NodeVerdict {
@@ -66,6 +71,7 @@ impl NodeVerdict {
             verdict,
             rules: Vec::new(),
             model: fencing.verdict,
+            is_decided_by_quorum: false,
         }
     }
 

@@ -108,6 +108,7 @@ struct JsonCoreCheck<'a> {
     result: &'static str,
     reason: Option<String>,
     help: Option<String>,
+    evidence: Option<String>,
 }
 
 impl<'a> JsonCoreCheck<'a> {
@@ -118,6 +119,7 @@ impl<'a> JsonCoreCheck<'a> {
             result: result.outcome.status.name(),
             reason: result.outcome.reason,
             help: result.outcome.help,
+            evidence: result.outcome.evidence,
         }
     }
 }

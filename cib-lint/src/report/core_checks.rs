@@ -54,22 +54,31 @@ pub struct Outcome {
     pub reason: Option<String>,
     /// The one thing to do about it.
     pub help: Option<String>,
+    /// For a pass, what the files show, such as "all 3 nodes can be fenced".
+    #[serde(default)]
+    pub evidence: Option<String>,
 }
 
 impl Outcome {
     /// The reason for a script or a section of a CIB.
     pub(crate) const EXCERPT: &str = "the file may be only a part of the configuration";
-    pub(crate) const PASSED: Self = Self {
-        status: Status::Passed,
-        reason: None,
-        help: None,
-    };
 
     pub(crate) fn new(status: Status, reason: impl Into<String>) -> Self {
         Self {
             status,
             reason: Some(reason.into()),
             help: None,
+            evidence: None,
+        }
+    }
+
+    /// Creates a pass. There is none without evidence.
+    pub(crate) fn passed(evidence: String) -> Self {
+        Self {
+            status: Status::Passed,
+            reason: None,
+            help: None,
+            evidence: Some(evidence),
         }
     }
 
@@ -77,9 +86,10 @@ impl Outcome {
     pub(crate) fn with_help_only(status: Status, help: impl Into<String>) -> Self {
         Self {
             status,
-            ..Self::PASSED
+            reason: None,
+            help: Some(help.into()),
+            evidence: None,
         }
-        .help(help)
     }
 
     /// Returns the reason and the help as one text.
@@ -118,12 +128,10 @@ impl Outcomes {
     }
 
     pub(crate) fn redacted(mut self, secrets: &Secrets<'_>) -> Self {
-        for reason in self
-            .0
-            .iter_mut()
-            .filter_map(|outcome| outcome.reason.as_mut())
-        {
-            secrets.hide_in_message(reason);
+        for outcome in &mut self.0 {
+            for text in outcome.reason.iter_mut().chain(&mut outcome.evidence) {
+                secrets.hide_in_message(text);
+            }
         }
         self
     }

@@ -71,6 +71,7 @@ pub enum Cause {
 pub(crate) enum Topic {
     General,
     Fencing,
+    Quorum,
     Constraints,
     Options,
     Operations,

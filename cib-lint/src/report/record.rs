@@ -38,8 +38,10 @@ pub(crate) struct Record {
     /// The severity that the rule gave, whatever the settings make of it.
     pub(crate) severity: Severity,
     pub(crate) meaning: Meaning,
-    /// Whether all nodes were judged with this finding, and none is broken.
+    /// Whether all nodes were judged with this finding, and none lacks a working device.
     pub(crate) breaks_no_node: bool,
+    /// Whether the finding applies only in a later period.
+    pub(crate) is_later: bool,
     pub(crate) state: State,
     /// The resource whose operation is the subject. An allow may name it instead.
     pub(crate) owner: Option<Box<str>>,
@@ -63,6 +65,7 @@ impl Record {
             severity,
             meaning: Meaning::NOT_CORE,
             breaks_no_node: false,
+            is_later: false,
             state: State::Open,
             owner: None,
             cause: None,
@@ -80,25 +83,32 @@ impl Record {
 
     /// Returns what the finding does to a core check. `None` if it does not concern that check.
     pub(crate) fn impact_on(&self, check: CoreCheck) -> Option<Impact> {
-        let Meaning { effect, impact, .. } = self.meaning;
-        if !self.meaning.concerns(check) {
-            return None;
-        }
-
-        // The verdicts on the nodes know whether a second device makes up for a broken one.
-        let is_in_verdicts =
-            check == CoreCheck::Fencing && effect.disputes_fencing() && self.breaks_no_node;
-        let endangers_data = impact == Impact::Fails && self.rule.category == Category::Safety;
-        if is_in_verdicts && !endangers_data {
-            return Some(Impact::Warns);
-        }
-        Some(impact)
+        self.meaning
+            .concerns(check)
+            .then(|| impact_on(check, self.rule, self.meaning, self.breaks_no_node))
     }
 
     pub(crate) fn breaks_fencing(&self) -> bool {
         // Enabling fencing is the correction of this one.
         self.meaning.effect != FencingEffect::None && self.rule.id != ids::FENCING_DISABLED
     }
+}
+
+/// Returns what a finding does to a core check that it concerns. `cib-lint fencing` fails for the same findings.
+pub(crate) fn impact_on(
+    check: CoreCheck,
+    rule: &Rule,
+    meaning: Meaning,
+    breaks_no_node: bool,
+) -> Impact {
+    // The verdicts on the nodes know whether a second device makes up for a broken one.
+    let is_in_verdicts =
+        check == CoreCheck::Fencing && meaning.effect.disputes_fencing() && breaks_no_node;
+    let endangers_data = meaning.impact == Impact::Fails && rule.category == Category::Safety;
+    if is_in_verdicts && !endangers_data {
+        return Impact::Warns;
+    }
+    meaning.impact
 }
 
 /// Leads from a public finding to its record. A position in the report would not do: callers may edit the report.

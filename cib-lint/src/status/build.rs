@@ -5,6 +5,7 @@ mod groups;
 use cib_model::cluster::{ActiveInstance, ClusterResource, RecordedFailure};
 use cib_model::drill::{Drill, PlanAction};
 use cib_model::input::Companions;
+use cib_model::internal::{changed_cluster, with_files_of};
 use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{self, DateTime};
@@ -16,7 +17,7 @@ use super::forecast::Forecast;
 use super::health::Health;
 use super::history::timeline::Timeline;
 use super::risks::Risks;
-use super::snapshot::Snapshot;
+use super::snapshot::{Snapshot, execution_date};
 use super::{
     Consequence, FailedOperation, Next, Problem, StatusError, StatusOptions, StatusReport, Step,
     effect, summary, wording,
@@ -48,7 +49,7 @@ impl StatusReport {
     pub fn new(cluster: &Cluster<'_>, options: &StatusOptions) -> Result<Self, StatusError> {
         Self::with_verdicts(
             cluster,
-            || FencingFindings::of_cluster(cluster, &Companions::default()).verdicts,
+            |cluster| FencingFindings::of_cluster(cluster, &Companions::default()).verdicts,
             &Config::for_release(Some(cluster.version)),
             options,
         )
@@ -58,7 +59,7 @@ impl StatusReport {
     pub fn of_project(project: &Project<'_>, options: &StatusOptions) -> Result<Self, StatusError> {
         Self::with_verdicts(
             project.cluster,
-            || FencingFindings::of_project(project).verdicts,
+            |cluster| FencingFindings::new(cluster, project.companions, project.hosts, project.config).verdicts,
             project.config,
             options,
         )
@@ -67,11 +68,20 @@ impl StatusReport {
     /// Builds the report. `verdicts` is called only for a CIB that has a status.
     pub(super) fn with_verdicts(
         cluster: &Cluster<'_>,
-        verdicts: impl FnOnce() -> Vec<NodeVerdict>,
+        verdicts: impl FnOnce(&Cluster<'_>) -> Vec<NodeVerdict>,
         config: &Config,
         options: &StatusOptions,
     ) -> Result<Self, StatusError> {
         check_complete(cluster)?;
+
+        // A scheduler input is explained as of its own time.
+        let now = Some(execution_date(cluster).map_or(options.now, DateTime::from_epoch_seconds));
+        let at_own_time = (cluster.now() != now).then(|| {
+            let copy = changed_cluster(cluster, cluster.parsed(), &config.agents);
+            with_files_of(copy, cluster).at(now)
+        });
+        let cluster = at_own_time.as_ref().unwrap_or(cluster);
+
         let selected = options
             .resource
             .as_deref()
@@ -102,7 +112,7 @@ impl StatusReport {
             config,
             secrets: cluster.secrets(),
         };
-        let risks = Risks::find(&investigator, &groups, &verdicts());
+        let risks = Risks::find(&investigator, &groups, &verdicts(cluster));
         if groups.len() > MAX_SIMULATED {
             log::debug!("limit: only the commands for {MAX_SIMULATED} problems are simulated");
         }

@@ -14,7 +14,7 @@ impl super::StatusReport {
         let mut verdicts = crate::linter::verdict::FencingFindings::of_project(project).verdicts;
         let probe = crate::probe::cluster::probe(cluster, &mut verdicts, run)?;
 
-        let report = Self::with_verdicts(cluster, || verdicts, project.config, options);
+        let report = Self::with_verdicts(cluster, |_| verdicts, project.config, options);
         let mut report = report.map_err(|error| error.to_string())?;
         report.add_probe(probe);
         Ok(report)

@@ -22,4 +22,5 @@ mod role;
 mod secrets;
 mod timeouts;
 mod uncertain;
+mod verdicts;
 mod whole_cluster;

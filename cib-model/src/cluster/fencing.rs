@@ -7,8 +7,9 @@ mod eligibility;
 mod executors;
 mod index;
 pub(super) mod libvirt;
-mod logic;
+pub(super) mod logic;
 pub(crate) mod named_nodes;
+pub(crate) mod race;
 mod shortcuts;
 mod split;
 pub(crate) mod steps;
@@ -36,8 +37,8 @@ pub(crate) use topology::Topology;
 pub use weakness::Weakness;
 pub use weakness::hypervisor::Hypervisor;
 
+use super::Cluster;
 use super::resources::ResolvedPrimitive;
-use super::{Cluster, ClusterNode};
 use crate::cib::{Attr, Setting};
 use crate::facts::{self, FenceAction, FenceAgent, TargetSyntax};
 use crate::libvirt::uri::parse_hypervisor_uri;
@@ -272,21 +273,6 @@ impl<'c> Cluster<'c> {
                 (device, setting, entries)
             })
         })
-    }
-
-    /// Returns the nodes of a two-node cluster in which only the device delays decide a fence race: fencing is enabled,
-    /// and there is no `priority-fencing-delay`. If the document lists no nodes, uses those that it names.
-    pub fn split_of_two(&self) -> Option<[&ClusterNode<'c>; 2]> {
-        // A script that creates fence devices would also set these options.
-        let has_default = self.parsed.is_script && self.option("fencing-enabled").is_none();
-        let is_enabled = has_default || self.fencing_enabled() == Some(true);
-        let delay = self.option("priority-fencing-delay");
-        let has_priority = delay.is_some_and(|delay| delay.is_hidden())
-            || self.priority_fencing_delay() > Duration::ZERO;
-        if !is_enabled || has_priority {
-            return None;
-        }
-        named_nodes::fencing_members(self)?.try_into().ok()
     }
 
     /// Returns the minimum and maximum delay before a device fences a node, from `pcmk_delay_base` and

@@ -3,7 +3,9 @@
 mod names;
 pub(super) mod values;
 
+use super::fencing::logic::any;
 use super::index::references::References;
+use super::rules::evaluate::{Environment, Subject};
 use super::settings::{LayeredSets, SettingsByName};
 use super::{Cluster, read};
 use crate::cib::{AttributeSet, Cib, Setting};
@@ -64,7 +66,7 @@ impl<'c> Cluster<'c> {
         self.no_quorum_policy_at(None)
     }
 
-    /// Returns the policy like [`Cluster::no_quorum_policy`], but skips sets whose rule has expired by `now`.
+    /// Returns the policy like [`Cluster::no_quorum_policy`], but evaluates rules with dates at the time `now`.
     pub fn no_quorum_policy_at(
         &self,
         now: Option<DateTime>,
@@ -94,21 +96,44 @@ impl<'c> Cluster<'c> {
         self.options_by_alias.get(name).copied()
     }
 
-    /// Returns a cluster option like [`Cluster::option`], but skips sets whose rule has expired by `now`.
+    /// Returns a cluster option like [`Cluster::option`], but evaluates rules with dates at the time `now`.
     pub fn option_at(&self, name: &str, now: Option<DateTime>) -> Option<Setting<'c>> {
-        let first = self.option(name)?;
-        let Some(now) = now.filter(|_| first.conditional) else {
-            return Some(first);
+        self.option_with_clock(name, now.map(|now| (now, 0)))
+    }
+
+    /// Like [`Cluster::option_at`], with the offset of the time zone in seconds.
+    pub(crate) fn option_with_clock(
+        &self,
+        name: &str,
+        clock: Option<(DateTime, i64)>,
+    ) -> Option<Setting<'c>> {
+        if clock.is_none() || self.cib.property_sets().all(|set| set.rules.is_empty()) {
+            return self.option(name);
+        }
+        let values = self.option_values_at(clock);
+        facts::spellings(name, self.version).find_map(|option| values.get(option.name))
+    }
+
+    /// Returns the value of each property at a time. A value stays conditional if the time does not decide its rule.
+    pub(super) fn option_values_at(&self, clock: Option<(DateTime, i64)>) -> SettingsByName<'c> {
+        let environment = Environment {
+            clock,
+            subject: Subject::Resource(None),
         };
-        let has_expired = |set: &AttributeSet<'c>| {
-            let mut rules = set.rules.iter().map(|rule| self.resolved_rule(rule));
-            !set.rules.is_empty() && rules.all(|rule| self.span_of_rule(rule).until < now)
-        };
-        facts::spellings(name, self.version).find_map(|option| {
-            let mut settings = self.options.settings(&self.references);
-            let found = settings.find(|(set, it)| it.name == option.name && !has_expired(set));
-            found.map(|(_, setting)| setting)
-        })
+        let holds = |rule| self.evaluate(self.resolved_rule(rule), environment).ok();
+
+        let mut in_force = Vec::new();
+        for (set, mut setting) in self.options.settings(&self.references) {
+            if setting.conditional {
+                match any(set.rules.iter().map(holds)) {
+                    Some(false) => continue,
+                    Some(true) => setting.conditional = false,
+                    None => {}
+                }
+            }
+            in_force.push(setting);
+        }
+        SettingsByName::first_of(in_force.into_iter())
     }
 
     /// Looks up any property by its exact name, such as one in which an agent stores its state.

@@ -154,8 +154,13 @@ pub(crate) struct SettingsByName<'c>(HashMap<&'c str, Setting<'c>>);
 
 impl<'c> SettingsByName<'c> {
     pub(crate) fn new(layers: &LayeredSets<'c>, references: &References<'c>) -> Self {
+        Self::first_of(layers.settings(references).map(|(_, setting)| setting))
+    }
+
+    /// Keeps the first value of each name.
+    pub(crate) fn first_of(settings: impl Iterator<Item = Setting<'c>>) -> Self {
         let mut first = HashMap::default();
-        for (_, setting) in layers.settings(references) {
+        for setting in settings {
             first.entry(setting.name).or_insert(setting);
         }
         Self(first)

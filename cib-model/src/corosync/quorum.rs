@@ -35,7 +35,7 @@ impl<'c> CorosyncConf<'c> {
             EvenSplit::Device
         } else if self.is_on("quorum.auto_tie_breaker") {
             EvenSplit::TieBreaker
-        } else if self.is_two_node() && self.node_votes().is_none_or(|votes| votes == 2) {
+        } else if self.is_two_node() && self.members().len() <= 2 {
             EvenSplit::Both
         } else {
             EvenSplit::Neither

@@ -1,101 +1,208 @@
-//! Counts the votes of a partition (votequorum(5)).
-
-use std::cmp::Ordering;
+//! Counts the votes of a partition, as `calculate_quorum` and `are_we_quorate` in corosync's `exec/votequorum.c` do.
 
 use super::{CorosyncConf, EvenSplit, Member};
 
 /// The votes of a cluster, independent of the text of `corosync.conf`.
 #[derive(Debug, Clone)]
 pub(crate) struct Votes {
-    pub(crate) members: Vec<Voter>,
+    /// The nodes of the `nodelist`. Empty if there is none, as with multicast.
+    pub(crate) voters: Vec<Voter>,
     /// The votes of the quorum device.
-    device: u64,
+    pub(crate) device: u64,
     /// The host that runs the quorum device.
     pub(crate) device_host: Option<String>,
-    /// Whether the quorum device gives its votes to the partition.
-    pub(crate) device_answers: bool,
     /// The value of `expected_votes`, or 0. It can exceed the votes of the listed nodes.
-    stated: u64,
-    split: EvenSplit,
-    tie_breaker: Option<u64>,
+    pub(crate) stated: u64,
+    pub(crate) two_node: bool,
+    pub(crate) tie_breaker: Option<TieBreaker>,
     /// Whether `last_man_standing` lowers the expected votes after nodes have left.
     shrinks: bool,
     /// Whether a cluster that starts has no quorum until all nodes are online.
     pub(crate) waits_for_all: bool,
 }
 
+/// A node with its votes.
 #[derive(Debug, Clone)]
 pub(crate) struct Voter {
     pub(crate) name: String,
     pub(crate) id: Option<u64>,
     votes: u64,
+    /// Whether the quorum device runs on this node, and fails with it.
+    hosts_device: bool,
 }
 
-impl Votes {
-    /// Returns whether the members `after` have quorum, if the others of `before` are lost at once. Both are indexes.
-    pub(crate) fn is_quorate(&self, before: &[usize], after: &[usize]) -> bool {
-        let sum = |indexes: &[usize]| {
-            indexes
-                .iter()
-                .map(|at| self.members[*at].votes)
-                .fold(self.device, u64::saturating_add)
-        };
-        let all: Vec<_> = (0..self.members.len()).collect();
-        let expected = if self.shrinks {
-            sum(before)
-        } else {
-            sum(&all).max(self.stated)
-        };
-        let missing = if self.device_answers { 0 } else { self.device };
-        let present = sum(after).saturating_sub(missing);
-        match (present.saturating_mul(2).cmp(&expected), self.split) {
-            (Ordering::Greater, _) | (Ordering::Equal, EvenSplit::Both) => true,
-            (Ordering::Equal, EvenSplit::TieBreaker) => {
-                self.tie_breaker.is_some()
-                    && after
-                        .iter()
-                        .any(|at| self.members[*at].id == self.tie_breaker)
-            }
-            _ => false,
+/// The value of `auto_tie_breaker_node`.
+#[derive(Debug, Clone)]
+pub(crate) enum TieBreaker {
+    Lowest,
+    Highest,
+    FirstOf(Vec<u64>),
+}
+
+/// The nodes that have quorum together before some of them are lost.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Membership {
+    pub(crate) nodes: usize,
+    /// The votes of these nodes, without those of the quorum device.
+    votes: u64,
+    pub(crate) expected_votes: u64,
+    /// The index of the voter that wins a tie.
+    tie_breaker: Option<usize>,
+}
+
+/// Whether the quorum device votes for a partition.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum DeviceVote {
+    Given,
+    Withheld,
+}
+
+impl Voter {
+    /// Creates a node with one vote.
+    pub(crate) fn new(name: &str, id: Option<u64>) -> Self {
+        Self {
+            name: name.to_owned(),
+            id,
+            votes: 1,
+            hosts_device: false,
         }
     }
 }
 
+impl TieBreaker {
+    fn select(&self, ids: &[u64]) -> Option<u64> {
+        match self {
+            Self::Lowest => ids.iter().min().copied(),
+            Self::Highest => ids.iter().max().copied(),
+            Self::FirstOf(listed) => listed.iter().find(|id| ids.contains(id)).copied(),
+        }
+    }
+}
+
+impl Votes {
+    /// Returns the settings of a `quorum` section that has at most `two_node`.
+    pub(crate) fn plain(two_node: bool) -> Self {
+        Self {
+            voters: Vec::new(),
+            device: 0,
+            device_host: None,
+            stated: 0,
+            two_node,
+            tie_breaker: None,
+            shrinks: false,
+            waits_for_all: two_node,
+        }
+    }
+
+    /// Returns the membership of the voters with these indexes.
+    pub(crate) fn membership(&self, online: &[usize]) -> Membership {
+        let votes = self.sum(online.iter().copied());
+        let expected_votes = if self.shrinks {
+            votes.saturating_add(self.device)
+        } else {
+            let listed = self.sum(0..self.voters.len());
+            listed.saturating_add(self.device).max(self.stated)
+        };
+
+        // If the lowest node of the file is already down, the lowest of the others breaks a tie.
+        let ids: Vec<_> = online.iter().filter_map(|at| self.voters[*at].id).collect();
+        let winner = self.tie_breaker.as_ref().and_then(|rule| rule.select(&ids));
+        let is_winner = |at: &usize| winner.is_some() && self.voters[*at].id == winner;
+        Membership {
+            nodes: online.len(),
+            votes,
+            expected_votes,
+            tie_breaker: online.iter().copied().find(is_winner),
+        }
+    }
+
+    /// Returns whether the rest of a membership has quorum after the voters with these indexes are lost at once.
+    pub(crate) fn keeps_quorum(
+        &self,
+        before: &Membership,
+        lost: &[usize],
+        device: DeviceVote,
+    ) -> bool {
+        let nodes = before.nodes.saturating_sub(lost.len());
+        if nodes == 0 {
+            return false;
+        }
+
+        let mut votes = before.votes.saturating_sub(self.sum(lost.iter().copied()));
+        if device == DeviceVote::Given && !lost.iter().any(|at| self.voters[*at].hosts_device) {
+            votes = votes.saturating_add(self.device);
+        }
+
+        // With `two_node`, one vote is enough, whatever the weights, and also in a larger cluster.
+        let half = before.expected_votes / 2;
+        let needed = if self.two_node && nodes <= 2 {
+            1
+        } else {
+            half + 1
+        };
+        if votes >= needed {
+            return true;
+        }
+
+        // Half is rounded down: 1 of 3 votes wins a tie, unless so many nodes have left that they may have quorum.
+        let has_tie_breaker = before.tie_breaker.is_some_and(|at| !lost.contains(&at));
+        has_tie_breaker && votes == half && (lost.len() as u64) < needed
+    }
+
+    fn sum(&self, indexes: impl Iterator<Item = usize>) -> u64 {
+        let votes = indexes.map(|at| self.voters[at].votes);
+        votes.fold(0, u64::saturating_add)
+    }
+}
+
 impl<'c> CorosyncConf<'c> {
-    /// Returns the votes, or `None` if the file lists no nodes or does not use votequorum.
+    /// Returns the votes, or `None` if the file is not complete or does not use votequorum.
     pub(crate) fn votes(&self) -> Option<Votes> {
-        let voter = |member: &Member<'_, '_>| Voter {
-            name: member.label().to_owned(),
-            id: member.id(),
-            votes: member.votes(),
+        let device = match self.even_split()? {
+            EvenSplit::Device => self.counted_votes()? - self.node_votes()?,
+            _ => 0,
         };
         let host = self.quorum_device().and_then(|device| device.net("host"));
+        let host = host.map(|entry| entry.value);
+
+        let mut voters = Vec::new();
+        for member in self.members() {
+            let links = member.links();
+            let addresses = links.iter().map(|link| link.address.value);
+            let mut names = addresses.chain([member.label()]);
+            voters.push(Voter {
+                votes: member.votes(),
+                hosts_device: host
+                    .is_some_and(|host| names.any(|name| name.eq_ignore_ascii_case(host))),
+                ..Voter::new(member.label(), member.id())
+            });
+        }
+
+        // Corosync turns `auto_tie_breaker` off for an odd number of votes, unless `wait_for_all` is on.
+        let is_odd = self.node_votes().is_some_and(|votes| votes % 2 == 1);
+        let breaks_ties =
+            self.is_on("quorum.auto_tie_breaker") && (!is_odd || self.waits_for_all());
+        let has_weights = voters.iter().any(|voter| voter.votes > 1);
         Some(Votes {
-            device_host: host.map(|entry| entry.value.to_owned()),
-            device_answers: true,
-            members: self.members().iter().map(voter).collect(),
-            device: self.counted_votes()? - self.node_votes()?,
+            voters,
+            device,
+            device_host: host.map(str::to_owned),
             stated: self.timeout("quorum.expected_votes").unwrap_or_default(),
-            split: self.even_split()?,
-            tie_breaker: self.tie_breaker_id(),
-            shrinks: self.is_on("quorum.last_man_standing"),
+            two_node: self.is_two_node(),
+            tie_breaker: breaks_ties.then(|| self.tie_breaker()),
+            shrinks: self.is_on("quorum.last_man_standing") && !has_weights,
             waits_for_all: self.waits_for_all(),
         })
     }
 
-    /// Returns the nodes whose failure alone leaves the others without quorum. Returns `None` if this cannot be
-    /// determined from the file, or if a quorum device decides.
+    /// Returns the nodes whose failure alone leaves the others without quorum, even if the quorum device votes for them.
+    /// Returns `None` if this cannot be determined from the file.
     pub fn essential_members(&self) -> Option<Vec<Member<'_, 'c>>> {
-        let votes = self
-            .votes()
-            .filter(|votes| votes.split != EvenSplit::Device)?;
-        let total = self.node_votes()?;
-        let all = (0..votes.members.len()).collect::<Vec<_>>();
+        let votes = self.votes().filter(|votes| !votes.voters.is_empty())?;
+        let all = votes.membership(&Vec::from_iter(0..votes.voters.len()));
         let mut essential = Vec::new();
         for (at, member) in self.members().into_iter().enumerate() {
-            if member.votes().saturating_mul(2) >= total
-                && !votes.is_quorate(&all, &[&all[..at], &all[at + 1..]].concat())
-            {
+            if !votes.keeps_quorum(&all, &[at], DeviceVote::Given) {
                 essential.push(member);
             }
         }
@@ -105,15 +212,18 @@ impl<'c> CorosyncConf<'c> {
     /// Returns the id of the node that `auto_tie_breaker` selects, or `None` if `auto_tie_breaker_node` matches no
     /// node.
     pub fn tie_breaker_id(&self) -> Option<u64> {
-        let members = self.members();
-        let ids: Vec<_> = members.iter().filter_map(Member::id).collect();
+        let ids: Vec<_> = self.members().iter().filter_map(Member::id).collect();
+        self.tie_breaker().select(&ids)
+    }
+
+    fn tie_breaker(&self) -> TieBreaker {
         let setting = self.value("quorum.auto_tie_breaker_node");
         match setting.map_or("lowest", |entry| entry.value) {
-            "lowest" => ids.into_iter().min(),
-            "highest" => ids.into_iter().max(),
+            "lowest" => TieBreaker::Lowest,
+            "highest" => TieBreaker::Highest,
             list => {
-                let mut listed = list.split_whitespace().filter_map(|id| id.parse().ok());
-                listed.find(|id| ids.contains(id))
+                let ids = list.split_whitespace().filter_map(|id| id.parse().ok());
+                TieBreaker::FirstOf(ids.collect())
             }
         }
     }

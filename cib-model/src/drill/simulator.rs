@@ -38,9 +38,10 @@ pub struct Drill<'v, 'c> {
 impl<'v, 'c> Drill<'v, 'c> {
     /// Creates a drill that starts from the state in the status section or, without one, with all resources stopped.
     ///
-    /// Results that depend on the current time are reported as [`NotKnown`]; see [`Drill::at`].
+    /// Rules with dates use the time of [`Cluster::at`]. Without one, results that depend on them are [`NotKnown`].
     pub fn new(cluster: &'v Cluster<'c>) -> Self {
-        Self::with_clock(cluster, None, None)
+        let clock = cluster.now.map(|now| Clock { now, zone: 0 });
+        Self::with_clock(cluster, clock, None)
     }
 
     /// Creates a drill that evaluates date rules at the time `now`. `zone` is the UTC offset of the nodes in seconds,

@@ -89,6 +89,8 @@ fn declared_impact(
     }
 
     match (check, rule.category, effect) {
+        // `method=cycle`, or a disk named `/dev/sdb`, is a risk. Every node can still be fenced.
+        (CoreCheck::Fencing, _, FencingEffect::Unreliable) => Impact::Warns,
         (CoreCheck::SelfFencing | CoreCheck::Quorum, ..) | (_, Category::Safety, _) => {
             Impact::Fails
         }

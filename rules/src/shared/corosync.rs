@@ -1,12 +1,12 @@
 //! Helpers for the rules about `corosync.conf`.
 
-use cib_model::Span;
-use cib_model::cluster::{NoQuorumPolicy, NodeFencing};
+use cib_model::cluster::NoQuorumPolicy;
 use cib_model::corosync::{CorosyncConf, Entry, Member};
-use cib_model::facts::CorosyncValue;
+use cib_model::facts::{CorosyncValue, FenceAgent, Through};
 use cib_model::input::{FileId, InFile};
-use cib_model::internal::heuristics_commands;
+use cib_model::internal::{FenceRace, Quorum, heuristics_commands};
 use cib_model::text::{prose_list, quote_value};
+use cib_model::{Cluster, Span};
 
 use crate::context::Context;
 use crate::finding::{Finding, Subject};
@@ -59,6 +59,14 @@ pub(crate) fn has_quorum_device(cx: &Context<'_>) -> bool {
     respects_quorum && devices.any(|device| device.is_some())
 }
 
+/// Returns whether a node must reset itself when it loses quorum, which `two_node` prevents. With a shared SBD disk, the
+/// nodes can fence each other regardless of the votes.
+pub(crate) fn relies_on_watchdog(cluster: &Cluster<'_>) -> bool {
+    let is_sbd = |agent: &FenceAgent| agent.through == Some(Through::Disk) && !agent.storage;
+    let mut devices = cluster.fence_devices().iter();
+    cluster.has_watchdog_fencing() && !devices.any(|device| device.known.is_some_and(is_sbd))
+}
+
 /// Returns the heuristics commands that `corosync-qdevice` runs.
 pub(crate) fn active_heuristics<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Vec<&'a Entry<'c>> {
     let mode = conf.value("quorum.device.heuristics.mode");
@@ -68,16 +76,9 @@ pub(crate) fn active_heuristics<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Vec<&'a E
     heuristics_commands(conf).collect()
 }
 
-/// Returns the fencing of both members of a two-node cluster, if a split causes a fence race that only delays decide.
-pub(crate) fn two_node_fence_race<'c>(cx: &Context<'c>) -> Option<[NodeFencing<'c, 'c>; 2]> {
-    let members = cx.cluster.split_of_two()?;
-    let fencing = || members.map(|node| cx.cluster.fencing_of(node));
-    // The CIB names only two nodes, but corosync has more.
-    let is_larger = cx.cluster.nodes().is_none()
-        && corosync_confs(cx)
-            .iter()
-            .any(|conf| conf.members().len() > 2);
-    (!is_larger && !has_quorum_device(cx)).then(fencing)
+/// Returns the fence race of a two-node cluster, if it has one.
+pub(crate) fn fence_race<'c>(cx: &Context<'c>) -> Option<FenceRace<'c, 'c>> {
+    Quorum::new(cx.cluster, cx.companions).fence_race()
 }
 
 impl Finding {

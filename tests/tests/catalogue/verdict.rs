@@ -4,7 +4,7 @@
 #![expect(clippy::print_stdout, reason = "the tests print their figures")]
 
 use cib_lint::fencing::{FencedNode, FencingCheck};
-use cib_lint::{Config, CoreStatus, Fenceability, Linter, Project};
+use cib_lint::{Config, CoreStatus, Fenceability, Linter, Outcome, Project};
 use cib_model::SourceFile;
 use cib_model::schema::ValidationReport;
 use cib_rules::finding::Finding;
@@ -118,6 +118,14 @@ fn reports_agree_with_declared_traits() {
             // With these, no core check runs.
             (config.target, config.platform) = (None, None);
             let results = Linter::new(config.clone()).review(&sources).core_checks();
+            let fencing = FencingCheck::new(&sources, &config).ok();
+            if let Some(check) = fencing.as_ref().filter(|check| check.nodes.len() > 1) {
+                let lint = &results[0].outcome;
+                let agrees = (lint.status == CoreStatus::Failed) == (check.outcome == Outcome::Failed);
+                let difference = format!("`fencing` gives {:?}, and the lint {lint:?}", check.outcome);
+                assert!(agrees, "{name}: {difference}");
+            }
+
             for (finding, meaning) in findings {
                 for result in results
                     .iter()
@@ -140,10 +148,10 @@ fn reports_agree_with_declared_traits() {
                 }
 
                 if meaning.effect.disputes_fencing()
-                    && let Ok(check) = FencingCheck::new(&sources, &config)
+                    && let Some(check) = &fencing
                 {
                     disputing += 1;
-                    differences.add(&name, false_all_clear(&check, &finding));
+                    differences.add(&name, false_all_clear(check, &finding));
                 }
             }
         }

@@ -27,7 +27,8 @@ fn add_to_event(event: &mut PlayedEvent, verdicts: &HashMap<&str, &NodeVerdict>)
         let Some(&node) = verdicts.get(name.as_str()) else {
             continue;
         };
-        if node.verdict == Fenceability::Broken {
+        // The simulation counts the same votes, for the nodes that are online in this event.
+        if node.verdict == Fenceability::Broken && !node.is_decided_by_quorum {
             not_fenced.get_or_insert(NotFenced::Impossible);
         }
         event.fencing.push(node.clone());

@@ -3,53 +3,62 @@
 use std::collections::BTreeSet;
 
 use cib_model::Cluster;
-use cib_model::cluster::FencingVerdict;
+use cib_model::cluster::{FencingVerdict, TargetCondition};
 use cib_model::input::Companions;
+use cib_model::internal::fencing_nodes;
 
 use crate::linter::Diagnostics;
 use crate::linter::diagnostic::Diagnostic;
-use crate::linter::verdict::{Faults, Fenceability, NodeVerdict};
+use crate::linter::verdict::{Fenceability, Judge, NodeVerdict};
 
 /// The number of device checks for each node, device and level. A device without a host list is checked for every node, so
 /// only this limit keeps the work linear.
 const CHECKS_PER_OBJECT: usize = 32;
 
-/// The names of the nodes that keep the check of fencing from passing.
+/// The nodes of a cluster, by their verdict.
 #[derive(Default)]
 pub(in crate::linter) struct NodeSummary {
+    /// The number of nodes that can be fenced.
+    pub(super) fenceable: usize,
+    /// The nodes for which no device works.
     pub(super) broken: BTreeSet<String>,
     /// The broken nodes that only they themselves could fence.
     pub(super) alone: BTreeSet<String>,
+    /// The nodes whose loss leaves the others without quorum.
+    pub(super) essential: BTreeSet<String>,
+    /// The rules that explain this loss of quorum.
+    pub(super) quorum_rules: BTreeSet<&'static str>,
     pub(super) disputed: BTreeSet<String>,
     /// The rules that dispute these nodes.
     pub(super) disputing_rules: BTreeSet<&'static str>,
     pub(in crate::linter) unknown: BTreeSet<String>,
-    /// Whether a node can be fenced only if its disk or cloud agent knows it.
-    pub(super) has_condition: bool,
+    /// The conditions outside the files on which nodes can be fenced, each once.
+    pub(super) conditions: Vec<TargetCondition>,
     /// Whether nodes were left out because of [`CHECKS_PER_OBJECT`].
     pub(super) is_partial: bool,
 }
 
 impl NodeSummary {
-    /// Judges each listed node, and records in the findings if they break none.
+    /// Judges each node, and records in the findings if they break none.
     pub(in crate::linter) fn new(
         cluster: &Cluster<'_>,
         companions: &Companions<'_>,
         found: &mut [Diagnostics],
     ) -> Self {
         let mut summary = Self::default();
-        let Some(nodes) = cluster.nodes() else {
+        let Some(nodes) = fencing_nodes(cluster) else {
             return summary;
         };
 
-        let mut faults = Faults::new(cluster);
+        let mut judge = Judge::new(cluster, companions);
         for Diagnostic { finding, record } in found.iter().flatten() {
-            faults.add(record.rule, finding, record.meaning);
+            judge.add(record.rule, finding, record.meaning);
         }
 
         let objects =
             nodes.len() + cluster.fence_devices().len() + cluster.cib.fencing_levels().count();
         let mut checks = 0;
+        let mut verdicts = Vec::new();
         for node in nodes {
             if checks > objects * CHECKS_PER_OBJECT {
                 summary.is_partial = true;
@@ -62,21 +71,42 @@ impl NodeSummary {
                 .iter()
                 .map(|step| step.devices.len())
                 .sum::<usize>();
-            summary.has_condition |= cluster.fencing_condition(&fencing).is_some();
-            summary.add(faults.verdict(&fencing));
+            if let Some((_, condition)) = cluster.fencing_condition(&fencing)
+                && !summary.conditions.contains(&condition)
+            {
+                summary.conditions.push(condition);
+            }
+            verdicts.push(judge.verdict(&fencing));
         }
 
-        if summary.broken.is_empty() && !summary.is_partial && cluster.knows_fence_devices() {
+        if !summary.is_partial && judge.proves_fallbacks(&verdicts) {
             for Diagnostic { record, .. } in found.iter_mut().flatten() {
                 record.breaks_no_node = true;
             }
+        }
+        for verdict in verdicts {
+            summary.add(verdict);
+        }
+
+        // A cluster that only names some nodes can have others, and has one note about all that is unknown.
+        if cluster.nodes().is_none() {
+            summary.alone.clear();
+            summary.unknown.clear();
         }
         summary
     }
 
     fn add(&mut self, node: NodeVerdict) {
         let names = match node.verdict {
-            Fenceability::Fenceable | Fenceability::Unused => return,
+            Fenceability::Unused => return,
+            Fenceability::Fenceable => {
+                self.fenceable += 1;
+                return;
+            }
+            Fenceability::Broken if node.is_decided_by_quorum => {
+                self.quorum_rules.extend(node.rules);
+                &mut self.essential
+            }
             Fenceability::Broken => &mut self.broken,
             Fenceability::Unknown => &mut self.unknown,
             Fenceability::Disputed => {

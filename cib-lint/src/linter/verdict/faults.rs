@@ -7,7 +7,8 @@
 //! | the worst, `surely_works` | all | fails | if the node is stopped even then, it can be fenced |
 //! | the best, `may_work` | the certain ones | works | if it is not stopped even then, its fencing is broken |
 //!
-//! Anything between the two is disputed.
+//! Anything between the two is disputed. A later level that certainly switches another machine, or none, and reports success
+//! also breaks the node: it does so on the day on which the first level fails.
 
 use std::cell::OnceCell;
 
@@ -41,6 +42,8 @@ struct Fault {
     certain: Harm,
     /// The harm in the worst case.
     possible: Harm,
+    /// Whether the rule is about data, and proves a false success.
+    endangers_data: bool,
 }
 
 impl Fault {
@@ -71,12 +74,13 @@ impl Fault {
             rule: rule.id,
             certain,
             possible,
+            endangers_data: certain == Harm::FalseSuccess && rule.category == Category::Safety,
         }
     }
 }
 
 /// The findings that dispute the fencing of a cluster.
-pub(in crate::linter) struct Faults<'v, 'c> {
+pub(super) struct Faults<'v, 'c> {
     cluster: &'v Cluster<'c>,
     /// Most clusters have no such finding, and need no index.
     index: OnceCell<ScopeIndex>,
@@ -86,7 +90,7 @@ pub(in crate::linter) struct Faults<'v, 'c> {
 }
 
 impl<'v, 'c> Faults<'v, 'c> {
-    pub(in crate::linter) fn new(cluster: &'v Cluster<'c>) -> Self {
+    pub(super) fn new(cluster: &'v Cluster<'c>) -> Self {
         Self {
             cluster,
             index: OnceCell::new(),
@@ -100,7 +104,7 @@ impl<'v, 'c> Faults<'v, 'c> {
     }
 
     /// Records a finding.
-    pub(in crate::linter) fn add(&mut self, rule: &Rule, finding: &Finding, meaning: Meaning) {
+    pub(super) fn add(&mut self, rule: &Rule, finding: &Finding, meaning: Meaning) {
         let fault = Fault::new(self.cluster, rule, finding, meaning);
         for scope in self.scopes(rule, finding, meaning) {
             let known = self.by_scope.entry(scope).or_default();
@@ -121,7 +125,7 @@ impl<'v, 'c> Faults<'v, 'c> {
     }
 
     /// Returns the verdict on a node.
-    pub(in crate::linter) fn verdict(&self, fencing: &NodeFencing<'_, '_>) -> NodeVerdict {
+    pub(super) fn verdict(&self, fencing: &NodeFencing<'_, '_>) -> NodeVerdict {
         let mut result = NodeVerdict::of_model(fencing);
 
         // The node seems to have no levels, but one for `target-attribute` could replace its devices.
@@ -137,12 +141,13 @@ impl<'v, 'c> Faults<'v, 'c> {
         }
 
         let mut faults = self.all_of(fencing);
-        if faults.is_empty() || self.surely_works(fencing) {
+        let has_harmful_level = self.has_harmful_level(fencing);
+        if faults.is_empty() || (self.surely_works(fencing) && !has_harmful_level) {
             return result;
         }
 
         let is_certain = certain_harm(&faults) != Harm::None;
-        if is_certain && !self.may_work(fencing) {
+        if has_harmful_level || (is_certain && !self.may_work(fencing)) {
             result.verdict = Fenceability::Broken;
             faults.retain(|fault| fault.certain != Harm::None);
         } else if result.verdict != Fenceability::Broken {
@@ -155,6 +160,21 @@ impl<'v, 'c> Faults<'v, 'c> {
             }
         }
         result
+    }
+
+    /// Returns whether any level, even one after a level that works, can end the fencing while the node runs.
+    fn has_harmful_level(&self, fencing: &NodeFencing<'_, '_>) -> bool {
+        let mut levels = fencing.steps.iter().filter(|step| step.level.is_some());
+        levels.any(|step| {
+            reports_false_success(step, |device| {
+                let faults = self.of_device(device, fencing);
+                if faults.iter().any(|fault| fault.endangers_data) && !is_helper(device, step) {
+                    Harm::FalseSuccess
+                } else {
+                    Harm::None
+                }
+            })
+        })
     }
 
     /// Returns whether the node is stopped even if every suspicion is right.
@@ -197,14 +217,8 @@ impl<'v, 'c> Faults<'v, 'c> {
         }
 
         for step in &fencing.steps {
-            // `fence_dummy` stops nothing, but may let the real device of its level do that.
-            let has_real_device = step.level.is_some()
-                && step
-                    .devices
-                    .iter()
-                    .any(|device| !is_for_tests(device) && !device.stops_nothing());
             let harm = |device: &StepDevice<'_, '_>| {
-                if has_real_device && is_for_tests(device) {
+                if is_helper(device, step) {
                     return Harm::None;
                 }
                 certain_harm(&self.of_device(device, fencing))
@@ -271,6 +285,12 @@ impl<'v, 'c> Faults<'v, 'c> {
         let for_node = self.of(&Scope::target(device.name, &fencing.node.name));
         [for_node, self.of(&Scope::device(device.name))].concat()
     }
+}
+
+/// Returns whether a device such as `fence_dummy` stops nothing, but lets the real device of its level do that.
+fn is_helper(device: &StepDevice<'_, '_>, step: &FencingStep<'_, '_>) -> bool {
+    let is_real = |other: &StepDevice<'_, '_>| !is_for_tests(other) && !other.stops_nothing();
+    is_for_tests(device) && step.level.is_some() && step.devices.iter().any(is_real)
 }
 
 fn is_for_tests(device: &StepDevice<'_, '_>) -> bool {

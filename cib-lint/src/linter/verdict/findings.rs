@@ -8,14 +8,15 @@ use cib_model::input::{Companions, HostFiles};
 use cib_model::internal::fencing_nodes;
 use cib_model::schema::ValidationReport;
 use cib_rules::finding::Finding;
-use cib_rules::internal::{FencingEffect, Meaning, meaning, traits};
+use cib_rules::internal::{CoreCheck, Impact, Meaning, meaning, traits};
 use cib_rules::{Area, Category, Context, Rule, Severity};
 
 use super::NodeVerdict;
-use super::faults::Faults;
+use super::judge::Judge;
 use super::scopes::Scope;
 use crate::linter::Config;
 use crate::linter::project::Project;
+use crate::report::record::impact_on;
 
 /// The maximum number of findings shown for one device, level or node. The lint reports all of them.
 const MAX_PER_OBJECT: usize = 5;
@@ -24,6 +25,9 @@ const MAX_PER_OBJECT: usize = 5;
 pub(crate) struct FencingFindings {
     /// The verdict on each of the [`fencing_nodes`], in their order, with secrets masked.
     pub(crate) verdicts: Vec<NodeVerdict>,
+    /// The ids of the rules whose findings fail the check of fencing whatever the verdicts, such as
+    /// `startup-fencing-disabled`.
+    pub(crate) failures: Vec<&'static str>,
     /// Each message ends with the id of its rule.
     messages: BTreeMap<Scope, Vec<String>>,
 }
@@ -52,21 +56,42 @@ impl FencingFindings {
         let validation = ValidationReport::new(cluster.parsed(), None, None);
         let mut context = Context::new(cluster, &validation, companions);
         context.hosts = hosts;
-        context.now = config.now;
+        context.now = cluster.now();
 
         let secrets = cluster.secrets();
-        let mut faults = Faults::new(cluster);
-        let mut messages: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for (rule, mut finding, meaning) in run_rules(&mut context, config) {
-            faults.add(rule, &finding, meaning);
+        let found = run_rules(&mut context, config);
+        let mut judge = Judge::new(cluster, companions);
+        for (rule, finding, meaning) in &found {
+            judge.add(rule, finding, *meaning);
+        }
 
-            let scopes = faults.scopes(rule, &finding, meaning);
+        let mut verdicts = Vec::new();
+        for node in fencing_nodes(cluster).unwrap_or_default() {
+            let mut verdict = judge.verdict(&cluster.fencing_with(node, companions));
+            secrets.hide_in_value(&mut verdict.node);
+            verdicts.push(verdict);
+        }
+
+        let breaks_no_node = judge.proves_fallbacks(&verdicts);
+        let mut failures = Vec::new();
+        let mut messages: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (rule, mut finding, meaning) in found {
+            let scopes = judge.faults.scopes(rule, &finding, meaning);
             let mut objects: BTreeSet<_> = scopes.into_iter().map(whole_object).collect();
             if finds_weak_points(rule)
                 && finding.subject.kind == "primitive"
                 && cluster.fence_device(&finding.subject.id).is_some()
             {
                 objects.insert(Scope::device(&finding.subject.id));
+            }
+
+            if meaning.concerns(CoreCheck::Fencing)
+                && impact_on(CoreCheck::Fencing, rule, meaning, breaks_no_node) == Impact::Fails
+            {
+                failures.push(rule.id);
+                if objects.is_empty() {
+                    objects.insert(Scope::Cluster);
+                }
             }
 
             secrets.hide_in_message(&mut finding.message);
@@ -77,14 +102,12 @@ impl FencingFindings {
                 }
             }
         }
-
-        let mut verdicts = Vec::new();
-        for node in fencing_nodes(cluster).unwrap_or_default() {
-            let mut verdict = faults.verdict(&cluster.fencing_with(node, companions));
-            secrets.hide_in_value(&mut verdict.node);
-            verdicts.push(verdict);
+        failures.dedup();
+        Self {
+            verdicts,
+            failures,
+            messages,
         }
-        Self { verdicts, messages }
     }
 
     /// Returns the messages about a node and about what its fencing depends on.
@@ -121,7 +144,7 @@ impl FencingFindings {
 fn run_rules(context: &mut Context<'_>, config: &Config) -> Vec<(&'static Rule, Finding, Meaning)> {
     let mut found = Vec::new();
     for &rule in cib_rules::ALL {
-        if !finds_weak_points(rule) && traits(rule).effect == FencingEffect::None {
+        if !finds_weak_points(rule) && traits(rule).core_check.is_none() {
             continue;
         }
 

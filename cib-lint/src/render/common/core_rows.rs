@@ -17,8 +17,6 @@ pub(crate) struct Row {
     pub(crate) outcome: Outcome,
     /// The clusters, such as " in a.xml and b.xml". Empty if the result is that of all.
     place: String,
-    /// For passed checks, what is true, each with its condition and warnings.
-    claims: Vec<String>,
 }
 
 impl Row {
@@ -37,8 +35,14 @@ impl Row {
 
     /// Returns the text that follows the label of the status.
     pub(crate) fn text(&self) -> String {
-        if self.outcome.status == Status::Passed {
-            return self.claims.join("; ");
+        if let Some(evidence) = &self.outcome.evidence {
+            let parts = [Some(evidence), self.outcome.reason.as_ref()];
+            let parts: Vec<_> = parts
+                .into_iter()
+                .flatten()
+                .map(|part| plain(part))
+                .collect();
+            return parts.join(", ");
         }
         format!("{}: {}", self.subject(), plain(&self.outcome.details()))
     }
@@ -56,15 +60,9 @@ pub(crate) fn rows(review: &Review, fragments: &Fragments) -> Vec<Row> {
             .collect();
 
         for new in rows_of_check(review, &own, fragments) {
-            let is_alike = |row: &&mut Row| match row.outcome.status {
-                Status::Passed => new.outcome.status == Status::Passed,
-                _ => row.outcome == new.outcome && row.place == new.place,
-            };
+            let is_alike = |row: &&mut Row| row.outcome == new.outcome && row.place == new.place;
             match rows.iter_mut().find(is_alike) {
-                Some(row) => {
-                    row.checks.push(check);
-                    row.claims.extend(new.claims);
-                }
+                Some(row) => row.checks.push(check),
                 None => rows.push(new),
             }
         }
@@ -114,7 +112,9 @@ fn common_row(results: &[&CoreResult]) -> Option<Row> {
         let conditional = results
             .iter()
             .find(|result| result.outcome.reason.is_some());
-        conditional.unwrap_or(first).outcome.clone()
+        let mut outcome = conditional.unwrap_or(first).outcome.clone();
+        outcome.evidence = Some(Words::of(first.check).claim.to_owned());
+        outcome
     } else if status == Status::Failed {
         Outcome::with_help_only(status, "see their findings")
     } else if let Some(help) = &first.outcome.help
@@ -127,13 +127,7 @@ fn common_row(results: &[&CoreResult]) -> Option<Row> {
         Outcome::with_help_only(status, "`--format json` has the reason for each cluster")
     };
 
-    let claim = Words::of(first.check).claim;
-    let claim = match &outcome.reason {
-        Some(condition) => format!("{claim}, {condition}"),
-        None => claim.to_owned(),
-    };
     Some(Row {
-        claims: vec![claim],
         checks: vec![first.check],
         outcome,
         place: String::new(),

@@ -7,7 +7,7 @@ use cib_model::cluster::{Membership, ResolvedPrimitive};
 use cib_model::facts::{self, Platform};
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::internal::{
-    assumes_current_glib, assumption, fencing_members, hides_set_order, sets_up_cluster,
+    Quorum, assumes_current_glib, assumption, fencing_members, hides_set_order, sets_up_cluster,
     status_line,
 };
 use cib_model::text::{prose_list, quote_value, truncated_list};
@@ -39,6 +39,20 @@ pub(crate) fn assumed(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
     let message = assumption(cluster.parsed())?.to_owned();
     let help = "`cibadmin --query` shows all";
     Some(entry(file, cluster, Cause::Assumed, message, help))
+}
+
+/// Returns an entry for a pair whose verdicts rest on `two_node`.
+pub(crate) fn two_node(
+    file: &str,
+    cluster: &Cluster<'_>,
+    companions: &Companions<'_>,
+) -> Option<NotChecked> {
+    if !Quorum::new(cluster, companions).assumes_two_node() {
+        return None;
+    }
+    let message = "either node has quorum alone, with `two_node` or a quorum device".to_owned();
+    let help = "also pass corosync.conf";
+    Some(entry(file, cluster, Cause::Assumed, message, help).about(Topic::Quorum))
 }
 
 /// Returns an entry for the devices that work only if the fencer sends `plug` after `port`, on an unknown system.

@@ -6,6 +6,7 @@ use cib_model::cib::Attr;
 use cib_model::cluster::{Membership, UncleanReason};
 use cib_model::input::Companions;
 use cib_model::internal::{secret_values, without_secrets};
+use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile, parse};
 use foldhash::HashMap;
 
@@ -137,7 +138,9 @@ impl<'f> Series<'f> {
             source = without_secrets(&source, &self.secrets);
         }
         let parsed = parse(&source).map_err(|it| it.message)?;
-        Ok(read(&self.config.cluster(&parsed, &Companions::default())))
+        let cluster = self.config.cluster(&parsed, &Companions::default());
+        let time = execution_date(&cluster).map(DateTime::from_epoch_seconds);
+        Ok(read(&cluster.at(time.or(self.config.now))))
     }
 
     /// Returns at least one file of one cluster, in chronological order.

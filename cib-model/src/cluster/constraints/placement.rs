@@ -51,6 +51,10 @@ pub(in crate::cluster) struct ResourceConstraints<'c> {
 }
 
 impl<'c> ResourceConstraints<'c> {
+    pub(in crate::cluster) fn locations(&self) -> impl Iterator<Item = &'c Location<'c>> {
+        self.locations.iter().map(|(location, _)| *location)
+    }
+
     /// Returns the constraints that may apply to a node, in document order.
     fn for_node(&self, node: &ClusterNode<'_>) -> Cow<'_, [(&'c Location<'c>, bool)]> {
         if self.locations.len() <= LINEAR_SCAN_LIMIT {

@@ -1,7 +1,7 @@
 //! Logic with three values: true, false, and `None` for unknown.
 
 /// Returns true if any value is true, otherwise `None` if any is unknown.
-pub(super) fn any(values: impl IntoIterator<Item = Option<bool>>) -> Option<bool> {
+pub(in crate::cluster) fn any(values: impl IntoIterator<Item = Option<bool>>) -> Option<bool> {
     let mut result = Some(false);
     for value in values {
         match value {

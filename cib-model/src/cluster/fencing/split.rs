@@ -4,7 +4,10 @@ use super::attempt::stopping_steps;
 use super::executors::MemberSubset;
 use super::logic::{all, any};
 use super::named_nodes::fencing_members;
-use crate::cluster::{Cluster, ClusterNode, NoQuorumPolicy};
+use super::race::has_priority_delay;
+use crate::cluster::quorum::Quorum;
+use crate::cluster::{Cluster, ClusterNode};
+use crate::input::Companions;
 use crate::text::hash::HashSet;
 use crate::value::Duration;
 
@@ -23,10 +26,9 @@ pub struct Split<'v, 'c> {
 pub struct Partition<'v, 'c> {
     /// The cluster nodes in the partition.
     pub nodes: Vec<&'v ClusterNode<'c>>,
-    /// Whether the partition has quorum, with one vote per node.
+    /// Whether the partition has quorum. `None` if a quorum device decides between equal halves.
     ///
-    /// `None` for exactly half of the votes, where the result depends on `two_node`, `auto_tie_breaker` or a quorum
-    /// device in `corosync.conf`.
+    /// Without `corosync.conf`, each node has one vote, and exactly half of the votes gives `None`.
     pub has_quorum: Option<bool>,
     /// Whether the partition is allowed to fence: it has quorum, or needs none (`no-quorum-policy=ignore`). A two-node
     /// cluster is assumed to use `two_node`, which gives each node quorum.
@@ -34,6 +36,7 @@ pub struct Partition<'v, 'c> {
     /// Whether the partition's own nodes are able to fence every node of the other partition.
     pub can_fence_other: Option<bool>,
     /// The minimum and maximum delay until all nodes of the other partition are fenced, or `None` if it is unknown.
+    /// If the fencer can choose devices with which both partitions wait equally long, it is that time.
     pub delay: Option<(Duration, Duration)>,
 }
 
@@ -60,65 +63,7 @@ impl<'c> Cluster<'c> {
     ///
     /// Returns `None` if the nodes are unknown, or one partition would be empty.
     pub fn split(&self, one: &[&ClusterNode<'_>]) -> Option<Split<'_, 'c>> {
-        let members = fencing_members(self)?;
-        let total = members.len();
-        let names: HashSet<_> = one
-            .iter()
-            .map(|own| own.name.to_ascii_lowercase())
-            .collect();
-        let among = |node: &ClusterNode<'_>| names.contains(&node.name.to_ascii_lowercase());
-        let (first, second): (Vec<_>, Vec<_>) = members.into_iter().partition(|node| among(node));
-        if first.is_empty() || second.is_empty() {
-            return None;
-        }
-        let halves = [
-            self.analyze_partition(&first, &second, total),
-            self.analyze_partition(&second, &first, total),
-        ];
-        let outcome = self.outcome(&halves);
-        Some(Split { halves, outcome })
-    }
-
-    fn analyze_partition<'v>(
-        &'v self,
-        own: &[&'v ClusterNode<'c>],
-        other: &[&'v ClusterNode<'c>],
-        total: usize,
-    ) -> Partition<'v, 'c> {
-        let may_fence = match self.fencing_enabled() {
-            Some(false) => Some(false),
-            _ => self.may_act(own.len(), total),
-        };
-        let member_subset = self.member_subset(own);
-        let shots: Vec<_> = other
-            .iter()
-            .map(|target| self.fencing_ability_and_delay(&member_subset, target))
-            .collect();
-        Partition {
-            nodes: own.to_vec(),
-            has_quorum: is_majority(own.len(), total),
-            may_fence,
-            can_fence_other: all(shots.iter().map(|(can, _)| *can)),
-            delay: shots.iter().try_fold(
-                (Duration::ZERO, Duration::ZERO),
-                |(least, most), (_, delay)| {
-                    let (own_least, own_most) = (*delay)?;
-                    Some((least.max(own_least), most.max(own_most)))
-                },
-            ),
-        }
-    }
-
-    /// Returns whether a partition of `size` nodes has quorum or needs none. Two nodes are assumed to use `two_node`.
-    pub(super) fn may_act(&self, size: usize, total: usize) -> Option<bool> {
-        let ignores = self
-            .no_quorum_policy()
-            .is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore);
-        if ignores || total == 2 {
-            Some(true)
-        } else {
-            is_majority(size, total)
-        }
+        Quorum::new(self, &Companions::default()).split(one)
     }
 
     /// Returns whether a subset of the nodes can fence `target`, and the minimum and maximum delay.
@@ -159,6 +104,18 @@ impl<'c> Cluster<'c> {
         (can, delay)
     }
 
+    /// Returns whether the target's watchdog stops it in a split, which it does only after the loss of quorum.
+    fn is_stopped_by_watchdog(
+        &self,
+        target: &ClusterNode<'_>,
+        has_quorum: Option<bool>,
+    ) -> Option<bool> {
+        all([
+            Some(self.is_fenced_by_watchdog(target)),
+            has_quorum.map(|has_quorum| !has_quorum),
+        ])
+    }
+
     fn outcome(&self, halves: &[Partition<'_, 'c>; 2]) -> SplitOutcome {
         let shoots = halves
             .each_ref()
@@ -174,7 +131,7 @@ impl<'c> Cluster<'c> {
 
     /// Decides the fence race when both partitions fence.
     fn race_outcome(&self, halves: &[Partition<'_, 'c>; 2]) -> SplitOutcome {
-        if self.priority_fencing_delay() > Duration::ZERO {
+        if has_priority_delay(self) {
             let [one, other] = halves.each_ref().map(|half| half.nodes.len());
             // A partition with the majority does not wait (`node_priority_fencing_delay`).
             return if one == other {
@@ -192,7 +149,66 @@ impl<'c> Cluster<'c> {
     }
 }
 
-/// Returns whether `size` is more than half of `total`, or `None` if it is exactly half.
-fn is_majority(size: usize, total: usize) -> Option<bool> {
-    (size * 2 != total).then_some(size * 2 > total)
+impl<'v, 'c> Quorum<'v, 'c> {
+    /// Like [`Cluster::split`], with these votes.
+    pub fn split(&self, one: &[&ClusterNode<'_>]) -> Option<Split<'v, 'c>> {
+        let names: HashSet<_> = one
+            .iter()
+            .map(|own| own.name.to_ascii_lowercase())
+            .collect();
+        let (first, second): (Vec<_>, Vec<_>) = fencing_members(self.cluster)?
+            .into_iter()
+            .partition(|node| names.contains(&node.name.to_ascii_lowercase()));
+        if first.is_empty() || second.is_empty() {
+            return None;
+        }
+
+        let mut halves = [
+            self.analyze_partition(&first, &second),
+            self.analyze_partition(&second, &first),
+        ];
+        if let Some(race) = self.fence_race() {
+            for half in &mut halves {
+                half.delay = Some((race.delay, race.delay));
+            }
+        }
+        let outcome = self.cluster.outcome(&halves);
+        Some(Split { halves, outcome })
+    }
+
+    fn analyze_partition(
+        &self,
+        own: &[&'v ClusterNode<'c>],
+        others: &[&'v ClusterNode<'c>],
+    ) -> Partition<'v, 'c> {
+        let cluster = self.cluster;
+        let [own_names, other_names] =
+            [own, others].map(|nodes| nodes.iter().map(|node| &*node.name).collect::<Vec<_>>());
+        let has_quorum = self.has_quorum_in_split(&own_names, &other_names);
+        let others_have_quorum = self.has_quorum_in_split(&other_names, &own_names);
+
+        let member_subset = cluster.member_subset(own);
+        let mut can_fence = Vec::new();
+        let mut delay = Some((Duration::ZERO, Duration::ZERO));
+        for target in others {
+            let (by_device, own_delay) = cluster.fencing_ability_and_delay(&member_subset, target);
+            let by_watchdog = cluster.is_stopped_by_watchdog(target, others_have_quorum);
+            can_fence.push(any([by_device, by_watchdog]));
+            delay = delay
+                .zip(own_delay)
+                .map(|(all, own)| (all.0.max(own.0), all.1.max(own.1)));
+        }
+
+        let is_assumed_tie = self.is_assumed() && own.len() == others.len();
+        Partition {
+            nodes: own.to_vec(),
+            has_quorum: if is_assumed_tie { None } else { has_quorum },
+            may_fence: match cluster.fencing_enabled() {
+                Some(false) => Some(false),
+                _ => self.may_act(has_quorum),
+            },
+            can_fence_other: all(can_fence),
+            delay,
+        }
+    }
 }

@@ -317,6 +317,25 @@ impl Cluster<'_> {
         span
     }
 
+    /// Returns the first second in which a date expression other than a `date_spec` is true, and the first in which it is
+    /// false again, in UTC.
+    pub(in crate::cluster) fn changes_of_range(
+        &self,
+        expression: &DateExpression<'_>,
+    ) -> impl Iterator<Item = DateTime> + use<> {
+        let in_utc = |date: WrittenDate| date.in_zone(0);
+        let [start, end] = expression
+            .dates()
+            .map(|attr| self.date(attr?.as_str()).map(in_utc));
+        let changes = if expression.is_in_range() {
+            let last = self.range_end(expression).map(in_utc);
+            [start, last.map(|last| add_seconds(last, 1))]
+        } else {
+            [start.map(|start| add_seconds(start, 1)), end]
+        };
+        changes.into_iter().flatten()
+    }
+
     /// Evaluates a date expression at the time `now`. `zone` is the nodes' offset from UTC in seconds.
     pub fn date_holds(&self, expression: &DateExpression<'_>, now: DateTime, zone: i64) -> bool {
         let strict = self.is_strict_with_rules();

@@ -50,10 +50,13 @@ impl<'c> Cluster<'c> {
         node: &ClusterNode<'_>,
         attributes: AttributeScope,
     ) -> Option<bool> {
-        let clock = match attributes {
-            AttributeScope::Recorded(now) => Some((now, 0)),
-            _ => None,
+        let now = match attributes {
+            AttributeScope::Recorded(now) => Some(now),
+            AttributeScope::Permanent => self.now,
+            // A service that runs only in office hours is not misplaced at night. Only an expired rule decides.
+            AttributeScope::All => self.now.filter(|now| self.span_of_rule(rule).until < *now),
         };
+        let clock = now.map(|now| (now, 0));
         let lookup = |name: &str| self.attribute_value(name, node, attributes);
         self.evaluate(
             rule,

@@ -2,9 +2,8 @@
 
 use super::unknown::unconditional_value;
 use crate::cib::{AttributeSet, Setting};
-use crate::cluster::effective::EffectiveValues;
 use crate::cluster::rules::evaluate::{Environment, Subject};
-use crate::cluster::{BOOTSTRAP_OPTIONS, Cluster, ClusterResource};
+use crate::cluster::{Cluster, ClusterResource};
 use crate::drill::model::Clock;
 use crate::drill::outcome::NotKnown;
 use crate::value::{Boolean, Scalar};
@@ -22,9 +21,7 @@ impl<'v, 'c> Meta<'v, 'c> {
             Some(resource) => self.cluster.meta_of(resource, name),
             None => self.cluster.default_meta(name),
         };
-        self.resolve(setting, || {
-            self.cluster.effective_values(self.scopes(), None)
-        })
+        self.resolve(setting)
     }
 
     pub(super) fn read<T: Scalar>(&self, name: &str) -> Result<Option<T::Value>, NotKnown<'v>> {
@@ -40,17 +37,8 @@ impl<'v, 'c> Meta<'v, 'c> {
 
     /// Returns the value of a cluster option.
     pub(super) fn option(&self, name: &str) -> Result<Option<&'v str>, NotKnown<'v>> {
-        self.resolve(self.cluster.option(name), || {
-            let sections = self
-                .cluster
-                .cib
-                .configuration
-                .iter()
-                .flat_map(|it| &it.crm_config);
-            let sets = sections.flat_map(|it| &it.property_sets).collect();
-            self.cluster
-                .effective_values([sets], Some(BOOTSTRAP_OPTIONS))
-        })
+        let clock = self.clock.map(|clock| (clock.now, clock.zone));
+        unconditional_value(self.cluster.option_with_clock(name, clock))
     }
 
     /// Returns the attribute sets of the resource, of each of its parents, and the defaults.
@@ -77,11 +65,7 @@ impl<'v, 'c> Meta<'v, 'c> {
     }
 
     /// Returns the first value whose rule is satisfied. Fails if a rule on the way cannot be evaluated.
-    fn resolve(
-        &self,
-        setting: Option<Setting<'c>>,
-        values: impl FnOnce() -> EffectiveValues<'c>,
-    ) -> Result<Option<&'v str>, NotKnown<'v>> {
+    fn resolve(&self, setting: Option<Setting<'c>>) -> Result<Option<&'v str>, NotKnown<'v>> {
         let Some(first) = setting.filter(|it| it.conditional) else {
             return unconditional_value(setting);
         };
@@ -95,7 +79,8 @@ impl<'v, 'c> Meta<'v, 'c> {
                 .evaluate(self.cluster.resolved_rule(rule), environment)
                 .ok()
         };
-        let Some(alternatives) = values().remove(first.name) else {
+        let mut values = self.cluster.effective_values(self.scopes(), None);
+        let Some(alternatives) = values.remove(first.name) else {
             return unconditional_value(setting);
         };
 

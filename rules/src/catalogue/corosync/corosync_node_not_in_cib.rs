@@ -58,6 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits {
     warns_on_suspicion: true,
     is_about_node_list: true,
+    explains_lost_quorum: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::Unreliable)
 };
 

@@ -60,6 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits {
     is_about_node_list: true,
+    explains_lost_quorum: true,
     ..Traits::core(CoreCheck::Quorum, FencingEffect::None)
 };
 

@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {

@@ -71,7 +71,7 @@ quorum {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
 const HELP: &str = "run `corosync-qnetd` on a host outside the cluster";
 

@@ -4,7 +4,7 @@ use cib_model::cluster::NoQuorumPolicy;
 use cib_model::corosync::Member;
 
 use crate::prelude::*;
-use crate::shared::corosync::{ConfFile, corosync_confs};
+use crate::shared::corosync::{ConfFile, corosync_confs, relies_on_watchdog};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-depends-on-one-node",
@@ -71,7 +71,7 @@ quorum {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
 fn check(cx: &mut Context<'_>) {
     let policy = cx.cluster.no_quorum_policy_at(cx.now);
@@ -79,8 +79,6 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
 
-    // Watchdog fencing needs `auto_tie_breaker` or a quorum device, so its users have no simple alternative.
-    let needs_tie_breaker = cx.cluster.has_watchdog_fencing();
     for conf in corosync_confs(cx) {
         let members = conf.members();
         if members.len() < 2 || members.iter().any(|member| member.id().is_none()) {
@@ -89,9 +87,8 @@ fn check(cx: &mut Context<'_>) {
 
         let essential = conf.essential_members().unwrap_or_default();
         cx.report_if(check_tie_breaker_node(conf).or_else(|| {
-            let member = essential.first()?;
-            check_node_votes(conf, member)
-                .or_else(|| check_auto_tie_breaker(conf, member, needs_tie_breaker))
+            let member = essential.iter().rev().max_by_key(|member| member.votes())?;
+            check_node_votes(conf, member).or_else(|| check_auto_tie_breaker(cx, conf, member))
         }));
     }
 }
@@ -105,18 +102,22 @@ fn check_tie_breaker_node(conf: &ConfFile<'_>) -> Option<Finding> {
 }
 
 fn check_node_votes(conf: &ConfFile<'_>, member: &Member<'_, '_>) -> Option<Finding> {
-    let entry = member
-        .value("quorum_votes")
-        .filter(|_| member.votes() > 1)?;
+    // With the votes 1, 1 and 0, the wrong entry is that of another node.
+    let members = conf.members();
+    let mut weighted = std::iter::once(member).chain(&members);
+    let entry = weighted
+        .find(|weighted| weighted.votes() != 1)?
+        .value("quorum_votes")?;
     let message = format!(
         "the node {} has {} of {} votes: if it fails, the other nodes lose quorum",
         quote_value(member.label()),
         member.votes(),
-        conf.node_votes()?
+        conf.counted_votes()?
     );
-    let help = match conf.members().len() {
-        2 => "remove `quorum_votes`, and set `two_node: 1`",
-        _ => "remove `quorum_votes`: every node then has one vote",
+    let help = if members.len() == 2 && conf.quorum_device().is_none() {
+        "remove `quorum_votes`, and set `two_node: 1`"
+    } else {
+        "remove `quorum_votes`: every node then has one vote"
     };
     Some(Finding::for_corosync_node(conf, member, entry.value_span, message).help(help))
 }
@@ -124,22 +125,22 @@ fn check_node_votes(conf: &ConfFile<'_>, member: &Member<'_, '_>) -> Option<Find
 /// Returns a finding if `auto_tie_breaker` makes the node essential. `two-node-missing` reports two nodes with neither
 /// `two_node` nor `auto_tie_breaker`.
 fn check_auto_tie_breaker(
+    cx: &Context<'_>,
     conf: &ConfFile<'_>,
     member: &Member<'_, '_>,
-    is_needed: bool,
 ) -> Option<Finding> {
     let entry = conf.value("quorum.auto_tie_breaker");
-    let entry = entry.filter(|_| conf.is_on("quorum.auto_tie_breaker"))?;
+    let entry =
+        entry.filter(|_| conf.is_on("quorum.auto_tie_breaker") && conf.members().len() == 2)?;
     let message = format!(
         "`auto_tie_breaker` gives quorum only to {}: if this node fails, the other one stops all resources",
         quote_value(member.label())
     );
-    let finding = Finding::for_corosync_value(conf, entry, message);
-    Some(if is_needed {
-        finding
-            .severity(Severity::Info)
-            .help("use a quorum device instead of `auto_tie_breaker`")
+    // Watchdog fencing does not work with `two_node`.
+    let help = if relies_on_watchdog(cx.cluster) {
+        "use a quorum device instead of `auto_tie_breaker`"
     } else {
-        finding.help("remove `auto_tie_breaker`, and set `two_node: 1`")
-    })
+        "remove `auto_tie_breaker`, and set `two_node: 1`"
+    };
+    Some(Finding::for_corosync_value(conf, entry, message).help(help))
 }

@@ -3,7 +3,7 @@
 use cib_model::cluster::NoQuorumPolicy;
 
 use crate::prelude::*;
-use crate::shared::corosync::corosync_confs;
+use crate::shared::corosync::{corosync_confs, relies_on_watchdog};
 
 pub(crate) const RULE: Rule = Rule {
     id: "two-node-missing",
@@ -78,7 +78,7 @@ quorum {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
 fn check(cx: &mut Context<'_>) {
     let ignored = match cx.cluster.no_quorum_policy_at(cx.now) {
@@ -120,7 +120,11 @@ fn check(cx: &mut Context<'_>) {
                 Finding::for_corosync_setting(conf.file, "quorum.two_node", quorum.span, message)
             }
         };
-        let mut finding = finding.help("set `two_node: 1` in the section `quorum`");
+        let mut finding = finding.help(if relies_on_watchdog(cx.cluster) {
+            "add a quorum device: with `two_node`, no watchdog would reset a node in a split"
+        } else {
+            "set `two_node: 1` in the section `quorum`"
+        });
         if let Some(setting) = &ignored {
             let span = setting.value.span();
             finding = finding.related_in(

@@ -1,10 +1,9 @@
 //! `watchdog-fencing-without-tie-breaker`: watchdog fencing has no tie breaker for an even number of votes
 
-use cib_model::facts::{FenceAgent, Through};
 use cib_model::input::FileId;
 
 use crate::prelude::*;
-use crate::shared::corosync::corosync_confs;
+use crate::shared::corosync::{corosync_confs, relies_on_watchdog};
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-fencing-without-tie-breaker",
@@ -17,7 +16,7 @@ pub(crate) const RULE: Rule = Rule {
           and the others rely on that after `fencing-watchdog-timeout`. If an even number of \
           nodes splits into two halves, neither has quorum, and all nodes reset. With `two_node`, \
           both halves keep quorum: no node resets, and each half assumes that the other is dead.",
-    remedy: "Use a quorum device, or set `auto_tie_breaker: 1` instead of `two_node`.",
+    remedy: "Use a quorum device instead of `two_node`. With four or more nodes, `auto_tie_breaker: 1` is enough.",
     references: &[references::VOTEQUORUM, references::FENCING],
     bad: &[Example::with_files(
         "Two nodes",
@@ -74,11 +73,7 @@ pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect:
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    // With a shared SBD disk, the nodes can fence each other regardless of the votes.
-    let is_sbd = |agent: &FenceAgent| agent.through == Some(Through::Disk) && !agent.storage;
-    let mut devices = cluster.fence_devices().iter();
-    let has_disk = devices.any(|device| device.known.is_some_and(is_sbd));
-    if !cluster.has_watchdog_fencing() || has_disk {
+    if !relies_on_watchdog(cluster) {
         return;
     }
 
@@ -108,8 +103,13 @@ fn check(cx: &mut Context<'_>) {
             // A single lost node is still fenced.
             .means(CoreCheck::Quorum, FencingEffect::None)
         };
-        let mut finding =
-            finding.help("use a quorum device, or set `auto_tie_breaker: 1` instead of `two_node`");
+
+        // With `auto_tie_breaker`, a pair does not survive the failure of the node that wins the tie.
+        let mut finding = finding.help(if conf.members().len() == 2 {
+            "use a quorum device, without `two_node`"
+        } else {
+            "use a quorum device, or set `auto_tie_breaker: 1`"
+        });
         if let Some(setting) = cluster.option("fencing-watchdog-timeout") {
             finding = finding.related_in(
                 FileId::Cib,

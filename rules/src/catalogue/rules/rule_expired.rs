@@ -90,10 +90,17 @@ fn check(cx: &mut Context<'_>) {
             "the rule {} of {what} has expired: it has no effect",
             quote_value(id)
         );
-        let help = format!(
+        let mut help = format!(
             "give {0} a new end, or remove the constraint or set that contains {0}",
             quote_value(id)
         );
+        // Tested with a live fencer, which does not evaluate the rule again as time passes.
+        if let ScopedRule::Location(_, location) = held
+            && let Some(resource) = &location.rsc
+            && cx.cluster.fence_device(resource.as_str()).is_some()
+        {
+            help += "; until then, a node that was banned uses the fence device only once it has started there";
+        }
         let finding = Finding::new(subject, rule.place.tag, message).help(help);
         cx.report(match held {
             ScopedRule::Location(_, location) if location.rules.len() == 1 => {

@@ -148,11 +148,17 @@ fn with_findings(mut outcome: Outcome, check: CoreCheck, records: &[&Record]) ->
                 .help(format!("see {}", list_rules(&rule_ids(&worst))))
         }
         (Some(Impact::Warns), Status::Passed) => {
-            let warnings = format!("despite {}", list_rules(&rule_ids(&worst)));
-            outcome.reason = Some(match outcome.reason {
-                Some(condition) => format!("{condition}, {warnings}"),
-                None => warnings,
-            });
+            let (later, current): (Vec<_>, Vec<_>) =
+                worst.into_iter().partition(|record| record.is_later);
+            let mut parts = Vec::from_iter(outcome.reason);
+            if !current.is_empty() {
+                parts.push(format!("despite {}", list_rules(&rule_ids(&current))));
+            }
+            if !later.is_empty() {
+                let rules = list_rules(&rule_ids(&later));
+                parts.push(format!("but see {rules} for a later period"));
+            }
+            outcome.reason = Some(parts.join(", "));
             outcome
         }
         _ => outcome,

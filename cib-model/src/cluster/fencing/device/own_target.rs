@@ -2,8 +2,8 @@
 
 use crate::cib::Location;
 use crate::cluster::constraints::placement::ResourceConstraints;
-use crate::cluster::fencing::named_nodes::fencing_nodes;
-use crate::cluster::fencing::{FenceDevice, Target};
+use crate::cluster::fencing::named_nodes::{fencing_node, fencing_nodes};
+use crate::cluster::fencing::{FenceDevice, Target, Targets};
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::value::Score;
 
@@ -24,7 +24,8 @@ pub enum OnOwnTarget<'c> {
 
 /// # Fence devices: running on their own target
 impl<'c> Cluster<'c> {
-    /// Returns the only target of a device, and the device's placement relative to it.
+    /// Returns the only target of a device, and the device's placement relative to it. Without a host list, a fixed plug
+    /// with the name of a node, or the levels of one node, show the target.
     ///
     /// Returns `None` if the device has several targets, the target is not a cluster node or is the only one, or the
     /// device must run on its target.
@@ -34,13 +35,46 @@ impl<'c> Cluster<'c> {
             return None;
         }
 
-        let target = *device.only_target()?;
+        let target = match device.only_target() {
+            Some(target) => *target,
+            None => self.implied_target(device)?,
+        };
         let node = self.target_node(&target)?;
         if node.kind != NodeKind::Member {
             return None;
         }
 
         Some((target, self.relation_to_target(device, &node)?))
+    }
+
+    /// Returns the only target of a device without a host list: the node that its fixed plug names, as in `port=node1`, or
+    /// else the only node whose fencing levels use it.
+    fn implied_target(&self, device: &FenceDevice<'c>) -> Option<Target<'c>> {
+        if matches!(device.targets, Targets::Known(_)) {
+            return None;
+        }
+
+        let target = |name, span, parameter| Target {
+            name,
+            plug: None,
+            span,
+            parameter,
+        };
+        if let Some(plug) = self.fixed_plug(device)
+            && fencing_node(self, plug.value.as_str()).is_some()
+        {
+            return Some(target(plug.value.as_str(), plug.value.span(), plug.name));
+        }
+
+        // A level for a pattern or an attribute has no `target`, and can have several nodes.
+        let mut nodes = self
+            .levels_with(device)
+            .iter()
+            .map(|level| level.target.as_ref());
+        let first = nodes.next()??;
+        nodes
+            .all(|node| node.is_some_and(|node| node.as_str() == first.as_str()))
+            .then(|| target(first.as_str(), first.span(), "target"))
     }
 
     fn relation_to_target(

@@ -2,7 +2,8 @@
 
 use super::stopping_paths;
 use crate::cluster::fencing::{Endpoint, FenceDevice, FencingVerdict, StepDevice};
-use crate::cluster::{Cluster, ClusterNode, NoQuorumPolicy, NodeKind};
+use crate::cluster::quorum::Quorum;
+use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::facts::fence_parameters::hypervisor_parameters;
 use crate::input::Companions;
 use crate::libvirt::is_loopback;
@@ -124,21 +125,12 @@ impl<'c> Cluster<'c> {
             .filter(|node| node.kind == NodeKind::Member)
             .map(|node| &*node.name)
             .collect();
-        let survivors = total.saturating_sub(lost.len());
+        if lost.len() >= total {
+            return Some(false);
+        }
+
         // The host may also run the quorum device.
         lost.push(hypervisor.host);
-        let all: Vec<_> = self
-            .members()?
-            .into_iter()
-            .map(|node| &*node.name)
-            .collect();
-        let ignores = self
-            .no_quorum_policy()
-            .is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore);
-        match (survivors, self.keeps_quorum(&all, &lost)) {
-            (0, _) => Some(false),
-            (_, Some(keeps_quorum)) => Some(keeps_quorum || ignores),
-            (survivors, None) => self.may_act(survivors, total),
-        }
+        Quorum::new(self, &Companions::default()).may_act_without(&lost)
     }
 }

@@ -1,5 +1,10 @@
 //! `fence-device-with-rules`: a setting of a fence device depends on a rule
 
+use cib_model::Cluster;
+use cib_model::cib::AttributeSet;
+use cib_model::cluster::FenceDevice;
+use cib_model::internal::is_connection_parameter;
+
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -44,7 +49,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+pub(crate) const TRAITS: Traits = Traits {
+    warns_on_suspicion: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
+};
 
 fn check(cx: &mut Context<'_>) {
     for device in cx.cluster.fence_devices() {
@@ -53,15 +61,47 @@ fn check(cx: &mut Context<'_>) {
             .instance_attributes
             .iter()
             .chain(&primitive.meta_attributes);
-        for rule in sets.filter_map(|set| set.rules.first()) {
+        for set in sets {
+            let Some(rule) = set.rules.first() else {
+                continue;
+            };
+
             let id = quote_value(device.id());
             let message = format!(
                 "the fence device {id} depends on a rule that Pacemaker evaluates only once, when it reads the device"
             );
-            cx.report(
-                Finding::for_device(device, rule.place.tag, message)
-                    .help("write values that are always valid, or create one device for each case"),
-            );
+            let finding = Finding::for_device(device, rule.place.tag, message)
+                .help("write values that are always valid, or create one device for each case");
+            cx.report(match check_in_doubt(cx.cluster, device, set) {
+                Some(check) => finding.means(check, FencingEffect::DeviceFails),
+                None => finding.not_core(),
+            });
         }
     }
+}
+
+/// Returns the core check that a set with a rule leaves open, because the device may not work with it or without it.
+fn check_in_doubt<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    set: &AttributeSet<'_>,
+) -> Option<CoreCheck> {
+    let mut check = None;
+    for name in set.pairs.iter().filter_map(|pair| pair.name.as_ref()) {
+        let name = name.as_str();
+        let values = cluster.possible_parameters(&device.resource, name);
+        let may_be_missing = !values.is_empty() && values.iter().all(|value| value.conditional);
+        if may_be_missing && is_connection_parameter(device, name) {
+            return Some(CoreCheck::Connections);
+        }
+
+        let metadata = device.resource.known_agent();
+        let parameter = metadata.and_then(|agent| agent.parameter(name));
+        let is_required = parameter.is_some_and(|parameter| parameter.required);
+        let selects_machine = matches!(name, "plug" | "port");
+        if (may_be_missing && is_required) || selects_machine || name == "target-role" {
+            check = Some(CoreCheck::Fencing);
+        }
+    }
+    check
 }

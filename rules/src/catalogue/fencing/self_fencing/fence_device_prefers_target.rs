@@ -143,9 +143,13 @@ fn finding(
         ),
     };
 
-    Finding::for_device(device, span, format!("the fence device {id} {problem}"))
-        .related(target.span, "its only target")
-        .corrected_by(location.place.whole, "")
+    let finding = Finding::for_device(device, span, format!("the fence device {id} {problem}"))
+        .related(target.span, "its only target");
+    match &location.node {
+        // The ban is on the wrong node.
+        Some(node) if !target.is(node.as_str()) => finding.corrected_by(node.span(), target.name),
+        _ => finding.corrected_by(location.place.whole, ""),
+    }
 }
 
 /// Returns the change that turns a constraint into a ban of the device from its target.

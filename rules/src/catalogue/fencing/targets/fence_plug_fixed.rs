@@ -1,7 +1,7 @@
 //! `fence-plug-fixed`: a fixed plug makes a fence device miss its target
 
 use cib_model::Cluster;
-use cib_model::cluster::{FenceDevice, Target, Targets, host_name};
+use cib_model::cluster::{FenceDevice, OnOwnTarget, Target, Targets, host_name};
 use cib_model::facts::{FenceAgent, Through};
 use cib_model::internal::{fencing_members, node_parameter, plug_names, switched_machines};
 
@@ -81,6 +81,10 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
     } else {
         format!("switches {}", quote_value(plug.value.as_str()))
     };
+    if let Some(finding) = misplaced_ban_finding(cluster, device, &does) {
+        return Some(finding);
+    }
+
     let (message, help) = if has_several_machines(cluster, device) {
         (
             format!("the fence device {id} always {does}, whichever node must be fenced"),
@@ -138,6 +142,37 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
         finding = finding.related(target.span, "a target");
     }
     Some(finding)
+}
+
+/// Returns the finding for `port=node1` with a ban from `node2`. With the ban on `node1`, this pair would need no host list.
+fn misplaced_ban_finding<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    does: &str,
+) -> Option<Finding> {
+    let (target, OnOwnTarget::Confined(location)) = cluster.on_own_target(device)? else {
+        return None;
+    };
+    let banned = location.node.as_ref()?;
+    let is_pair = fencing_members(cluster).is_some_and(|members| members.len() == 2);
+    if !is_pair || !has_no_target(cluster, device) || target.is(banned.as_str()) {
+        return None;
+    }
+
+    let message = format!(
+        "the fence device {} always {does}, and only that node may use it: it switches itself off",
+        quote_value(device.id())
+    );
+    let help = format!(
+        "change the node of the ban {} from {} to {}",
+        quote_value(location.id()),
+        quote_value(banned.as_str()),
+        quote_value(target.name)
+    );
+    let finding = Finding::for_device(device, banned.span(), message)
+        .related(target.span, "the machine that it switches")
+        .corrected_by(banned.span(), target.name);
+    Some(finding.help(help))
 }
 
 /// Returns whether the targets of a device, from its lists or else its levels, need different plugs.

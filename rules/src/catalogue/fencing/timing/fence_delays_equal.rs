@@ -1,12 +1,15 @@
 //! `fence-delays-equal`: two nodes wait equally long before they fence each other
 
+use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
-use cib_model::cluster::NodeFencing;
+use cib_model::cib::Setting;
+use cib_model::cluster::FenceDevice;
+use cib_model::internal::RaceTarget;
 use cib_model::value::Duration;
 
 use crate::assumptions::Premise;
 use crate::prelude::*;
-use crate::shared::corosync::two_node_fence_race;
+use crate::shared::corosync::fence_race;
 use crate::shared::survivor::has_services_on_second;
 
 pub(crate) const RULE: Rule = Rule {
@@ -64,69 +67,61 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(fencing) = two_node_fence_race(cx) else {
+    let Some(race) = fence_race(cx).filter(|race| race.delay > Duration::ZERO) else {
         return;
     };
 
-    let [one, other] = fencing.each_ref().map(|fencing| &fencing.node);
-    let [of_one, of_other] = fencing.each_ref().map(sole_first_device);
-    let (Some((first, (base, most))), Some((second, same))) = (of_one, of_other) else {
-        return;
-    };
-    if same != (base, most) || most != base || base == Duration::ZERO {
-        return;
-    }
-
-    let delay_of = |id| {
-        let device = cluster.fence_device(id)?;
-        let base = cluster.device_parameter(device, "pcmk_delay_base");
-        base.or_else(|| cluster.device_parameter(device, "delay"))
-    };
-    let Some(place) = delay_of(second) else {
+    let [one, other] = &race.targets;
+    let (of_one, of_other) = (delays(cluster, one), delays(cluster, other));
+    let (Some((first, first_delay)), Some((second, second_delay))) =
+        (of_one.first(), of_other.first())
+    else {
         return;
     };
 
     // `fence-delay-above-limit` reports a delay that Pacemaker shortens.
-    let is_cut = |id| {
-        let device = cluster.fence_device(id);
-        device.is_some_and(|device| cluster.cut_delay(device).is_some())
-    };
-    if is_cut(first) || is_cut(second) {
+    if cluster.cut_delay(first).is_some() || cluster.cut_delay(second).is_some() {
         return;
     }
 
+    let names = [&*one.node.name, &*other.node.name];
     let message = format!(
-        "the nodes {} and {} both wait {base} before they fence each other: in a split, both go down",
-        quote_value(&one.name),
-        quote_value(&other.name)
+        "the nodes {} and {} both wait {} before they fence each other: in a split, both go down",
+        quote_value(names[0]),
+        quote_value(names[1]),
+        race.delay
     );
-    let mut finding = Finding::new(Subject::new("cluster", ""), place.value.span(), message)
+    let span = second_delay.value.span();
+    let mut finding = Finding::new(Subject::new("cluster", ""), span, message)
         .help("keep the delay only on the device that fences the more important node");
-    if first != second
-        && let Some(earlier) = delay_of(first)
-    {
-        let (device, delay) = if has_services_on_second(cx, [&one.name, &other.name]) {
-            (first, earlier.name)
+    if first.id() != second.id() {
+        finding = finding.related(first_delay.value.span(), "the same delay");
+    }
+
+    if first.id() != second.id() && one.tried_first.len() == 1 && other.tried_first.len() == 1 {
+        let (device, delay) = if has_services_on_second(cx, names) {
+            (first.id(), first_delay.name)
         } else {
-            (second, place.name)
+            (second.id(), second_delay.name)
         };
         let help = format!(
             "remove `{delay}` from the device that fences the less important node, for example from {}",
             quote_value(device)
         );
         let parameters = ChangeTarget::Parameters(device.to_owned());
-        finding = finding
-            .related(earlier.value.span(), "the same delay")
-            .help(help)
-            .fix_by(Change::unset(parameters, delay));
+        finding = finding.help(help).fix_by(Change::unset(parameters, delay));
     }
     cx.report(finding.rests_on(cx, &[Premise::TwoNodes]));
 }
 
-/// Returns the id and delay range of the device that is tried first, if there is exactly one.
-fn sole_first_device<'c>(fencing: &NodeFencing<'_, 'c>) -> Option<(&'c str, (Duration, Duration))> {
-    match fencing.tried_first()?.as_slice() {
-        [shot] => Some((shot.device?.id(), shot.delay?)),
-        _ => None,
-    }
+/// Returns the devices that delay the fencing of a node in the race, each with its parameter.
+fn delays<'v, 'c>(
+    cluster: &Cluster<'c>,
+    target: &RaceTarget<'v, 'c>,
+) -> Vec<(&'v FenceDevice<'c>, Setting<'c>)> {
+    let delay = |device| cluster.first_parameter(device, &["pcmk_delay_base", "delay"]);
+    let devices = target.racing.iter().filter_map(|racing| racing.device);
+    devices
+        .filter_map(|device| Some((device, delay(device)?)))
+        .collect()
 }

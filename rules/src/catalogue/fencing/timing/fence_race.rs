@@ -1,14 +1,14 @@
 //! `fence-race`: two nodes can fence each other at once in a split
 
 use cib_model::change::{Change, ChangeTarget};
-use cib_model::cluster::{FenceDevice, NodeFencing, StepDevice};
-use cib_model::internal::later_release_of_fence_parameter;
+use cib_model::cluster::{FenceDevice, StepDevice};
+use cib_model::internal::{RaceTarget, later_release_of_fence_parameter};
 use cib_model::value::Duration;
 use cib_model::{Cluster, facts};
 
 use crate::assumptions::Premise;
 use crate::prelude::*;
-use crate::shared::corosync::two_node_fence_race;
+use crate::shared::corosync::fence_race;
 use crate::shared::survivor::has_services_on_second;
 
 pub(crate) const RULE: Rule = Rule {
@@ -67,56 +67,78 @@ pub(crate) const TRAITS: Traits = Traits {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    let Some(fencing) = two_node_fence_race(cx) else {
+    let Some(race) = fence_race(cx).filter(|race| race.delay == Duration::ZERO) else {
         return;
     };
 
-    let [one, other] = fencing.each_ref().map(|fencing| &fencing.node);
-    let [of_one, of_other] = fencing.each_ref().map(NodeFencing::tried_first);
-    let (Some(of_one), Some(of_other)) = (of_one, of_other) else {
-        return;
-    };
-    let (Some(first), Some(second)) = (
-        undelayed_device(cluster, &fencing[0], &of_one),
-        undelayed_device(cluster, &fencing[1], &of_other),
-    ) else {
-        return;
-    };
-
-    let mut devices = of_one.iter().chain(&of_other);
-    let reason = if devices.all(|device| !may_avoid_race(cluster, device)) {
+    let [one, other] = &race.targets;
+    let devices: Vec<_> = one.tried_first.iter().chain(&other.tried_first).collect();
+    let is_undelayed =
+        |device: &&StepDevice<'_, '_>| device.delay == Some((Duration::ZERO, Duration::ZERO));
+    let reason = if devices.iter().all(is_undelayed) {
         "no fence device has a delay"
     } else {
         "without fencing levels, Pacemaker can choose devices that have no delay"
     };
     let message = format!(
         "the nodes {} and {} fence each other at once in a split: {reason}",
-        quote_value(&one.name),
-        quote_value(&other.name)
+        quote_value(&one.node.name),
+        quote_value(&other.node.name)
     );
-    let mut finding = Finding::new(
-        Subject::new("cluster", ""),
-        first.device.map_or(first.span, FenceDevice::span),
-        message,
-    )
-    .label(format!("fences {} without a delay", quote_value(&one.name)));
-    if second.name == first.name {
-        finding = advise_shared_delay(cluster, finding, first.name);
-    } else {
-        let (survivor, devices) = if has_services_on_second(cx, [&one.name, &other.name]) {
-            (other, &of_other)
-        } else {
-            (one, &of_one)
-        };
-        finding = advise_own_delay(cluster, finding, &survivor.name, devices).related(
-            second.device.map_or(second.span, FenceDevice::span),
-            format!("fences {} without a delay", quote_value(&other.name)),
-        );
+
+    let span = |target: &RaceTarget<'_, '_>| {
+        let first = &target.racing[0];
+        first.device.map_or(first.span, FenceDevice::span)
+    };
+    let label = |target: &RaceTarget<'_, '_>| {
+        format!("fences {} without a delay", quote_value(&target.node.name))
+    };
+    let mut finding =
+        Finding::new(Subject::new("cluster", ""), span(one), message).label(label(one));
+    if span(other) != span(one) {
+        finding = finding.related(span(other), label(other));
     }
 
-    let devices = [&of_one[..], &of_other[..]].concat();
+    let finding = advise_delays(cx, finding, [one, other]);
     cx.report(finding.rests_on(cx, &[Premise::Undelayed(&devices), Premise::TwoNodes]));
+}
+
+/// Advises a delay for each device that fences the more important node at once.
+fn advise_delays<'c>(
+    cx: &Context<'c>,
+    mut finding: Finding,
+    [one, other]: [&RaceTarget<'_, 'c>; 2],
+) -> Finding {
+    let is_shared = |device: &&StepDevice<'_, '_>| {
+        let uses = |target: &RaceTarget<'_, '_>| {
+            let mut used = target.tried_first.iter();
+            used.any(|used| used.name == device.name)
+        };
+        uses(one) && uses(other)
+    };
+    let has_own_device = !one.racing.iter().all(|device| is_shared(&device));
+    let survivor =
+        if has_own_device && has_services_on_second(cx, [&one.node.name, &other.node.name]) {
+            other
+        } else {
+            one
+        };
+
+    let (shared, own): (Vec<_>, Vec<_>) = survivor.racing.iter().partition(is_shared);
+    for device in &shared {
+        finding = advise_shared_delay(cx.cluster, finding, device.name);
+    }
+    if own.is_empty() {
+        return finding;
+    }
+
+    finding = advise_own_delay(cx.cluster, finding, &survivor.node.name, &own);
+    if !shared.is_empty()
+        && let Some(help) = &mut finding.help
+    {
+        help.push_str(", but `pcmk_delay_max` on a device that fences both");
+    }
+    finding
 }
 
 /// The help for a release that has no suitable delay.
@@ -127,7 +149,7 @@ fn advise_shared_delay(cluster: &Cluster<'_>, finding: Finding, device: &str) ->
     if !release_reads(cluster, "pcmk_delay_max") {
         return finding.help(UPGRADE_HELP);
     }
-    let alternative = if has_priority_delay(cluster) {
+    let alternative = if can_add_priority_delay(cluster) {
         ", or set `priority-fencing-delay`"
     } else {
         ""
@@ -158,7 +180,7 @@ fn advise_own_delay<'c>(
     } else {
         return finding.help(UPGRADE_HELP);
     };
-    let alternative = if has_priority_delay(cluster) {
+    let alternative = if can_add_priority_delay(cluster) {
         "set `priority-fencing-delay`, or "
     } else {
         ""
@@ -168,10 +190,7 @@ fn advise_own_delay<'c>(
         quote_value(node)
     ));
 
-    for device in devices
-        .iter()
-        .filter(|device| !may_avoid_race(cluster, device))
-    {
+    for device in devices {
         let parameters = ChangeTarget::Parameters(device.name.to_owned());
         finding = finding.fix_by(Change::set(parameters, name, value));
     }
@@ -182,36 +201,9 @@ fn release_reads(cluster: &Cluster<'_>, parameter: &str) -> bool {
     later_release_of_fence_parameter(parameter, cluster.version).is_none()
 }
 
-fn has_priority_delay(cluster: &Cluster<'_>) -> bool {
-    facts::cluster_option("priority-fencing-delay")
-        .is_some_and(|option| option.is_known_to(cluster.version))
-}
-
-/// Returns a device that can fence the node at once. All devices of a level run one after the other; without levels,
-/// Pacemaker uses any one of them.
-fn undelayed_device<'d, 'v, 'c>(
-    cluster: &Cluster<'c>,
-    fencing: &NodeFencing<'v, 'c>,
-    devices: &[&'d StepDevice<'v, 'c>],
-) -> Option<&'d StepDevice<'v, 'c>> {
-    let is_level = fencing.steps.iter().any(|step| step.level.is_some());
-    if is_level && devices.iter().any(|device| may_avoid_race(cluster, device)) {
-        return None;
-    }
-    devices
-        .iter()
-        .copied()
-        .find(|device| !device.is_heuristic() && !may_avoid_race(cluster, device))
-}
-
-/// Returns whether the device has a delay, or is not known to take part in a fence race.
-fn may_avoid_race<'c>(cluster: &Cluster<'c>, device: &StepDevice<'_, 'c>) -> bool {
-    let known = device.device.and_then(|device| device.known);
-    device.delay.is_none_or(|(_, most)| most > Duration::ZERO)
-        // `fence-delay-unreadable` reports a delay that Pacemaker cannot parse.
-        || device.device.is_some_and(|device| cluster.has_unread_delay(device))
-        || device.is_watchdog
-        // A disk or cloud without a host list may not know both nodes.
-        || device.can_fence.is_none()
-        || known.is_some_and(|agent| agent.storage)
+/// Returns whether the release has `priority-fencing-delay`, and the cluster does not set it yet.
+fn can_add_priority_delay(cluster: &Cluster<'_>) -> bool {
+    cluster.priority_fencing_delay() == Duration::ZERO
+        && facts::cluster_option("priority-fencing-delay")
+            .is_some_and(|option| option.is_known_to(cluster.version))
 }

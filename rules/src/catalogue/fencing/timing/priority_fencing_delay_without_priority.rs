@@ -1,8 +1,8 @@
 //! `priority-fencing-delay-without-priority`: `priority-fencing-delay` has no effect: no resource has a priority
 
 use cib_model::change::{Change, ChangeTarget};
-use cib_model::cib::Setting;
-use cib_model::value::{Duration, Scalar as _, Score};
+use cib_model::internal::lacks_priorities;
+use cib_model::value::Duration;
 
 use crate::prelude::*;
 
@@ -64,17 +64,7 @@ fn check(cx: &mut Context<'_>) {
     };
 
     let on = cluster.priority_fencing_delay() > Duration::ZERO && !setting.conditional;
-    if !on || !cluster.knows_resources() || cluster.fencing_enabled() != Some(true) {
-        return;
-    }
-
-    let mut resources = cluster.primitives().iter();
-    let has_resources = resources.any(|primitive| primitive.class() != "stonith");
-    let counts = |priority: Setting<'_>| {
-        priority.conditional || Score::read(priority.value.as_str()) != Ok(Score::ZERO)
-    };
-    let mut priorities = cluster.metas_in_force("priority");
-    if !has_resources || priorities.any(|(_, priority)| counts(priority)) {
+    if !on || cluster.fencing_enabled() != Some(true) || !lacks_priorities(cluster) {
         return;
     }
 

@@ -1,0 +1,120 @@
+//! States what the files show for a core check that passes.
+
+use std::collections::BTreeSet;
+
+use cib_model::Cluster;
+use cib_model::cluster::{FenceDevice, OnOwnTarget, SplitOutcome, TargetCondition};
+use cib_model::internal::{Quorum, QuorumAid};
+use cib_model::text::{prose_list, quote_value};
+
+use super::NodeSummary;
+use crate::report::core_checks::Outcome;
+use crate::report::not_checked::unjudged::list;
+
+/// Counts the nodes that can be fenced, names the survivor of a pair, and states what is assumed.
+pub(super) fn fencing(
+    cluster: &Cluster<'_>,
+    quorum: &Quorum<'_, '_>,
+    nodes: &NodeSummary,
+) -> Outcome {
+    let mut evidence = match nodes.fenceable {
+        2 => "both nodes can be fenced".to_owned(),
+        count => format!("all {count} nodes can be fenced"),
+    };
+    if let Some(survivor) = describe_survivor(cluster, quorum) {
+        evidence = format!("{evidence}, and {survivor}");
+    }
+
+    let mut assumptions: Vec<_> = nodes.conditions.iter().map(describe_condition).collect();
+    if quorum.assumes_two_node() {
+        assumptions.push("corosync.conf has `two_node` or a quorum device");
+    }
+
+    let mut outcome = Outcome::passed(evidence);
+    if !assumptions.is_empty() {
+        outcome.reason = Some(format!("if {}", assumptions.join(", and ")));
+    }
+    outcome
+}
+
+fn describe_condition(condition: &TargetCondition) -> &'static str {
+    match condition {
+        TargetCondition::SbdSlot => "each node has a slot on the SBD disk",
+        TargetCondition::DiskKey => "each node has its key on the shared disks",
+        _ => "the cloud has an instance with the name of each node",
+    }
+}
+
+/// Says which node of a pair survives a split. A fence race has a finding instead.
+fn describe_survivor(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> Option<String> {
+    let nodes = cluster.two_members()?;
+    let split = quorum.split(&nodes[..1])?;
+    let is_random = |delay: (_, _)| delay.0 != delay.1;
+    let mut delays = split.halves.iter().filter_map(|half| half.delay);
+    let decider = match split.outcome {
+        SplitOutcome::FirstWins(index) | SplitOutcome::OnlyOne(index) => {
+            let name = quote_value(&nodes.get(index)?.name);
+            return Some(format!("{name} survives a split"));
+        }
+        SplitOutcome::Either if delays.any(is_random) => "a random delay decides",
+        SplitOutcome::ByPriority => "priorities decide",
+        SplitOutcome::Undecided if quorum.aid() == Some(QuorumAid::Device) => {
+            "the quorum device decides"
+        }
+        _ => return None,
+    };
+    Some(format!("{decider} a split"))
+}
+
+/// Names the devices that have no reason to run on their own target.
+pub(super) fn self_fencing(cluster: &Cluster<'_>) -> Outcome {
+    let devices = cluster.fence_devices();
+    let is_banned = |device| {
+        let relation = cluster.on_own_target(device);
+        matches!(relation, Some((_, OnOwnTarget::Forbidden)))
+    };
+    let ids = list_ids(devices.iter());
+    Outcome::passed(match (devices.len(), devices.iter().all(is_banned)) {
+        (1, true) => format!("{ids} is banned from its target"),
+        (_, true) => format!("{ids} are banned from their targets"),
+        (1, false) => format!("{ids} does not depend on the node that it fences"),
+        (_, false) => format!("{ids} do not depend on the nodes that they fence"),
+    })
+}
+
+/// Names the devices whose connection settings were checked.
+pub(super) fn connections(cluster: &Cluster<'_>, devices: &[&FenceDevice<'_>]) -> Outcome {
+    let ids = list_ids(devices.iter().copied());
+    let with_uri: BTreeSet<_> = cluster
+        .hypervisor_uris()
+        .map(|uri| uri.device.id())
+        .collect();
+    Outcome::passed(match (devices.len(), with_uri.len() == devices.len()) {
+        (1, true) => format!("the hypervisor URI of {ids} is valid"),
+        (_, true) => format!("the hypervisor URIs of {ids} are valid"),
+        (_, false) => format!("the connection settings of {ids} are valid"),
+    })
+}
+
+/// Says why the other nodes keep quorum when one fails.
+pub(super) fn quorum(quorum: &Quorum<'_, '_>) -> Outcome {
+    let votes = quorum.expected_votes();
+    let majority = format!("{} of {votes} votes", votes / 2 + 1);
+    Outcome::passed(match (quorum.voting_nodes(), quorum.aid()) {
+        (1, _) => "the only node has quorum".to_owned(),
+        _ if quorum.is_ignored() => "the other nodes ignore a loss of quorum".to_owned(),
+        (2, Some(QuorumAid::TwoNode)) => "either node has quorum alone (`two_node`)".to_owned(),
+        (2, Some(QuorumAid::Device)) => {
+            format!("either node has quorum with the quorum device ({majority})")
+        }
+        (nodes, _) => format!("any one of {nodes} nodes can fail; quorum needs {majority}"),
+    })
+}
+
+fn list_ids<'d, 'c: 'd>(devices: impl Iterator<Item = &'d FenceDevice<'c>>) -> String {
+    let ids: BTreeSet<_> = devices.map(|device| device.id().to_owned()).collect();
+    match ids.len() {
+        ..=3 => prose_list(ids.iter().map(|id| quote_value(id)), "and"),
+        _ => list(&ids),
+    }
+}

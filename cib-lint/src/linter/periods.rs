@@ -1,0 +1,161 @@
+//! Finds the core mistakes that rules with dates bring about at other times, and names the period of each.
+//!
+//! The verdicts and core checks describe the present, so a later mistake changes none of them.
+
+use cib_model::Span;
+use cib_model::internal::{Periods, periods};
+use cib_model::value::DateTime;
+use cib_rules::internal::{FencingEffect, Impact, Meaning, Skip, ids, traits};
+use cib_rules::{Rule, Severity};
+use foldhash::{HashMap, HashSet};
+
+use super::Diagnostics;
+use super::causes::link_causes;
+use super::diagnostic::Diagnostic;
+use super::trial::Original;
+use crate::report::record::FindingId;
+
+/// The maximum number of different periods in which the core rules run, including the present.
+const MAX_STATES: usize = 16;
+
+/// Identifies a finding in all periods.
+type Key = (&'static str, String, Span);
+
+impl Original<'_, '_> {
+    /// Adds the findings of later periods to `found`, which has those of each enabled rule. Returns the reason if some
+    /// periods were left out.
+    pub(super) fn add_periods(self, found: &mut [Diagnostics]) -> Option<(&'static Rule, Skip)> {
+        let Periods {
+            mut starts,
+            mut is_partial,
+        } = periods(self.cluster);
+        if let Some(at) = starts.iter().position(|(_, state)| *state == MAX_STATES) {
+            starts.truncate(at);
+            is_partial = true;
+        }
+
+        // The numbers of the states in which each finding applies. The present has the number 0.
+        let mut states: HashMap<Key, HashSet<usize>> = HashMap::default();
+        let mut checked = 0;
+        for &(time, state) in &starts {
+            if state < checked {
+                continue;
+            }
+            checked += 1;
+
+            let mut by_rule = self.core_findings_at(time);
+            let ids = new_ids(&by_rule, &states);
+            for (own, all) in by_rule.iter_mut().zip(&mut *found) {
+                for finding in own.drain(..) {
+                    states.entry(key(&finding)).or_default().insert(state);
+                    if state > 0 && ids.contains(&finding.record.id) {
+                        all.push(postponed(finding, &ids));
+                    }
+                }
+            }
+        }
+
+        if !starts.is_empty() {
+            for finding in found.iter_mut().flatten() {
+                let own = states.get(&key(finding));
+                if let Some(period) = own.and_then(|own| describe_period(&starts, own)) {
+                    finding.finding.message += &format!(" ({period})");
+                }
+            }
+        }
+
+        let rules = self.linter.config.rules.iter();
+        let rule = rules
+            .copied()
+            .find(|rule| rule.id == ids::NODE_WITHOUT_FENCING);
+        rule.filter(|_| is_partial)
+            .map(|rule| (rule, too_many_dates()))
+    }
+
+    /// Returns the warnings and errors of each enabled rule about a core check at a time, with their causes.
+    fn core_findings_at(self, time: DateTime) -> Vec<Diagnostics> {
+        let config = &self.linter.config;
+        let cluster = config
+            .cluster(self.cluster.parsed(), &self.related.companions)
+            .at(Some(time))
+            .with_hosts(&self.related.hosts);
+        let then = Original {
+            cluster: &cluster,
+            ..self
+        };
+
+        let mut core_rules = config.rules.clone();
+        core_rules.retain(|rule| traits(rule).core_check.is_some());
+        let mut findings = then.findings(&core_rules);
+        findings.retain(|found| found.severity() > Severity::Info);
+
+        let mut by_rule = Vec::new();
+        for rule in &config.rules {
+            let own = findings.extract_if(.., |found| found.rule().id == rule.id);
+            by_rule.push(own.collect());
+        }
+        link_causes(then, &mut by_rule);
+        by_rule
+    }
+}
+
+fn key(found: &Diagnostic) -> Key {
+    let finding = &found.finding;
+    (
+        found.rule().id,
+        finding.subject.id.clone(),
+        finding.primary.span,
+    )
+}
+
+/// Returns the ids of the findings that no earlier period has.
+fn new_ids(by_rule: &[Diagnostics], known: &HashMap<Key, HashSet<usize>>) -> HashSet<FindingId> {
+    let findings = by_rule.iter().flatten();
+    let new = findings.filter(|found| !known.contains_key(&key(found)));
+    new.map(|found| found.record.id).collect()
+}
+
+/// Turns the finding of a later period into one that is reported now. `reported` are the others of that period.
+fn postponed(mut found: Diagnostic, reported: &HashSet<FindingId>) -> Diagnostic {
+    // A trial of the present configuration cannot show that a fix or command works.
+    let finding = &mut found.finding;
+    (finding.fix, finding.correction, finding.changes) = (None, Vec::new(), Vec::new());
+
+    let record = &mut found.record;
+    record.cause = record.cause.filter(|cause| reported.contains(cause));
+    record.is_later = true;
+    record.meaning = Meaning {
+        effect: FencingEffect::None,
+        impact: Impact::Warns,
+        ..record.meaning
+    };
+    found
+}
+
+/// Describes the first period in which a finding applies. `None` if it always does.
+fn describe_period(starts: &[(DateTime, usize)], states: &HashSet<usize>) -> Option<String> {
+    let applies = |(_, state): &&(DateTime, usize)| states.contains(state);
+    let mut remaining = starts.iter();
+    let (from, state) = remaining.find(applies)?;
+    let until = remaining.find(|start| !applies(start));
+    let again = remaining.find(applies);
+
+    let period = match (state, until) {
+        (0, None) => return None,
+        (0, Some((until, _))) => format!("until {until}"),
+        (_, None) => format!("from {from}"),
+        (_, Some((until, _))) => format!("from {from} until {until}"),
+    };
+    Some(match again {
+        Some((again, _)) => format!("{period}, and again from {again}"),
+        None => period,
+    })
+}
+
+fn too_many_dates() -> Skip {
+    log::debug!("limit: the rules with dates have too many periods");
+    Skip {
+        reason: "rules with dates have too many later periods".to_owned(),
+        help: "check later times with --now",
+    }
+}

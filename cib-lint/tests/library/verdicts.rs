@@ -1,0 +1,265 @@
+//! The verdicts and core checks include the votes and the time. `tests/survival/` compares them with the real tools.
+
+use std::fmt::Write as _;
+
+use cib_lint::fencing::{FencingCheck, Outcome as SplitOutcome};
+use cib_lint::{Config, CoreStatus, Fenceability, Linter, Outcome, Review, SourceFile};
+use cib_model::value::DateTime;
+
+use CoreStatus::{Failed, NotApplicable, NotChecked, Passed};
+use Fenceability::{Broken, Disputed, Fenceable};
+
+/// Returns nodes `n1`, `n2`, ... with a BMC each, of which the first has a delay.
+fn cluster(nodes: usize, extra: &str) -> SourceFile {
+    let mut text = String::new();
+    for n in 1..=nodes {
+        let delay = if n == 1 { "pcmk_delay_base=5s" } else { "" };
+        let _ = writeln!(
+            text,
+            "node {n}: n{n}\n\
+             primitive f{n} stonith:fence_ipmilan params ip=192.0.2.{n} username=fence \
+             password_script=/usr/local/bin/bmc pcmk_host_list=n{n} {delay} op monitor interval=60s\n\
+             location ban{n} f{n} -inf: n{n}"
+        );
+    }
+    text += "property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync\n";
+    SourceFile::new("cib.crm", text + extra + "\n")
+}
+
+fn corosync(votes: &[u32], quorum: &str) -> SourceFile {
+    let mut text = "totem {\n version: 2\n}\nnodelist {\n".to_owned();
+    for (n, votes) in (1..).zip(votes) {
+        let _ = writeln!(
+            text,
+            " node {{\n  name: n{n}\n  nodeid: {n}\n  ring0_addr: 10.0.0.{n}\n  quorum_votes: {votes}\n }}"
+        );
+    }
+    let _ = writeln!(
+        text,
+        "}}\nquorum {{\n provider: corosync_votequorum\n {quorum}\n}}"
+    );
+    SourceFile::new("corosync.conf", text)
+}
+
+/// The time is a Friday.
+fn config() -> Config {
+    let mut config = Config::default();
+    config.now = Some(DateTime::utc(2027, 1, 1));
+    config
+}
+
+fn review(files: &[SourceFile]) -> Review {
+    Linter::new(config()).review(files)
+}
+
+/// Returns the verdicts and the four checks, after comparing the check of fencing with `cib-lint fencing`.
+fn answers(files: &[SourceFile]) -> (Vec<Fenceability>, Vec<CoreStatus>) {
+    let fencing = FencingCheck::new(files, &config()).unwrap();
+    let results = review(files).core_checks();
+    let checks: Vec<_> = results.iter().map(|result| result.outcome.status).collect();
+    assert_eq!(checks[0] == Failed, fencing.outcome == Outcome::Failed);
+    for result in &results {
+        let outcome = &result.outcome;
+        assert_eq!(outcome.status == Passed, outcome.evidence.is_some());
+    }
+    let verdicts = fencing.nodes.iter().map(|node| node.verdict);
+    (verdicts.collect(), checks)
+}
+
+fn message(files: &[SourceFile], rule: &str) -> Option<String> {
+    let review = review(files);
+    let mut findings = review.report.findings();
+    let finding = findings.find(|finding| finding.rule.id == rule)?;
+    Some(finding.message.clone())
+}
+
+#[test]
+fn verdict_includes_quorum() {
+    let device =
+        |host| format!("device {{\n model: net\n votes: 1\n net {{\n host: {host}\n }}\n }}");
+    let (outside, on_node) = (device("10.0.0.9"), device("10.0.0.2"));
+    let cases: [(&[u32], &str, &[Fenceability]); 8] = [
+        (&[1, 1], "two_node: 1", &[Fenceable, Fenceable]),
+        (&[2, 1], "two_node: 1", &[Fenceable, Fenceable]),
+        (&[1, 1], "", &[Broken, Broken]),
+        (&[1, 1], "auto_tie_breaker: 1", &[Broken, Fenceable]),
+        (&[1, 1], &outside, &[Fenceable, Fenceable]),
+        (&[1, 1], &on_node, &[Fenceable, Broken]),
+        (&[1, 1, 1], "", &[Fenceable; 3]),
+        (&[1, 2, 1], "", &[Fenceable, Broken, Fenceable]),
+    ];
+    for (votes, quorum, expected) in cases {
+        let (verdicts, checks) = answers(&[cluster(votes.len(), ""), corosync(votes, quorum)]);
+        assert_eq!(verdicts, expected, "{votes:?} {quorum}");
+        let status = if expected.contains(&Broken) {
+            Failed
+        } else {
+            Passed
+        };
+        assert_eq!(
+            checks,
+            [status, Passed, Passed, status],
+            "{votes:?} {quorum}"
+        );
+    }
+}
+
+#[test]
+fn survivor_that_ignores_quorum_can_fence() {
+    let cib = cluster(2, "property other: no-quorum-policy=ignore");
+    assert_eq!(answers(&[cib, corosync(&[1, 1], "")]).0, [Fenceable; 2]);
+}
+
+#[test]
+fn vote_that_the_cib_lacks_leaves_quorum_open() {
+    for nodes in [1, 2] {
+        let (verdicts, checks) = answers(&[cluster(nodes, ""), corosync(&[1, 1, 1], "")]);
+        assert_eq!([checks[0], checks[3]], [NotChecked; 2], "{nodes}");
+        assert_ne!(verdicts[0], Fenceable);
+    }
+}
+
+#[test]
+fn pair_without_corosync_states_its_assumption() {
+    for (nodes, is_assumed) in [(2, true), (3, false)] {
+        let files = [cluster(nodes, "")];
+        let lint = review(&files).core_checks().remove(0).outcome;
+        assert_eq!(lint.status, Passed);
+        assert_eq!(
+            format!("{:?}", lint.reason).contains("two_node"),
+            is_assumed
+        );
+
+        let fencing = FencingCheck::new(&files, &config()).unwrap();
+        let mut notes = fencing.not_checked.iter();
+        assert_eq!(
+            notes.any(|note| note.message.contains("two_node")),
+            is_assumed
+        );
+    }
+}
+
+#[test]
+fn danger_to_data_fails_and_risk_does_not() {
+    let danger = [cluster(3, "property other: startup-fencing=false")];
+    assert_eq!(
+        answers(&danger),
+        (vec![Fenceable; 3], vec![Failed, Passed, Passed, NotChecked])
+    );
+    let failures = FencingCheck::new(&danger, &config()).unwrap().failures;
+    assert_eq!(failures, ["startup-fencing-disabled"]);
+
+    let text = cluster(3, "")
+        .text()
+        .replace("username=", "method=cycle username=");
+    let risk = [SourceFile::new("cib.crm", text)];
+    assert!(message(&risk, "fence-method-cycle").is_some());
+    assert_eq!(answers(&risk).1[0], Passed);
+}
+
+#[test]
+fn later_level_on_wrong_outlet_breaks_the_node() {
+    for (outlet, verdict) in [(2, Fenceable), (1, Broken)] {
+        let levels = format!(
+            "primitive pdu stonith:fence_apc params ip=192.0.2.9 username=apc password_script=/usr/local/bin/pdu \
+             pcmk_host_map=\"n1:1;n2:{outlet}\" op monitor interval=60s\n\
+             fencing_topology n1: f1 pdu n2: f2 pdu"
+        );
+        assert_eq!(answers(&[cluster(2, &levels)]).0, [verdict; 2]);
+    }
+}
+
+#[test]
+fn disk_reservations_make_no_fence_race() {
+    for (device, is_race) in [
+        ("external/sbd", true),
+        (
+            "fence_scsi params devices=/dev/mapper/a meta provides=unfencing",
+            false,
+        ),
+    ] {
+        let text = format!(
+            "node 1: a\nnode 2: b\nprimitive disk stonith:{device}\nproperty dc-version=2.1.5 stonith-enabled=true\n"
+        );
+        let files = [SourceFile::new("cib.crm", text)];
+        let split = FencingCheck::new(&files, &config()).unwrap().report.split;
+        assert_eq!(split.unwrap().outcome == SplitOutcome::Either, is_race);
+        assert_eq!(message(&files, "fence-race").is_some(), is_race);
+        assert_eq!(answers(&files).1[..3], [Passed, Passed, NotApplicable]);
+    }
+}
+
+#[test]
+fn timed_ban_counts_only_in_its_period() {
+    for (date, verdict, period) in [
+        ("lt 2020-01-01", Fenceable, None),
+        ("lt 2027-02-01", Broken, Some("until 2027-02-01T00:00:00Z")),
+        (
+            "gt 2027-02-01",
+            Fenceable,
+            Some("from 2027-02-01T00:00:01Z"),
+        ),
+        (
+            "spec weekdays=7",
+            Fenceable,
+            Some(
+                "from 2027-01-03T00:00:00Z until 2027-01-04T00:00:00Z, and again from 2027-01-10T00:00:00Z",
+            ),
+        ),
+    ] {
+        let ban = format!("location timed f1 rule -inf: #uname eq n2 and date {date}");
+        let files = [cluster(2, &ban)];
+        let (verdicts, checks) = answers(&files);
+        assert_eq!(verdicts, [verdict, Fenceable], "{date}");
+        assert_eq!(checks[0] == Passed, verdict == Fenceable, "{date}");
+
+        let message = message(&files, "fence-device-unusable");
+        let named = message
+            .as_ref()
+            .and_then(|text| text.strip_suffix(')')?.rsplit_once('('));
+        assert_eq!(named.map(|(_, period)| period), period);
+    }
+}
+
+#[test]
+fn timed_option_counts_only_in_its_period() {
+    for (date, status, is_reported) in [
+        ("lt 2020-01-01", Passed, false),
+        ("spec weekdays=5", Failed, true),
+        ("spec weekdays=6", Passed, true),
+    ] {
+        let files = [cluster(
+            3,
+            &format!("property timed: rule date {date} stonith-enabled=false"),
+        )];
+        assert_eq!(answers(&files).1[0], status, "{date}");
+        assert_eq!(
+            message(&files, "fencing-disabled").is_some(),
+            is_reported,
+            "{date}"
+        );
+    }
+}
+
+#[test]
+fn address_under_a_rule_needs_a_fallback() {
+    for (fallback, verdict, status) in [
+        ("", Disputed, NotChecked),
+        ("ip=192.0.2.7", Fenceable, Passed),
+    ] {
+        let sets = format!("params 2: rule #uname eq n1 ip=192.0.2.1 params 1: {fallback}");
+        let text = cluster(2, "").text().replace("params ip=192.0.2.1", &sets);
+        let (verdicts, checks) = answers(&[SourceFile::new("cib.crm", text)]);
+        assert_eq!(verdicts, [verdict, Fenceable]);
+        assert_eq!([checks[0], checks[2]], [status; 2]);
+    }
+}
+
+#[test]
+fn bmc_without_target_leaves_self_fencing_open() {
+    let text = cluster(2, "").text().replace("pcmk_host_list=n1", "");
+    assert_eq!(
+        answers(&[SourceFile::new("cib.crm", text)]).1[1],
+        NotChecked
+    );
+}
