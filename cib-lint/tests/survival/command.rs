@@ -44,7 +44,8 @@ pub(crate) fn cib_lint(folder: &Path, arguments: &[&str]) -> RunOutput {
 impl Report {
     pub(crate) fn of_lint(folder: &Path) -> Self {
         // That warning is true for every guest with one level, but the failure of a hypervisor is no core check.
-        Self::of(&["check", "--ignore=fence-shared-hypervisor"], folder)
+        let ignored = "--ignore=fence-shared-hypervisor";
+        Self::of(&["check", ignored, "--commands=pcs"], folder)
     }
 
     pub(crate) fn of(command: &[&str], folder: &Path) -> Self {

@@ -11,6 +11,7 @@
 //! | [`votes`], [`scheduler`], [`fencer`], [`truth`] | what really happens |
 //! | [`command`], [`evidence`], [`grading`], [`tally`] | what cib-lint says, and whether that is right |
 //! | [`comparison`] | runs all that on many clusters |
+//! | [`advice`], [`by_hand`] | follows the advice for each kind of mistake |
 //! | [`real_corosync`] | checks [`votes`] against corosync |
 
 #![expect(
@@ -20,6 +21,8 @@
     reason = "this program is nothing but tests, which print their figures"
 )]
 
+mod advice;
+mod by_hand;
 mod cib_xml;
 mod cluster;
 mod command;

@@ -217,7 +217,10 @@ impl BadDevice {
             Self::LevelWithWrongDevice if device.machine.is_some() => {
                 return use_for_other_node(cluster, &device);
             }
-            Self::WrongOutlet if device.agent == Agent::PowerSwitch => {
+            // The guests of `fence_xvm` may have one hypervisor, and so rightly share its outlet.
+            Self::WrongOutlet
+                if device.agent == Agent::PowerSwitch && cluster.devices[0].agent != Agent::Xvm =>
+            {
                 let node = *random.pick(&cluster.nodes_except(&[Node(1)]));
                 cluster.devices[index].on_wrong_outlet = Some(node);
             }

@@ -100,7 +100,11 @@ fn counted_votes_agree_with_corosync() {
     }
     let generated = (0..2000).map(|number| generate(number).0.corosync);
     let distinct: BTreeSet<_> = generated.collect();
-    let sample: Vec<_> = one_in(4, 0, distinct).collect();
+    // Two nodes are the usual case, and have the most exceptions.
+    let (mut sample, others): (Vec<_>, Vec<_>) = distinct
+        .into_iter()
+        .partition(|corosync| corosync.size == 2);
+    sample.extend(one_in(6, 0, others));
 
     // The clusters mostly wait for timeouts.
     let results = parallel::map(6, &sample, observed);

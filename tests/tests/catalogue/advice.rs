@@ -242,8 +242,42 @@ fn advice_about_constraints_works() {
     let (right, wrong) = (r#"rsc="fence-a" node="a""#, r#"rsc="fence-a" node="b""#);
     assert_advice_works(
         &[(right, wrong)],
-        "allow it on a node other than `a`",
+        "ban `fence-a` from `a`, and remove the location constraint `ban-a`",
         &[(wrong, right)],
+    );
+}
+
+#[test]
+fn advice_names_the_ban_to_remove() {
+    let second_ban = r#"<rsc_location id="extra" rsc="fence-a" node="b" score="-INFINITY"/>"#;
+    assert_advice_works(
+        &[("</constraints>", &format!("{second_ban}</constraints>"))],
+        "remove the location constraint `extra`",
+        &[(second_ban, "")],
+    );
+
+    // Removing this ban would also allow the device on its target.
+    let on_target = r#"rsc="fence-a" node="a" score="-INFINITY"/>"#;
+    let everywhere = r##"rsc="fence-a"><rule id="r" score="-INFINITY">
+        <expression id="e" attribute="#uname" operation="defined"/></rule></rsc_location>"##;
+    assert_advice_works(
+        &[(on_target, everywhere)],
+        "change the location constraint `ban-a` so that the other nodes may use `fence-a`",
+        &[(everywhere, on_target)],
+    );
+}
+
+#[test]
+fn advice_names_two_node_without_quorum_device() {
+    assert_advice_works(
+        &[("two_node: 1", "expected_votes: 3")],
+        "remove `expected_votes`, and set `two_node: 1`",
+        &[("expected_votes: 3", "two_node: 1")],
+    );
+    assert_advice_works(
+        &[("two_node: 1", "device {\n votes: 1\n }")],
+        "remove the section `device`, and set `two_node: 1`",
+        &[("device {\n votes: 1\n }", "two_node: 1")],
     );
 }
 

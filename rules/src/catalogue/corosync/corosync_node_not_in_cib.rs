@@ -2,6 +2,7 @@
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
+use crate::shared::quorum_advice::two_node_suffix;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-not-in-cib",
@@ -14,7 +15,8 @@ pub(crate) const RULE: Rule = Rule {
           never joined, or the two files belong to different clusters. Until the node joins, its \
           vote is missing, and constraints and fence devices for it have no effect.",
     remedy: "Start the cluster on that node. If the node has another name in the CIB, write that \
-          name in corosync.conf.",
+          name in corosync.conf. If it was removed from the cluster, remove its entry on all nodes: corosync \
+          still expects its vote.",
     references: &[references::COROSYNC_CONF, references::CLUSTER_OPTIONS],
     bad: &[Example::with_files(
         "`web1` is not in the CIB",
@@ -93,9 +95,19 @@ fn check(cx: &mut Context<'_>) {
                         "write the name {} in both files",
                         quote_value(&node.name)
                     ))
-                    .related_in(cib_model::input::FileId::Cib, node.span, "possibly the same host"),
+                    .related_in(
+                        cib_model::input::FileId::Cib,
+                        node.span,
+                        "possibly the same host",
+                    ),
                 None => {
-                    finding.help("start the cluster on that node, or write the name that the node has in the CIB")
+                    let two_node = match conf.quorum_device() {
+                        Some(_) => String::new(),
+                        None => two_node_suffix(cx, conf, nodes.len()),
+                    };
+                    finding.help(format!(
+                        "start the cluster on that node, or write the name that it has in the CIB; if the node was removed, remove its entry{two_node}"
+                    ))
                 }
             };
             cx.report(finding);

@@ -82,12 +82,16 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(name),
                 quote_value(&node.name)
             );
+            let (device_name, node_name) = (quote_value(name), quote_value(&node.name));
+            let help = format!(
+                "use a device for {node_name} in this level, or add {node_name} to the targets of {device_name} if it can stop that node"
+            );
             cx.report(
                 Finding::new(Subject::new("fencing-level", id), span, message)
                     .related(device.span(), "the fence device")
                     .plural("fencing levels always fail: a device of each cannot fence its target")
                     .corrected_by(level.place.whole, "")
-                    .help("use a device that has the node as a target"),
+                    .help(help),
             );
         }
     }

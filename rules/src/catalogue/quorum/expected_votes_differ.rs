@@ -4,6 +4,7 @@ use std::cmp::Ordering;
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
+use crate::shared::quorum_advice::two_node_suffix;
 
 pub(crate) const RULE: Rule = Rule {
     id: "expected-votes-differ",
@@ -18,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           starts in parts. If it is too high, the cluster loses quorum when a few nodes fail, or \
           never has it.",
     remedy: "Remove `expected_votes`: corosync counts the nodes in the list and the votes of a \
-          quorum device.",
+          quorum device. If two nodes remain after a quorum device was removed, also set `two_node: 1`.",
     references: &[references::VOTEQUORUM],
     bad: &[Example::with_files(
         "Five expected votes, three nodes",
@@ -94,7 +95,16 @@ fn check(cx: &mut Context<'_>) {
                 Finding::for_corosync_value(conf, entry, message).severity(Severity::Warning)
             }
         };
-        let mut finding = finding.help("remove `expected_votes`: corosync counts the nodes");
+        // `expected_votes: 3` for two nodes usually remains from a quorum device.
+        let two_node = match device {
+            Some(_) => String::new(),
+            None => two_node_suffix(cx, conf, conf.members().len()),
+        };
+        let mut finding = finding.help(if two_node.is_empty() {
+            "remove `expected_votes`: corosync counts the nodes".to_owned()
+        } else {
+            format!("remove `expected_votes`{two_node}")
+        });
         if let Some(list) = conf.section("nodelist") {
             finding = finding.related(list.span, "the nodes that corosync counts");
         }

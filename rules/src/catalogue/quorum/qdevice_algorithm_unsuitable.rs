@@ -2,6 +2,7 @@
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
+use crate::shared::quorum_advice::unless_entries_are_stale;
 
 pub(crate) const RULE: Rule = Rule {
     id: "qdevice-algorithm-unsuitable",
@@ -115,6 +116,8 @@ fn check(cx: &mut Context<'_>) {
         } else {
             "set `algorithm: ffsplit` and `votes: 1`"
         };
+        let fits = |nodes: usize| device.algorithm() == "ffsplit" && nodes.is_multiple_of(2);
+        let help = unless_entries_are_stale(cx, conf, fits, help);
         let entry = device.net("algorithm").unwrap_or(device.model);
         cx.report(
             Finding::for_corosync_value(conf, entry, message)

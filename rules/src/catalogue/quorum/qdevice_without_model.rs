@@ -2,6 +2,7 @@
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
+use crate::shared::quorum_advice::two_node_suffix;
 
 pub(crate) const RULE: Rule = Rule {
     id: "qdevice-without-model",
@@ -13,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Corosync uses a quorum device only if its `model` is set. Otherwise the whole section \
           `device` has no effect, including its votes and its host, and corosync counts only the \
           nodes.",
-    remedy: "Set `model: net`, or remove the section.",
+    remedy: "Set `model: net`, or remove the section. Without a quorum device, two nodes need `two_node: 1`.",
     references: &[references::QDEVICE, references::VOTEQUORUM],
     bad: &[Example::with_files(
         "A quorum device without a model",
@@ -62,7 +63,14 @@ fn check(cx: &mut Context<'_>) {
                 section.span,
                 message,
             );
-            cx.report(finding.help("set `model: net`, or remove the section `device`"));
+            // Corosync refuses to start with both a quorum device and `two_node`.
+            let keep = if conf.is_on("quorum.two_node") {
+                "set `model: net` and remove `two_node`"
+            } else {
+                "set `model: net`"
+            };
+            let two_node = two_node_suffix(cx, conf, conf.members().len());
+            cx.report(finding.help(format!("{keep}; or remove the section `device`{two_node}")));
         }
     }
 }

@@ -5,6 +5,7 @@ use cib_model::corosync::Member;
 
 use crate::prelude::*;
 use crate::shared::corosync::{ConfFile, corosync_confs, relies_on_watchdog};
+use crate::shared::quorum_advice::two_node_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-depends-on-one-node",
@@ -88,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
         let essential = conf.essential_members().unwrap_or_default();
         cx.report_if(check_tie_breaker_node(conf).or_else(|| {
             let member = essential.iter().rev().max_by_key(|member| member.votes())?;
-            check_node_votes(conf, member).or_else(|| check_auto_tie_breaker(cx, conf, member))
+            check_node_votes(cx, conf, member).or_else(|| check_auto_tie_breaker(cx, conf, member))
         }));
     }
 }
@@ -101,7 +102,11 @@ fn check_tie_breaker_node(conf: &ConfFile<'_>) -> Option<Finding> {
     })
 }
 
-fn check_node_votes(conf: &ConfFile<'_>, member: &Member<'_, '_>) -> Option<Finding> {
+fn check_node_votes(
+    cx: &Context<'_>,
+    conf: &ConfFile<'_>,
+    member: &Member<'_, '_>,
+) -> Option<Finding> {
     // With the votes 1, 1 and 0, the wrong entry is that of another node.
     let members = conf.members();
     let mut weighted = std::iter::once(member).chain(&members);
@@ -115,9 +120,9 @@ fn check_node_votes(conf: &ConfFile<'_>, member: &Member<'_, '_>) -> Option<Find
         conf.counted_votes()?
     );
     let help = if members.len() == 2 && conf.quorum_device().is_none() {
-        "remove `quorum_votes`, and set `two_node: 1`"
+        format!("remove `quorum_votes`, and {}", two_node_advice(cx))
     } else {
-        "remove `quorum_votes`: every node then has one vote"
+        "remove `quorum_votes`: every node then has one vote".to_owned()
     };
     Some(Finding::for_corosync_node(conf, member, entry.value_span, message).help(help))
 }
@@ -138,9 +143,9 @@ fn check_auto_tie_breaker(
     );
     // Watchdog fencing does not work with `two_node`.
     let help = if relies_on_watchdog(cx.cluster) {
-        "use a quorum device instead of `auto_tie_breaker`"
+        "use a quorum device instead of `auto_tie_breaker`".to_owned()
     } else {
-        "remove `auto_tie_breaker`, and set `two_node: 1`"
+        format!("remove `auto_tie_breaker`, and {}", two_node_advice(cx))
     };
     Some(Finding::for_corosync_value(conf, entry, message).help(help))
 }

@@ -4,7 +4,7 @@ use cib_model::corosync::{CorosyncConf, Member};
 use cib_model::internal::heuristics_commands;
 
 use crate::prelude::*;
-use crate::shared::corosync::{ConfFile, corosync_confs};
+use crate::shared::corosync::{ConfFile, corosync_confs, relies_on_watchdog};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-setting-ignored",
@@ -58,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report_if(check_heuristics(conf));
             continue;
         }
-        for (key, message, help) in ignored_settings(conf) {
+        for (key, message, help) in ignored_settings(cx, conf) {
             if let Some(entry) = conf.value(&format!("quorum.{key}")) {
                 cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
             }
@@ -81,16 +81,25 @@ fn check_heuristics(conf: &ConfFile<'_>) -> Option<Finding> {
 }
 
 /// Returns each quorum key that would have no effect, with a message and a help text.
-fn ignored_settings(conf: &CorosyncConf<'_>) -> Vec<(&'static str, &'static str, &'static str)> {
+fn ignored_settings(
+    cx: &Context<'_>,
+    conf: &CorosyncConf<'_>,
+) -> Vec<(&'static str, &'static str, &'static str)> {
     let mut found = Vec::new();
     let breaks_ties = conf.is_on("quorum.auto_tie_breaker");
     let is_last_man_standing = conf.is_on("quorum.last_man_standing");
     let is_odd = conf.node_votes().is_some_and(|votes| votes % 2 == 1);
     if breaks_ties && conf.is_on("quorum.two_node") {
+        // With the tie breaker, only one of two nodes can run alone. Watchdog fencing needs that.
+        let help = if conf.members().len() == 2 && !relies_on_watchdog(cx.cluster) {
+            "remove `auto_tie_breaker`"
+        } else {
+            "remove `two_node`"
+        };
         found.push((
             "two_node",
             "`two_node` has no effect: `auto_tie_breaker` turns it off",
-            "remove `two_node` or `auto_tie_breaker`",
+            help,
         ));
     }
     // With `last_man_standing` corosync refuses to start.

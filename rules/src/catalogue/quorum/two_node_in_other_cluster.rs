@@ -2,6 +2,7 @@
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
+use crate::shared::quorum_advice::unless_entries_are_stale;
 
 pub(crate) const RULE: Rule = Rule {
     id: "two-node-in-other-cluster",
@@ -82,6 +83,7 @@ fn check(cx: &mut Context<'_>) {
                 Finding::for_corosync_value(conf, entry, message)
             }
         };
-        cx.report(finding.help("remove `two_node` on all nodes"));
+        let help = "remove `two_node` on all nodes";
+        cx.report(finding.help(unless_entries_are_stale(cx, conf, |nodes| nodes == 2, help)));
     }
 }

@@ -4,6 +4,7 @@ use cib_model::cluster::NoQuorumPolicy;
 
 use crate::prelude::*;
 use crate::shared::corosync::{corosync_confs, relies_on_watchdog};
+use crate::shared::quorum_advice::two_node_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "two-node-missing",
@@ -122,8 +123,9 @@ fn check(cx: &mut Context<'_>) {
         };
         let mut finding = finding.help(if relies_on_watchdog(cx.cluster) {
             "add a quorum device: with `two_node`, no watchdog would reset a node in a split"
+                .to_owned()
         } else {
-            "set `two_node: 1` in the section `quorum`"
+            two_node_advice(cx).replace("`two_node: 1`", "`two_node: 1` in the section `quorum`")
         });
         if let Some(setting) = &ignored {
             let span = setting.value.span();

@@ -2,9 +2,12 @@
 
 use cib_model::Cluster;
 use cib_model::cluster::{ClusterNode, FenceDevice, NodeKind, Targets};
+use cib_model::facts::FenceAgent;
+use cib_model::internal::switched_machines;
 use cib_model::value::Score;
 
 use crate::prelude::*;
+use crate::shared::device_access::Exclusions;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-unusable",
@@ -17,8 +20,8 @@ pub(crate) const RULE: Rule = Rule {
           the device runs elsewhere. A device without such a node cannot fence. This is only a warning if \
           other devices can fence every node. In rules, only permanent node attributes count: the fencer does \
           not see those that agents such as `ping` set.",
-    remedy: "Remove a ban: at least one node other than the target must be able to use the device. With \
-          `symmetric-cluster=false`, allow the device on a node with a score of 0 or more.",
+    remedy: "Remove the bans of the device, except the one on its target. No other score outweighs a ban. With \
+          `symmetric-cluster=false`, allow the device on the other nodes with a score of 0 or more.",
     references: &[references::FENCING, references::CONSTRAINTS],
     bad: &[Example::new(
         "`fence-node1` is banned from both nodes",
@@ -75,10 +78,8 @@ fn check(cx: &mut Context<'_>) {
             device,
             device.span(),
             format!("the fence device {id} cannot fence: no node is allowed to use it"),
-        )
-        .help(format!(
-            "remove a ban of {id}, or add a location constraint with a score of 0 or more"
-        ));
+        );
+        finding = advise(cluster, device, finding);
 
         for reason in placements.iter().flat_map(|placement| &placement.reasons) {
             if reason.score < Some(Score::ZERO) {
@@ -105,6 +106,32 @@ fn check(cx: &mut Context<'_>) {
         }
         cx.report(finding);
     }
+}
+
+/// Names the bans to remove, or the nodes to allow. The ban on the target of the device is right, and stays.
+fn advise<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, finding: Finding) -> Finding {
+    let id = quote_value(device.id());
+    let target = match switched_machines(cluster, device)[..] {
+        [ref only] => Some(only.node),
+        _ => cluster.on_own_target(device).map(|(target, _)| target.name),
+    };
+
+    // A BMC without a host list switches one machine, and the document does not show which.
+    let has_one_machine =
+        device.known.is_some_and(FenceAgent::is_onboard) || cluster.fixed_plug(device).is_some();
+    let is_guess = target.is_none() && has_one_machine;
+    let Some(exclusions) = Exclusions::find(cluster, device, target).filter(|_| !is_guess) else {
+        return finding.help(if cluster.is_symmetric() == Some(false) {
+            format!("allow {id} with the score 0 on each node except the one that it switches")
+        } else {
+            format!("remove each ban of {id}, except the one on the node that it switches")
+        });
+    };
+    let finding = finding.help(exclusions.help());
+    exclusions
+        .changes()
+        .into_iter()
+        .fold(finding, Finding::change)
 }
 
 /// Returns whether no node can use the device, and it is not intended for a node that joins later.

@@ -3,14 +3,17 @@
 use std::cell::Cell;
 
 use cib_model::Cluster;
+use cib_model::change::Change;
 use cib_model::cib::Attr;
 use cib_model::cluster::{
     ClusterNode, Connection, FenceDevice, FencingVerdict, NodeFencing, NodeKind, StepDevice, Target,
 };
+use cib_model::facts::FenceAgent;
 use cib_model::internal::{fencing_nodes, missing_agent};
 use cib_model::value::{Id, Score};
 
 use crate::prelude::*;
+use crate::shared::device_access::Exclusions;
 use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {
@@ -163,7 +166,11 @@ fn obstacle<'f, 'c>(cx: &Context<'c>, fencing: &'f NodeFencing<'c, 'c>) -> Obsta
     }
 }
 
-fn finding(cx: &Context<'_>, fencing: &NodeFencing<'_, '_>, obstacle: Obstacle<'_, '_>) -> Finding {
+fn finding<'c>(
+    cx: &Context<'c>,
+    fencing: &NodeFencing<'_, 'c>,
+    obstacle: Obstacle<'_, 'c>,
+) -> Finding {
     let node = &fencing.node;
     let name = quote_value(&node.name);
     let (problem, help) = match obstacle {
@@ -180,7 +187,7 @@ fn finding(cx: &Context<'_>, fencing: &NodeFencing<'_, '_>, obstacle: Obstacle<'
                 quote_value(device.name)
             ),
         ),
-        Obstacle::OnlyByItself(ban) => describe_self_fencing(fencing, ban),
+        Obstacle::OnlyByItself(_) => describe_self_fencing(cx.cluster, fencing),
         Obstacle::AllLevelsFail => (
             format!("every fencing level of the node {name} fails or stops nothing"),
             "correct one level: all its devices must exist and be able to fence the node"
@@ -203,6 +210,10 @@ fn finding(cx: &Context<'_>, fencing: &NodeFencing<'_, '_>, obstacle: Obstacle<'
 
     if let Obstacle::OnlyByItself(Some(ban)) = obstacle {
         finding = finding.related(ban.span(), "bans the device from another node");
+    }
+    if let Obstacle::OnlyByItself(_) = obstacle {
+        let changes = changes_for_shared_device(cx.cluster, fencing);
+        finding = changes.into_iter().fold(finding, Finding::change);
     }
     finding
 }
@@ -232,9 +243,7 @@ fn confining_ban<'c>(
     cluster: &Cluster<'c>,
     fencing: &NodeFencing<'_, 'c>,
 ) -> Option<&'c Attr<'c, Id>> {
-    let device = devices(fencing)
-        .find(|device| device.runs_only_on_target())?
-        .device?;
+    let device = confined_device(fencing)?;
     let (other, _) = cluster
         .runners(device)
         .find(|(node, _)| !node.is_named(&fencing.node.name))?;
@@ -246,33 +255,64 @@ fn confining_ban<'c>(
     ban.location.id.as_ref()
 }
 
+/// Returns the first device of the node that only the node itself may use.
+fn confined_device<'v, 'c>(fencing: &NodeFencing<'v, 'c>) -> Option<&'v FenceDevice<'c>> {
+    devices(fencing)
+        .find(|device| device.runs_only_on_target())?
+        .device
+}
+
 /// Returns the problem and the help for a node whose devices can run only on itself.
-fn describe_self_fencing(
-    fencing: &NodeFencing<'_, '_>,
-    ban: Option<&Attr<'_, Id>>,
+fn describe_self_fencing<'c>(
+    cluster: &Cluster<'c>,
+    fencing: &NodeFencing<'_, 'c>,
 ) -> (String, String) {
-    let name = quote_value(&fencing.node.name);
-    let device = devices(fencing).find(|device| device.runs_only_on_target());
+    let node = &fencing.node.name;
+    let name = quote_value(node);
+    let device = confined_device(fencing);
     let id = device.map_or_else(
         || "its fence device".to_owned(),
-        |device| quote_value(device.name),
+        |device| quote_value(device.id()),
     );
-    let constraints = match ban {
-        Some(ban) => format!("the location constraint {}", quote_value(ban.as_str())),
-        None => "its location constraints".to_owned(),
+    let problem = format!("the node {name} cannot be fenced, because no other node can use {id}");
+
+    let exclusions = device.and_then(|device| Exclusions::find(cluster, device, Some(node)));
+    let steps = match exclusions {
+        Some(exclusions) => exclusions.help(),
+        None => format!("allow {id} on a node other than {name}"),
     };
-    (
-        format!("the node {name} cannot be fenced, because no other node can use {id}"),
-        format!(
-            "check that {id} switches {name}; if so, change {constraints} to allow it on a node other than {name}"
-        ),
-    )
+    // If the device is for this node alone, its constraints may be right and its host list wrong.
+    let help = if device.is_some_and(|device| is_shared(cluster, device)) {
+        steps
+    } else {
+        format!("check that {id} switches {name}; if so, ban {id} from {name}, and {steps}")
+    };
+    (problem, help)
+}
+
+/// Returns whether a device can switch several nodes, so that every node needs it.
+fn is_shared<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
+    let has_one_machine =
+        device.known.is_some_and(FenceAgent::is_onboard) || cluster.fixed_plug(device).is_some();
+    device.only_target().is_none() && !has_one_machine
+}
+
+/// Returns the changes that let the other nodes use a confined device, unless they would be a guess.
+fn changes_for_shared_device<'c>(
+    cluster: &Cluster<'c>,
+    fencing: &NodeFencing<'_, 'c>,
+) -> Vec<Change> {
+    let Some(device) = confined_device(fencing).filter(|device| is_shared(cluster, device)) else {
+        return Vec::new();
+    };
+    let exclusions = Exclusions::find(cluster, device, Some(&fencing.node.name));
+    exclusions.map_or_else(Vec::new, |exclusions| exclusions.changes())
 }
 
 /// Returns the help for a device that cannot be used.
-fn unusable_device_help(
-    cx: &Context<'_>,
-    device: &StepDevice<'_, '_>,
+fn unusable_device_help<'c>(
+    cx: &Context<'c>,
+    device: &StepDevice<'_, 'c>,
     node: &ClusterNode<'_>,
 ) -> String {
     let id = quote_value(device.name);
@@ -292,6 +332,11 @@ fn unusable_device_help(
         format!("make {id} connect to the hypervisor of {name}")
     } else if cx.cluster.has_one_member() {
         format!("allow {id} on {name} until a second node joins")
+    } else if let Some(exclusions) = device
+        .device
+        .and_then(|device| Exclusions::find(cx.cluster, device, Some(&node.name)))
+    {
+        exclusions.help()
     } else {
         format!("allow {id} on a node other than {name}")
     }

@@ -7,6 +7,7 @@ use cib_model::cluster::{FenceDevice, OnOwnTarget, Target};
 use cib_model::facts::FenceAgent;
 
 use crate::prelude::*;
+use crate::shared::device_access::Exclusions;
 use crate::shared::device_bans::BanObstacles;
 
 pub(crate) const RULE: Rule = Rule {
@@ -82,8 +83,16 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = finding(device, &target, location, relation);
         let id = quote_value(device.id());
         let name = quote_value(target.name);
-        let mut help =
-            format!("ban {id} from {name} with the score -INFINITY, and allow it on other nodes");
+        let mut help = format!("ban {id} from {name} with the score -INFINITY");
+        // Beside the new ban, the preference would be a contradiction.
+        if let (OnOwnTarget::Preferred(_), Some(constraint)) = (relation, &location.id) {
+            let constraint = quote_value(constraint.as_str());
+            help = format!("{help}, instead of the preference {constraint}");
+        }
+        let exclusions = Exclusions::find(cx.cluster, device, Some(target.name));
+        if let Some(exclusions) = &exclusions {
+            help = format!("{help}, and {}", exclusions.help());
+        }
 
         let obstacles = obstacles.get_or_insert_with(|| BanObstacles::new(cx));
         let mut preparations = obstacles.preparations(device);
@@ -118,7 +127,16 @@ fn check(cx: &mut Context<'_>) {
             && let Some(ban) = turn_into_ban(location, target.name, relation)
         {
             // A ban from the other node may be intended, so `--fix` changes only a preference.
-            finding = finding.fix_if(matches!(relation, OnOwnTarget::Preferred(_)), ban);
+            let is_evident = matches!(relation, OnOwnTarget::Preferred(_)) && exclusions.is_none();
+            finding = finding.fix_if(is_evident, ban);
+
+            // The ban that moves to the target is not removed.
+            let moved = location.id.as_ref().map(cib_model::cib::Attr::as_str);
+            for change in exclusions.iter().flat_map(Exclusions::changes) {
+                if !matches!(&change, Change::RemoveConstraint { id } if moved == Some(id)) {
+                    finding = finding.change(change);
+                }
+            }
         }
         cx.report(finding);
     }

@@ -1,0 +1,134 @@
+//! Follows a help text that has neither a fix nor a command, as an administrator would.
+
+use crate::cluster::{BAN, Cluster, Delay, Node};
+use crate::period::Period;
+
+/// One help text.
+struct Help<'h>(&'h str);
+
+impl<'h> Help<'h> {
+    fn says(&self, phrase: &str) -> bool {
+        self.0.contains(phrase)
+    }
+
+    /// Returns the quoted names from a phrase to the end of its step: `a` and `b` for "remove" in
+    /// "remove `a` and `b`, and set `c`".
+    fn names_after(&self, phrase: &str) -> Vec<&'h str> {
+        let Some((_, rest)) = self.0.split_once(phrase) else {
+            return Vec::new();
+        };
+        let step = rest.split(", and ").next().unwrap();
+        let step = step.split(", instead of ").next().unwrap();
+        step.split('`').skip(1).step_by(2).collect()
+    }
+}
+
+/// Does what the help says, and nothing else. `healthy` has what only the administrator knows, such as the right address.
+/// Of two alternatives, this takes the one that is true for the cluster, or else the first.
+pub(crate) fn follow(help: &str, cluster: &mut Cluster, healthy: &Cluster) {
+    // "remove `node3` from `nodelist` if no longer in the cluster; otherwise ..."
+    let help = Help(help.split("; otherwise ").next().unwrap());
+    change_options(&help, cluster);
+    change_votes(&help, cluster);
+    change_locations(&help, cluster);
+    change_devices(&help, cluster, healthy);
+}
+
+fn change_options(help: &Help<'_>, cluster: &mut Cluster) {
+    let removed = help.names_after("remove ");
+    let options = &mut cluster.options;
+    options.retain(|option| removed.first() != Some(&option.name));
+    for option in options {
+        if help.says(&format!("set `{}` to `true`", option.name)) {
+            option.value = "true";
+        }
+    }
+}
+
+fn change_votes(help: &Help<'_>, cluster: &mut Cluster) {
+    let corosync = &mut cluster.corosync;
+    if help.says("remove its entry") || help.says("from `nodelist`") {
+        corosync.has_stale_entry = false;
+    }
+    if help.says("remove `two_node`") {
+        corosync.two_node = false;
+    }
+    if help.says("set `two_node: 1`") {
+        corosync.two_node = true;
+    }
+    if help.says("remove `auto_tie_breaker`") {
+        corosync.tie_breaker = None;
+    }
+    if help.says("remove `quorum_votes`") {
+        corosync.first_node_votes = None;
+    }
+    if help.says("remove `expected_votes`") {
+        corosync.expected_votes = None;
+    }
+    if help.says("remove the quorum device") {
+        corosync.device = None;
+    }
+}
+
+fn change_locations(help: &Help<'_>, cluster: &mut Cluster) {
+    let mut removed = help.names_after("remove the location constraint");
+    removed.extend(help.names_after("instead of the preference"));
+    cluster
+        .locations
+        .retain(|location| !removed.contains(&location.id.as_str()));
+
+    // "ban `f` from `node1`", "allow `f` on `node2` and `node3`"
+    for (verb, score) in [("ban ", BAN), ("allow ", "0")] {
+        let names = help.names_after(verb);
+        let [device, nodes @ ..] = &names[..] else {
+            continue;
+        };
+        for node in nodes {
+            let node = Node(node.trim_start_matches("node").parse().unwrap());
+            let exists = cluster.locations.iter().any(|location| {
+                (&*location.resource, location.node, location.score) == (*device, node, score)
+                    && location.period == Period::Always
+            });
+            if !exists {
+                cluster.locate(device, node, score, Period::Always);
+            }
+        }
+    }
+}
+
+fn change_devices(help: &Help<'_>, cluster: &mut Cluster, healthy: &Cluster) {
+    let adds_device = help.says("add a fence device for every node")
+        || help.says("to the targets of")
+        || help.says("use a device for");
+    if adds_device {
+        cluster.devices.clone_from(&healthy.devices);
+        cluster.locations.clone_from(&healthy.locations);
+        cluster.levels.clone_from(&healthy.levels);
+        cluster.options.clone_from(&healthy.options);
+    }
+
+    let enabled = help.names_after("remove `target-role` from ");
+    for device in &mut cluster.devices {
+        if enabled.first() == Some(&device.id.as_str()) {
+            device.is_stopped = false;
+        }
+        if help.says("write four numbers from 0 to 255") {
+            device.has_bad_address = false;
+        }
+        if help.says("give each node its own plug") {
+            device.on_wrong_outlet = None;
+        }
+        if help.says("and a fencing delay") {
+            device.delay = Delay::Random;
+        }
+        if help.says("with only this node in `pcmk_host_list`") {
+            device.host_list = device.machine.map(|node| vec![node]);
+        }
+        // The instances have the names of the nodes, so a host list is as good as a map.
+        if help.says("remove `port`, and map the node")
+            && let Some(node) = device.machine.take()
+        {
+            device.host_list = Some(vec![node]);
+        }
+    }
+}

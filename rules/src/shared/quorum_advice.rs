@@ -1,0 +1,58 @@
+//! Completes advice about quorum that depends on the number of nodes that remain.
+
+use cib_model::Cluster;
+use cib_model::text::{prose_list, quote_value};
+
+use crate::context::Context;
+use crate::shared::corosync::{ConfFile, relies_on_watchdog};
+
+/// Returns the step that lets one of two nodes keep quorum, with the delay that it makes necessary.
+pub(crate) fn two_node_advice(cx: &Context<'_>) -> &'static str {
+    // With `two_node`, both nodes keep quorum in a split, so neither watchdog resets its node.
+    if relies_on_watchdog(cx.cluster) {
+        "add a quorum device"
+    } else if lacks_delay(cx.cluster) {
+        "set `two_node: 1` and a fencing delay"
+    } else {
+        "set `two_node: 1`"
+    }
+}
+
+/// Returns a continuation such as ", and set `two_node: 1`" if this number of nodes needs it, and else nothing. The caller
+/// checks that no quorum device remains.
+pub(crate) fn two_node_suffix(cx: &Context<'_>, conf: &ConfFile<'_>, nodes: usize) -> String {
+    if nodes != 2 || conf.is_on("quorum.two_node") || conf.is_on("quorum.auto_tie_breaker") {
+        return String::new();
+    }
+    format!(", and {}", two_node_advice(cx))
+}
+
+/// Returns the help for a setting that does not fit the number of listed nodes. If it fits that of the CIB, the entries that
+/// the CIB lacks are the more likely mistake.
+pub(crate) fn unless_entries_are_stale(
+    cx: &Context<'_>,
+    conf: &ConfFile<'_>,
+    fits: impl Fn(usize) -> bool,
+    help: &str,
+) -> String {
+    let cluster = cx.cluster;
+    let mut absent = conf.members();
+    absent.retain(|member| cluster.node(member.label()).is_none());
+    let present = conf.members().len() - absent.len();
+    let has_all_members = cluster
+        .members()
+        .is_some_and(|nodes| nodes.len() == present);
+    if absent.is_empty() || !has_all_members || !fits(present) {
+        return help.to_owned();
+    }
+    let names = prose_list(absent.iter().map(|node| quote_value(node.label())), "and");
+    format!("remove {names} from `nodelist` if no longer in the cluster; otherwise {help}")
+}
+
+/// Returns whether two nodes would fence each other at once if both had quorum.
+fn lacks_delay(cluster: &Cluster<'_>) -> bool {
+    const DELAYS: [&str; 3] = ["pcmk_delay_base", "pcmk_delay_max", "delay"];
+    let devices = cluster.fence_devices();
+    let has_delay = |device| cluster.first_parameter(device, &DELAYS).is_some();
+    cluster.split_of_two().is_some() && !devices.is_empty() && !devices.iter().any(has_delay)
+}
