@@ -35,7 +35,9 @@ pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node, fe
 pub use crate::cluster::fencing::race::{FenceRace, RaceTarget, lacks_priorities};
 pub use crate::cluster::fencing::steps::left_out_of_levels;
 pub use crate::cluster::host_lists::{host_machine_entries, mapped_plug};
-pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};
+pub use crate::cluster::machines::{
+    PlugSource, SwitchedMachine, has_one_machine, switched_machines,
+};
 pub use crate::cluster::management::{Management, ManagementSwitch, management};
 pub use crate::cluster::node_files::{with_files_of, with_votes};
 pub use crate::cluster::platform::set_corosync_release;

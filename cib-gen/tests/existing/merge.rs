@@ -113,14 +113,14 @@ fn new_values_are_escaped_for_the_quotes_around_them() {
         "",
     ]);
     let base = base.replace(r#"value="x""#, "value='x'");
-    let uri = "qemu+ssh://h/system?keyfile=/k&name='x'";
+    let uri = "qemu+ssh://h/system?keyfile=/'k'&no_tty=1";
     let spec = Spec::new(uri, ["a"], Encryption::Required).unwrap();
     let source = SourceFile::new("base", base);
     let document = generate(&spec, &ClusterContext::of(&source))
         .unwrap()
         .document;
     assert!(
-        document.contains("value='qemu+ssh://h/system?keyfile=/k&amp;name=&apos;x&apos;'"),
+        document.contains("value='qemu+ssh://h/system?keyfile=/&apos;k&apos;&amp;no_tty=1'"),
         "{document}"
     );
 }

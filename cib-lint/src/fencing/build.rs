@@ -173,7 +173,7 @@ fn reason_for(node: &NodeVerdict) -> Option<Weakness> {
     };
     let text = match node.verdict {
         Fenceability::Broken if node.is_decided_by_quorum => {
-            format!("without it, the other nodes have no quorum{see_rules}")
+            format!("because the other nodes lose quorum with it{see_rules}")
         }
         Fenceability::Disputed if node.is_decided_by_quorum => {
             format!("unknown: quorum depends on a node that the CIB lacks{see_rules}")
@@ -533,19 +533,16 @@ fn split(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> Option<Split> {
         _ => None,
     };
 
-    // The partition that gets quorum must also be able to fence.
-    let is_decided = matches!(tie, Some(Tie::TieBreaker | Tie::QuorumDevice));
-    let can_fence = split
-        .halves
-        .iter()
-        .all(|half| half.may_fence == Some(false) || half.can_fence_other != Some(false));
+    let is_decided = matches!(tie, Some(Tie::TieBreaker | Tie::QuorumDevice))
+        && split.outcome != SplitOutcome::NobodyFences
+        && !quorum.is_ignored();
     // Equal delays do not always make a race: a disk lets only one node remove the key of the other.
     let is_fixed = |half: &Partition<'_, '_>| half.delay.is_some_and(|(min, max)| min == max);
     let avoids_race = members.len() == 2
         && split.outcome == SplitOutcome::Either
         && split.halves.iter().all(is_fixed)
         && quorum.fence_race().is_none();
-    let outcome = if is_decided && can_fence && !quorum.is_ignored() {
+    let outcome = if is_decided {
         Outcome::ByQuorum
     } else if avoids_race {
         Outcome::Undecided

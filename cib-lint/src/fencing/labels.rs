@@ -338,7 +338,13 @@ impl Split {
                     Some(Tie::QuorumDevice) => "the quorum device votes for",
                     _ => "auto_tie_breaker selects",
                 };
-                format!("only the partition that {chosen} keeps quorum, and it fences the other")
+                let is_stuck =
+                    |half: &&Half| half.may_fence != Some(false) && half.can_fence == Some(false);
+                let then = match self.halves.iter().find(is_stuck) {
+                    Some(half) => format!("but {} cannot fence the other", half.name()),
+                    None => "and it fences the other".to_owned(),
+                };
+                format!("only the partition that {chosen} keeps quorum, {then}")
             }
             Outcome::Nobody if self.tie == Some(Tie::Neither) => {
                 "corosync.conf gives quorum to neither partition: neither fences the other".to_owned()

@@ -8,9 +8,9 @@ use std::collections::BTreeSet;
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, OnOwnTarget, Targets};
-use cib_model::facts::{self, FenceAgent, Through};
+use cib_model::facts::{self, Through};
 use cib_model::input::Companions;
-use cib_model::internal::{Quorum, fencing_members};
+use cib_model::internal::{Quorum, fencing_members, has_one_machine};
 use cib_model::text::quote_value;
 use cib_model::value::{Scalar as _, Score};
 use cib_rules::internal::{CoreCheck, Skip, traits};
@@ -193,8 +193,7 @@ fn may_prefer_target<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> boo
     }
 
     // A BMC without a host list belongs to one node, which is unknown.
-    let has_one_machine = device.known.is_some_and(FenceAgent::is_onboard);
-    if !has_one_machine || matches!(device.targets, Targets::Known(_)) {
+    if !has_one_machine(cluster, device) || matches!(device.targets, Targets::Known(_)) {
         return false;
     }
     let nodes = cluster.representative_nodes(&device.resource);

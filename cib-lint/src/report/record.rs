@@ -104,7 +104,10 @@ pub(crate) fn impact_on(
     // The verdicts on the nodes know whether a second device makes up for a broken one.
     let is_in_verdicts =
         check == CoreCheck::Fencing && meaning.effect.disputes_fencing() && breaks_no_node;
-    let endangers_data = meaning.impact == Impact::Fails && rule.category == Category::Safety;
+    // A false success in any level has broken its node. So here, no node uses that device.
+    let endangers_data = meaning.impact == Impact::Fails
+        && rule.category == Category::Safety
+        && meaning.effect != FencingEffect::FalseSuccess;
     if is_in_verdicts && !endangers_data {
         return Impact::Warns;
     }

@@ -59,7 +59,10 @@ impl StatusReport {
     pub fn of_project(project: &Project<'_>, options: &StatusOptions) -> Result<Self, StatusError> {
         Self::with_verdicts(
             project.cluster,
-            |cluster| FencingFindings::new(cluster, project.companions, project.hosts, project.config).verdicts,
+            |cluster| {
+                FencingFindings::new(cluster, project.companions, project.hosts, project.config)
+                    .verdicts
+            },
             project.config,
             options,
         )

@@ -151,7 +151,7 @@ fn formats_for_people_list_what_passed() {
     let sandbox = cluster(HEALTHY);
     for format in ["text", "markdown", "html"] {
         let text = sandbox.run(&["--format", format, "cib.crm"]).stdout;
-        assert!(text.contains("every node has fencing"), "{text}");
+        assert!(text.contains("both nodes can be fenced"), "{text}");
         assert!(text.contains("also pass corosync.conf"), "{text}");
     }
     let page = sandbox.run(&["--format", "html", "cib.crm"]).stdout;

@@ -151,19 +151,25 @@ fn healthy_cib_leaves_only_quorum_unchecked() {
     let result = sandbox.run(&["--format", "fancy", "cib.xml"]);
     let summary = "\
 No problems found in cib.xml.
-  passed       every node has fencing; no device fences itself; addresses and URIs are valid
+  passed       both nodes can be fenced, and `alpha1` survives a split, if corosync.conf has
+               `two_node` or a quorum device
+  passed       `fence1` and `fence2` are banned from their targets
+  passed       the connection settings of `fence1` and `fence2` are valid
   not checked  votes and quorum: only `no-quorum-policy` was checked, and two nodes need `two_node`
                or a quorum device; also pass corosync.conf
 ";
     let expected = (0, summary, "");
     assert_eq!((result.code, &*result.stdout, &*result.stderr), expected);
-    for command in [&[][..], &["fencing"], &["needs"], &["drill"]] {
+    for command in [&[][..], &["needs"], &["drill"]] {
         let report = json(
             &sandbox,
             &[command, &["--format", "json", "cib.xml"]].concat(),
         );
         assert_eq!(report["not_checked"], Value::Array(Vec::new()));
     }
+    let fencing = json(&sandbox, &["fencing", "--format", "json", "cib.xml"]);
+    let notes = fencing["not_checked"].as_array().unwrap();
+    assert!(matches!(&notes[..], [note] if note["help"] == "also pass corosync.conf"));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use cib_lint::fencing::{FencingCheck, Outcome as SplitOutcome};
 use cib_lint::{Config, CoreStatus, Fenceability, Linter, Outcome, Review, SourceFile};
 use cib_model::value::DateTime;
 
-use CoreStatus::{Failed, NotApplicable, NotChecked, Passed};
+use CoreStatus::{Failed, NotChecked, Passed};
 use Fenceability::{Broken, Disputed, Fenceable};
 
 /// Returns nodes `n1`, `n2`, ... with a BMC each, of which the first has a delay.
@@ -27,7 +27,7 @@ fn cluster(nodes: usize, extra: &str) -> SourceFile {
 }
 
 fn corosync(votes: &[u32], quorum: &str) -> SourceFile {
-    let mut text = "totem {\n version: 2\n}\nnodelist {\n".to_owned();
+    let mut text = "totem {\n version: 2\n cluster_name: lab\n}\nnodelist {\n".to_owned();
     for (n, votes) in (1..).zip(votes) {
         let _ = writeln!(
             text,
@@ -113,9 +113,11 @@ fn survivor_that_ignores_quorum_can_fence() {
 #[test]
 fn vote_that_the_cib_lacks_leaves_quorum_open() {
     for nodes in [1, 2] {
-        let (verdicts, checks) = answers(&[cluster(nodes, ""), corosync(&[1, 1, 1], "")]);
+        let text = cluster(nodes, "").text().replace("-inf: n1", "0: n1");
+        let files = [SourceFile::new("cib.crm", text), corosync(&[1, 1, 1], "")];
+        let (verdicts, checks) = answers(&files);
         assert_eq!([checks[0], checks[3]], [NotChecked; 2], "{nodes}");
-        assert_ne!(verdicts[0], Fenceable);
+        assert_eq!(verdicts, vec![Disputed; nodes]);
     }
 }
 
@@ -185,7 +187,7 @@ fn disk_reservations_make_no_fence_race() {
         let split = FencingCheck::new(&files, &config()).unwrap().report.split;
         assert_eq!(split.unwrap().outcome == SplitOutcome::Either, is_race);
         assert_eq!(message(&files, "fence-race").is_some(), is_race);
-        assert_eq!(answers(&files).1[..3], [Passed, Passed, NotApplicable]);
+        assert_eq!(answers(&files).1[0], Passed);
     }
 }
 

@@ -7,10 +7,11 @@ use cib_tests::run::Invocation;
 use crate::cib_xml::{cib, lines};
 use crate::cluster::{Cluster, Node, SERVICE};
 
-/// A resource that only the simulation has. It can start whenever the partition has quorum or ignores its loss.
+/// A resource that only the simulation has. It can start whenever the partition has quorum or ignores its loss. It
+/// comes with a fence device that no node uses, because the scheduler starts nothing in a cluster without one.
 const WITNESS: &str = r#"<primitive id="witness" class="ocf" provider="pacemaker" type="Dummy">
 <meta_attributes id="witness-meta"><nvpair id="witness-requires" name="requires" value="quorum"/></meta_attributes>
-</primitive></resources>"#;
+</primitive><primitive id="witness-device" class="stonith" type="fence_dummy"/></resources>"#;
 
 const WITNESS_LOCATION: &str =
     r#"<rsc_location id="witness-location" rsc="witness" node="node1" score="1"/></constraints>"#;

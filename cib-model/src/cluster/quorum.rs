@@ -57,7 +57,8 @@ impl<'v, 'c> Quorum<'v, 'c> {
             Cow::Owned(Votes::plain(has_two_node))
         });
         if votes.voters.is_empty() {
-            votes.to_mut().voters = implied_voters(&names, &ids, votes.stated);
+            let of_nodes = votes.stated.saturating_sub(votes.device);
+            votes.to_mut().voters = implied_voters(&names, &ids, of_nodes);
         }
 
         let voter_of = match_voters(&names, &ids, &votes.voters);

@@ -159,6 +159,9 @@ impl<'c> CorosyncConf<'c> {
     /// Returns the votes, or `None` if the file is not complete or does not use votequorum.
     pub(crate) fn votes(&self) -> Option<Votes> {
         let device = match self.even_split()? {
+            EvenSplit::Device if self.members().is_empty() => {
+                self.quorum_device()?.votes().unwrap_or(1)
+            }
             EvenSplit::Device => self.counted_votes()? - self.node_votes()?,
             _ => 0,
         };

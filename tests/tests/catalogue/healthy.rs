@@ -9,11 +9,12 @@ use cib_lint::{Config, Linter, Safety, Severity};
 use cib_model::{Cluster, SourceFile, parse};
 
 /// The expected warnings and errors: the file, the rule, and why the finding is correct.
-const EXPECTED_FINDINGS: [(&str, &str, &str); 8] = [
+const EXPECTED_FINDINGS: [(&str, &str, &str); 9] = [
     ("apache-apc", "fence-race", RACE),
     ("clusters-from-scratch", "fence-race", RACE),
     ("gfs2", "fence-race", RACE),
     ("libvirt-guests", "fence-race", RACE),
+    ("sbd-crm-init", "fence-race", RACE),
     (
         "clusters-from-scratch",
         "fence-board-shared",

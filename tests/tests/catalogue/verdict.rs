@@ -121,8 +121,10 @@ fn reports_agree_with_declared_traits() {
             let fencing = FencingCheck::new(&sources, &config).ok();
             if let Some(check) = fencing.as_ref().filter(|check| check.nodes.len() > 1) {
                 let lint = &results[0].outcome;
-                let agrees = (lint.status == CoreStatus::Failed) == (check.outcome == Outcome::Failed);
-                let difference = format!("`fencing` gives {:?}, and the lint {lint:?}", check.outcome);
+                let agrees =
+                    (lint.status == CoreStatus::Failed) == (check.outcome == Outcome::Failed);
+                let difference =
+                    format!("`fencing` gives {:?}, and the lint {lint:?}", check.outcome);
                 assert!(agrees, "{name}: {difference}");
             }
 

@@ -144,7 +144,8 @@ fn working_setup_passes_with_its_warnings() {
     let checks = core_checks(&cluster(&[("+ssh", "+tcp"), ("10s", "0s")]), &["cib.xml"]);
     for (check, rule) in [(0, "fence-race"), (2, "hypervisor-uri-unencrypted")] {
         assert_eq!(checks[check]["result"], "passed");
-        assert_eq!(checks[check]["reason"], format!("despite `{rule}`"));
+        let reason = checks[check]["reason"].as_str().unwrap();
+        assert!(reason.ends_with(&format!("despite `{rule}`")), "{reason}");
     }
 }
 

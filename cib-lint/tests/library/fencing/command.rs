@@ -50,7 +50,13 @@ fn unfenceable_node_exits_1() {
     let gap = cib(&["n1", "n2"], &libvirt("f1", "n1", "hv1"), "");
     for format in ["table", "json", "svg", "dot", "mermaid"] {
         let (code, stdout, stderr) = run_on_cib(&gap, &["fencing", "--format", format, "cib.xml"]);
-        assert_eq!((code, &*stderr), (1, ""));
+        assert_eq!(code, 1);
+        assert!(
+            stderr
+                .lines()
+                .all(|line| line.contains("assumed: either node")),
+            "{stderr}"
+        );
         let gap = if format == "json" {
             "uncovered"
         } else {
@@ -164,7 +170,7 @@ fn no_op_level_fails_and_hides_next_level() {
         (code, shown_text, works)
     };
     let (code, shown_text, works) = shown("off", "monitor");
-    assert_eq!((code, &works[..]), (0, &[Some(true), Some(false)][..]));
+    assert_eq!((code, &works[..]), (1, &[Some(true), Some(false)][..]));
     assert!(
         shown_text.contains("level 2 reports success"),
         "{shown_text}"
@@ -249,22 +255,24 @@ fn color_adds_no_information() {
 fn corosync_conf_determines_quorum_after_split() {
     let folder = TempDir::new().unwrap();
     fs::write(folder.path().join("cib.xml"), fully_fenced_cib()).unwrap();
-    for (quorum, shown_text) in [
-        ("two_node: 1", "n1 and n2 fence each other"),
-        ("", "corosync.conf gives quorum to neither partition"),
+    for (quorum, expected_code, shown_text) in [
+        ("two_node: 1", 0, "n1 and n2 fence each other"),
+        ("", 1, "corosync.conf gives quorum to neither partition"),
         (
             "auto_tie_breaker: 1",
+            1,
             "only the partition that auto_tie_breaker selects",
         ),
         (
             "device {\n model: net\n}",
+            0,
             "only the partition that the quorum device votes for",
         ),
     ] {
         let conf = format!("quorum {{\n provider: corosync_votequorum\n {quorum}\n}}\n");
         fs::write(folder.path().join("corosync.conf"), conf).unwrap();
         let (code, stdout, _) = run(folder.path(), &["fencing", "corosync.conf", "cib.xml"], "");
-        assert_eq!(code, 0);
+        assert_eq!(code, expected_code, "{quorum}");
         assert!(stdout.contains(shown_text), "{quorum}: {stdout}");
         let (_, directory, _) = run(folder.path(), &["fencing", "."], "");
         assert_eq!(directory, stdout);

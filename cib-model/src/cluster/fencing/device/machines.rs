@@ -8,6 +8,7 @@ use super::host_list::{self, HostEntry};
 use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::{FenceDevice, Plug, Targets};
+use crate::facts::FenceAgent;
 use crate::facts::fence_parameters::{node_parameter, plug_names};
 use crate::facts::fence_values::has_machine_list;
 use crate::facts::{TargetSyntax, plug_parameter};
@@ -209,6 +210,11 @@ impl<'c> Cluster<'c> {
             None => Cow::Owned(PlugTable::new(self, device)),
         }
     }
+}
+
+/// Returns whether a device switches the same machine for every target, as a BMC or a fixed plug does.
+pub fn has_one_machine<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
+    device.known.is_some_and(FenceAgent::is_onboard) || cluster.fixed_plug(device).is_some()
 }
 
 /// Returns the machine that a device switches for each of its targets.

@@ -2,8 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::cluster::{ClusterNode, FenceDevice, NodeKind, Targets};
-use cib_model::facts::FenceAgent;
-use cib_model::internal::switched_machines;
+use cib_model::internal::{has_one_machine, switched_machines};
 use cib_model::value::Score;
 
 use crate::prelude::*;
@@ -117,9 +116,7 @@ fn advise<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, finding: Finding)
     };
 
     // A BMC without a host list switches one machine, and the document does not show which.
-    let has_one_machine =
-        device.known.is_some_and(FenceAgent::is_onboard) || cluster.fixed_plug(device).is_some();
-    let is_guess = target.is_none() && has_one_machine;
+    let is_guess = target.is_none() && has_one_machine(cluster, device);
     let Some(exclusions) = Exclusions::find(cluster, device, target).filter(|_| !is_guess) else {
         return finding.help(if cluster.is_symmetric() == Some(false) {
             format!("allow {id} with the score 0 on each node except the one that it switches")

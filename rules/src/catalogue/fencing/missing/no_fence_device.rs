@@ -1,7 +1,6 @@
 //! `no-fence-device`: fencing is enabled, but there is no fence device
 
 use cib_model::change::Change;
-use cib_model::value::{Boolean, Scalar as _};
 
 use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
@@ -55,7 +54,7 @@ fn check(cx: &mut Context<'_>) {
     };
 
     // Diskless SBD fences without a device.
-    let needed = is_fencing_enabled(cx) && !cluster.has_watchdog_fencing();
+    let needed = cluster.fencing_enabled() == Some(true) && !cluster.has_watchdog_fencing();
     if !needed || !cluster.knows_fence_devices() || !cluster.fence_devices().is_empty() {
         return;
     }
@@ -95,25 +94,4 @@ fn check(cx: &mut Context<'_>) {
         finding = finding.related(unread.value.span(), words);
     }
     cx.report(finding);
-}
-
-/// Returns whether fencing is enabled, also if the `<rule>` of a past maintenance window has disabled it.
-fn is_fencing_enabled(cx: &Context<'_>) -> bool {
-    let cluster = cx.cluster;
-    if let Some(is_enabled) = cluster.fencing_enabled() {
-        return is_enabled;
-    }
-
-    let has_rule = cluster
-        .option("fencing-enabled")
-        .is_some_and(|setting| setting.conditional);
-    if !has_rule {
-        return false;
-    }
-
-    match cluster.option_at("fencing-enabled", cx.now) {
-        Some(setting) => !setting.conditional && Boolean::read(setting.value.as_str()) == Ok(true),
-        // The default applies again.
-        None => true,
-    }
 }

@@ -8,8 +8,7 @@ use cib_model::cib::Attr;
 use cib_model::cluster::{
     ClusterNode, Connection, FenceDevice, FencingVerdict, NodeFencing, NodeKind, StepDevice, Target,
 };
-use cib_model::facts::FenceAgent;
-use cib_model::internal::{fencing_nodes, missing_agent};
+use cib_model::internal::{fencing_nodes, has_one_machine, missing_agent};
 use cib_model::value::{Id, Score};
 
 use crate::prelude::*;
@@ -292,9 +291,7 @@ fn describe_self_fencing<'c>(
 
 /// Returns whether a device can switch several nodes, so that every node needs it.
 fn is_shared<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
-    let has_one_machine =
-        device.known.is_some_and(FenceAgent::is_onboard) || cluster.fixed_plug(device).is_some();
-    device.only_target().is_none() && !has_one_machine
+    device.only_target().is_none() && !has_one_machine(cluster, device)
 }
 
 /// Returns the changes that let the other nodes use a confined device, unless they would be a guess.
