@@ -52,7 +52,7 @@ pub(crate) mod fencing;
 mod host;
 mod index;
 pub(crate) mod node_files;
-mod nodes;
+pub(crate) mod nodes;
 mod options;
 pub(crate) mod platform;
 pub(crate) mod quorum;

@@ -102,6 +102,13 @@ impl DiffOptions {
         self.node_files = [old.node_files.clone(), new.node_files.clone()];
     }
 
+    /// Interprets the old configuration with these options.
+    pub(crate) fn old_cluster<'c>(&self, old: &'c Parsed<'c>) -> Cluster<'c> {
+        let mut cluster = Cluster::with_agents(old, self.pacemaker, &self.agents).at(self.now);
+        cluster.node_files = self.node_files[0].clone();
+        cluster
+    }
+
     fn needs_failures<'c>(&self, clusters: [&'c Cluster<'c>; 2], changes: &[Change]) -> bool {
         !self.skips_failures
             && self
@@ -162,9 +169,7 @@ impl Diff {
         script: Option<&Translation>,
         options: &DiffOptions,
     ) -> Result<Self, Fragment> {
-        let mut old_cluster =
-            Cluster::with_agents(old, options.pacemaker, &options.agents).at(options.now);
-        old_cluster.node_files = options.node_files[0].clone();
+        let old_cluster = options.old_cluster(old);
         let new_cluster = changed_cluster(&old_cluster, new, &options.agents);
         let mut comparison = changes::compare(&old_cluster, &new_cluster);
         // A script changes state on purpose.

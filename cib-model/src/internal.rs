@@ -30,6 +30,7 @@ pub use crate::cluster::arguments::{
 pub use crate::cluster::changed::changed_cluster;
 pub use crate::cluster::clock::{Periods, periods};
 pub use crate::cluster::durations::exceeded_timeout;
+pub use crate::cluster::fencing::coverage::depends_on_itself;
 pub use crate::cluster::fencing::is_connection_parameter;
 pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node, fencing_nodes};
 pub use crate::cluster::fencing::race::{FenceRace, RaceTarget, lacks_priorities};
@@ -40,6 +41,7 @@ pub use crate::cluster::machines::{
 };
 pub use crate::cluster::management::{Management, ManagementSwitch, management};
 pub use crate::cluster::node_files::{with_files_of, with_votes};
+pub use crate::cluster::nodes::corosync::link_address;
 pub use crate::cluster::platform::set_corosync_release;
 #[cfg(feature = "readers")]
 pub use crate::cluster::platform::tool_releases;

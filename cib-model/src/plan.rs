@@ -116,9 +116,7 @@ impl Plan {
         format: PlanFormat,
         options: &PlanOptions,
     ) -> Result<Self, PlanError> {
-        let mut cluster = Cluster::with_agents(old, options.diff.pacemaker, &options.diff.agents)
-            .at(options.diff.now);
-        cluster.node_files = options.diff.node_files[0].clone();
+        let cluster = options.diff.old_cluster(old);
         let plan = |format| {
             Planner {
                 old: &cluster,

@@ -6,8 +6,12 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{ClusterContext, Generated, Note, Problem, Spec, generate, recover};
+use cib_gen::{
+    ClusterContext, Generated, Note, Problem, ReviewOptions, Spec, generate, generate_reviewed,
+    recover,
+};
 use cib_model::cib::Attr;
+use cib_model::value::DateTime;
 use cib_model::{SourceFile, parse};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
@@ -350,5 +354,24 @@ fn scheduler_starts_exactly_the_devices_without_warning() {
         }
         let is_held = base.contains("Stopped") || base.contains("symmetric-cluster");
         assert!(!(is_held && is_started("web")), "{after}");
+    }
+}
+
+#[test]
+fn timed_ban_is_refused_until_it_ends() {
+    let ban = r##"<rsc_location id="timed" rsc="fence-a"><rule id="r" score="-INFINITY"><expression id="e" attribute="#uname" operation="eq" value="b"/><date_expression id="d" operation="lt" end="2030-01-01"/></rule></rsc_location>"##;
+    let own = device(
+        "fence-a",
+        &[("hostlist", "a"), ("hypervisor_uri", URI)],
+        MONITOR,
+    );
+    let base = SourceFile::new("base", cib([ON, &nodes(&["a", "b"]), &own, ban]));
+    for (year, is_refused) in [(2029, true), (2031, false)] {
+        let mut options = ReviewOptions::default();
+        options.now = Some(DateTime::utc(year, 1, 1));
+        let result = generate_reviewed(&spec(&["a", "b"]), &ClusterContext::of(&base), options);
+        let problem = result.err().map(|error| error.problem);
+        assert_eq!(problem.is_some(), is_refused, "{problem:?}");
+        assert!(problem.is_none_or(|problem| matches!(problem, Problem::NobodyMayRun { .. })));
     }
 }

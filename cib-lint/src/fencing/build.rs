@@ -535,6 +535,7 @@ fn split(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> Option<Split> {
 
     let is_decided = matches!(tie, Some(Tie::TieBreaker | Tie::QuorumDevice))
         && split.outcome != SplitOutcome::NobodyFences
+        && quorum.absent_nodes().next().is_none()
         && !quorum.is_ignored();
     // Equal delays do not always make a race: a disk lets only one node remove the key of the other.
     let is_fixed = |half: &Partition<'_, '_>| half.delay.is_some_and(|(min, max)| min == max);

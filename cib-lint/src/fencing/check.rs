@@ -122,8 +122,12 @@ impl FencingCheck {
         not_checked.extend(unjudged::variables(file, cluster));
         not_checked.extend(unjudged::unseen_nodes(file, cluster, companions));
         not_checked.extend(unjudged::two_node(file, cluster, companions));
+        let maintenance = unjudged::maintenance(file, cluster);
+        let is_in_maintenance = maintenance.is_some();
+        not_checked.extend(maintenance);
 
         let is_complete = cluster.nodes().is_some()
+            && !is_in_maintenance
             && report.enabled.is_some()
             && !not_checked
                 .iter()

@@ -142,6 +142,10 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
     if nodes.is_partial {
         return too_large();
     }
+    if cluster.switched_on("maintenance-mode").is_some() {
+        let reason = "the devices are in order, but no node is fenced in maintenance mode";
+        return Outcome::new(Status::NotChecked, reason).help("check again when that has ended");
+    }
     evidence::fencing(cluster, votes, nodes)
 }
 
@@ -153,7 +157,7 @@ fn refer_to(verb: &str, rules: &BTreeSet<&'static str>) -> String {
     format!("{verb} {}", list_rules(rules))
 }
 
-fn self_fencing<'c>(cluster: &Cluster<'c>, nodes: &NodeSummary) -> Outcome {
+fn self_fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
     if !nodes.alone.is_empty() && !cluster.has_one_node() {
         let reason = format!("no other node can fence {}", list(&nodes.alone));
         return Outcome::new(Status::Failed, reason).help(SEE_FENCING);

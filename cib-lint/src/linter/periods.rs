@@ -6,7 +6,7 @@ use cib_model::Span;
 use cib_model::internal::{Periods, periods};
 use cib_model::value::DateTime;
 use cib_rules::internal::{FencingEffect, Impact, Meaning, Skip, ids, traits};
-use cib_rules::{Rule, Severity};
+use cib_rules::{Category, Rule, Severity};
 use foldhash::{HashMap, HashSet};
 
 use super::Diagnostics;
@@ -44,12 +44,14 @@ impl Original<'_, '_> {
             checked += 1;
 
             let mut by_rule = self.core_findings_at(time);
-            let ids = new_ids(&by_rule, &states);
+            let new = new_ids(&by_rule, &states);
             for (own, all) in by_rule.iter_mut().zip(&mut *found) {
                 for finding in own.drain(..) {
                     states.entry(key(&finding)).or_default().insert(state);
-                    if state > 0 && ids.contains(&finding.record.id) {
-                        all.push(postponed(finding, &ids));
+                    // A planned maintenance is no mistake.
+                    let is_mistake = finding.rule().category != Category::State;
+                    if state > 0 && is_mistake && new.contains(&finding.record.id) {
+                        all.push(postponed(finding, &new));
                     }
                 }
             }
@@ -59,7 +61,8 @@ impl Original<'_, '_> {
             for finding in found.iter_mut().flatten() {
                 let own = states.get(&key(finding));
                 if let Some(period) = own.and_then(|own| describe_period(&starts, own)) {
-                    finding.finding.message += &format!(" ({period})");
+                    let message = &mut finding.finding.message;
+                    *message = format!("{message} ({period})");
                 }
             }
         }
@@ -72,7 +75,7 @@ impl Original<'_, '_> {
             .map(|rule| (rule, too_many_dates()))
     }
 
-    /// Returns the warnings and errors of each enabled rule about a core check at a time, with their causes.
+    /// Returns the warnings and errors of each enabled rule about a core check or the maintenance mode at a time, with their causes.
     fn core_findings_at(self, time: DateTime) -> Vec<Diagnostics> {
         let config = &self.linter.config;
         let cluster = config
@@ -85,7 +88,9 @@ impl Original<'_, '_> {
         };
 
         let mut core_rules = config.rules.clone();
-        core_rules.retain(|rule| traits(rule).core_check.is_some());
+        core_rules.retain(|rule| {
+            traits(rule).core_check.is_some() || rule.id == ids::MAINTENANCE_MODE_LEFT_ON
+        });
         let mut findings = then.findings(&core_rules);
         findings.retain(|found| found.severity() > Severity::Info);
 

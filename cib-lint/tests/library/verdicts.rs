@@ -1,5 +1,10 @@
 //! The verdicts and core checks include the votes and the time. `tests/survival/` compares them with the real tools.
 
+#![expect(
+    clippy::unwrap_used,
+    reason = "this file has only tests and their helpers"
+)]
+
 use std::fmt::Write as _;
 
 use cib_lint::fencing::{FencingCheck, Outcome as SplitOutcome};
@@ -112,9 +117,12 @@ fn survivor_that_ignores_quorum_can_fence() {
 
 #[test]
 fn vote_that_the_cib_lacks_leaves_quorum_open() {
-    for nodes in [1, 2] {
+    for (nodes, voters, quorum) in [(1, 3, ""), (2, 3, ""), (4, 5, "wait_for_all: 1")] {
         let text = cluster(nodes, "").text().replace("-inf: n1", "0: n1");
-        let files = [SourceFile::new("cib.crm", text), corosync(&[1, 1, 1], "")];
+        let files = [
+            SourceFile::new("cib.crm", text),
+            corosync(&vec![1; voters], quorum),
+        ];
         let (verdicts, checks) = answers(&files);
         assert_eq!([checks[0], checks[3]], [NotChecked; 2], "{nodes}");
         assert_eq!(verdicts, vec![Disputed; nodes]);
@@ -264,4 +272,68 @@ fn bmc_without_target_leaves_self_fencing_open() {
         answers(&[SourceFile::new("cib.crm", text)]).1[1],
         NotChecked
     );
+}
+
+#[test]
+fn maintenance_mode_prevents_a_pass() {
+    for (date, status, period) in [
+        ("lt 2027-01-05", NotChecked, Some(true)),
+        ("gt 2027-01-05", Passed, None),
+    ] {
+        let files = [cluster(
+            3,
+            &format!("property window: rule date {date} maintenance-mode=true"),
+        )];
+        let (verdicts, checks) = answers(&files);
+        assert_eq!((verdicts, checks[0]), (vec![Fenceable; 3], status));
+        let fencing = FencingCheck::new(&files, &config()).unwrap();
+        assert_eq!(fencing.outcome == Outcome::Passed, status == Passed);
+
+        let message = message(&files, "maintenance-mode-left-on");
+        assert_eq!(
+            message.map(|text| text.contains("(until 2027-01-05")),
+            period
+        );
+    }
+}
+
+#[test]
+fn node_is_found_in_corosync_without_its_name() {
+    let conf = corosync(&[1, 1, 1], "");
+    let lines = conf.text().lines();
+    let nameless: Vec<_> = lines.filter(|line| !line.starts_with("  name:")).collect();
+    let conf = SourceFile::new("corosync.conf", nameless.join("\n"));
+    for (address, verdict) in [("192.0.2.2", Fenceable), ("10.0.0.2", Broken)] {
+        let text = cluster(3, "").text().replace("192.0.2.2", address);
+        let (verdicts, _) = answers(&[SourceFile::new("cib.crm", text), conf.clone()]);
+        assert_eq!(verdicts, [Fenceable, verdict, Fenceable]);
+    }
+}
+
+#[test]
+fn other_name_in_corosync_disputes_the_node() {
+    let conf = corosync(&[1, 1, 1], "")
+        .text()
+        .replace("name: n2", "name: n2.example.com");
+    let files = [cluster(3, ""), SourceFile::new("corosync.conf", conf)];
+    assert_eq!(answers(&files).0, [Fenceable, Disputed, Fenceable]);
+}
+
+#[test]
+fn level_names_the_target_of_a_bmc() {
+    for (levels, verdict) in [
+        ("fencing_topology n1: f1 n2: f2", Fenceable),
+        ("fencing_topology n2: f2", Broken),
+    ] {
+        let text = cluster(2, levels).text().replace("pcmk_host_list=n1", "");
+        let (verdicts, _) = answers(&[SourceFile::new("cib.crm", text)]);
+        assert_eq!(verdicts, [verdict, Fenceable]);
+    }
+}
+
+#[test]
+fn disabled_fencing_does_not_hide_self_fencing() {
+    let text = "node 1: a\nnode 2: b\nprimitive sbd stonith:external/sbd\nlocation ban sbd -inf: b\n\
+                property dc-version=2.1.5 stonith-enabled=false\n";
+    assert_eq!(answers(&[SourceFile::new("cib.crm", text)]).1[1], Failed);
 }

@@ -21,7 +21,7 @@ pub(crate) enum Votes {
     StaleEntry,
     /// The quorum device was removed, but `expected_votes` still counts it.
     DeviceRemoved,
-    TooFewExpectedVotes,
+    TooFewExpected,
     FfsplitForOddSize,
 }
 
@@ -66,7 +66,7 @@ impl Mistake {
         Self::Votes(Votes::HeavyNode),
         Self::Votes(Votes::StaleEntry),
         Self::Votes(Votes::DeviceRemoved),
-        Self::Votes(Votes::TooFewExpectedVotes),
+        Self::Votes(Votes::TooFewExpected),
         Self::Votes(Votes::FfsplitForOddSize),
         Self::Option(BadOption::QuorumIgnored),
         Self::Option(BadOption::QuorumIgnored),
@@ -157,7 +157,7 @@ impl Votes {
                 corosync.device = None;
                 corosync.expected_votes = Some(size + 1);
             }
-            Self::TooFewExpectedVotes if is_plain && size > 2 => corosync.expected_votes = Some(1),
+            Self::TooFewExpected if is_plain && size > 2 => corosync.expected_votes = Some(1),
             Self::FfsplitForOddSize if is_plain && size % 2 == 1 => {
                 corosync.device = Some(Algorithm::Ffsplit);
             }

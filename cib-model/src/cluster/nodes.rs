@@ -1,6 +1,7 @@
 //! Collects the cluster nodes, remote nodes and guest nodes of a configuration.
 
 mod attributes;
+pub(crate) mod corosync;
 pub(super) mod remotes;
 pub(super) mod set_attributes;
 mod single_node;

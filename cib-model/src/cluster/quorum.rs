@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use super::fencing::logic::any;
 use super::fencing::named_nodes::fencing_members;
+use super::nodes::corosync::node_ids;
 use super::nodes::lowercase_key;
 use super::{Cluster, NoQuorumPolicy, host_name};
 use crate::corosync::votes::{DeviceVote, Membership, Voter, Votes};
@@ -68,7 +69,7 @@ impl<'v, 'c> Quorum<'v, 'c> {
                 is_present[*at] = true;
             }
         }
-        let all = Vec::from_iter(0..votes.voters.len());
+        let all: Vec<_> = (0..votes.voters.len()).collect();
         let (present, absent): (Vec<_>, Vec<_>) = all.iter().partition(|at| is_present[**at]);
         Self {
             cluster,
@@ -165,7 +166,7 @@ impl<'v, 'c> Quorum<'v, 'c> {
             std::cmp::Ordering::Equal => (DeviceVote::Withheld, DeviceVote::Given),
             std::cmp::Ordering::Less => (DeviceVote::Withheld, DeviceVote::Withheld),
         };
-        let surely = self.votes.keeps_quorum(&self.without_absent, &lost, worst);
+        let surely = self.has_quorum_without_absent(&lost, worst);
         let possibly = self.votes.keeps_quorum(&self.with_absent, &lost, best);
         (surely == possibly).then_some(surely)
     }
@@ -193,10 +194,15 @@ impl<'v, 'c> Quorum<'v, 'c> {
 
         let mut lost_present = lost.to_vec();
         lost_present.retain(|at| self.absent.binary_search(at).is_err());
-        let without_absent = self
-            .votes
-            .keeps_quorum(&self.without_absent, &lost_present, device);
+        let without_absent = self.has_quorum_without_absent(&lost_present, device);
         (with_absent == without_absent).then_some(with_absent)
+    }
+
+    /// Returns whether the remaining nodes have quorum if those that the CIB lacks have never joined.
+    fn has_quorum_without_absent(&self, lost: &[usize], device: DeviceVote) -> bool {
+        // With `wait_for_all`, such a cluster never gets quorum.
+        let has_started = self.absent.is_empty() || !self.votes.waits_for_all;
+        has_started && self.votes.keeps_quorum(&self.without_absent, lost, device)
     }
 
     /// Returns whether exactly half of four or more nodes are lost, so that only `corosync.conf` can tell.
@@ -226,23 +232,14 @@ fn is_openais(cluster: &Cluster<'_>) -> bool {
     stack.is_some_and(|stack| stack.value.as_str().contains("openais"))
 }
 
-/// Returns the numeric ids of the nodes of the CIB, by name.
-fn node_ids<'c>(cluster: &Cluster<'c>) -> HashMap<&'c str, u64> {
-    let ids = cluster.cib.nodes().filter_map(|node| {
-        let id = node.id.as_ref()?.as_str().parse().ok()?;
-        Some((node.uname.as_ref()?.as_str(), id))
-    });
-    ids.collect()
-}
-
 /// Returns the voters of a cluster without a `nodelist`: the nodes of the CIB, and as many more as `expected_votes` needs.
 fn implied_voters(names: &[&str], ids: &HashMap<&str, u64>, expected_votes: u64) -> Vec<Voter> {
-    let named = names
+    let of_cib = names
         .iter()
         .map(|name| Voter::new(name, ids.get(name).copied()));
     let numbers = names.len() as u64 + 1..=expected_votes.min(MAX_IMPLIED_NODES);
     let unnamed = numbers.map(|number| Voter::new(&format!("node {number}"), None));
-    named.chain(unnamed).collect()
+    of_cib.chain(unnamed).collect()
 }
 
 /// Finds the voter of each node: by its name, else by its short name, else by its id, else by its position.

@@ -250,3 +250,31 @@ fn even_split_follows_quorum_settings() {
     let silent = CorosyncConf::parse(&source("totem {\n}\n")).even_split();
     assert_eq!(silent, None);
 }
+
+#[test]
+fn quorum_depends_on_the_previous_membership() {
+    let keeps_quorum = |weights: &[u32], quorum: &str, online: &[usize], lost: &[usize]| {
+        let node = |(id, votes)| format!("node {{\nnodeid: {id}\nquorum_votes: {votes}\n}}\n");
+        let nodes: String = (1..).zip(weights).map(node).collect();
+        let text = format!(
+            "quorum {{\nprovider: corosync_votequorum\n{quorum}\n}}\nnodelist {{\n{nodes}}}\n"
+        );
+        let votes = CorosyncConf::parse(&source(&text)).votes().unwrap();
+        votes.keeps_quorum(&votes.membership(online), lost, votes::DeviceVote::Given)
+    };
+
+    // The first of four nodes is down, so the second breaks the tie.
+    let tie_breaker = "auto_tie_breaker: 1";
+    assert!(!keeps_quorum(&[1; 4], tie_breaker, &[1, 2, 3], &[1]));
+    assert!(keeps_quorum(&[1; 4], tie_breaker, &[1, 2, 3], &[2]));
+
+    // Half of three votes is one, but only with `wait_for_all`.
+    let waiting = "auto_tie_breaker: 1\nwait_for_all: 1";
+    assert!(keeps_quorum(&[1; 3], waiting, &[0, 1], &[1]));
+    assert!(!keeps_quorum(&[1; 3], tie_breaker, &[0, 1], &[1]));
+
+    // Weights turn `last_man_standing` off.
+    let shrinking = "last_man_standing: 1";
+    assert!(keeps_quorum(&[1; 5], shrinking, &[0, 1, 2], &[2]));
+    assert!(!keeps_quorum(&[2, 1, 1, 1, 1], shrinking, &[0, 1, 2], &[2]));
+}

@@ -202,7 +202,7 @@ impl<'c> CorosyncConf<'c> {
     /// Returns `None` if this cannot be determined from the file.
     pub fn essential_members(&self) -> Option<Vec<Member<'_, 'c>>> {
         let votes = self.votes().filter(|votes| !votes.voters.is_empty())?;
-        let all = votes.membership(&Vec::from_iter(0..votes.voters.len()));
+        let all = votes.membership(&(0..votes.voters.len()).collect::<Vec<_>>());
         let mut essential = Vec::new();
         for (at, member) in self.members().into_iter().enumerate() {
             if !votes.keeps_quorum(&all, &[at], DeviceVote::Given) {

@@ -23,8 +23,7 @@ pub fn apply_script(
     old: &Parsed<'_>,
     options: &DiffOptions,
 ) -> Option<Translation> {
-    let mut first = Cluster::with_agents(old, options.pacemaker, &options.agents).at(options.now);
-    first.node_files = options.node_files[0].clone();
+    let first = options.old_cluster(old);
     let environment = Environment {
         tools: tool_releases(&first),
         local_node: options.local_node.as_deref(),

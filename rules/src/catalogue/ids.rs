@@ -2,7 +2,7 @@
 
 #![expect(missing_docs, reason = "each constant has the name of its rule")]
 
-use super::{fencing, location, primitives, quorum, schema, status};
+use super::{cluster_options, fencing, location, primitives, quorum, schema, status};
 
 pub const FENCE_DELAYS_EQUAL: &str = fencing::timing::fence_delays_equal::RULE.id;
 pub const FENCE_RACE: &str = fencing::timing::fence_race::RULE.id;
@@ -14,6 +14,7 @@ pub const HYPERVISOR_URI_IMPLICIT_TLS: &str =
 pub const FENCE_PLUG_FIXED: &str = fencing::targets::fence_plug_fixed::RULE.id;
 pub const HYPERVISOR_URI_UNENCRYPTED: &str =
     fencing::hypervisor_uris::hypervisor_uri_unencrypted::RULE.id;
+pub const MAINTENANCE_MODE_LEFT_ON: &str = cluster_options::maintenance_mode_left_on::RULE.id;
 pub const NODE_WITHOUT_FENCING: &str = fencing::missing::node_without_fencing::RULE.id;
 pub const PARAMETER_UNKNOWN: &str = primitives::parameter_unknown::RULE.id;
 pub const QUORUM_DEPENDS_ON_ONE_HYPERVISOR: &str =

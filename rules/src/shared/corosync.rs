@@ -1,10 +1,10 @@
 //! Helpers for the rules about `corosync.conf`.
 
-use cib_model::cluster::NoQuorumPolicy;
+use cib_model::cluster::{Endpoint, NoQuorumPolicy};
 use cib_model::corosync::{CorosyncConf, Entry, Member};
 use cib_model::facts::{CorosyncValue, FenceAgent, Through};
 use cib_model::input::{FileId, InFile};
-use cib_model::internal::{FenceRace, Quorum, heuristics_commands};
+use cib_model::internal::{FenceRace, Quorum, heuristics_commands, link_address};
 use cib_model::text::{prose_list, quote_value};
 use cib_model::{Cluster, Span};
 
@@ -65,6 +65,12 @@ pub(crate) fn relies_on_watchdog(cluster: &Cluster<'_>) -> bool {
     let is_sbd = |agent: &FenceAgent| agent.through == Some(Through::Disk) && !agent.storage;
     let mut devices = cluster.fence_devices().iter();
     cluster.has_watchdog_fencing() && !devices.any(|device| device.known.is_some_and(is_sbd))
+}
+
+/// Returns whether a fence device connects to a node, by its name or by one of its addresses in `corosync.conf`.
+pub(crate) fn is_node(cx: &Context<'_>, endpoint: &Endpoint<'_>, node: &str) -> bool {
+    endpoint.is_node(node, cx.companions)
+        || link_address(cx.cluster, cx.companions, node, endpoint.host.trim()).is_some()
 }
 
 /// Returns the heuristics commands that `corosync-qdevice` runs.

@@ -10,11 +10,12 @@ use crate::shared::corosync::{ConfFile, relies_on_watchdog};
 pub(crate) fn two_node_advice(cx: &Context<'_>) -> &'static str {
     // With `two_node`, both nodes keep quorum in a split, so neither watchdog resets its node.
     if relies_on_watchdog(cx.cluster) {
-        "add a quorum device"
+        // Corosync waits 30 seconds for the device, which the watchdog must outlast.
+        "add a quorum device, with `SBD_WATCHDOG_TIMEOUT=35`, `stonith-watchdog-timeout=70` and `stonith-timeout=84` or more"
     } else if lacks_delay(cx.cluster) {
-        "set `two_node: 1` and a fencing delay"
+        "set `two_node: 1` in the section `quorum`, and a fencing delay"
     } else {
-        "set `two_node: 1`"
+        "set `two_node: 1` in the section `quorum`"
     }
 }
 

@@ -25,7 +25,12 @@ pub(super) fn fencing(
         evidence = format!("{evidence}, and {survivor}");
     }
 
-    let mut assumptions: Vec<_> = nodes.conditions.iter().map(describe_condition).collect();
+    let mut assumptions: Vec<_> = nodes
+        .conditions
+        .iter()
+        .copied()
+        .map(describe_condition)
+        .collect();
     if quorum.assumes_two_node() {
         assumptions.push("corosync.conf has `two_node` or a quorum device");
     }
@@ -37,7 +42,7 @@ pub(super) fn fencing(
     outcome
 }
 
-fn describe_condition(condition: &TargetCondition) -> &'static str {
+fn describe_condition(condition: TargetCondition) -> &'static str {
     match condition {
         TargetCondition::SbdSlot => "each node has a slot on the SBD disk",
         TargetCondition::DiskKey => "each node has its key on the shared disks",

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use cib_model::Cluster;
-use cib_model::cluster::{FencingVerdict, TargetCondition};
+use cib_model::cluster::TargetCondition;
 use cib_model::input::Companions;
-use cib_model::internal::fencing_nodes;
+use cib_model::internal::{depends_on_itself, fencing_nodes};
 
 use crate::linter::Diagnostics;
 use crate::linter::diagnostic::Diagnostic;
@@ -22,7 +22,7 @@ pub(in crate::linter) struct NodeSummary {
     pub(super) fenceable: usize,
     /// The nodes for which no device works.
     pub(super) broken: BTreeSet<String>,
-    /// The broken nodes that only they themselves could fence.
+    /// The nodes that only they themselves could fence.
     pub(super) alone: BTreeSet<String>,
     /// The nodes whose loss leaves the others without quorum.
     pub(super) essential: BTreeSet<String>,
@@ -76,6 +76,10 @@ impl NodeSummary {
             {
                 summary.conditions.push(condition);
             }
+            // A cluster that only names some nodes can have others.
+            if cluster.nodes().is_some() && depends_on_itself(cluster, &fencing, companions) {
+                summary.alone.insert(node.name.to_string());
+            }
             verdicts.push(judge.verdict(&fencing));
         }
 
@@ -88,9 +92,8 @@ impl NodeSummary {
             summary.add(verdict);
         }
 
-        // A cluster that only names some nodes can have others, and has one note about all that is unknown.
+        // One note says that the nodes are not listed.
         if cluster.nodes().is_none() {
-            summary.alone.clear();
             summary.unknown.clear();
         }
         summary
@@ -114,10 +117,6 @@ impl NodeSummary {
                 &mut self.disputed
             }
         };
-
-        if node.model == FencingVerdict::OnlyByItself {
-            self.alone.insert(node.node.clone());
-        }
         names.insert(node.node);
     }
 }

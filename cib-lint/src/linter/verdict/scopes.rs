@@ -156,16 +156,19 @@ impl ScopeIndex {
     }
 
     fn nodes_of(&self, finding: &Finding) -> Vec<Scope> {
-        if finding.subject.kind == "node" {
-            return vec![Scope::Node(finding.subject.id.clone())];
-        }
-
         let labels = finding
             .related
             .iter()
             .filter(|label| label.file == FileId::Cib);
         let names = labels.filter_map(|label| self.nodes.get(&label.span));
         let nodes: Vec<_> = names.cloned().map(Scope::Node).collect();
+
+        // A node of `corosync.conf` can have another name in the CIB, to which the finding then points.
+        if finding.subject.kind == "node"
+            && (finding.primary.file == FileId::Cib || nodes.is_empty())
+        {
+            return vec![Scope::Node(finding.subject.id.clone())];
+        }
         if nodes.is_empty() {
             return vec![Scope::Cluster];
         }

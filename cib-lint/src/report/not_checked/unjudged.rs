@@ -41,6 +41,14 @@ pub(crate) fn assumed(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
     Some(entry(file, cluster, Cause::Assumed, message, help))
 }
 
+/// Returns an entry for verdicts that apply only after the maintenance of the cluster.
+pub(crate) fn maintenance(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    cluster.switched_on("maintenance-mode")?;
+    let message = "the maintenance mode has ended: until then, no node is fenced".to_owned();
+    let help = "check again afterwards";
+    Some(entry(file, cluster, Cause::Assumed, message, help).about(Topic::Options))
+}
+
 /// Returns an entry for a pair whose verdicts rest on `two_node`.
 pub(crate) fn two_node(
     file: &str,

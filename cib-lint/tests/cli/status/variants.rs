@@ -132,6 +132,17 @@ fn failure_expires_at_time_of_scheduler_input() {
 }
 
 #[test]
+fn timed_option_applies_at_time_of_scheduler_input() {
+    let window = r#"<cluster_property_set id="w"><rule id="r" score="0"><date_expression id="d" operation="lt" end="2020-01-01"/></rule><nvpair id="m" name="maintenance-mode" value="true"/></cluster_property_set></crm_config>"#;
+    let cib = edited(&stopped(), "</crm_config>", window);
+    for (time, is_in_window) in [(1_500_000_000, true), (1_798_326_500, false)] {
+        let cib = edited(&cib, "<cib ", &format!("<cib execution-date=\"{time}\" "));
+        let text = run(&cib, &[]).stdout;
+        assert_eq!(text.contains("maintenance"), is_in_window, "{text}");
+    }
+}
+
+#[test]
 fn orphan_is_active_but_no_alarm() {
     let cib = edited(
         &fixture("healthy"),

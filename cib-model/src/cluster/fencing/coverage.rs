@@ -207,3 +207,18 @@ impl<'c> Cluster<'c> {
         limited.is_none_or(|device| self.can_be_fenced_by(&node.name, device) != Some(false))
     }
 }
+
+/// Returns whether only a node itself may use its devices, whether or not fencing is enabled.
+pub fn depends_on_itself<'c>(
+    cluster: &Cluster<'c>,
+    fencing: &NodeFencing<'_, 'c>,
+    companions: &Companions<'_>,
+) -> bool {
+    let verdict = match fencing.verdict {
+        FencingVerdict::Disabled => {
+            cluster.verdict(Some(&fencing.steps), &fencing.node, companions)
+        }
+        verdict => verdict,
+    };
+    verdict == FencingVerdict::OnlyByItself
+}

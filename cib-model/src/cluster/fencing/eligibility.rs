@@ -7,6 +7,7 @@ use super::logic::all;
 use super::{Connection, FenceDevice, WATCHDOG};
 use crate::cib::FencingLevel;
 use crate::cluster::{Cluster, ClusterNode};
+use crate::facts::FenceAgent;
 
 /// The usability of a device against one node. The fields match those of [`StepDevice`](super::StepDevice).
 pub(super) struct Eligibility {
@@ -63,6 +64,19 @@ impl<'c> Cluster<'c> {
             && self.plug(device, node).is_some()
     }
 
+    /// Returns whether a BMC without a host list is in the levels of this node alone. The fencer asks it for the status of
+    /// the target, and a BMC answers for any name.
+    fn is_bmc_of(&self, device: &FenceDevice<'c>, node: &ClusterNode<'_>) -> bool {
+        const LISTS: [&str; 3] = ["pcmk_host_list", "pcmk_host_map", "pcmk_host_check"];
+        let metadata = device.resource.known_agent();
+        device.known.is_some_and(FenceAgent::is_onboard)
+            && metadata.is_some_and(|agent| agent.can("status") && !agent.can("list"))
+            && self.first_parameter(device, &LISTS).is_none()
+            && self
+                .only_level_target(device)
+                .is_some_and(|target| node.is_named(target.as_str()))
+    }
+
     /// Like [`Cluster::connection`], and also checks the plug that the agent receives for `node`.
     fn connection_for(&self, device: &FenceDevice<'c>, node: &str) -> Connection {
         let connection = self.connection(device);
@@ -110,7 +124,8 @@ impl<'c> Cluster<'c> {
 
         let is_presumed = can_fence.is_none()
             && (self.target_condition(device).is_some()
-                || self.asks_for_mapped_plug(device, &node.name));
+                || self.asks_for_mapped_plug(device, &node.name)
+                || self.is_bmc_of(device, node));
         let is_target = can_fence.or(is_presumed.then_some(true));
         let has_open_role = self.parsed().is_script
             && self

@@ -89,27 +89,27 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(name.value)
             );
             let mut finding = Finding::for_corosync_node(conf, &member, name.value_span, message);
-            finding = match namesake {
-                Some(node) => finding
-                    .help(format!(
-                        "write the name {} in both files",
-                        quote_value(&node.name)
-                    ))
+            if let Some(node) = namesake {
+                let help = format!("write the name {} in both files", quote_value(&node.name));
+                // Pacemaker takes the name from corosync, and no host list has that one.
+                finding = finding
+                    .means(CoreCheck::Fencing, FencingEffect::NodeUnfenced)
+                    .suspected()
+                    .help(help)
                     .related_in(
                         cib_model::input::FileId::Cib,
                         node.span,
                         "possibly the same host",
-                    ),
-                None => {
-                    let two_node = match conf.quorum_device() {
-                        Some(_) => String::new(),
-                        None => two_node_suffix(cx, conf, nodes.len()),
-                    };
-                    finding.help(format!(
-                        "start the cluster on that node, or write the name that it has in the CIB; if the node was removed, remove its entry{two_node}"
-                    ))
-                }
-            };
+                    );
+            } else {
+                let two_node = match conf.quorum_device() {
+                    Some(_) => String::new(),
+                    None => two_node_suffix(cx, conf, nodes.len()),
+                };
+                finding = finding.help(format!(
+                    "start the cluster on that node, or write the name that it has in the CIB; if the node was removed, remove its entry{two_node}"
+                ));
+            }
             cx.report(finding);
         }
     }

@@ -4,7 +4,7 @@ use cib_model::cluster::NoQuorumPolicy;
 use cib_model::corosync::Member;
 
 use crate::prelude::*;
-use crate::shared::corosync::{ConfFile, corosync_confs, relies_on_watchdog};
+use crate::shared::corosync::{ConfFile, corosync_confs};
 use crate::shared::quorum_advice::two_node_advice;
 
 pub(crate) const RULE: Rule = Rule {
@@ -141,11 +141,6 @@ fn check_auto_tie_breaker(
         "`auto_tie_breaker` gives quorum only to {}: if this node fails, the other one stops all resources",
         quote_value(member.label())
     );
-    // Watchdog fencing does not work with `two_node`.
-    let help = if relies_on_watchdog(cx.cluster) {
-        "use a quorum device instead of `auto_tie_breaker`".to_owned()
-    } else {
-        format!("remove `auto_tie_breaker`, and {}", two_node_advice(cx))
-    };
+    let help = format!("remove `auto_tie_breaker`, and {}", two_node_advice(cx));
     Some(Finding::for_corosync_value(conf, entry, message).help(help))
 }

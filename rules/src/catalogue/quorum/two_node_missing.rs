@@ -3,7 +3,7 @@
 use cib_model::cluster::NoQuorumPolicy;
 
 use crate::prelude::*;
-use crate::shared::corosync::{corosync_confs, relies_on_watchdog};
+use crate::shared::corosync::corosync_confs;
 use crate::shared::quorum_advice::two_node_advice;
 
 pub(crate) const RULE: Rule = Rule {
@@ -121,12 +121,7 @@ fn check(cx: &mut Context<'_>) {
                 Finding::for_corosync_setting(conf.file, "quorum.two_node", quorum.span, message)
             }
         };
-        let mut finding = finding.help(if relies_on_watchdog(cx.cluster) {
-            "add a quorum device: with `two_node`, no watchdog would reset a node in a split"
-                .to_owned()
-        } else {
-            two_node_advice(cx).replace("`two_node: 1`", "`two_node: 1` in the section `quorum`")
-        });
+        let mut finding = finding.help(two_node_advice(cx));
         if let Some(setting) = &ignored {
             let span = setting.value.span();
             finding = finding.related_in(

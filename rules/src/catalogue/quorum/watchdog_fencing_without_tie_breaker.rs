@@ -4,6 +4,7 @@ use cib_model::input::FileId;
 
 use crate::prelude::*;
 use crate::shared::corosync::{corosync_confs, relies_on_watchdog};
+use crate::shared::quorum_advice::two_node_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-fencing-without-tie-breaker",
@@ -105,10 +106,10 @@ fn check(cx: &mut Context<'_>) {
         };
 
         // With `auto_tie_breaker`, a pair does not survive the failure of the node that wins the tie.
-        let mut finding = finding.help(if conf.members().len() == 2 {
-            "use a quorum device, without `two_node`"
-        } else {
-            "use a quorum device, or set `auto_tie_breaker: 1`"
+        let mut finding = finding.help(match (conf.members().len(), two_node) {
+            (2, Some(_)) => format!("remove `two_node`, and {}", two_node_advice(cx)),
+            (2, None) => two_node_advice(cx).to_owned(),
+            _ => "use a quorum device, or set `auto_tie_breaker: 1`".to_owned(),
         });
         if let Some(setting) = cluster.option("fencing-watchdog-timeout") {
             finding = finding.related_in(

@@ -21,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
           If the watchdog timeout is shorter, SBD can reset the remaining nodes in the meantime: the loss of one \
           node stops the cluster. crmsh therefore sets a longer watchdog timeout when it adds a quorum device.",
     remedy: "Set `SBD_WATCHDOG_TIMEOUT` on all nodes to more than `sync_timeout`, for example 35, and \
-             `stonith-watchdog-timeout` to twice that value. Or make `sync_timeout` shorter.",
+             `stonith-watchdog-timeout` to twice that value, with a longer `stonith-timeout`. Or make `sync_timeout` shorter.",
     references: &[references::QDEVICE, references::SBD_TIMEOUTS],
     bad: &[Example::with_files(
         "10 seconds, and a quorum device with the default timeout",
@@ -79,7 +79,14 @@ fn check(cx: &mut Context<'_>) {
     let message = format!(
         "a watchdog resets its node in less than {given}, but corosync waits up to {waits} for the quorum device"
     );
-    let help = "set `SBD_WATCHDOG_TIMEOUT` to more than `sync_timeout`, and `stonith-watchdog-timeout` to twice that value";
+
+    // Each timeout must grow with the one before it, or the fencer gives up before the watchdog has acted.
+    let seconds = waits.milliseconds().div_ceil(1000) + 5;
+    let help = format!(
+        "set `SBD_WATCHDOG_TIMEOUT` to {seconds}, `stonith-watchdog-timeout` to {}, and `stonith-timeout` to at least {}",
+        seconds * 2,
+        (seconds * 12).div_ceil(5)
+    );
     let mut finding = Finding::for_option(&setting, message).help(help);
     if let Some(entry) = entry {
         finding = finding.related_in(conf.file, entry.value_span, "the longer timeout");

@@ -1,6 +1,6 @@
 //! Checks whether a fence device may run on the node that it fences.
 
-use crate::cib::Location;
+use crate::cib::{Attr, Location};
 use crate::cluster::constraints::placement::ResourceConstraints;
 use crate::cluster::fencing::named_nodes::{fencing_node, fencing_nodes};
 use crate::cluster::fencing::{FenceDevice, Target, Targets};
@@ -66,15 +66,21 @@ impl<'c> Cluster<'c> {
             return Some(target(plug.value.as_str(), plug.value.span(), plug.name));
         }
 
-        // A level for a pattern or an attribute has no `target`, and can have several nodes.
-        let mut nodes = self
-            .levels_with(device)
-            .iter()
-            .map(|level| level.target.as_ref());
+        let node = self.only_level_target(device)?;
+        Some(target(node.as_str(), node.span(), "target"))
+    }
+
+    /// Returns the node that all levels with a device name. A level for a pattern or an attribute can have several.
+    pub(in crate::cluster::fencing) fn only_level_target(
+        &self,
+        device: &FenceDevice<'c>,
+    ) -> Option<&'c Attr<'c>> {
+        let levels = self.levels_with(device);
+        let mut nodes = levels.iter().map(|level| level.target.as_ref());
         let first = nodes.next()??;
         nodes
             .all(|node| node.is_some_and(|node| node.as_str() == first.as_str()))
-            .then(|| target(first.as_str(), first.span(), "target"))
+            .then_some(first)
     }
 
     fn relation_to_target(

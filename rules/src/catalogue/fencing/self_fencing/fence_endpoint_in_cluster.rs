@@ -10,6 +10,7 @@ use cib_model::internal::{fencing_node, fencing_nodes};
 use cib_model::libvirt::is_loopback;
 
 use crate::prelude::*;
+use crate::shared::corosync::is_node;
 use crate::shared::guests::fences_guests_only;
 
 pub(crate) const RULE: Rule = Rule {
@@ -116,7 +117,7 @@ fn check_guest_endpoint<'c>(
         .filter(|it| it.through == Through::Hypervisor)?;
     let by_address = || {
         let mut nodes = fencing_nodes(cx.cluster)?.iter();
-        nodes.find(|node| endpoint.is_node(&node.name, cx.companions))
+        nodes.find(|node| is_node(cx, &endpoint, &node.name))
     };
     let node = if cx.companions.corosync.is_empty() {
         fencing_node(cx.cluster, &endpoint.host)?
@@ -150,7 +151,7 @@ fn check_board_address<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option
     let members = cx.cluster.members()?;
     let node = members
         .iter()
-        .find(|node| endpoint.is_node(&node.name, cx.companions))?;
+        .find(|node| is_node(cx, &endpoint, &node.name))?;
     if device.can_fence(&node.name) != Some(false) {
         return None;
     }

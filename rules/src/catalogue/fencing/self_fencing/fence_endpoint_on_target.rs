@@ -6,6 +6,7 @@ use cib_model::facts::Through;
 use cib_model::internal::{PlugSource, switched_machines};
 
 use crate::prelude::*;
+use crate::shared::corosync::is_node;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-endpoint-on-target",
@@ -65,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
             .filter(|target| cluster.target_node(target).is_some());
         // `node1` is `node1.example.com`. The reverse is not certain: `node1.ipmi.example.com` is a BMC.
         let target = targets.find(|target| {
-            endpoint.is_node(target.name, cx.companions) || endpoint.host == host_name(target.name)
+            is_node(cx, &endpoint, target.name) || endpoint.host == host_name(target.name)
         });
         let Some(target) = target.filter(|_| is_host) else {
             continue;

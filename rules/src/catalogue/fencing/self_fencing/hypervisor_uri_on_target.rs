@@ -1,6 +1,7 @@
 //! `hypervisor-uri-on-target`: a `hypervisor_uri` points to the node that the device fences
 
 use cib_model::cluster::{HypervisorUri, Target};
+use cib_model::internal::link_address;
 
 use crate::prelude::*;
 
@@ -65,7 +66,8 @@ fn finding(cx: &Context<'_>, parameter: &HypervisorUri<'_, '_>) -> Option<Findin
     let host_name = host.text.trim_end_matches('.');
 
     // The host can be the name of the target, or one of its addresses in `corosync.conf`.
-    let link_of = |target: &Target<'_>| cx.companions.link_address(target.name, host_name);
+    let link_of =
+        |target: &Target<'_>| link_address(cx.cluster, cx.companions, target.name, host_name);
     let device = parameter.device;
     let target = device
         .known_targets()
