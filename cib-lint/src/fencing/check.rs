@@ -7,7 +7,7 @@ use cib_model::SourceFile;
 use super::{FencingReport, ListDetail, Timeouts, json, table_with_timeouts};
 use crate::linter::Config;
 use crate::linter::project::{LoadError, Project};
-use crate::linter::verdict::{Fenceability, FencingFindings, NodeVerdict, list_rules};
+use crate::linter::verdict::{Fenceability, FencingFindings, NodeVerdict};
 use crate::probe::report::{Outcome as ProbeOutcome, ProbeReport};
 use crate::report::not_checked::{Cause, NotChecked, unjudged};
 use crate::report::outcome::Outcome;
@@ -32,6 +32,8 @@ pub struct FencingCheck {
     /// What could not be read or checked.
     pub not_checked: Vec<NotChecked>,
     pub(super) probe: Option<ProbeReport>,
+    /// One sentence for each of the `failures`.
+    pub(crate) failure_lines: Vec<String>,
 }
 
 /// The reason why there is no [`FencingCheck`]. The command exits with 2.
@@ -146,7 +148,11 @@ impl FencingCheck {
         Ok(Self {
             outcome: outcome.with_unread(&project.unread),
             nodes: findings.verdicts,
-            failures,
+            failure_lines: failures
+                .iter()
+                .map(|(rule, message)| format!("The check FAILS: {} ({rule})", plain(message)))
+                .collect(),
+            failures: failures.into_iter().map(|(rule, _)| rule).collect(),
             report,
             timeouts: Timeouts::new(cluster, companions, hosts),
             not_checked,
@@ -165,12 +171,12 @@ impl FencingCheck {
     /// Writes the report of the command for a terminal with `width` columns.
     pub fn write_text(&self, color: bool, width: usize, out: &mut dyn Write) -> io::Result<()> {
         table_with_timeouts(&self.report, Some(&self.timeouts), color, width, out)?;
-        if !self.failures.is_empty() {
-            let rules = list_rules(&self.failures).replace('`', "");
-            let mut page = Page::new(color, width);
-            page.paragraph(&format!("The check FAILS because of {rules}."), Style::Bad);
-            page.write(out)?;
+        let mut page = Page::new(color, width);
+        for line in &self.failure_lines {
+            page.paragraph(line, Style::Bad);
         }
+        page.write(out)?;
+
         match &self.probe {
             Some(probe) => probe.write_text(color, width, out),
             None => Ok(()),

@@ -34,31 +34,9 @@ impl Original<'_, '_> {
             is_partial = true;
         }
 
-        // The numbers of the states in which each finding applies. The present has the number 0.
-        let mut states: HashMap<Key, HashSet<usize>> = HashMap::default();
-        let mut checked = 0;
-        for &(time, state) in &starts {
-            if state < checked {
-                continue;
-            }
-            checked += 1;
-
-            let mut by_rule = self.core_findings_at(time);
-            let new = new_ids(&by_rule, &states);
-            for (own, all) in by_rule.iter_mut().zip(&mut *found) {
-                for finding in own.drain(..) {
-                    states.entry(key(&finding)).or_default().insert(state);
-                    // A planned maintenance is no mistake.
-                    let is_mistake = finding.rule().category != Category::State;
-                    if state > 0 && is_mistake && new.contains(&finding.record.id) {
-                        all.push(postponed(finding, &new));
-                    }
-                }
-            }
-        }
-
         if !starts.is_empty() {
-            for finding in found.iter_mut().flatten() {
+            let states = self.add_later_findings(&starts, found);
+            for finding in found.iter_mut().flatten().filter(|found| is_alarm(found)) {
                 let own = states.get(&key(finding));
                 if let Some(period) = own.and_then(|own| describe_period(&starts, own)) {
                     let message = &mut finding.finding.message;
@@ -67,15 +45,58 @@ impl Original<'_, '_> {
             }
         }
 
-        let rules = self.linter.config.rules.iter();
-        let rule = rules
-            .copied()
-            .find(|rule| rule.id == ids::NODE_WITHOUT_FENCING);
-        rule.filter(|_| is_partial)
-            .map(|rule| (rule, too_many_dates()))
+        if !is_partial {
+            return None;
+        }
+        log::debug!("limit: the rules with dates have too many periods");
+        let skip = Skip {
+            reason: "rules with dates have too many later periods".to_owned(),
+            help: "check later times with --now",
+        };
+        let mut rules = self.linter.config.rules.iter();
+        let rule = rules.find(|rule| rule.id == ids::NODE_WITHOUT_FENCING)?;
+        Some((rule, skip))
     }
 
-    /// Returns the warnings and errors of each enabled rule about a core check or the maintenance mode at a time, with their causes.
+    /// Checks each different period once, and adds the findings that are new. Returns the numbers of the periods in which
+    /// each finding applies; the present has the number 0.
+    fn add_later_findings(
+        self,
+        starts: &[(DateTime, usize)],
+        found: &mut [Diagnostics],
+    ) -> HashMap<Key, HashSet<usize>> {
+        let alarms = found.iter().flatten().filter(|found| is_alarm(found));
+        let mut reported: HashSet<_> = alarms.map(key).collect();
+        let mut states: HashMap<Key, HashSet<usize>> = HashMap::default();
+        let mut checked = HashSet::default();
+        for &(time, state) in starts {
+            if !checked.insert(state) {
+                continue;
+            }
+
+            let by_rule = self.core_findings_at(time);
+            let mut new = HashSet::default();
+            for finding in by_rule.iter().flatten() {
+                states.entry(key(finding)).or_default().insert(state);
+                // A planned maintenance is no mistake.
+                let is_mistake = finding.rule().category != Category::State;
+                if reported.insert(key(finding)) && state > 0 && is_mistake {
+                    new.insert(finding.record.id);
+                }
+            }
+
+            for (later, all) in by_rule.into_iter().zip(&mut *found) {
+                let own = later
+                    .into_iter()
+                    .filter(|found| new.contains(&found.record.id));
+                all.extend(own.map(|found| postponed(found, &new)));
+            }
+        }
+        states
+    }
+
+    /// Returns the warnings and errors of each enabled rule at a time, with their causes. Only the rules about a core check
+    /// or the maintenance mode run.
     fn core_findings_at(self, time: DateTime) -> Vec<Diagnostics> {
         let config = &self.linter.config;
         let cluster = config
@@ -92,7 +113,7 @@ impl Original<'_, '_> {
             traits(rule).core_check.is_some() || rule.id == ids::MAINTENANCE_MODE_LEFT_ON
         });
         let mut findings = then.findings(&core_rules);
-        findings.retain(|found| found.severity() > Severity::Info);
+        findings.retain(is_alarm);
 
         let mut by_rule = Vec::new();
         for rule in &config.rules {
@@ -113,11 +134,8 @@ fn key(found: &Diagnostic) -> Key {
     )
 }
 
-/// Returns the ids of the findings that no earlier period has.
-fn new_ids(by_rule: &[Diagnostics], known: &HashMap<Key, HashSet<usize>>) -> HashSet<FindingId> {
-    let findings = by_rule.iter().flatten();
-    let new = findings.filter(|found| !known.contains_key(&key(found)));
-    new.map(|found| found.record.id).collect()
+fn is_alarm(found: &Diagnostic) -> bool {
+    found.severity() > Severity::Info
 }
 
 /// Turns the finding of a later period into one that is reported now. `reported` are the others of that period.
@@ -155,12 +173,4 @@ fn describe_period(starts: &[(DateTime, usize)], states: &HashSet<usize>) -> Opt
         Some((again, _)) => format!("{period}, and again from {again}"),
         None => period,
     })
-}
-
-fn too_many_dates() -> Skip {
-    log::debug!("limit: the rules with dates have too many periods");
-    Skip {
-        reason: "rules with dates have too many later periods".to_owned(),
-        help: "check later times with --now",
-    }
 }

@@ -156,8 +156,11 @@ fn danger_to_data_fails_and_risk_does_not() {
         answers(&danger),
         (vec![Fenceable; 3], vec![Failed, Passed, Passed, NotChecked])
     );
-    let failures = FencingCheck::new(&danger, &config()).unwrap().failures;
-    assert_eq!(failures, ["startup-fencing-disabled"]);
+    let check = FencingCheck::new(&danger, &config()).unwrap();
+    assert_eq!(check.failures, ["startup-fencing-disabled"]);
+    let mut text = Vec::new();
+    check.write_text(false, 200, &mut text).unwrap();
+    assert!(text.ends_with(b"(startup-fencing-disabled)\n"));
 
     let text = cluster(3, "")
         .text()
@@ -336,4 +339,25 @@ fn disabled_fencing_does_not_hide_self_fencing() {
     let text = "node 1: a\nnode 2: b\nprimitive sbd stonith:external/sbd\nlocation ban sbd -inf: b\n\
                 property dc-version=2.1.5 stonith-enabled=false\n";
     assert_eq!(answers(&[SourceFile::new("cib.crm", text)]).1[1], Failed);
+}
+
+#[test]
+fn too_many_periods_are_named_as_not_checked() {
+    for (windows, is_partial) in [(3, false), (20, true)] {
+        let mut sets = String::new();
+        for n in 0..windows {
+            let _ = writeln!(
+                sets,
+                "property window{n}: rule date gt {}-01-01 batch-limit={n}",
+                2030 + n
+            );
+        }
+        let files = [cluster(3, &sets)];
+        let mut notes = review(&files).not_checked.into_iter();
+        assert_eq!(
+            notes.any(|note| note.message.contains("later periods")),
+            is_partial
+        );
+        assert_eq!(answers(&files).1[0], Passed);
+    }
 }

@@ -85,6 +85,11 @@ impl<'c> Exclusions<'c> {
         }
     }
 
+    /// Returns whether a constraint excludes the device, and not only the lack of one.
+    pub(crate) fn has_bans(&self) -> bool {
+        !self.removable.is_empty() || !self.shared.is_empty()
+    }
+
     /// Returns the advice, such as "remove the location constraints `a` and `b`".
     pub(crate) fn help(&self) -> String {
         self.steps().join(", and ")

@@ -43,6 +43,7 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
             output::print_messages(&lines::unchecked_lines(&check.not_checked));
         }
         if !matches!(args.format, FencingFormat::Text | FencingFormat::Json) {
+            output::print_messages(&check.failure_lines);
             output::print_messages(&check.probe_failures());
         }
 

@@ -25,9 +25,9 @@ const MAX_PER_OBJECT: usize = 5;
 pub(crate) struct FencingFindings {
     /// The verdict on each of the [`fencing_nodes`], in their order, with secrets masked.
     pub(crate) verdicts: Vec<NodeVerdict>,
-    /// The ids of the rules whose findings fail the check of fencing whatever the verdicts, such as
+    /// The rule and first message of each kind of finding that fails the check of fencing whatever the verdicts, such as
     /// `startup-fencing-disabled`.
-    pub(crate) failures: Vec<&'static str>,
+    pub(crate) failures: Vec<(&'static str, String)>,
     /// Each message ends with the id of its rule.
     messages: BTreeMap<Scope, Vec<String>>,
 }
@@ -85,16 +85,13 @@ impl FencingFindings {
                 objects.insert(Scope::device(&finding.subject.id));
             }
 
+            secrets.hide_in_message(&mut finding.message);
             if meaning.concerns(CoreCheck::Fencing)
                 && impact_on(CoreCheck::Fencing, rule, meaning, breaks_no_node) == Impact::Fails
             {
-                failures.push(rule.id);
-                if objects.is_empty() {
-                    objects.insert(Scope::Cluster);
-                }
+                failures.push((rule.id, finding.message.clone()));
             }
 
-            secrets.hide_in_message(&mut finding.message);
             for object in objects {
                 let known = messages.entry(object).or_default();
                 if known.len() < MAX_PER_OBJECT {
@@ -102,7 +99,7 @@ impl FencingFindings {
                 }
             }
         }
-        failures.dedup();
+        failures.dedup_by_key(|(rule, _)| *rule);
         Self {
             verdicts,
             failures,

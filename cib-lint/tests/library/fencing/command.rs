@@ -172,7 +172,7 @@ fn no_op_level_fails_and_hides_next_level() {
     let (code, shown_text, works) = shown("off", "monitor");
     assert_eq!((code, &works[..]), (1, &[Some(true), Some(false)][..]));
     assert!(
-        shown_text.contains("level 2 reports success"),
+        shown_text.contains("CANNOT BE FENCED because of fence-action-stops-nothing"),
         "{shown_text}"
     );
 

@@ -128,11 +128,11 @@ fn ineffective_constraints_do_not_change_placement() {
             let has_effect = (*rule == "location-node-unknown" && except.contains(&title))
                 || title.starts_with("What is between");
             if !has_effect {
-                assert_eq!(
-                    simulated_outcome(&text),
-                    simulated_outcome(&without_constraints(&text)),
-                    "{rule}: {title}"
-                );
+                // The finding about sets with scores of their own says that they work.
+                let sets_work = title.starts_with("Two sets that work");
+                let is_same =
+                    simulated_outcome(&text) == simulated_outcome(&without_constraints(&text));
+                assert_eq!(is_same, !sets_work, "{rule}: {title}");
             }
         }
         for (title, text) in with_titles(good_examples(rule), effective) {

@@ -124,7 +124,13 @@ fn advise<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, finding: Finding)
             format!("remove each ban of {id}, except the one on the node that it switches")
         });
     };
-    let finding = finding.help(exclusions.help());
+
+    // After a change to opt-in, all devices have this problem. With the same help, the report shows it once.
+    let finding = finding.help(if target.is_some() && !exclusions.has_bans() {
+        format!("allow {id} with the score 0 on each node except its target")
+    } else {
+        exclusions.help()
+    });
     exclusions
         .changes()
         .into_iter()

@@ -76,7 +76,10 @@ fn check(cx: &mut Context<'_>) {
 
     let mut obstacles = None;
     for (device, target, relation) in cx.single_target_devices() {
+        // A target that only a level or a plug implies is not enough to expect a ban in a script.
+        let expects_ban = cluster.knows_constraints() || device.only_target().is_some();
         if !matches!(relation, OnOwnTarget::Free)
+            || !expects_ban
             || has_second_target(cluster, device, &target)
             || cx.has_broken_list(device)
         {
