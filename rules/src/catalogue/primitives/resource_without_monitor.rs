@@ -69,6 +69,10 @@ pub(crate) const TRAITS: Traits = Traits {
 /// The monitor interval that most agents recommend.
 const DEFAULT_INTERVAL: Duration = Duration::from_seconds(10);
 
+/// The monitor interval and timeout in the metadata that Pacemaker generates for a unit (`lib/services/systemd.c`).
+const SYSTEMD_INTERVAL: Duration = Duration::from_seconds(60);
+const SYSTEMD_TIMEOUT: Duration = Duration::from_seconds(100);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let recommended = RecommendedMonitors::new(cx);
@@ -141,6 +145,11 @@ fn monitors<'c>(
     resource: &ResolvedPrimitive<'c>,
     recommended: &RecommendedMonitors,
 ) -> Vec<Change> {
+    if resource.class() == "systemd" {
+        let timeout = exceeds_op_defaults(cluster, SYSTEMD_TIMEOUT).then_some(SYSTEMD_TIMEOUT);
+        return vec![recommended.add(resource.id(), None, SYSTEMD_INTERVAL, timeout)];
+    }
+
     let agent = resource.known_agent();
     let interval = |role| agent.and_then(|agent| agent.advised_interval(role, None));
     let monitor = |role, interval: Duration| {
