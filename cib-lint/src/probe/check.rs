@@ -164,6 +164,10 @@ impl Check {
     pub(super) fn add_secrets(&mut self, pairs: &[(String, String)]) {
         let secrets = &mut self.secrets;
         for (name, value) in pairs {
+            // A shell exports its working directory under these names.
+            if matches!(name.as_str(), "PWD" | "OLDPWD") && value.starts_with('/') {
+                continue;
+            }
             match password_in_uri(value) {
                 Some(range) if !facts::is_secret(name) => secrets.insert(value[range].to_owned()),
                 _ => has_secret(name, value) && secrets.insert(value.clone()),

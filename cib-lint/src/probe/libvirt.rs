@@ -77,7 +77,12 @@ pub(super) fn examine_virsh(examination: &mut Examination<'_>) -> Result<Machine
                 check.quote(&check.machine),
                 domain.state
             ),
-            VIRSH_REPORTS_OFF,
+            match domain.state.as_str() {
+                "pmsuspended" => {
+                    "disable suspend in the domain, or use another agent, such as `fence_xvm`"
+                }
+                _ => VIRSH_REPORTS_OFF,
+            },
         )),
         (_, Some(domain)) => Ok(domain),
         (_, None) if is_missing => Ok(Machine::new(Power::Missing, "not defined")),

@@ -45,7 +45,7 @@ fn agent_has_the_variables_of_the_service() {
     );
 
     let fencer = "cp /bin/sh pacemaker-fenced; mkfifo up
-        SBD_DEVICE=/dev/from-fencer ./pacemaker-fenced -c 'echo >up; sleep 600; :' & read _ <up";
+        OLDPWD=/dev SBD_DEVICE=/dev/from-fencer ./pacemaker-fenced -c 'echo >up; sleep 600; :' & read _ <up";
     for (before, device) in [(":", "/dev/from-file"), (fencer, "/dev/from-fencer")] {
         let script = format!(r#"mount --bind default /etc/default; {before}; "$@""#);
         let wrapper = [
