@@ -251,6 +251,21 @@ impl LintArgs {
         Ok(())
     }
 
+    /// Fails for `--fix -o repaired.xml`, which would overwrite the original, and put the report into that file.
+    pub(super) fn check_output_of_fix(&self) -> Result<(), &'static str> {
+        let has_xml_report = matches!(self.format, Some(Format::Junit | Format::Checkstyle));
+        let names_configuration = self.report.output.iter().any(|(format, path)| {
+            let extension = path.extension().unwrap_or_default().to_ascii_lowercase();
+            format.is_none() && (extension == "crm" || (extension == "xml" && !has_xml_report))
+        });
+        if self.fixes.fix && names_configuration {
+            return Err(
+                "--output names the report, and --fix changes the file itself; to keep the original, run `cib-lint --fix - <cib.xml >repaired.xml`",
+            );
+        }
+        Ok(())
+    }
+
     /// Returns the formats of all reports of a run.
     pub(super) fn formats(&self, stream: Stream) -> impl Iterator<Item = Format> {
         self.report.formats(self.stream_format(stream))

@@ -22,6 +22,7 @@ use crate::linter::suppress::review::Gate;
 
 pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     args.check_title_and_author()?;
+    args.check_output_of_fix()?;
 
     // Read the files, and give each cluster its settings.
     let mut inputs = read_inputs(args);
