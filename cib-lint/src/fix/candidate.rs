@@ -3,6 +3,7 @@
 use cib_model::Cluster;
 use cib_model::secrets::Secrets;
 use cib_rules::{Fix, Safety, Severity};
+use foldhash::HashMap;
 
 use super::attempt::{Attempt, Problem};
 use crate::linter::suppress::review::Review;
@@ -17,6 +18,8 @@ pub(super) struct Candidate<'r> {
     /// The fix as its rule wrote it. For crm and pcs text, it edits the translation.
     pub(super) fix: &'r Fix,
     pub(super) purpose: Purpose,
+    /// Whether another fix removes the setting that this one makes up for, such as a delay that needs a longer timeout.
+    may_become_needless: bool,
 }
 
 /// What a fix achieves, which decides what it may cost. Fixes are applied in this order.
@@ -68,9 +71,31 @@ pub(super) fn candidates<'r>(
             finding,
             fix,
             purpose,
+            may_become_needless: false,
         });
     }
+    mark_needless(&mut candidates);
     candidates
+}
+
+fn mark_needless(candidates: &mut [Candidate<'_>]) {
+    let mut removals = HashMap::default();
+    for candidate in candidates.iter() {
+        if let [edit] = &candidate.fix.edits[..]
+            && edit.text.is_empty()
+        {
+            removals.insert(candidate.finding.primary.span, edit.span);
+        }
+    }
+    for candidate in candidates {
+        if let Some(removed) = removals.get(&candidate.finding.primary.span) {
+            candidate.may_become_needless = !candidate
+                .fix
+                .edits
+                .iter()
+                .any(|edit| removed.contains(edit.span));
+        }
+    }
 }
 
 /// Returns whether a fix changes the class, provider or type of a primitive whose agent is unknown.
@@ -95,8 +120,15 @@ fn corrects_agent(cluster: &Cluster<'_>, finding: &ReportedFinding, fix: &Fix) -
 }
 
 impl Candidate<'_> {
+    /// Returns the key by which fixes are ordered, and grouped into batches.
+    ///
+    /// Corrections come before additions: they can change what has to be added, as `promotable` does for monitors.
+    pub(super) fn turn(&self) -> impl Ord + use<> {
+        (self.may_become_needless, self.purpose, self.only_adds())
+    }
+
     /// Returns whether the fix only adds elements. Adding the first child replaces the `/>` of its parent.
-    pub(super) fn only_adds(&self) -> bool {
+    fn only_adds(&self) -> bool {
         self.fix
             .edits
             .iter()

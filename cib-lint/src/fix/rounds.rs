@@ -128,14 +128,11 @@ impl<'r> Rounds<'r> {
         verifier.screen(&mut open, &mut verdicts);
 
         while verdicts.result.is_none() {
-            // Corrections come before additions: they can change what has to be added, as `promotable` does for monitors.
-            let Some(first) = open.iter().map(|fix| (fix.purpose, fix.only_adds())).min() else {
+            let Some(first) = open.iter().map(Candidate::turn).min() else {
                 break;
             };
 
-            let alike = open
-                .extract_if(.., |fix| (fix.purpose, fix.only_adds()) == first)
-                .collect();
+            let alike = open.extract_if(.., |fix| fix.turn() == first).collect();
             let (batch, later) = partition_disjoint(alike);
             open.extend(later);
             verifier.bisect(&batch, &mut verdicts);
