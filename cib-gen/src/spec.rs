@@ -151,6 +151,9 @@ impl Spec {
     }
 
     /// Allows a merge to remove the devices and bans that cib-gen created and the specification no longer needs.
+    ///
+    /// Without this, the devices of omitted guests stay. A listed guest always gets exactly the specified fencing, so an
+    /// omitted second level or SBD is removed, with a warning. [`Spec::to_builder`] keeps both.
     #[must_use]
     pub fn pruning(mut self) -> Self {
         self.prune = true;

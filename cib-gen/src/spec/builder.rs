@@ -48,6 +48,27 @@ impl Spec {
             no_quorum_policy: None,
         }
     }
+
+    /// Returns a builder with all settings of this specification, for example to add a guest to a [recovered](crate::recover()) one.
+    ///
+    /// ```
+    /// use cib_gen::{Encryption, Spec};
+    ///
+    /// let spec = Spec::new("qemu+ssh://root@kvm1/system", ["web1", "web2"], Encryption::Required)?;
+    /// let kvm1 = spec.hypervisors()[0].clone();
+    /// let larger = spec.to_builder().add_guests(kvm1, ["web3"]).build(Encryption::Required)?;
+    /// assert_eq!((larger.hypervisors().len(), larger.guests().len()), (1, 3));
+    /// # Ok::<(), cib_gen::Error>(())
+    /// ```
+    pub fn to_builder(&self) -> SpecBuilder {
+        SpecBuilder {
+            draft: self.clone(),
+            no_quorum_policy: self
+                .no_quorum_policy
+                .as_ref()
+                .map(|policy| policy.value.to_owned()),
+        }
+    }
 }
 
 impl SpecBuilder {
@@ -57,13 +78,39 @@ impl SpecBuilder {
         hypervisor: Hypervisor,
         guests: impl IntoIterator<Item = impl Into<GuestBuilder>>,
     ) -> Self {
-        for guest in guests {
-            let guest = guest
-                .into()
-                .build(self.draft.hypervisors.len(), &hypervisor.monitor);
-            self.draft.guests.push(guest);
-        }
+        let index = self.draft.hypervisors.len();
         self.draft.hypervisors.push(hypervisor);
+        self.with_guests(index, guests)
+    }
+
+    /// Adds guests to a hypervisor from [`Spec::hypervisors`]. Any other hypervisor is added first.
+    pub fn add_guests(
+        self,
+        hypervisor: Hypervisor,
+        guests: impl IntoIterator<Item = impl Into<GuestBuilder>>,
+    ) -> Self {
+        match self
+            .draft
+            .hypervisors
+            .iter()
+            .position(|known| *known == hypervisor)
+        {
+            Some(index) => self.with_guests(index, guests),
+            None => self.hypervisor(hypervisor, guests),
+        }
+    }
+
+    fn with_guests(
+        mut self,
+        hypervisor: usize,
+        guests: impl IntoIterator<Item = impl Into<GuestBuilder>>,
+    ) -> Self {
+        let monitor = &self.draft.hypervisors[hypervisor].monitor;
+        for guest in guests {
+            self.draft
+                .guests
+                .push(guest.into().build(hypervisor, monitor));
+        }
         self
     }
 
@@ -138,6 +185,8 @@ impl SpecBuilder {
 
         spec.no_quorum_policy = self.draft.no_quorum_policy;
         spec.agent_choice = self.draft.agent_choice;
+        spec.adopt = self.draft.adopt;
+        spec.prune = self.draft.prune;
         Ok(spec)
     }
 }
