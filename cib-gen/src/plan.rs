@@ -243,6 +243,7 @@ pub(crate) fn plan_devices(
         existing::noop_actions::remove_noop_actions(&mut devices, cluster);
         for device in &mut devices {
             device.needs_target_role = devices::startup::needs_target_role(device, cluster);
+            device.needs_on_fail = devices::on_fail::actions_to_override(device, cluster);
         }
     }
     Ok(devices)

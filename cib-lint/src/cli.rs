@@ -25,6 +25,9 @@ use std::process::ExitCode;
 use args::{Args, Command, LintArgs};
 use clap::CommandFactory as _;
 use clap::error::ErrorKind;
+// For cib-gen.
+#[doc(hidden)]
+pub use input::this_node::local_corosync_conf;
 
 use crate::compare::CompareError;
 use crate::linter::project::LoadError;

@@ -17,7 +17,10 @@
 //! ```
 
 pub(crate) mod build;
+mod damage;
 mod error;
+mod failures;
+pub(crate) mod fencing;
 mod files;
 mod gate;
 mod harms;
@@ -26,6 +29,7 @@ pub(crate) mod machines;
 mod markdown;
 mod outdated;
 pub(crate) mod plan;
+pub(crate) mod quorum;
 mod regressions;
 mod rows;
 mod script;
@@ -51,9 +55,12 @@ pub struct DiffReport {
     pub new: String,
     /// The release that is assumed for the new configuration.
     pacemaker: String,
-    /// A warning if the new configuration is an earlier export of the same cluster, and so undoes later changes.
+    /// A note if the new configuration is an earlier export of the same cluster, and so may undo later changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outdated: Option<String>,
+    /// A warning for each side whose text is damaged, so that the changes may not be the intended ones.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<String>,
     /// Whether the actions could be predicted. If not, `actions` is empty and `reason` explains why.
     pub known: bool,
     /// The reason why the actions could not be predicted.
@@ -68,6 +75,9 @@ pub struct DiffReport {
     pub actions: Vec<Action>,
     /// The actions on nodes.
     pub fencing: Vec<NodeAction>,
+    /// The further actions when the maintenance ends. `None` if the new configuration manages all nodes and resources.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub after_maintenance: Option<DeferredActions>,
     /// The changes that do more than they seem to.
     pub traps: Vec<Trap>,
     /// The outages that were not asked for, what is left unmanaged, the new findings, the nodes that lose fencing, and the failures with a worse outcome.
@@ -90,6 +100,18 @@ pub struct DiffReport {
     /// The descriptions of the outages that the change asks for. The others are in `worse`.
     #[serde(skip)]
     requested_outages: Vec<String>,
+}
+
+/// The actions that a change causes once Pacemaker manages all nodes and resources again.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct DeferredActions {
+    /// The reason why the actions could not be predicted.
+    pub reason: Option<String>,
+    /// The actions on resources, direct ones first.
+    pub actions: Vec<Action>,
+    /// The actions on nodes.
+    pub fencing: Vec<NodeAction>,
 }
 
 /// An object that differs.
@@ -221,7 +243,8 @@ pub struct Trap {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Consequence {
-    /// One of `outage`, `interruption`, `manual-stop`, `unmanaged`, `replication`, `finding`, `fencing`, `fenced-node` and `failure`.
+    /// One of `outage`, `interruption`, `manual-stop`, `unmanaged`, `replication`, `finding`, `fencing`, `fallback`, `quorum`,
+    /// `fenced-node` and `failure`.
     pub kind: &'static str,
     /// The description.
     pub message: String,
@@ -247,15 +270,27 @@ impl DiffReport {
         !self.changes.is_empty() || (self.is_script && has_actions)
     }
 
-    /// Returns whether applying the change stops, moves or demotes something that runs, now or through a trap, or may
+    /// Returns whether applying the change stops, moves or demotes something that runs, now or later, or may
     /// do so because the actions are not [`known`](Self::known). [`outcome`](Self::outcome) is the complete answer.
     pub fn is_disruptive(&self) -> bool {
-        self.shows_disruption() || !self.known
+        self.shows_disruption() || !self.is_predicted()
+    }
+
+    /// Returns whether the actions are known, including those after a maintenance.
+    fn is_predicted(&self) -> bool {
+        self.known
+            && self
+                .after_maintenance
+                .as_ref()
+                .is_none_or(|later| later.reason.is_none())
     }
 
     fn shows_disruption(&self) -> bool {
         self.actions.iter().any(|it| it.disruptive)
             || !self.fencing.is_empty()
+            || self.after_maintenance.as_ref().is_some_and(|later| {
+                !later.fencing.is_empty() || later.actions.iter().any(|action| action.disruptive)
+            })
             || !self.traps.is_empty()
             || self.has_manual_stops()
     }
@@ -267,7 +302,7 @@ impl DiffReport {
     /// Returns whether anything gets worse, or may do so because the actions are not [`known`](Self::known). A new
     /// finding of the severity `info` does not count. [`outcome`](Self::outcome) is the complete answer.
     pub fn is_regression(&self) -> bool {
-        self.shows_regression() || !self.known
+        self.shows_regression() || !self.is_predicted()
     }
 
     fn shows_regression(&self) -> bool {

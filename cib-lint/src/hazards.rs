@@ -1,6 +1,7 @@
 //! Reviews a change that a program is about to write: does it harm the running cluster?
 //!
-//! This is the comparison of `cib-lint diff`, but of the later failures it simulates only those of nodes.
+//! This is the comparison of `cib-lint diff`, but of the later failures it simulates only those of nodes. A cluster in maintenance
+//! is also reviewed as it will be afterwards, and one with absent nodes as it will be with them.
 //!
 //! ```
 //! use cib_lint::hazards::{ChangeReview, HazardKind};
@@ -14,23 +15,23 @@
 //! # Ok::<(), cib_lint::compare::CompareError>(())
 //! ```
 
-use std::collections::{BTreeMap, BTreeSet};
+mod fenced_nodes;
+mod next_failure;
+mod services;
+
 use std::fmt;
 
-use cib_model::diff::{Action, ActionKind, DiffOptions, Effects};
-use cib_model::internal::{FailoverCheck, lost_failover};
-use cib_model::text::{quote_value, truncated_list};
+use cib_model::diff::DiffOptions;
+use cib_model::internal::{FailoverCheck, Phase, Prediction, predictions};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile};
 use cib_rules::internal::ids;
 use serde::Serialize;
 
 use crate::compare::build::{self, Comparison};
-use crate::compare::machines::changed_machines;
 use crate::compare::{CompareError, DiffReport};
-use crate::fencing::{FencingReport, Outcome};
 use crate::linter::Linter;
-use crate::status::pending_fencing;
+use crate::linter::trial::after_maintenance;
 
 /// The maximum number of services that a message names.
 const MAX_NAMES: usize = 6;
@@ -54,8 +55,10 @@ pub struct Hazard {
     pub kind: HazardKind,
     /// The description: lower case, no full stop.
     pub message: String,
-    /// The node that is fenced, for the two kinds that fence one.
+    /// The node that must be fenced, for the kinds that have one.
     pub node: Option<String>,
+    /// The way to avoid the hazard, if the state of the cluster causes it.
+    pub help: Option<String>,
 }
 
 impl Hazard {
@@ -65,6 +68,14 @@ impl Hazard {
             "the effect on running services is not checked, because {reason}"
         ))
     }
+
+    /// Returns whether an earlier phase already has this hazard.
+    fn repeats(&self, earlier: &Self) -> bool {
+        match self.kind {
+            HazardKind::Unpredicted => earlier.kind == self.kind,
+            _ => self.node.is_some() && self.node == earlier.node,
+        }
+    }
 }
 
 /// The kind of a [`Hazard`].
@@ -72,7 +83,7 @@ impl Hazard {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum HazardKind {
-    /// A node that is online is fenced at once.
+    /// A node that is online is fenced, at once or when the maintenance ends.
     OnlineNodeFenced,
     /// A running service stops, restarts or is demoted.
     ServiceStops,
@@ -84,7 +95,7 @@ pub enum HazardKind {
     SurvivorChanges,
     /// The fencing of a node switches another machine.
     MachineChanges,
-    /// A node that has crashed, or was never seen, is fenced at once.
+    /// A node that has crashed, or was never seen, is fenced.
     LostNodeFenced,
     /// A service moves to another node, as when a tie falls the other way.
     ServiceMoves,
@@ -92,6 +103,14 @@ pub enum HazardKind {
     Unpredicted,
     /// A service no longer survives the failure of a node. This is checked for changed constraints, and for all fixes.
     FailoverLost,
+    /// A node must be fenced, but no device can do that. Pacemaker then starts no service.
+    FencingImpossible,
+    /// The other nodes took over from a failed node, and now lack the quorum for that.
+    QuorumLost,
+    /// The survivors of a failure now need `two_node` or a quorum device, and there is no `corosync.conf` to show either.
+    QuorumUnknown,
+    /// A node can still be fenced, but loses a fencing level, a second device or SBD.
+    FallbackLost,
 }
 
 impl HazardKind {
@@ -104,6 +123,8 @@ impl HazardKind {
                 | Self::FencingLost
                 | Self::FenceRace
                 | Self::FailoverLost
+                | Self::FencingImpossible
+                | Self::QuorumLost
         )
     }
 
@@ -112,6 +133,7 @@ impl HazardKind {
             kind: self,
             message,
             node: None,
+            help: None,
         }
     }
 }
@@ -160,30 +182,24 @@ impl ChangeReview {
             let diff = old.compare(new, &old.with_files(new, options))?;
             let comparison = Comparison::new(old, new, diff, linter);
 
-            let mut hazards =
-                fenced_nodes(&comparison, old.project.cluster, new.project.cluster, now);
-            hazards.extend(weaker_fencing(&comparison));
-            if let Some((service, node)) = lost_failover(&comparison.diff) {
-                hazards.push(HazardKind::FailoverLost.with_message(format!(
-                    "{} no longer survives the failure of {}",
-                    quote_value(service),
-                    quote_value(node)
-                )));
-            }
-            match &comparison.diff.effects {
-                Ok(effects) => {
-                    hazards.extend(disturbed_services(effects, old.project.cluster, now));
-                }
-                // A cluster that lists no nodes has never run.
-                Err(_)
-                    if old.project.cluster.nodes().is_none()
-                        && old.project.cluster.node_statuses().is_empty() => {}
-                Err(reason) => hazards.push(Hazard::unpredicted(reason)),
+            let clusters = [old.project.cluster, new.project.cluster];
+            let mut hazards = next_failure::find(&comparison);
+            for prediction in predictions(&comparison.diff) {
+                let find =
+                    |clusters: [&Cluster<'_>; 2]| in_phase(&comparison, prediction, clusters, now);
+                let mut found = match prediction.phase {
+                    Phase::AfterMaintenance => after_maintenance(clusters, linter.config(), find),
+                    Phase::Now | Phase::WithAllNodes => find(clusters),
+                };
+                found.retain(|hazard| !hazards.iter().any(|earlier| hazard.repeats(earlier)));
+                hazards.append(&mut found);
             }
 
-            hazards.sort_by_key(|hazard| hazard.kind);
+            hazards.sort_by_key(|hazard| (!hazard.kind.is_harm(), hazard.kind));
             for hazard in &mut hazards {
-                new.project.secrets.hide_in_message(&mut hazard.message);
+                for text in hazard.help.iter_mut().chain([&mut hazard.message]) {
+                    new.project.secrets.hide_in_message(text);
+                }
                 if let Some(node) = &mut hazard.node {
                     new.project.secrets.hide_in_value(node);
                 }
@@ -197,198 +213,27 @@ impl ChangeReview {
     }
 }
 
-/// Returns the nodes that are fenced as soon as the change is applied.
-fn fenced_nodes(
+/// Returns the hazards of what the cluster does in one phase, without any further failure.
+fn in_phase(
     comparison: &Comparison,
-    old: &Cluster<'_>,
-    new: &Cluster<'_>,
+    prediction: Prediction<'_>,
+    clusters: [&Cluster<'_>; 2],
     now: DateTime,
 ) -> Vec<Hazard> {
-    let mut reasons = BTreeMap::new();
-    for node in comparison
-        .diff
-        .effects
-        .iter()
-        .flat_map(|effects| &effects.fenced)
-    {
-        reasons.insert(node.clone(), "its recorded state requires that".to_owned());
-    }
-
-    // The comparison leaves out fencing that is already due, as after a failed stop. A new or corrected device lets
-    // it succeed.
-    for (node, reason) in pending_fencing(new, now) {
-        if reasons.contains_key(&node) || changes_fencing_of(comparison, &node) {
-            reasons.insert(node, reason);
-        }
-    }
-
-    let statuses = old.node_statuses();
+    let [old, _] = clusters;
     let mut hazards = Vec::new();
-    for (node, reason) in reasons {
-        let is_online = statuses.iter().any(|status| {
-            status.name.eq_ignore_ascii_case(&node) && status.state.is_online() == Some(true)
-        });
-        let (kind, state) = if is_online {
-            (HazardKind::OnlineNodeFenced, "online")
-        } else {
-            (HazardKind::LostNodeFenced, "lost")
-        };
-        let message = format!(
-            "the {state} node {} is fenced at once, because {reason}",
-            quote_value(&node)
-        );
-        hazards.push(Hazard {
-            kind,
-            message,
-            node: Some(node),
-        });
+    if prediction.phase != Phase::WithAllNodes {
+        hazards = fenced_nodes::find(comparison, prediction, clusters, now);
+    }
+    match prediction.effects {
+        Ok(effects) => hazards.extend(services::find(effects, prediction.phase, clusters, now)),
+        // A cluster that lists no nodes has never run.
+        Err(_) if old.nodes().is_none() && old.node_statuses().is_empty() => {}
+        Err(reason) => hazards.push(Hazard::unpredicted(
+            &prediction.phase.qualify(&reason.reason),
+        )),
     }
     hazards
-}
-
-/// Returns whether a change concerns the way in which a node is fenced, or one of its devices.
-fn changes_fencing_of(comparison: &Comparison, name: &str) -> bool {
-    let changes = &comparison.report.changes;
-    let Some((old, new)) = &comparison.fencing else {
-        return !changes.is_empty();
-    };
-    let [before, after] =
-        [old, new].map(|report| report.nodes.iter().find(|node| node.name == name));
-
-    let mut devices = after
-        .iter()
-        .flat_map(|node| &node.ways)
-        .flat_map(|way| &way.devices);
-    before != after || devices.any(|device| changes.iter().any(|change| change.id == device.name))
-}
-
-/// Returns the services that stop or move. Fence devices are no services.
-fn disturbed_services(effects: &Effects, old: &Cluster<'_>, now: DateTime) -> Vec<Hazard> {
-    // The recovery of a service that has failed everywhere is no harm.
-    let instances = old.active_instances(now);
-    let working: BTreeSet<_> = instances
-        .iter()
-        .filter(|instance| instance.failure.is_none())
-        .map(|instance| instance.resource)
-        .collect();
-    let is_service = |id: &&str| {
-        old.fence_device(id).is_none()
-            && (working.contains(id) || instances.iter().all(|instance| instance.resource != *id))
-    };
-    let services_with = |is_wanted: &dyn Fn(&Action) -> bool| -> BTreeSet<&str> {
-        effects
-            .actions
-            .iter()
-            .filter(|action| is_wanted(action))
-            // The fencing of that node is a hazard of its own.
-            .filter(|action| {
-                action
-                    .from
-                    .as_ref()
-                    .is_none_or(|node| !effects.fenced.contains(node))
-            })
-            .map(|action| action.resource.as_str())
-            .filter(is_service)
-            .collect()
-    };
-
-    let moved =
-        services_with(&|action| matches!(action.kind, ActionKind::Move | ActionKind::Migrate));
-    let mut stopped = services_with(&|action| match action.kind {
-        ActionKind::Stop => true,
-        // A move also restarts what is ordered after the service.
-        ActionKind::Restart | ActionKind::Demote => {
-            !action.chain.iter().any(|id| moved.contains(id.as_str()))
-        }
-        _ => false,
-    });
-    stopped.extend(
-        effects
-            .outages
-            .iter()
-            .map(|outage| outage.resource.as_str())
-            .filter(is_service),
-    );
-
-    let mut hazards = Vec::new();
-    for (kind, verb, services) in [
-        (HazardKind::ServiceStops, "stops or interrupts", stopped),
-        (HazardKind::ServiceMoves, "moves", moved),
-    ] {
-        if services.is_empty() {
-            continue;
-        }
-
-        let explained = effects.actions.iter().find(|action| {
-            services.contains(action.resource.as_str()) && !action.reason.is_empty()
-        });
-        let cause = explained
-            .map(|action| format!(" ({} {})", action.resource, action.reason))
-            .unwrap_or_default();
-        let names = truncated_list(services.into_iter().map(quote_value), MAX_NAMES);
-        hazards.push(kind.with_message(format!("Pacemaker {verb} {names}{cause}")));
-    }
-    hazards
-}
-
-/// Returns the hazards that show only at the next failure.
-fn weaker_fencing(comparison: &Comparison) -> Vec<Hazard> {
-    let new_survivor = comparison
-        .fencing
-        .as_ref()
-        .and_then(|(_, new)| survivor(new));
-
-    let mut hazards = Vec::new();
-    for consequence in &comparison.report.worse {
-        let kind = match (consequence.kind, consequence.rule) {
-            ("fencing", _) => HazardKind::FencingLost,
-            // The rule also reports a race that starts only when someone repairs or enables a device.
-            (_, Some(ids::FENCE_RACE)) if new_survivor.is_some() => continue,
-            (_, Some(rule)) if RACE_RULES.contains(&rule) => HazardKind::FenceRace,
-            _ => continue,
-        };
-        hazards.push(kind.with_message(consequence.message.clone()));
-    }
-
-    let Some((old, new)) = &comparison.fencing else {
-        return hazards;
-    };
-
-    // Lost fencing and a race already imply this.
-    if hazards.is_empty() {
-        hazards.extend(changed_survivor(old, new));
-    }
-
-    for message in changed_machines(old, new) {
-        hazards.push(HazardKind::MachineChanges.with_message(message));
-    }
-    hazards
-}
-
-fn changed_survivor(old: &FencingReport, new: &FencingReport) -> Option<Hazard> {
-    let before = survivor(old)?;
-    let after = match new.split.as_ref()?.outcome {
-        Outcome::Either => "either node".to_owned(),
-        _ => survivor(new)?,
-    };
-    (before != after).then(|| {
-        HazardKind::SurvivorChanges
-            .with_message(format!("{after} now survives a split (before: {before})"))
-    })
-}
-
-/// Names the nodes that the delays protect in a split.
-fn survivor(report: &FencingReport) -> Option<String> {
-    let split = report.split.as_ref()?;
-    let half = match split.outcome {
-        Outcome::FirstWins => &split.halves[0],
-        Outcome::SecondWins => &split.halves[1],
-        _ => return None,
-    };
-    Some(truncated_list(
-        half.nodes.iter().map(|node| quote_value(node)),
-        MAX_NAMES,
-    ))
 }
 
 #[cfg(test)]

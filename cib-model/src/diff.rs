@@ -10,6 +10,7 @@
 //! | `outages`, `interruptions`, `unmanaged` | find the services that no longer work afterwards or between two steps, or are no longer managed |
 //! | `manual_stops` | finds the commands of a script that stop a managed resource without the cluster |
 //! | `resilience` | finds the failures that have another outcome after the change |
+//! | `normal_operation`, `phases` | repeat the comparison with the maintenance ended, and with all nodes back |
 //! | `traps` | finds changes that do more than they seem to |
 //!
 //! ```
@@ -35,8 +36,10 @@ mod effects;
 pub(crate) mod failover;
 pub(crate) mod interruptions;
 pub(crate) mod manual_stops;
+pub(crate) mod normal_operation;
 pub(crate) mod objects;
 mod outages;
+pub(crate) mod phases;
 mod resilience;
 mod script;
 pub(crate) mod sections;
@@ -136,11 +139,29 @@ pub struct Diff {
     pub not_compared: Vec<String>,
     /// The assumptions about the commands of a script.
     pub assumptions: Vec<&'static str>,
+    /// The further consequences after a maintenance, and with all nodes back.
+    later: Vec<phases::LaterPhase>,
 }
 
 /// Returns the objects that differ between two configurations. Unlike [`Diff::new`], this predicts nothing.
 pub fn changes_between(old: &Cluster<'_>, new: &Cluster<'_>) -> Vec<Change> {
     StateFilter::new(old, &[]).separate(changes::compare(old, new).changes)
+}
+
+/// Finds the objects that differ, and marks those that are only state.
+fn compare_objects(
+    old: &Cluster<'_>,
+    new: &Parsed<'_>,
+    options: &DiffOptions,
+) -> Result<changes::Comparison, Fragment> {
+    let new_cluster = changed_cluster(old, new, &options.agents);
+    let mut comparison = changes::compare(old, &new_cluster);
+    // A script changes state on purpose.
+    if !new.is_script {
+        comparison.changes = StateFilter::new(old, &options.ignored).separate(comparison.changes);
+    }
+    sections::check(old, &new_cluster, &comparison.changes)?;
+    Ok(comparison)
 }
 
 impl Diff {
@@ -170,19 +191,13 @@ impl Diff {
         options: &DiffOptions,
     ) -> Result<Self, Fragment> {
         let old_cluster = options.old_cluster(old);
-        let new_cluster = changed_cluster(&old_cluster, new, &options.agents);
-        let mut comparison = changes::compare(&old_cluster, &new_cluster);
-        // A script changes state on purpose.
-        if !new.is_script {
-            comparison.changes =
-                StateFilter::new(&old_cluster, &options.ignored).separate(comparison.changes);
-        }
-        sections::check(&old_cluster, &new_cluster, &comparison.changes)?;
+        let comparison = compare_objects(&old_cluster, new, options)?;
         let mut diff = Self {
             changes: comparison.changes,
             effects: Ok(Effects::none(&old_cluster)),
             events: Vec::new(),
             traps: Vec::new(),
+            later: Vec::new(),
             not_compared: comparison.not_compared,
             assumptions: script.map(|it| it.assumptions.clone()).unwrap_or_default(),
         };
@@ -270,6 +285,9 @@ impl Diff {
             &diff.changes,
             diff.effects.as_ref().ok(),
         );
+        if !options.skips_failures && !diff.changes.is_empty() {
+            diff.add_later_phases([&old_cluster, &applied], &operations, options);
+        }
         Ok(diff)
     }
 

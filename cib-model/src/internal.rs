@@ -65,7 +65,9 @@ pub use crate::diff::{
     failover::{FailoverCheck, lost_failover},
     interruptions::{Interruption, interruptions},
     manual_stops::{ManualStop, manual_stops},
+    normal_operation::{has_maintenance, without_maintenance},
     objects::placement_summaries,
+    phases::{Phase, Prediction, predictions},
     unmanaged::{Unmanaged, left_unmanaged},
 };
 #[cfg(feature = "simulation")]
@@ -93,7 +95,7 @@ pub use crate::input::companions::GENERATED_COROSYNC;
 pub use crate::input::translation::{
     Mistake, accept_commands, acts_on_cluster,
     generated::{GeneratedFiles, generated_files},
-    lacks_backslash,
+    has_guessed_lines, lacks_backslash,
     literals::{is_editable, literal_edit},
     mistakes, operations, sets_up_cluster, translate, unfollowed, unsupported_commands,
 };

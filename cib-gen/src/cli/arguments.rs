@@ -32,10 +32,11 @@ use crate::spec::Spec;
         cib-gen checklist [--base FILE | --live] [--corosync FILE] SPEC\n       \
         cib-gen probe SPEC",
     after_help = "Examples:\n  \
+        cib-gen probe cluster.toml\n  \
         cib-gen --live --diff cluster.toml\n  \
-        cib-gen --live --format patch cluster.toml | cibadmin --patch --xml-pipe\n\
-        Run them on a node. The first only shows the changes. Instead of the patch, you can replace the whole CIB:\n  \
         cib-gen --live cluster.toml | cibadmin --replace --xml-pipe\n\
+        Run them on a node. Only the last changes the cluster. If the cluster is busy, apply a patch instead:\n  \
+        cib-gen --live --format patch cluster.toml | cibadmin --patch --xml-pipe\n\
         Do not add --scope to cibadmin: it then overwrites concurrent changes, and without --live it deletes all \
         resources and nodes.\n\n\
         If the specification file is named like a command, write its path: ./spec\n\n\

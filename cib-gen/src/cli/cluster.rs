@@ -2,6 +2,7 @@
 
 use std::ffi::OsString;
 
+use cib_lint::cli::local_corosync_conf;
 use cib_lint::system::{cibadmin, crash};
 use cib_model::{SourceFile, Version};
 use clap::Args;
@@ -17,7 +18,7 @@ pub(super) struct ClusterArguments {
     /// Read the existing configuration from this file; - is stdin
     #[arg(long, value_name = "FILE", conflicts_with = "live")]
     pub(super) base: Option<OsString>,
-    /// Read the existing configuration from the running cluster (cibadmin --query)
+    /// Read the existing configuration from the running cluster (cibadmin --query), and this node's corosync.conf
     #[arg(long)]
     live: bool,
     /// Read node names and quorum settings from this corosync.conf
@@ -51,7 +52,10 @@ impl ClusterArguments {
         } else {
             file(&self.base)?
         };
-        let corosync = file(&self.corosync)?;
+        let mut corosync = file(&self.corosync)?;
+        if self.live && corosync.is_none() {
+            corosync = base.as_ref().and_then(local_corosync_conf);
+        }
 
         for (source, role) in [(&base, "the existing CIB"), (&corosync, "corosync.conf")] {
             if let Some(source) = source {

@@ -20,7 +20,7 @@ const DELETES_EVERYTHING: &str = "this is a new configuration: with `--scope con
 
 #[derive(Debug, Args)]
 pub(super) struct OutputArguments {
-    /// The output format. For a running cluster, use patch
+    /// The output format. For a busy cluster, use patch
     #[arg(long, alias = "commands", value_name = "FORMAT", default_value = "xml", value_parser = format_value_parser(), conflicts_with = "diff")]
     pub(super) format: Format,
     /// Write to this file instead of stdout

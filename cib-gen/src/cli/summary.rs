@@ -3,6 +3,8 @@
 pub(super) mod effects;
 
 use cib_lint::fencing::{Coverage, FencingReport, Outcome, Split};
+use cib_model::input::Companions;
+use cib_model::internal::Quorum;
 use cib_model::{Cluster, SourceFile, Version, parse};
 
 use crate::agent::Agent;
@@ -32,6 +34,12 @@ pub(super) fn summary_lines(reviewed: &Reviewed, context: &ClusterContext<'_>) -
     let mut lines = vec![("changes", describe_changes(plan, context.base))];
     if let Some(report) = &reviewed.fencing {
         lines.push(("fencing", report.summary()));
+        if context.corosync.is_none() && assumes_two_node(reviewed) {
+            lines.push((
+                "quorum",
+                "assumes `two_node` or a quorum device; `--corosync FILE` checks that".to_owned(),
+            ));
+        }
         lines.extend(
             report
                 .split
@@ -47,6 +55,16 @@ pub(super) fn summary_lines(reviewed: &Reviewed, context: &ClusterContext<'_>) -
     }
     lines.push(("next", next_step(plan)));
     lines
+}
+
+/// Whether the result is a pair whose survivor needs quorum.
+fn assumes_two_node(reviewed: &Reviewed) -> bool {
+    let generated = &reviewed.generated;
+    let source = SourceFile::new("the result", generated.configuration.as_str());
+    parse(&source).is_ok_and(|parsed| {
+        let cluster = Cluster::new(&parsed, Some(generated.plan.version));
+        Quorum::new(&cluster, &Companions::default()).assumes_two_node()
+    })
 }
 
 fn describe_changes(plan: &Plan, base: Option<&SourceFile>) -> String {
@@ -100,6 +118,15 @@ fn describe_changes(plan: &Plan, base: Option<&SourceFile>) -> String {
     if started > 0 {
         let devices = pluralize(started, "fence device");
         parts.push(format!("sets `target-role=Started` in {devices}"));
+    }
+    let restarting = plan
+        .devices
+        .iter()
+        .filter(|device| !device.needs_on_fail.is_empty())
+        .count();
+    if restarting > 0 {
+        let devices = pluralize(restarting, "fence device");
+        parts.push(format!("sets `on-fail=restart` in {devices}"));
     }
     let options = plan.options.iter();
     parts.extend(options.map(|option| format!("sets `{}={}`", option.name, option.value)));
@@ -217,5 +244,5 @@ fn next_step(plan: &Plan) -> String {
         (true, false) => "install cluster-glue and virsh on every node, and ",
         (false, _) => "",
     };
-    format!("{packages}test the connection with `cib-gen probe`")
+    format!("{packages}test the connection with `cib-gen probe` before you apply this")
 }

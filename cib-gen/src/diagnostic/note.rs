@@ -499,7 +499,7 @@ impl Note {
             Self::FencingWasOff { name, value, set } => format!("fencing is now enabled: `{name}` was `{value}` in `{set}`"),
             Self::FencingWasConditional { name, set } => format!("fencing is now always enabled: a rule controlled `{name}` in `{set}`"),
             Self::Uncovered { nodes } => format!("no fence device can fence {}", quoted_list(nodes)),
-            Self::FencedAtOnce { node } => format!("`{node}` is not online: the cluster will fence it as soon as fencing works"),
+            Self::FencedAtOnce { node } => format!("`{node}` is not online: the cluster will fence it as soon as fencing works, and maintenance mode is off"),
             Self::AlsoFencedBy { node, device } => format!("the fence device `{device}` can also fence `{node}`"),
             Self::Recognised { device } => format!("the fence device `{device}` already exists and is used unchanged"),
             Self::Adopted { device } => format!("the fence device `{device}` is adopted: it keeps its id and gets the missing settings"),

@@ -6,9 +6,9 @@ use cib_model::cib::{
 use cib_model::value::Score;
 
 use crate::base::ids::{Ids, ban_id, child_id, opt_in_id};
+use crate::plan::devices::on_fail::RESTART;
 use crate::plan::devices::startup::TARGET_ROLE;
 use crate::plan::{ClusterOption, Device, Level};
-use crate::spec::Monitor;
 
 /// The suffixes of the ids of a device's `instance_attributes` and `meta_attributes`.
 pub(crate) const PARAMS: &str = "params";
@@ -30,7 +30,10 @@ pub(crate) fn build_primitive(device: &Device, ids: &mut Ids) -> Primitive<'stat
                 .then(|| build_nvset(&device.id, META, &[STARTED], ids)),
         ),
         operations: vec![Operations {
-            operations: vec![build_monitor(&device.id, &device.monitor, ids)],
+            operations: planned_actions(device)
+                .iter()
+                .map(|action| build_operation(device, action, ids))
+                .collect(),
             ..Operations::default()
         }],
         ..Primitive::default()
@@ -74,12 +77,35 @@ pub(crate) fn build_nvpair(owner: &str, name: &str, value: &str, ids: &mut Ids) 
     }
 }
 
-pub(crate) fn build_monitor(owner: &str, monitor: &Monitor, ids: &mut Ids) -> Operation<'static> {
+/// Returns the actions for which a device needs an operation.
+pub(crate) fn planned_actions(device: &Device) -> &'static [&'static str] {
+    if device.needs_on_fail.contains(&"start") {
+        &["monitor", "start"]
+    } else {
+        &["monitor"]
+    }
+}
+
+/// Builds the `op` for one of the [`planned_actions`]. The start of a device runs the same check as its monitor, and so has
+/// the same timeout.
+pub(crate) fn build_operation(
+    device: &Device,
+    action: &'static str,
+    ids: &mut Ids,
+) -> Operation<'static> {
+    let interval = match action {
+        "monitor" => &device.monitor.interval,
+        _ => "0s",
+    };
     Operation {
-        id: Some(Attr::new(ids.take(&child_id(owner, "monitor")))),
-        name: Some(Attr::new("monitor")),
-        interval: Some(Attr::new(monitor.interval.clone())),
-        timeout: Some(Attr::new(monitor.timeout.clone())),
+        id: Some(Attr::new(ids.take(&child_id(&device.id, action)))),
+        name: Some(Attr::new(action)),
+        interval: Some(Attr::new(interval.to_owned())),
+        timeout: Some(Attr::new(device.monitor.timeout.clone())),
+        on_fail: device
+            .needs_on_fail
+            .contains(&action)
+            .then(|| Attr::new(RESTART)),
         ..Operation::default()
     }
 }

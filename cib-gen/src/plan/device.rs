@@ -34,6 +34,8 @@ pub struct Device {
     pub(crate) opt_ins: Vec<String>,
     /// Whether the device needs its own `target-role`, because the resource defaults would disable it.
     pub(crate) needs_target_role: bool,
+    /// The actions that need `on-fail=restart`, because the operation defaults would take their node out of service.
+    pub(crate) needs_on_fail: Vec<&'static str>,
 }
 
 /// A node to fence, and its libvirt domain.

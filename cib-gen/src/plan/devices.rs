@@ -3,6 +3,7 @@
 pub(crate) mod ban;
 pub(super) mod connection;
 pub(super) mod first_level;
+pub(crate) mod on_fail;
 pub(crate) mod opt_in;
 pub(super) mod parameter;
 mod parameters;

@@ -9,9 +9,10 @@ fn summarizes_a_new_configuration() {
     let expected = "\
 changes: adds 2 fence devices (`fence-a`, `fence-b`) and 2 bans, sets `stonith-enabled=true`
 fencing: 2 of 2 nodes can be fenced
+quorum: assumes `two_node` or a quorum device; `--corosync FILE` checks that
 split: `a` survives, and fences `b`
 risk: all fencing depends on `192.168.122.1`: if it cannot be reached, no node can be fenced
-next: install cluster-glue and virsh on every node, and test the connection with `cib-gen probe`
+next: install cluster-glue and virsh on every node, and test the connection with `cib-gen probe` before you apply this
 note: this is a new configuration: with `--scope configuration`, `cibadmin --replace` deletes all resources and nodes of a cluster; use `--live` to add the fencing to one
 ";
     assert_eq!(ran.stderr.replace("\n  ", " "), expected);

@@ -1,6 +1,7 @@
 //! Tests of merging into existing configurations.
 
 mod adopt;
+mod afterwards;
 #[path = "../bases/mod.rs"]
 mod bases;
 mod corpus;

@@ -14,13 +14,13 @@ use crate::bases::{
 };
 
 /// Builds a running pair in which the node `a` has this history.
-fn running(options: &str, resources: &str, history: &str) -> String {
+pub(crate) fn running(options: &str, resources: &str, history: &str) -> String {
     let base = cib([options, &nodes(&["a", "b"]), resources, ""])
         .replace("<cib ", r#"<cib have-quorum="1" dc-uuid="0" "#);
     with_status(&base, &(online(0, "a", history) + &online(1, "b", "")))
 }
 
-fn off() -> String {
+pub(crate) fn off() -> String {
     ON.replace("true", "false")
 }
 
@@ -33,7 +33,7 @@ fn unordered_group() -> String {
 }
 
 #[track_caller]
-fn assert_refused(spec: &Spec, base: &str, kind: HazardKind) {
+pub(crate) fn assert_refused(spec: &Spec, base: &str, kind: HazardKind) {
     let problem = reviewed(spec, base).unwrap_err().problem;
     assert!(
         matches!(&problem, Problem::Harmful(harms) if harms[0].kind == kind),
@@ -268,6 +268,16 @@ fn refuses_replacement_during_action() {
 
     // The caller of `generate` may still choose a patch.
     assert!(note_text(&merge_into(&spec, &base).unwrap()).contains("is in progress"));
+}
+
+#[test]
+fn notices_pending_stop_without_monitor() {
+    let base = running(&off(), WEB, &pending("stop"));
+    let problem = reviewed(&spec(&["a", "b"]), &base).unwrap_err().problem;
+    assert!(
+        matches!(problem, Problem::ActionPending { .. }),
+        "{problem:?}"
+    );
 }
 
 #[test]

@@ -14,6 +14,7 @@ mod history;
 mod moves;
 mod page;
 mod plans;
+mod refusals;
 mod repair;
 mod states;
 mod two_guests;

@@ -4,22 +4,23 @@ use std::cell::Cell;
 
 use cib_model::diff::{self, ActionKind, Diff, DiffOptions, PropertyKind};
 use cib_model::input::Translation;
-use cib_model::internal::verify_causes;
+use cib_model::internal::{Phase, predictions, verify_causes};
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
 
 use super::CompareError;
 use super::files::changed_files;
 use super::machines::changed_machines;
+use super::quorum::QuorumChange;
 use super::regressions::{Regressions, Side};
 use super::{
-    Action, Cause, Change, ChangeKind, Consequence, DiffReport, NodeAction, Property, Trap, harms,
-    outdated, regressions, script,
+    Action, Cause, Change, ChangeKind, DeferredActions, DiffReport, NodeAction, Property, Trap,
+    damage, harms, outdated, regressions, script,
 };
 use crate::fencing::FencingReport;
 use crate::linter::Linter;
 use crate::linter::project::{Loader, Project};
-use crate::text::phrases::{count, name, short_list};
+use crate::text::phrases::{count, short_list};
 
 impl DiffReport {
     /// Compares two configurations. Each is a CIB in any supported form, optionally with related files such as `corosync.conf`.
@@ -51,6 +52,7 @@ pub(crate) struct Comparison {
     pub(crate) diff: Diff,
     /// The old and the new fencing, if both are known.
     pub(crate) fencing: Option<(FencingReport, FencingReport)>,
+    pub(crate) quorum: Option<QuorumChange>,
 }
 
 impl Comparison {
@@ -59,6 +61,7 @@ impl Comparison {
             mut worse,
             mut better,
             fencing,
+            quorum,
         } = regressions::find(old, new, &diff, linter);
         worse.splice(
             ..0,
@@ -68,6 +71,9 @@ impl Comparison {
         let mut notes = notes(&diff);
         if let Some((before, after)) = &fencing {
             notes.extend(changed_machines(before, after));
+        }
+        if let Some(assumption @ QuorumChange::Unknown) = &quorum {
+            notes.push(assumption.to_string());
         }
         notes.extend((!files.is_empty()).then(|| {
             "the actions do not include the effects of other files than the CIB".to_owned()
@@ -84,16 +90,8 @@ impl Comparison {
             changes: changes.len(),
         };
         let effects = diff.effects.as_ref().ok();
-        let fenced = effects.iter().flat_map(|it| &it.fenced);
-        worse.splice(
-            ..0,
-            fenced.map(|node| Consequence {
-                kind: "fenced-node",
-                message: format!("{} is fenced", name(&builder.redact(node))),
-                rule: None,
-                severity: None,
-            }),
-        );
+        let new_fencing = fencing.as_ref().map(|(_, after)| after);
+        worse.splice(..0, harms::fenced_nodes(&diff, old, new_fencing));
 
         for consequence in worse.iter_mut().chain(&mut better) {
             new.secrets.hide_in_message(&mut consequence.message);
@@ -106,8 +104,9 @@ impl Comparison {
             outdated: if changes.is_empty() {
                 None
             } else {
-                outdated::warning(old.cluster.cib, new.cluster.cib)
+                outdated::note(old.cluster.cib, new.cluster.cib)
             },
+            warnings: damage::warnings(old, new),
             known: effects.is_some(),
             reason: diff
                 .effects
@@ -136,6 +135,7 @@ impl Comparison {
             fencing: effects
                 .map(|it| builder.node_actions(it))
                 .unwrap_or_default(),
+            after_maintenance: builder.deferred_actions(&diff),
             traps: builder.traps(&diff),
             worse,
             better,
@@ -152,6 +152,7 @@ impl Comparison {
             report,
             diff,
             fencing,
+            quorum,
         }
     }
 }
@@ -222,6 +223,15 @@ fn notes(diff: &Diff) -> Vec<String> {
             notes.push("the agent ranks the instances for promotion, so it can choose another node than the one shown".to_owned());
         }
     }
+    for prediction in predictions(diff) {
+        if let (Phase::WithAllNodes, Err(reason), Ok(_)) =
+            (prediction.phase, prediction.effects, &diff.effects)
+        {
+            notes.push(format!(
+                "not checked: the failover with all nodes back, because {reason}"
+            ));
+        }
+    }
     if diff.changes.iter().any(|it| it.is_state) {
         notes.push("replacing the whole CIB overwrites the state; a plan (--format pcs, crm or patch) keeps it".to_owned());
     }
@@ -281,6 +291,27 @@ impl Builder<'_, '_, '_> {
                 help: self.redact_message(&trap.help),
             })
             .collect()
+    }
+
+    fn deferred_actions(&self, diff: &Diff) -> Option<DeferredActions> {
+        let prediction =
+            predictions(diff).find(|prediction| prediction.phase == Phase::AfterMaintenance)?;
+        Some(match prediction.effects {
+            Ok(effects) => DeferredActions {
+                reason: None,
+                actions: effects
+                    .actions
+                    .iter()
+                    .map(|action| self.action(action))
+                    .collect(),
+                fencing: self.node_actions(effects),
+            },
+            Err(unknown) => DeferredActions {
+                reason: Some(self.redact_message(&unknown.reason)),
+                actions: Vec::new(),
+                fencing: Vec::new(),
+            },
+        })
     }
 
     fn node_actions(&self, effects: &diff::Effects) -> Vec<NodeAction> {

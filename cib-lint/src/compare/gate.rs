@@ -54,7 +54,7 @@ impl DiffReport {
 
         let outcome = if gate.fail_on.iter().any(|result| self.may_have(*result)) {
             Outcome::Failed
-        } else if has_open_commands || !self.known {
+        } else if has_open_commands || !self.is_predicted() {
             Outcome::Unknown
         } else {
             Outcome::Passed
@@ -75,7 +75,7 @@ impl DiffReport {
             DiffResult::Change => self.has_changes() || (self.is_script && !self.known),
             DiffResult::Disruption => self.is_disruptive(),
             DiffResult::Regression => self.is_regression(),
-            DiffResult::Unknown => !self.known,
+            DiffResult::Unknown => !self.is_predicted(),
             DiffResult::Never => false,
         }
     }

@@ -1,14 +1,17 @@
 //! Describes the harm that a change does without any failure: outages, lost management, and risks to replicated data.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use cib_model::Cluster;
 use cib_model::diff::{ActionKind, ChangeKind, Diff, DiffOptions, Effects, Harm};
 use cib_model::internal::{
-    doubtful_drbd_score, interruptions, is_drbd_constraint, left_unmanaged, manual_stops,
+    Phase, doubtful_drbd_score, interruptions, is_drbd_constraint, left_unmanaged, manual_stops,
+    predictions,
 };
 
 use super::Consequence;
+use super::fencing::is_unfenceable;
+use crate::fencing::FencingReport;
 use crate::linter::project::Project;
 use crate::text::phrases::{name, short_list};
 
@@ -21,13 +24,17 @@ pub(super) fn immediate(diff: &Diff, old: &Project<'_>, new: &Project<'_>) -> Ve
         all.extend(lines.into_iter().map(|line| consequence(kind, line)));
     };
     add("outage", outages(diff, false));
-    if let Ok(effects) = &diff.effects {
+    for prediction in predictions(diff) {
+        let Ok(effects) = prediction.effects else {
+            continue;
+        };
         add("interruption", outages_between_steps(effects, new));
         let pending = effects.pending_fencing.iter().map(|node| {
-            format!(
-                "the fencing of {} is pending, and may now succeed at once",
-                name(node)
-            )
+            let pending = format!("the fencing of {} is pending, and may", name(node));
+            match prediction.phase {
+                Phase::Now => format!("{pending} now succeed at once"),
+                later => later.qualify(&format!("{pending} succeed")),
+            }
         });
         add("fenced-node", pending.collect());
         add("unmanaged", unmanaged(effects));
@@ -39,23 +46,65 @@ pub(super) fn immediate(diff: &Diff, old: &Project<'_>, new: &Project<'_>) -> Ve
 
 /// Describes the outages that the change asks for, or the others. Services with the same outcome share a line.
 pub(super) fn outages(diff: &Diff, is_requested: bool) -> Vec<String> {
-    let mut by_harm: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for outage in diff.effects.iter().flat_map(|effects| &effects.outages) {
-        if outage.is_requested == is_requested {
-            by_harm
-                .entry(&outage.harm)
-                .or_default()
-                .push(outage.resource.clone());
+    let mut lines = Vec::new();
+    let mut seen = BTreeSet::new();
+    for prediction in predictions(diff) {
+        let mut by_harm: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for outage in prediction
+            .effects
+            .iter()
+            .flat_map(|effects| &effects.outages)
+        {
+            if outage.is_requested == is_requested && seen.insert(&outage.resource) {
+                by_harm
+                    .entry(&outage.harm)
+                    .or_default()
+                    .push(outage.resource.clone());
+            }
+        }
+        for (harm, names) in by_harm {
+            let (predicate, _) = predicates(harm, &names, "");
+            lines.push(
+                prediction
+                    .phase
+                    .qualify(&format!("{} {predicate}", short_list(&names, MAX_NAMES))),
+            );
         }
     }
-    let describe = |(harm, names): (_, Vec<_>)| {
-        format!(
-            "{} {}",
-            short_list(&names, MAX_NAMES),
-            predicates(harm, &names, "").0
-        )
-    };
-    by_harm.into_iter().map(describe).collect()
+    lines
+}
+
+/// Describes the nodes whose fencing the change makes due. `fencing` is that of the new configuration.
+pub(super) fn fenced_nodes(
+    diff: &Diff,
+    old: &Project<'_>,
+    fencing: Option<&FencingReport>,
+) -> Vec<Consequence> {
+    let mut all = Vec::new();
+    for prediction in predictions(diff) {
+        for node in prediction
+            .effects
+            .iter()
+            .flat_map(|effects| &effects.fenced)
+        {
+            let mut shown = node.clone();
+            old.secrets.hide_in_value(&mut shown);
+            let event = |predicate| {
+                prediction
+                    .phase
+                    .qualify(&format!("{} {predicate}", name(&shown)))
+            };
+            let message = if fencing.is_some_and(|report| is_unfenceable(node, report, old.cluster))
+            {
+                event("must be fenced")
+                    + ", but no device can fence it: Pacemaker then starts no service"
+            } else {
+                event("is fenced")
+            };
+            all.push(consequence("fenced-node", message));
+        }
+    }
+    all
 }
 
 fn outages_between_steps(effects: &Effects, script: &Project<'_>) -> Vec<String> {

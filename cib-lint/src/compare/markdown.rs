@@ -11,13 +11,15 @@ const MAX_LINES: usize = 100;
 /// Writes the report as Markdown.
 pub fn markdown(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "### cib-lint diff\n\n**{}**", rows::summary(report))?;
-    list("Warning", report.outdated.iter().cloned(), out)?;
+    list("Warning", report.warnings.iter().cloned(), out)?;
     list("Afterwards", rows::outages(report).into_iter(), out)?;
     if !report.changes.is_empty() {
         changes(report, out)?;
     }
     if report.has_effect() {
-        actions(report, out)?;
+        for section in rows::action_sections(report) {
+            actions(&section, out)?;
+        }
     }
     let traps = report
         .traps
@@ -49,10 +51,10 @@ fn changes(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
     write_omitted(omitted, out)
 }
 
-fn actions(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "\n#### {}\n", inline(&rows::actions_heading(report)))?;
+fn actions(section: &rows::ActionSection, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "\n#### {}\n", inline(&section.heading))?;
     let mut lines = Vec::new();
-    for group in rows::action_groups(report) {
+    for group in &section.groups {
         let step = group
             .step
             .map(|line| format!("(line {line}) "))
@@ -78,7 +80,7 @@ fn actions(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
     }
 
     if lines.is_empty() {
-        return writeln!(out, "- {}", inline(&rows::no_actions(report)));
+        return writeln!(out, "- {}", inline(&section.if_empty));
     }
 
     writeln!(out, "| action | resource | why |\n|---|---|---|")?;

@@ -4,8 +4,8 @@ use cib_model::Cib;
 
 use crate::report::identity::{Identity, version};
 
-/// Returns the warning for an outdated copy. It may also be a deliberate rollback, so it fails no gate.
-pub(super) fn warning(old: &Cib<'_>, new: &Cib<'_>) -> Option<String> {
+/// Returns the note for an earlier export. It is no alarm: every applied plan raises the version, and so do some agents.
+pub(super) fn note(old: &Cib<'_>, new: &Cib<'_>) -> Option<String> {
     let [current, exported] = [old, new].map(|cib| {
         let [admin_epoch, epoch, _] = version(cib);
         (admin_epoch, epoch)
@@ -21,7 +21,7 @@ pub(super) fn warning(old: &Cib<'_>, new: &Cib<'_>) -> Option<String> {
     let [current, exported] =
         [current, exported].map(|(admin_epoch, epoch)| format!("{admin_epoch}.{epoch}"));
     Some(format!(
-        "the new configuration was exported at version {exported}, and the cluster is at {current}: later changes will be undone. \
-         Unless you mean to roll them back, export it again, and repeat your edits or fixes"
+        "the new configuration was exported at version {exported}, and the cluster is at {current}: \
+         edits that others have made since may be undone, and are then among the listed changes"
     ))
 }

@@ -5,13 +5,13 @@ use cib_model::internal::{acts_on_cluster, add_review};
 use cib_model::plan::{Plan, PlanError, PlanFormat, PlanOptions};
 
 use super::files::changed_files;
-use super::{CompareError, DiffReport, build, outdated, rows, script};
+use super::{CompareError, DiffReport, build, damage, outdated, rows, script};
 use crate::linter::Linter;
 use crate::report::identity::Identity;
 use crate::text::phrases::{line, name};
 use crate::text::terminal::wrap_words;
 
-/// The number of columns at which a warning is wrapped.
+/// The number of columns at which a note is wrapped.
 const WIDTH: usize = 116;
 
 /// Writes the script or patch that turns `old` into `new`. The arguments are those of
@@ -42,6 +42,10 @@ pub(crate) fn reviewed_plan(
             .into());
         }
 
+        if let Some(damage) = damage::warnings(old.project, new.project).pop() {
+            return Err(PlanError::Refused(damage).into());
+        }
+
         let mut options = PlanOptions::default();
         options.diff = old.with_files(old, build::options(linter));
         options.prune = prune;
@@ -70,7 +74,7 @@ pub(crate) fn reviewed_plan(
         let cib = old.project.cluster.cib;
         let mut report = DiffReport::new(old_files, std::slice::from_ref(&plan.result), linter)?;
         if report.has_changes() {
-            report.outdated = outdated::warning(cib, new.project.cluster.cib);
+            report.outdated = outdated::note(cib, new.project.cluster.cib);
         }
         let cluster = Identity::from_cib(cib).redacted(&new.project.secrets);
         add_review(
@@ -84,9 +88,6 @@ pub(crate) fn reviewed_plan(
 
 fn describe_changes(report: &DiffReport, cluster: &Identity) -> Vec<String> {
     let mut lines = Vec::new();
-    if let Some(warning) = &report.outdated {
-        lines.extend(wrap_words(&format!("WARNING: {warning}."), WIDTH));
-    }
 
     lines.push(format!(
         "A plan of `cib-lint diff` for {}.",
@@ -105,22 +106,31 @@ fn describe_changes(report: &DiffReport, cluster: &Identity) -> Vec<String> {
 }
 
 fn describe_consequences(report: &DiffReport) -> Vec<String> {
-    let serious: Vec<_> = report
-        .worse
-        .iter()
-        .filter(|it| it.severity != Some("info"))
-        .cloned()
-        .collect();
+    let mut lines = Vec::new();
+    if let Some(section) = rows::deferred_section(report) {
+        lines.push(format!("{}:", section.heading));
+        if section.groups.is_empty() {
+            lines.push(format!("  {}", section.if_empty));
+        }
+        for row in section.groups.iter().flat_map(|group| &group.rows) {
+            lines.push(format!("  {} {}", row.verb, row.subject));
+        }
+    }
+
     let mut worse = rows::outages(report);
-    worse.extend(rows::describe_consequences(&serious, "new"));
-    if !report.known {
+    worse.extend(rows::describe_consequences(&report.worse, "new"));
+    if !report.is_predicted() {
         worse.push("not checked: outages and failovers".to_owned());
     }
     if worse.is_empty() {
-        return vec!["Worse than before: nothing found".to_owned()];
+        lines.push("Worse than before: nothing found".to_owned());
+    } else {
+        lines.push("Worse than before:".to_owned());
+        lines.extend(worse.iter().map(|text| format!("  {}", line(text))));
     }
 
-    let mut lines = vec!["Worse than before:".to_owned()];
-    lines.extend(worse.iter().map(|text| format!("  {}", line(text))));
+    for note in report.outdated.iter().chain(&report.notes) {
+        lines.extend(wrap_words(&format!("Note: {note}"), WIDTH));
+    }
     lines
 }

@@ -4,23 +4,24 @@ use std::collections::BTreeMap;
 use std::iter::successors;
 
 use cib_model::cluster::ClusterResource;
-use cib_model::diff::{ChangeKind, Diff, DiffOptions, EventChange, Fragment, Harm, Scenario};
+use cib_model::diff::{ChangeKind, Diff, DiffOptions, Fragment};
 use cib_model::input::FileKind;
-use cib_model::internal::changed_cluster;
-use cib_model::text::prose_list;
+use cib_model::internal::{Quorum, changed_cluster};
 use cib_model::{Cluster, SourceFile};
 use cib_rules::internal::traits;
 use cib_rules::{Area, Category, Severity};
 use foldhash::{HashMap, HashSet};
 
 use super::Consequence;
-use super::harms::{self, MAX_NAMES, consequence, predicates};
+use super::failures::failures;
+use super::fencing::{fencing_gaps, lost_fallbacks};
+use super::harms::{self, consequence};
+use super::quorum::QuorumChange;
 use crate::fencing::{Coverage, FencingReport, ListDetail};
 use crate::linter::Linter;
 use crate::linter::project::Project;
 use crate::linter::verdict::FencingFindings;
 use crate::report::ReportedFinding;
-use crate::text::phrases::short_list;
 
 /// One of the two configurations.
 pub(crate) struct Side<'s, 'p> {
@@ -86,6 +87,15 @@ impl<'s, 'p> Side<'s, 'p> {
         )
     }
 
+    /// Returns the votes. A side without related files has those of the other.
+    fn quorum(&self, other: &Side<'_, '_>) -> Quorum<'s, 'p> {
+        if self.related.is_empty() {
+            Quorum::new(self.project.cluster, other.project.companions)
+        } else {
+            Quorum::new(self.project.cluster, self.project.companions)
+        }
+    }
+
     /// Returns the fencing and the findings. A side without related files, such as a script, keeps those of the other.
     fn check(
         &self,
@@ -121,6 +131,7 @@ pub(super) struct Regressions {
     pub(super) better: Vec<Consequence>,
     /// The old and the new fencing, if both are known.
     pub(super) fencing: Option<(FencingReport, FencingReport)>,
+    pub(super) quorum: Option<QuorumChange>,
 }
 
 /// Returns what gets worse and what gets better.
@@ -193,17 +204,25 @@ pub(super) fn find(
 
     let mut worse = harms::immediate(diff, old.project, new.project);
     worse.extend(fencing_gaps([&new_fencing, &old_fencing], true));
-    worse.extend(failures(&diff.events, true));
+    if let (Some(before), Some(after)) = (&old_fencing, &new_fencing) {
+        worse.extend(lost_fallbacks(before, after));
+    }
+    let quorum = QuorumChange::between(&old.quorum(new), &new.quorum(old), old.project.cluster);
+    if let Some(lost @ QuorumChange::Lost { .. }) = &quorum {
+        worse.push(consequence("quorum", lost.to_string()));
+    }
+    worse.extend(failures(diff, true));
     worse.extend(appeared.into_iter().map(describe_finding));
 
     let mut better = Vec::from_iter(fencing_gaps([&old_fencing, &new_fencing], false));
-    better.extend(failures(&diff.events, false));
+    better.extend(failures(diff, false));
     better.extend(solved.into_iter().map(describe_finding));
 
     Regressions {
         worse,
         better,
         fencing: old_fencing.zip(new_fencing),
+        quorum,
     }
 }
 
@@ -300,126 +319,4 @@ fn only_in<'f>(
         });
     }
     only
-}
-
-/// Describes the nodes that cannot be fenced according to the first report, but can according to the second.
-fn fencing_gaps(
-    [report, other]: [&Option<FencingReport>; 2],
-    is_worse: bool,
-) -> Option<Consequence> {
-    let message = if is_worse {
-        "can no longer be fenced"
-    } else {
-        "can now be fenced"
-    };
-    let other: HashMap<_, _> = other
-        .as_ref()?
-        .nodes
-        .iter()
-        .map(|it| (&it.name, it.coverage))
-        .collect();
-    // A node whose verdict becomes unknown has not improved.
-    let is_fenced =
-        |coverage: &Coverage| !coverage.is_gap() && (is_worse || *coverage != Coverage::Undecided);
-    let gaps = report
-        .as_ref()?
-        .gaps()
-        .filter(|node| other.get(&node.name).is_some_and(is_fenced));
-    let names: Vec<_> = gaps.map(|node| node.name.clone()).collect();
-    (!names.is_empty()).then(|| {
-        consequence(
-            "fencing",
-            format!("{} {message}", short_list(&names, MAX_NAMES)),
-        )
-    })
-}
-
-/// Describes the failures whose outcome is worse, or better. Resources with the same outcome share a line.
-fn failures(events: &[EventChange], is_worse: bool) -> Vec<Consequence> {
-    let mut groups: Vec<(&EventChange, Vec<String>)> = Vec::new();
-    for event in events.iter().filter(|it| it.is_worse == is_worse) {
-        let mut of_scenario = groups
-            .iter_mut()
-            .rev()
-            .take_while(|(first, _)| first.scenario == event.scenario);
-        match of_scenario
-            .find(|(first, _)| first.harm == event.harm && first.otherwise == event.otherwise)
-        {
-            Some((_, resources)) => resources.push(event.resource.clone()),
-            None => groups.push((event, vec![event.resource.clone()])),
-        }
-    }
-
-    // Failures of single resources with the same outcome share a line too.
-    let mut lines: Vec<(Vec<&Scenario>, String)> = Vec::new();
-    let mut by_outcome = HashMap::default();
-    for (event, resources) in &groups {
-        let outcome = describe_outcome(event, resources);
-        let index = match event.scenario {
-            Scenario::ResourceFails { node: None, .. } => {
-                *by_outcome.entry(outcome.clone()).or_insert(lines.len())
-            }
-            _ => lines.len(),
-        };
-        match lines.get_mut(index) {
-            Some((scenarios, _)) => scenarios.push(&event.scenario),
-            None => lines.push((vec![&event.scenario], outcome)),
-        }
-    }
-
-    let lines = lines
-        .iter()
-        .map(|(scenarios, outcome)| format!("{}, {outcome}", describe_scenarios(scenarios)));
-    lines.map(|line| consequence("failure", line)).collect()
-}
-
-/// Describes one event, or the failures of several resources.
-fn describe_scenarios(scenarios: &[&Scenario]) -> String {
-    match scenarios {
-        [Scenario::NodeFails(node)] => format!("if {node} fails"),
-        [Scenario::NodeReturns(node)] => format!("when {node} returns after a failure"),
-        [
-            Scenario::ResourceFails {
-                resource,
-                node: Some(node),
-            },
-        ] => format!("if {resource} fails on {node}"),
-        [Scenario::ColdStart] => "after a cold start".to_owned(),
-        _ => {
-            let resources: Vec<_> = scenarios
-                .iter()
-                .filter_map(|scenario| match scenario {
-                    Scenario::ResourceFails { resource, .. } => Some(resource.clone()),
-                    _ => None,
-                })
-                .collect();
-            if resources.len() > MAX_NAMES {
-                return format!("if one of {} fails", short_list(&resources, MAX_NAMES));
-            }
-            format!("if {} fails", prose_list(&resources, "or"))
-        }
-    }
-}
-
-fn describe_outcome(event: &EventChange, resources: &[String]) -> String {
-    let is = if resources.len() == 1 { "is" } else { "are" };
-    let (bad, good) = predicates(
-        &event.harm,
-        resources,
-        &short_list(&event.otherwise, MAX_NAMES),
-    );
-    let good = if event.otherwise.is_empty() && event.harm != Harm::Fenced {
-        format!("{is} stopped")
-    } else {
-        good
-    };
-    let (now, before) = if event.is_worse {
-        (bad, good)
-    } else {
-        (good, bad)
-    };
-    format!(
-        "{} {now} (before: {before})",
-        short_list(resources, MAX_NAMES)
-    )
 }

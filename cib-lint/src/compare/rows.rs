@@ -2,7 +2,9 @@
 
 use foldhash::HashMap;
 
-use super::{Action, Cause, Change, ChangeKind, Consequence, DiffReport, Property, script};
+use super::{
+    Action, Cause, Change, ChangeKind, Consequence, DiffReport, NodeAction, Property, script,
+};
 use crate::text::phrases::{count, differing_lines, line, name, short_comma_list};
 use crate::text::terminal::Style;
 
@@ -153,20 +155,54 @@ pub(super) struct ActionGroup {
     pub(super) rows: Vec<ActionRow>,
 }
 
+/// The actions at one time.
+pub(super) struct ActionSection {
+    pub(super) heading: String,
+    pub(super) groups: Vec<ActionGroup>,
+    /// The sentence that replaces an empty list.
+    pub(super) if_empty: String,
+}
+
+/// Returns the actions that follow at once, and those that wait for the end of a maintenance.
+pub(super) fn action_sections(report: &DiffReport) -> impl Iterator<Item = ActionSection> {
+    let now = ActionSection {
+        heading: actions_heading(report),
+        groups: action_groups(report, &report.actions, &report.fencing),
+        if_empty: no_actions(report),
+    };
+    std::iter::once(now).chain(deferred_section(report))
+}
+
+pub(super) fn deferred_section(report: &DiffReport) -> Option<ActionSection> {
+    let later = report.after_maintenance.as_ref()?;
+    Some(ActionSection {
+        heading: "When the maintenance ends".to_owned(),
+        groups: action_groups(report, &later.actions, &later.fencing),
+        if_empty: match &later.reason {
+            Some(reason) => format!("not known, because {}", line(reason)),
+            None => "this change adds no action".to_owned(),
+        },
+    })
+}
+
 /// Returns one group for each step that has actions. Fencing and unfencing are in the first.
-pub(super) fn action_groups(report: &DiffReport) -> Vec<ActionGroup> {
-    let steps = report.actions.chunk_by(|one, other| one.step == other.step);
+fn action_groups(
+    report: &DiffReport,
+    actions: &[Action],
+    fencing: &[NodeAction],
+) -> Vec<ActionGroup> {
+    let steps = actions.chunk_by(|one, other| one.step == other.step);
     let mut groups: Vec<_> = steps
         .map(|actions| ActionGroup {
             step: actions[0].step,
             rows: action_rows(report, actions),
         })
         .collect();
-    if groups.is_empty() && !report.fencing.is_empty() {
+    if groups.is_empty() && !fencing.is_empty() {
         groups.push(ActionGroup::default());
     }
     let rows = |verb| {
-        let actions = report.fencing.iter().filter(move |it| it.action == verb);
+        let actions = fencing.iter().filter(move |it| it.action == verb);
         actions.map(move |action| ActionRow {
             verb,
             is_disruptive: true,
@@ -286,7 +322,7 @@ pub(super) fn outages(report: &DiffReport) -> Vec<String> {
 }
 
 /// Returns the heading of the actions, which names the state that the prediction starts from.
-pub(super) fn actions_heading(report: &DiffReport) -> String {
+fn actions_heading(report: &DiffReport) -> String {
     match report.start {
         Some("status") => format!(
             "When you apply this (from the status in {})",
@@ -301,7 +337,7 @@ pub(super) fn actions_heading(report: &DiffReport) -> String {
 }
 
 /// Returns the sentence that replaces an empty list of actions.
-pub(super) fn no_actions(report: &DiffReport) -> String {
+fn no_actions(report: &DiffReport) -> String {
     match &report.reason {
         Some(reason) => format!("not known, because {}", line(reason)),
         None if report.has_manual_stops() => {
@@ -334,7 +370,16 @@ pub(super) fn lists(
                 .map(|it| format!("{} {}", name(&it.name), it.details))
                 .collect(),
         ),
-        ("Notes", Style::Strong, report.notes.clone()),
+        (
+            "Notes",
+            Style::Strong,
+            report
+                .outdated
+                .iter()
+                .chain(&report.notes)
+                .cloned()
+                .collect(),
+        ),
     ];
     lists.into_iter().filter(|(.., items)| !items.is_empty())
 }
@@ -378,11 +423,8 @@ pub(super) fn summary(report: &DiffReport) -> String {
     )
 }
 
-fn describe_result(report: &DiffReport) -> String {
-    if !report.has_effect() && report.worse.is_empty() {
-        return "No changes.".to_owned();
-    }
-
+/// Counts the actions of each kind, as in `2 restarts`.
+fn count_actions(actions: &[Action], fencing: &[NodeAction]) -> Vec<String> {
     let kinds = [
         ("stop", "stop"),
         ("restart", "restart"),
@@ -393,30 +435,31 @@ fn describe_result(report: &DiffReport) -> String {
         ("reload", "reload"),
         ("start", "start"),
     ];
-    let counts = kinds.map(|(verb, noun)| {
-        (
-            report.actions.iter().filter(|it| it.action == verb).count(),
-            noun,
-        )
-    });
-    let nodes = |verb, noun| {
-        (
-            report.fencing.iter().filter(|it| it.action == verb).count(),
-            noun,
-        )
-    };
+    let counts =
+        kinds.map(|(verb, noun)| (actions.iter().filter(|it| it.action == verb).count(), noun));
+    let nodes = |verb, noun| (fencing.iter().filter(|it| it.action == verb).count(), noun);
     let counts = [nodes("fence", "fenced node")]
         .into_iter()
         .chain(counts)
         .chain([
             nodes("stop", "stopped node"),
             nodes("unfence", "unfenced node"),
-            (report.traps.len(), "hidden side effect"),
         ]);
-    let mut parts: Vec<_> = counts
+    counts
         .filter(|(number, _)| *number > 0)
         .map(|(number, noun)| count(number, noun))
-        .collect();
+        .collect()
+}
+
+fn describe_result(report: &DiffReport) -> String {
+    if !report.has_effect() && report.worse.is_empty() {
+        return "No changes.".to_owned();
+    }
+
+    let mut parts = count_actions(&report.actions, &report.fencing);
+    if !report.traps.is_empty() {
+        parts.push(count(report.traps.len(), "hidden side effect"));
+    }
     if !report.known {
         parts.insert(0, "actions not known".to_owned());
     } else if parts.is_empty() {
@@ -428,27 +471,32 @@ fn describe_result(report: &DiffReport) -> String {
         changes => count(changes, "change"),
     };
     let mut sentences = vec![format!("{changes}: {}", parts.join(", "))];
-    if report.outdated.is_some() {
-        sentences.insert(0, "Outdated copy".to_owned());
+    if let Some(later) = &report.after_maintenance {
+        let mut parts = count_actions(&later.actions, &later.fencing);
+        if later.reason.is_some() {
+            parts.push("actions not known".to_owned());
+        }
+        if !parts.is_empty() {
+            sentences.push(format!("When the maintenance ends: {}", parts.join(", ")));
+        }
+    }
+    if !report.warnings.is_empty() {
+        sentences.insert(0, "Damaged text".to_owned());
     }
     let worse = |kind: &str| report.worse.iter().filter(|it| it.kind == kind).count();
-    if worse("outage") > 0 {
-        sentences.push("Services go down as a side effect".to_owned());
-    }
-    if worse("interruption") > 0 {
-        sentences.push("Services are down between steps".to_owned());
-    }
-    if report.has_manual_stops() {
-        sentences.push("Managed resources are stopped by hand".to_owned());
-    }
-    if worse("unmanaged") > 0 {
-        sentences.push("Recovery is switched off".to_owned());
-    }
-    if worse("replication") > 0 {
-        sentences.push("Old data can be promoted".to_owned());
-    }
-    if worse("fencing") > 0 {
-        sentences.push("Fencing is lost".to_owned());
+    for (kind, sentence) in [
+        ("outage", "Services go down as a side effect"),
+        ("interruption", "Services are down between steps"),
+        ("manual-stop", "Managed resources are stopped by hand"),
+        ("unmanaged", "Recovery is switched off"),
+        ("replication", "Old data can be promoted"),
+        ("fencing", "Fencing is lost"),
+        ("fallback", "Fencing loses a fallback"),
+        ("quorum", "One failure costs quorum"),
+    ] {
+        if worse(kind) > 0 {
+            sentences.push(sentence.to_owned());
+        }
     }
     match worse("failure") {
         0 => {}

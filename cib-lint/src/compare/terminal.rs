@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use super::rows::{self, ActionRow, ChangeLine};
+use super::rows::{self, ActionRow, ActionSection, ChangeLine};
 use super::{ChangeKind, DiffReport};
 use crate::text::phrases::line;
 use crate::text::terminal::{Page, Style, visible_width, wrap_words};
@@ -15,8 +15,8 @@ const MIN_REASON_WIDTH: usize = 30;
 /// Writes the report as text, in lines of at most `width` columns where names allow it.
 pub fn text(report: &DiffReport, color: bool, width: usize, out: &mut dyn Write) -> io::Result<()> {
     let mut page = Page::new(color, width);
-    if let Some(warning) = &report.outdated {
-        page.item("", 2, &format!("Warning: {warning}."), Style::Bad);
+    for warning in &report.warnings {
+        page.item("", 2, &format!("Warning: {}.", line(warning)), Style::Bad);
         page.blank_line();
     }
 
@@ -32,7 +32,12 @@ pub fn text(report: &DiffReport, color: bool, width: usize, out: &mut dyn Write)
         for change in rows::change_lines(report) {
             add_change(&mut page, &change);
         }
-        add_actions(&mut page, report);
+        for section in rows::action_sections(report) {
+            if !report.changes.is_empty() {
+                page.blank_line();
+            }
+            add_actions(&mut page, &section);
+        }
     }
     if !report.traps.is_empty() {
         page.blank_line();
@@ -79,21 +84,18 @@ fn add_change(page: &mut Page, change: &ChangeLine) {
     page.item("      ", 8, &effect, Style::Strong);
 }
 
-fn add_actions(page: &mut Page, report: &DiffReport) {
-    let groups = rows::action_groups(report);
+fn add_actions(page: &mut Page, section: &ActionSection) {
+    let groups = &section.groups;
     let room = page.width.saturating_sub(VERB_WIDTH + 6 + MIN_REASON_WIDTH);
     let all = groups.iter().flat_map(|it| &it.rows);
     let widths = all.map(|row| visible_width(&row.subject));
     let subject_width = widths.filter(|it| *it <= room).max().unwrap_or_default();
-    if !report.changes.is_empty() {
-        page.blank_line();
-    }
-    page.item("", 2, &(rows::actions_heading(report) + ":"), Style::Strong);
+    page.item("", 2, &format!("{}:", section.heading), Style::Strong);
     if groups.is_empty() {
-        page.item("  ", 4, &rows::no_actions(report), Style::Normal);
+        page.item("  ", 4, &section.if_empty, Style::Normal);
     }
 
-    for group in &groups {
+    for group in groups {
         if let Some(line) = group.step {
             page.paragraph(&format!("Line {line}:"), Style::Strong);
         }

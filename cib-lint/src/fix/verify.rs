@@ -7,8 +7,8 @@ use cib_model::internal::literal_edit;
 use cib_model::text::{Edit, Language, apply_edits};
 use cib_model::xml::Root;
 use cib_model::{Cluster, SourceFile, Span};
-use cib_rules::Safety;
 use cib_rules::internal::FencingEffect;
+use cib_rules::{Category, Safety, Severity};
 use foldhash::{HashMap, HashSet};
 
 use super::attempt::FixRejection;
@@ -144,6 +144,7 @@ impl FixVerifier<'_, '_> {
             _ if new.finding.fix.is_some() && fixed_elsewhere.contains(&new.finding.subject.id) => {
                 false
             }
+            _ if completes_corrected_option(new, fixes, trial.copy) => false,
             // Nobody reads a fix before it is applied, so it may not trade its finding for an equal one.
             Purpose::Repair | Purpose::Tidying => Some(new.severity()) >= mildest,
         };
@@ -185,7 +186,9 @@ impl FixVerifier<'_, '_> {
             // A corrected parameter needs a restart. Outages were rejected before.
             HazardKind::ServiceStops => false,
             HazardKind::FenceRace => purpose != Purpose::Revival,
-            HazardKind::LostNodeFenced => true,
+            HazardKind::LostNodeFenced | HazardKind::QuorumUnknown | HazardKind::FallbackLost => {
+                true
+            }
             kind => kind.is_harm(),
         });
         match harm {
@@ -238,6 +241,22 @@ impl FixVerifier<'_, '_> {
                 })?;
         is_same.then_some(result)
     }
+}
+
+/// Returns whether a finding only says how to complete an option whose name the fixes correct. For example,
+/// `priority_fencing_delay` has no effect, and under its correct name it still needs a `priority`.
+fn completes_corrected_option(
+    new: &Diagnostic,
+    fixes: &[Candidate<'_>],
+    result: &Cluster<'_>,
+) -> bool {
+    let name = &new.finding.subject.id;
+    let mut edits = fixes.iter().flat_map(|candidate| &candidate.fix.edits);
+    new.rule().category == Category::Correctness
+        && new.severity() < Severity::Error
+        && new.finding.fix.is_some()
+        && result.option(name).is_some()
+        && edits.any(|edit| edit.text == *name)
 }
 
 /// Returns whether fixes only add or adjust operations, and cause no action. Most do, and cannot weaken fencing or a failover.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use cib_model::input::{Companions, Translation};
-use cib_model::internal::with_files_of;
+use cib_model::internal::{has_maintenance, with_files_of, without_maintenance};
 use cib_model::text::{Edit, apply_edits, quote_value};
 use cib_model::{Cluster, SourceFile};
 use cib_rules::{Area, Category, Rule, Severity};
@@ -33,6 +33,22 @@ pub(crate) fn with_edits<T>(
         config.cluster(&copy, &Companions::default()),
         cluster,
     ))
+}
+
+/// Calls `judge` with copies of an old and a new cluster, in which all maintenance has ended.
+pub(crate) fn after_maintenance<T>(
+    clusters: [&Cluster<'_>; 2],
+    config: &Config,
+    judge: impl FnOnce([&Cluster<'_>; 2]) -> T,
+) -> T {
+    let copies = clusters.map(|cluster| without_maintenance(cluster.parsed()));
+    let [old, new] = [0, 1].map(|side| {
+        with_files_of(
+            config.cluster(&copies[side], &Companions::default()),
+            clusters[side],
+        )
+    });
+    judge([&old, &new])
 }
 
 /// Sorts edits, and drops each one that overlaps the one before: it can lie inside an element that another one removes.
@@ -182,6 +198,24 @@ impl Trial<'_, '_, '_> {
         &self,
         counts: impl Fn(&Diagnostic) -> bool,
     ) -> Option<&'static str> {
+        let clusters = [self.original.cluster, self.copy];
+        let compare = |clusters: [&Cluster<'_>; 2]| self.compare_findings(clusters, &counts);
+        let found = compare(clusters);
+        // Many rules skip what Pacemaker does not manage.
+        if found.is_none() && has_maintenance(self.copy) {
+            return after_maintenance(clusters, &self.original.linter.config, compare);
+        }
+        found
+    }
+
+    fn compare_findings(
+        &self,
+        [old, new]: [&Cluster<'_>; 2],
+        counts: impl Fn(&Diagnostic) -> bool,
+    ) -> Option<&'static str> {
+        let Original {
+            linter, related, ..
+        } = self.original;
         let count_by_rule = |findings: Diagnostics| {
             let mut numbers = BTreeMap::<_, usize>::new();
             for found in findings.iter().filter(|found| counts(found)) {
@@ -190,16 +224,16 @@ impl Trial<'_, '_, '_> {
             numbers
         };
         // A disabled rule reports harm just as well.
-        let mut rules = [cib_rules::ALL, &self.original.linter.config.rules].concat();
+        let mut rules = [cib_rules::ALL, &linter.config.rules].concat();
         rules.sort_by_key(|rule| rule.id);
         rules.dedup_by_key(|rule| rule.id);
-        let after = count_by_rule(self.findings(&rules));
+        let after = count_by_rule(linter.rerun(new, related, &rules));
         if after.is_empty() {
             return None;
         }
 
         rules.retain(|rule| after.contains_key(rule.id));
-        let before = count_by_rule(self.original.findings(&rules));
+        let before = count_by_rule(linter.rerun(old, related, &rules));
         after
             .keys()
             .copied()

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use cib_model::Cluster;
 use cib_model::change::Impact;
-use cib_model::diff::{ActionKind, Diff, Harm, Outage, TrapKind};
-use cib_model::internal::lost_failover;
+use cib_model::diff::{ActionKind, Diff, Effects, Harm, Outage};
+use cib_model::internal::{Phase, lost_failover, predictions};
 use cib_model::secrets::Secrets;
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use foldhash::HashSet;
@@ -46,18 +46,55 @@ struct ServiceAction {
 impl Effect {
     /// Returns the effect that a comparison predicts or, if it predicts none, that its differences imply.
     pub(crate) fn of(diff: &Diff, [old, new]: [&Cluster<'_>; 2]) -> Self {
-        let effects = match &diff.effects {
-            Ok(effects) => effects,
-            Err(unknown) => {
-                let impacts = diff
-                    .changes
-                    .iter()
-                    .flat_map(|it| Impact::of_difference(old, it));
-                return Self::implied(impacts).because(&unknown.reason);
-            }
-        };
         let is_service =
             |id: &str| old.fence_device(id).is_none() && new.fence_device(id).is_none();
+        let mut effect = Self::default();
+        let mut clauses = Vec::new();
+        for prediction in predictions(diff) {
+            let phase = prediction.phase;
+            let mut own = match (prediction.effects, phase) {
+                (Ok(effects), _) => Self::simulated(effects, is_service),
+                (Err(_), _) if effect.reason.is_some() => continue,
+                (Err(_), Phase::WithAllNodes) => Self {
+                    summary: Some("may affect the failover".to_owned()),
+                    ..Self::default()
+                },
+                (Err(unknown), _) => {
+                    let impacts = diff
+                        .changes
+                        .iter()
+                        .flat_map(|change| Impact::of_difference(old, change));
+                    Self::implied(impacts).because(&unknown.reason)
+                }
+            };
+            clauses.extend(own.summary.take().map(|summary| phase.qualify(&summary)));
+
+            if phase == Phase::Now {
+                effect = own;
+            } else {
+                let outage = own.unintended_outage.map(|outage| phase.qualify(&outage));
+                effect.unintended_outage = effect.unintended_outage.or(outage);
+                effect.reason = effect.reason.or(own.reason);
+                effect.is_disruptive |= own.is_disruptive;
+            }
+        }
+
+        // This shows only at the next failure, so it is no disruption.
+        if let Some((service, node)) =
+            predictions(diff).find_map(|prediction| lost_failover(prediction.events))
+        {
+            clauses.push(format!(
+                "keeps {} from surviving the failure of {}",
+                quote_value(service),
+                quote_value(node)
+            ));
+        }
+        effect.summary = join(&clauses);
+        effect
+    }
+
+    /// Returns the effect of the actions of one phase.
+    fn simulated(effects: &Effects, is_service: impl Fn(&str) -> bool) -> Self {
         let actions: Vec<_> = effects
             .actions
             .iter()
@@ -73,14 +110,6 @@ impl Effect {
                 .push(action.resource.clone());
         }
 
-        let deferred: Vec<_> = diff
-            .traps
-            .iter()
-            .filter(|it| it.kind == TrapKind::DuringMaintenance)
-            .filter_map(|it| diff.changes.get(it.change).map(|it| it.id.clone()))
-            .filter(|id| is_service(id))
-            .collect();
-
         let mut clauses = Vec::from_iter(clause("fences", &effects.fenced, ""));
         clauses.extend(clause(
             "may complete the pending fencing of",
@@ -91,22 +120,7 @@ impl Effect {
             (ActionKind::Stop, true) => clause("stops some instances of", ids, ""),
             (kind, _) => clause(&format!("{}s", kind.name()), ids, ""),
         }));
-        clauses.extend(clause(
-            "restarts or reloads",
-            &deferred,
-            " once the cluster manages it again, which can restart what depends on it",
-        ));
         clauses.extend(clause("unfences", &unfenced, ""));
-
-        // This shows only at the next failure, so it is no disruption.
-        let is_disruptive = !clauses.is_empty();
-        if let Some((service, node)) = lost_failover(diff) {
-            clauses.push(format!(
-                "keeps {} from surviving the failure of {}",
-                quote_value(service),
-                quote_value(node)
-            ));
-        }
 
         let actions = actions.into_iter().map(|planned| ServiceAction {
             action: planned.kind.name(),
@@ -115,7 +129,7 @@ impl Effect {
             to: planned.to.clone(),
         });
         Self {
-            is_disruptive,
+            is_disruptive: !clauses.is_empty(),
             summary: join(&clauses),
             actions: actions.collect(),
             fenced: effects.fenced.clone(),

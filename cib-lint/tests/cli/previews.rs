@@ -120,10 +120,7 @@ fn announces_restart_after_maintenance() {
         r#"<nvpair id="m" name="maintenance-mode" value="true"/>"#,
     );
     let [effect, _] = suggestion(&cib(&[NETMASK, maintenance]), "parameter-deprecated", "pcs");
-    assert_eq!(
-        effect,
-        "restarts or reloads `vip` once the cluster manages it again, which can restart what depends on it"
-    );
+    assert_eq!(effect, "restarts `vip` and `db` when the maintenance ends");
 }
 
 #[test]

@@ -3,6 +3,7 @@
 mod approval;
 pub(crate) mod cluster;
 mod in_place;
+mod later;
 mod pairs;
 mod review;
 

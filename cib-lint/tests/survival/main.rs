@@ -12,6 +12,7 @@
 //! | [`command`], [`evidence`], [`grading`], [`tally`] | what cib-lint says, and whether that is right |
 //! | [`comparison`] | runs all that on many clusters |
 //! | [`advice`], [`by_hand`] | follows the advice for each kind of mistake |
+//! | [`maintenance`] | checks that maintenance mode hides no harm from `--fix` and cib-gen |
 //! | [`real_corosync`] | checks [`votes`] against corosync |
 
 #![expect(
@@ -32,6 +33,7 @@ mod evidence;
 mod fencer;
 mod generator;
 mod grading;
+mod maintenance;
 mod mistakes;
 mod parallel;
 mod period;

@@ -123,6 +123,11 @@ impl<'v, 'c> Quorum<'v, 'c> {
         self.absent.iter().map(|at| &*self.votes.voters[*at].name)
     }
 
+    /// Returns whether `corosync.conf` has a cluster node, so that it can join.
+    pub(crate) fn has_voter(&self, name: &str) -> bool {
+        !self.voters(&[name]).is_empty()
+    }
+
     /// Returns each voting node with whether the others may act after its failure. Empty for a single node.
     pub fn single_failures(&self) -> impl Iterator<Item = (&str, Option<bool>)> {
         let voters = self.votes.voters.iter().enumerate();

@@ -196,7 +196,10 @@ impl<'c> Cluster<'c> {
 
     /// Returns the node's `terminate` attribute if it requests fencing: a timestamp or a true value.
     pub fn fencing_request(&self, of: &NodeStatus<'c>) -> Option<Setting<'c>> {
-        let setting = self.transient_attribute(of, "terminate")?;
+        let permanent = || self.node_attribute(self.node(of.name)?, "terminate");
+        let setting = self
+            .transient_attribute(of, "terminate")
+            .or_else(permanent)?;
         let text = setting.value.as_str();
         let is_time = text.starts_with(|c: char| ('1'..='9').contains(&c));
         let asked = is_time || Boolean::read(text) == Ok(true);

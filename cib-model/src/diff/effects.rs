@@ -21,8 +21,8 @@ pub struct Effects {
     pub unfenced: Vec<Unfencing>,
     /// The nodes that are fenced. Fencing that the old configuration already requires is left out.
     pub fenced: Vec<String>,
-    /// Those of them that a script fences itself, or by revoking a ticket.
-    pub(super) fenced_on_request: Vec<String>,
+    /// Those of them that no script asks for, each with its reason.
+    pub(super) fencing_reasons: Vec<(String, String)>,
     /// The nodes whose fencing is already due, and whose devices or levels change. The next attempt may succeed.
     pub pending_fencing: Vec<String>,
     /// The nodes that a script stops, and does not start again.
@@ -95,6 +95,16 @@ impl From<NotKnown<'_>> for NotPredicted {
 }
 
 impl Effects {
+    /// Returns why one of the [`fenced`](Self::fenced) nodes is fenced, as a clause that can follow `because`. `None` if a script
+    /// fences it, or revokes its ticket.
+    pub fn fencing_reason(&self, node: &str) -> Option<&str> {
+        let (_, reason) = self
+            .fencing_reasons
+            .iter()
+            .find(|(fenced, _)| fenced == node)?;
+        Some(reason)
+    }
+
     /// Returns the effects of a configuration that has not changed.
     pub(super) fn none(old: &Cluster<'_>) -> Self {
         Self {
@@ -102,7 +112,7 @@ impl Effects {
             actions: Vec::new(),
             unfenced: Vec::new(),
             fenced: Vec::new(),
-            fenced_on_request: Vec::new(),
+            fencing_reasons: Vec::new(),
             pending_fencing: Vec::new(),
             stopped: Vec::new(),
             unknown_agents: Vec::new(),
@@ -170,16 +180,16 @@ impl Effects {
                 .iter()
                 .map(|it| (*it).to_owned())
                 .collect(),
+            fencing_reasons: reconfiguration
+                .fencing_reasons
+                .iter()
+                .map(|(node, reason)| ((*node).to_owned(), reason.to_string()))
+                .collect(),
             pending_fencing: reconfiguration
                 .due_fencing
                 .iter()
                 .filter(|node| changes_fencing_of(node, clusters[1], changes))
                 .map(|node| (*node).to_owned())
-                .collect(),
-            fenced_on_request: reconfiguration
-                .fenced_on_request
-                .iter()
-                .map(|it| (*it).to_owned())
                 .collect(),
             stopped: Vec::new(),
             unknown_agents: reconfiguration.unknown_agents.iter().cloned().collect(),

@@ -1,7 +1,7 @@
 //! Checks only whether a change costs a service its failover, which is much faster than comparing all failures.
 
 use super::causes::relations::Relations;
-use super::{Change, Diff, DiffOptions, Harm, Scenario};
+use super::{Change, DiffOptions, EventChange, Harm, Scenario};
 use crate::cluster::Cluster;
 
 /// The changes for which the failures of nodes are simulated, if they can affect a service.
@@ -41,8 +41,8 @@ impl FailoverCheck {
 }
 
 /// Returns the first service that no longer survives the failure of a node, and that node.
-pub fn lost_failover(diff: &Diff) -> Option<(&str, &str)> {
-    for event in &diff.events {
+pub fn lost_failover(events: &[EventChange]) -> Option<(&str, &str)> {
+    for event in events {
         if event.is_worse
             && matches!(event.harm, Harm::RunsNowhere | Harm::NotPromoted)
             && let Scenario::NodeFails(node) = &event.scenario

@@ -207,8 +207,8 @@ pub(super) fn simulate(
                 }));
             all.unfenced.extend(effects.unfenced);
             all.fenced.extend(effects.fenced);
+            all.fencing_reasons.extend(effects.fencing_reasons);
             all.pending_fencing.extend(effects.pending_fencing);
-            all.fenced_on_request.extend(effects.fenced_on_request);
             (all.is_from_status, all.unknown_agents) =
                 (effects.is_from_status, effects.unknown_agents);
         },

@@ -88,18 +88,14 @@ pub(super) fn find(
         );
     }
 
-    let fenced = effects.iter().flat_map(|effects| {
-        effects
-            .fenced
-            .iter()
-            .filter(|node| !effects.fenced_on_request.contains(node))
-    });
-    traps.extend(fenced.filter_map(|node| of_fenced_node(node, new, changes)));
+    for (node, reason) in effects.iter().flat_map(|effects| &effects.fencing_reasons) {
+        traps.extend(of_fenced_node(node, reason, new, changes));
+    }
     traps
 }
 
 /// Returns the trap for a node that is fenced. It belongs to the change of that node, else to the first that can cause it.
-fn of_fenced_node(node: &str, new: &Cluster<'_>, changes: &[Change]) -> Option<Trap> {
+fn of_fenced_node(node: &str, reason: &str, new: &Cluster<'_>, changes: &[Change]) -> Option<Trap> {
     let find = |is_cause: &dyn Fn(&Change) -> bool| changes.iter().position(is_cause);
     if primitive(new, node).is_some() && new.node_statuses().iter().all(|it| it.name != node) {
         return Some(Trap {
@@ -124,13 +120,6 @@ fn of_fenced_node(node: &str, new: &Cluster<'_>, changes: &[Change]) -> Option<T
             })
         })
         .or_else(|| find(&|_| true))?;
-    let is_added = |it: &Change| {
-        it.object == ObjectKind::Node && it.id == node && it.kind == ChangeKind::Added
-    };
-    let reason = match find(&is_added) {
-        Some(_) => "this new node has not joined yet",
-        None => "the status section shows a state that only the old configuration tolerates",
-    };
     Some(Trap {
         kind: TrapKind::NodeFenced,
         change,
@@ -186,7 +175,9 @@ fn of_primitive(
     let is_redefined = !is_gone && change.properties.iter().any(is_in_digest);
     let is_frozen = new.switched_on("maintenance-mode").is_some();
     let stays_unmanaged = unmanaged_by(new, id).is_some();
-    if (is_frozen && is_gone) || (stays_unmanaged && is_redefined) {
+    // The fencer uses the new definition of a device at once, and its restart interrupts no service.
+    let is_service = old_primitive.class() != "stonith";
+    if is_service && ((is_frozen && is_gone) || (stays_unmanaged && is_redefined)) {
         let action = if is_gone {
             "stops"
         } else {
@@ -222,7 +213,7 @@ fn of_primitive(
             .iter()
             .any(|action| action.resource == *old_id && action.kind == ActionKind::Stop)
     });
-    if change.kind == ChangeKind::Renamed && stops && old_primitive.class() != "stonith" {
+    if change.kind == ChangeKind::Renamed && stops && is_service {
         let is_address = old_primitive
             .agent()
             .is_some_and(|it| matches!(it.as_str(), "IPaddr" | "IPaddr2" | "IPv6addr"));

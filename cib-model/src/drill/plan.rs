@@ -153,7 +153,7 @@ impl<'v> Drill<'v, '_> {
 }
 
 impl<'v> FencingReason<'v> {
-    fn new(model: &Model<'v>, cause: FencingCause) -> Self {
+    pub(super) fn new(model: &Model<'v>, cause: FencingCause) -> Self {
         match cause {
             FencingCause::Unclean(reason) => Self::Unclean(reason),
             FencingCause::OperationFailed {

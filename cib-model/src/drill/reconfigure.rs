@@ -14,12 +14,13 @@ use std::collections::BTreeSet;
 use super::definitions::{Definitions, Difference};
 use super::model::{Clock, Model, ModelNode};
 use super::outcome::NotKnown;
+use super::plan::FencingReason;
 use super::scheduler::trace::selection::TracedResources;
 use super::state::{ClusterState, Condition, FencingCause, history};
 use super::steps::{ActionKind, PlannedAction, Steps};
 
 use super::simulator::Drill;
-use crate::cluster::{Cluster, OnFail};
+use crate::cluster::{Cluster, OnFail, UncleanReason};
 use crate::input::{Cleanup, Operation};
 use crate::text::hash::HashMap;
 use crate::value::{Boolean, DateTime, Scalar as _};
@@ -36,8 +37,8 @@ pub(crate) struct Reconfiguration<'v, 'c> {
     pub(crate) unfenced: Vec<(&'v str, &'v str)>,
     /// The nodes that the latest change fences.
     pub(crate) fenced: Vec<&'v str>,
-    /// Those of them that the operation fences.
-    pub(crate) fenced_on_request: Vec<&'v str>,
+    /// Those of them that the operation has not asked for, each with its reason.
+    pub(crate) fencing_reasons: Vec<(&'v str, FencingReason<'v>)>,
     /// The nodes that the old status already waits to have fenced.
     pub(crate) due_fencing: Vec<&'v str>,
     /// The agents that are assumed not to reload, because neither the status section nor the catalogue describes them.
@@ -84,7 +85,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             due_fencing,
             is_from_status: recorded.is_some(),
             fenced: Vec::new(),
-            fenced_on_request: Vec::new(),
+            fencing_reasons: Vec::new(),
             before,
             after: None,
             actions: Vec::new(),
@@ -138,12 +139,12 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             }
             Some(Operation::Stop(_) | Operation::SetAttribute) | None => {}
         }
-        self.fenced_on_request = state
+        let requested: Vec<_> = state
             .to_fence
             .keys()
             .map(|it| model.nodes[*it].name)
             .collect();
-        self.already_fenced.extend(&self.fenced_on_request);
+        self.already_fenced.extend(&requested);
 
         // A node that leaves the cluster loses its fail counts.
         for (unit, node) in state
@@ -173,8 +174,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
 
         self.mark_redefined(model, &mut state, &mut definitions)?;
         self.unfenced.clear();
-        self.fenced = self.fence_by_status(model, new, &mut state);
-        self.fenced.extend(&self.fenced_on_request);
+        self.fencing_reasons = self.fence_by_status(model, new, &mut state);
         // With fencing enabled and no fence device, Pacemaker only stops orphans.
         if !model.starts_disabled {
             self.unfenced = unfencing::apply(model, &mut state, &mut definitions, &mut steps)?;
@@ -190,10 +190,13 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         }
 
         for (name, is_connected) in nodes::unseen_remotes(model, new, &state) {
-            let is_first = self.already_fenced.insert(name);
-            self.fenced
-                .extend((is_first && !is_connected).then_some(name));
+            if self.already_fenced.insert(name) && !is_connected {
+                self.fencing_reasons
+                    .push((name, FencingReason::Unclean(UncleanReason::Unseen)));
+            }
         }
+        let unrequested = self.fencing_reasons.iter().map(|(node, _)| *node);
+        self.fenced = unrequested.chain(requested).collect();
 
         if let Some(Operation::Stop(names)) = operation {
             nodes::stop(names, new, model, &mut state)?;
@@ -211,10 +214,12 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         model: &Model<'v>,
         cluster: &'v Cluster<'c>,
         state: &mut ClusterState,
-    ) -> Vec<&'v str> {
-        let recorded = history::from_status(model, cluster).ok().flatten();
+    ) -> Vec<(&'v str, FencingReason<'v>)> {
         let mut fenced = Vec::new();
-        for (node, cause) in recorded.into_iter().flat_map(|it| it.to_fence) {
+        let Ok(Some(recorded)) = history::from_status(model, cluster) else {
+            return fenced;
+        };
+        for (&node, &cause) in &recorded.to_fence {
             let name = model.nodes[node].name;
             let is_cleared = matches!(cause, FencingCause::OperationFailed { .. })
                 && self.cleared.iter().any(|(_, at)| *at == name);
@@ -232,7 +237,8 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
                 {
                     running.condition = Condition::Healthy;
                 }
-                fenced.push(name);
+                transfer::restore_history(model, &recorded, node, state);
+                fenced.push((name, FencingReason::new(model, cause)));
             }
         }
         fenced

@@ -28,6 +28,8 @@ pub(crate) struct Draft {
     pub(crate) ignored: Vec<SyntaxError>,
     /// A summary of the copy-and-paste damage that was repaired.
     pub(crate) damage: Option<SyntaxError>,
+    /// Whether that repair has joined or skipped lines.
+    pub(crate) has_guessed_lines: bool,
     /// The spans of the commands that were read or rejected.
     pub(crate) commands: Vec<Span>,
     /// The spans of all other lines that were read or rejected, such as tool output.
@@ -74,6 +76,7 @@ impl Draft {
             unread: Vec::new(),
             ignored: Vec::new(),
             damage: None,
+            has_guessed_lines: false,
             commands: Vec::new(),
             output: Vec::new(),
             unknown_ids: Vec::new(),

@@ -55,6 +55,7 @@ pub struct Translation {
     unread: Vec<SyntaxError>,
     ignored: Vec<SyntaxError>,
     damage: Option<SyntaxError>,
+    has_guessed_lines: bool,
     language: Language,
     /// The spans of the commands and output lines that were read or reported, in order.
     statements: Vec<Span>,
@@ -203,6 +204,7 @@ impl Translation {
             ignored,
             statements,
             damage: draft.damage,
+            has_guessed_lines: draft.has_guessed_lines,
             kind: draft.kind,
             mistakes: draft.mistakes,
             generated: generated.map(Box::new),
@@ -220,6 +222,7 @@ impl Translation {
             unread: Vec::new(),
             ignored: Vec::new(),
             damage: None,
+            has_guessed_lines: false,
             language,
             statements: Vec::new(),
             alternatives: Vec::new(),
@@ -355,6 +358,11 @@ impl Translation {
     pub fn damage(&self) -> Option<&SyntaxError> {
         self.damage.as_ref()
     }
+}
+
+/// Returns whether the [damage](Translation::damage) includes joined or skipped lines, so that values may be wrong or missing.
+pub fn has_guessed_lines(translation: &Translation) -> bool {
+    translation.has_guessed_lines
 }
 
 /// Like [`Translation::of`]. With a play, `source` is its joined text.

@@ -18,6 +18,7 @@ use crate::cli::message::{Failure, Messages, input_secrets};
 use crate::cli::{input, table};
 use crate::diagnostic::text::abbreviated_list;
 use crate::generate::plan;
+use crate::plan::devices::startup::note_failed_starts;
 use crate::probe::installed::{DIFFERS, Installed};
 use crate::probe::verdict::{Examined, NOT_CHECKED, PlannedChecks};
 use crate::probe::{self, Obstacle, Verdict};
@@ -65,6 +66,9 @@ pub(in crate::cli) fn run(
     let mut verdicts = planned.verdicts(&run_checks(&planned.checks), status);
     probe::compare_with_cluster(&mut verdicts, status);
     if let Some(cluster) = &cluster {
+        for note in note_failed_starts(merge.iter().flat_map(|plan| &plan.devices), cluster) {
+            messages.note(&note, &secrets);
+        }
         let installed = Installed {
             cluster,
             tested: &planned.checks,

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cib_lint::compare::DiffReport;
+use cib_lint::compare::{Action, DiffReport, NodeAction};
+use cib_model::internal::Phase;
 use cib_model::text::truncated_list;
 
 use super::{Line, MAX_NAMES};
@@ -21,17 +22,36 @@ pub(in crate::cli) fn lines(comparison: &DiffReport, safety: Safety) -> Vec<Line
     [("actions", actions)].into_iter().chain(traps).collect()
 }
 
-/// Lists the nodes and resources by action, as in `restart fence-a; start fence-b, fence-c`.
 fn describe(comparison: &DiffReport, safety: Safety) -> String {
+    let mut parts = list_actions(&comparison.actions, &comparison.fencing);
+    if let Some(later) = &comparison.after_maintenance {
+        let deferred = list_actions(&later.actions, &later.fencing);
+        parts.extend(
+            deferred
+                .iter()
+                .map(|part| Phase::AfterMaintenance.qualify(part)),
+        );
+    }
+
+    if safety != Safety::Harmless {
+        parts.push("see the warnings".to_owned());
+    } else if !comparison.is_disruptive() {
+        parts.push("nothing stops, restarts or moves".to_owned());
+    }
+    parts.join("; ")
+}
+
+/// Lists the nodes and resources by action, as in `start fence-b, fence-c`.
+fn list_actions(actions: &[Action], fencing: &[NodeAction]) -> Vec<String> {
     let mut by_action: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
-    for action in &comparison.fencing {
+    for action in fencing {
         by_action
             .entry(action.action)
             .or_default()
             .insert(action.node.clone());
     }
 
-    for action in &comparison.actions {
+    for action in actions {
         by_action
             .entry(action.action)
             .or_default()
@@ -45,11 +65,5 @@ fn describe(comparison: &DiffReport, safety: Safety) -> String {
             truncated_list(names.into_iter(), MAX_NAMES)
         ));
     }
-
-    if safety != Safety::Harmless {
-        parts.push("see the warnings".to_owned());
-    } else if !comparison.is_disruptive() {
-        parts.push("nothing stops, restarts or moves".to_owned());
-    }
-    parts.join("; ")
+    parts
 }

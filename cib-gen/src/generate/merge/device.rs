@@ -7,6 +7,7 @@ use cib_model::value::{Duration, Scalar, Score};
 use super::edits::Merge;
 use crate::generate::elements::{self, META, PARAMS, STARTED};
 use crate::plan::devices::ban;
+use crate::plan::devices::on_fail::{ON_FAIL, RESTART, own_operation};
 use crate::plan::{DELAY, Device, Parameter, current_delay, primitive_monitor};
 
 impl<'c> Merge<'_, 'c> {
@@ -34,6 +35,7 @@ impl<'c> Merge<'_, 'c> {
             );
         }
         self.update_monitor(primitive, device);
+        self.complete_operations(primitive, device);
     }
 
     /// Describes the settings in which an existing device differs from the plan.
@@ -63,6 +65,9 @@ impl<'c> Merge<'_, 'c> {
         let opt_ins = device.opt_ins.iter();
         lacking.extend(opt_ins.map(|node| format!("a location constraint for `{node}`")));
         lacking.extend(device.needs_target_role.then(|| format!("`{}`", STARTED.0)));
+        if !device.needs_on_fail.is_empty() {
+            lacking.push(format!("`{ON_FAIL}`"));
+        }
         lacking
     }
 
@@ -137,24 +142,42 @@ impl<'c> Merge<'_, 'c> {
         self.add(primitive.place, set.to_xml(tag));
     }
 
+    /// Adds the missing operations, and `on-fail` to the others.
+    fn complete_operations(&mut self, primitive: &'c Primitive<'c>, device: &Device) {
+        let mut missing = Vec::new();
+        for action in elements::planned_actions(device) {
+            match own_operation(primitive, action) {
+                Some(own) if device.needs_on_fail.contains(action) => {
+                    self.edits.add_attribute(own.place, ON_FAIL, RESTART);
+                }
+                Some(_) => {}
+                None => missing
+                    .push(elements::build_operation(device, action, &mut self.ids).to_xml("op")),
+            }
+        }
+
+        if let Some(list) = primitive
+            .operations
+            .iter()
+            .find(|list| list.id_ref.is_none())
+        {
+            for operation in missing {
+                self.add(list.place, operation);
+            }
+        } else if !missing.is_empty() {
+            let lines: Vec<_> = missing
+                .iter()
+                .map(|xml| xml.trim_end().to_owned())
+                .collect();
+            self.add(
+                primitive.place,
+                super::sections::wrap_in_element("operations", &lines),
+            );
+        }
+    }
+
     fn update_monitor(&mut self, primitive: &'c Primitive<'c>, device: &Device) {
         let Some(own) = primitive_monitor(primitive) else {
-            let monitor =
-                elements::build_monitor(&device.id, &device.monitor, &mut self.ids).to_xml("op");
-            match primitive
-                .operations
-                .iter()
-                .find(|list| list.id_ref.is_none())
-            {
-                Some(list) => self.add(list.place, monitor),
-                None => self.add(
-                    primitive.place,
-                    super::sections::wrap_in_element(
-                        "operations",
-                        &[monitor.trim_end().to_owned()],
-                    ),
-                ),
-            }
             return;
         };
 

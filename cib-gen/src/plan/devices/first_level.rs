@@ -103,6 +103,7 @@ impl WantedDevice<'_> {
             foreign: existing.and_then(|device| device.foreign),
             opt_ins: Vec::new(),
             needs_target_role: false,
+            needs_on_fail: Vec::new(),
         })
     }
 

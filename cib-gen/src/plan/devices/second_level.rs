@@ -173,6 +173,7 @@ impl WantedDevice<'_> {
             bans,
             opt_ins: Vec::new(),
             needs_target_role: false,
+            needs_on_fail: Vec::new(),
         })
     }
 

@@ -50,7 +50,43 @@ pub(crate) fn note_stopped_devices(
     }
 
     let note = |(reason, devices)| Note::StaysStopped { devices, reason };
-    groups.into_iter().map(note).collect()
+    let mut notes: Vec<_> = groups.into_iter().map(note).collect();
+
+    // Pacemaker forgets the failures of a device whose parameters change.
+    let unchanged = devices
+        .iter()
+        .filter(|device| definition(base, &device.id) == definition(result, &device.id));
+    notes.extend(note_failed_starts(unchanged, base));
+    notes
+}
+
+fn definition<'c>(cluster: &Cluster<'c>, id: &str) -> Option<&'c str> {
+    let primitive = cluster.fence_device(id)?.resource.primitive;
+    Some(cluster.parsed().source.slice(primitive.place.whole))
+}
+
+/// Returns a warning for each device that is stopped because its start has failed.
+pub(crate) fn note_failed_starts<'d>(
+    devices: impl Iterator<Item = &'d Device>,
+    cluster: &Cluster<'_>,
+) -> Vec<Note> {
+    let any_time = DateTime::from_epoch_seconds(0);
+    let mut failures = cluster.recorded_failures(any_time);
+    failures.retain(|recorded| recorded.failure.task == "start" && recorded.expiry.is_none());
+    let active = cluster.active_instances(any_time);
+
+    let mut notes = Vec::new();
+    for Device { id, .. } in devices {
+        if failures.iter().any(|recorded| recorded.resource == id)
+            && active.iter().all(|instance| instance.resource != id)
+        {
+            notes.push(Note::StaysStopped {
+                devices: vec![id.clone()],
+                reason: format!("its start has failed; once `cib-gen probe` passes, run `crm_resource --cleanup --resource {id}`"),
+            });
+        }
+    }
+    notes
 }
 
 /// Describes the cluster option or meta-attribute that keeps the device from starting.

@@ -119,7 +119,6 @@ fn describe_strict_failure(report: &DiffReport) -> Option<String> {
 
 /// Prints a plan, and on stderr its notes and what it makes worse.
 fn print_plan(args: &DiffArgs, plan: &Plan, report: &DiffReport) -> CommandResult {
-    output::print_messages(report.outdated.as_slice());
     for note in &plan.notes {
         output::print_message(&plain(note));
     }

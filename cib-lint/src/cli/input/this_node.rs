@@ -60,6 +60,16 @@ pub(super) fn read(cib: &SourceFile) -> NodeFiles {
     })
 }
 
+/// Returns this machine's `corosync.conf`, if it is readable, and belongs to the running cluster with this CIB.
+pub fn local_corosync_conf(cib: &SourceFile) -> Option<SourceFile> {
+    if identity::has_other_cib() {
+        return None;
+    }
+    let mut node = NodeFiles::default();
+    node.add_corosync_conf(Path::new("/"), &Cluster::new(&parse(cib).ok()?, None));
+    Some(node.files.pop()?.source)
+}
+
 /// A function that runs a program and returns its output.
 type Run<'r> = &'r dyn Fn(&str, &[&str]) -> io::Result<Vec<u8>>;
 
@@ -70,16 +80,7 @@ fn read_below(root: &Path, cib: &SourceFile, run: Run<'_>) -> NodeFiles {
     };
 
     let cluster = Cluster::new(&parsed, None);
-    node.add_file(&root.join("etc/corosync/corosync.conf"));
-    // The package installs an example, and corosync can run with a file in another place.
-    let name = cluster.option("cluster-name").map(|it| it.value.as_str());
-    node.files.retain(|file| {
-        name.is_some()
-            && CorosyncConf::parse(&file.source)
-                .value("totem.cluster_name")
-                .map(|it| it.value)
-                == name
-    });
+    node.add_corosync_conf(root, &cluster);
     let host = fs::read_to_string(root.join("proc/sys/kernel/hostname")).unwrap_or_default();
     if node.files.is_empty()
         && !cluster
@@ -169,6 +170,17 @@ fn paths(root: &Path, cluster: &Cluster<'_>) -> Vec<PathBuf> {
 }
 
 impl NodeFiles {
+    /// Adds `corosync.conf` as the first file, if it has the name of this cluster.
+    fn add_corosync_conf(&mut self, root: &Path, cluster: &Cluster<'_>) {
+        // The package installs an example, and corosync can run with a file in another place.
+        self.add_file(&root.join("etc/corosync/corosync.conf"));
+        let name = cluster.option("cluster-name").map(|it| it.value.as_str());
+        self.files.retain(|file| {
+            let conf = CorosyncConf::parse(&file.source);
+            name.is_some() && conf.value("totem.cluster_name").map(|it| it.value) == name
+        });
+    }
+
     fn add_file(&mut self, path: &Path) {
         // A masked unit is a link to `/dev/null`.
         if path.is_file() {

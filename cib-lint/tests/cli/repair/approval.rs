@@ -3,7 +3,7 @@
 use super::cluster::{crm, xml};
 use crate::sandbox::{RunResult, Sandbox};
 
-fn diff(old: &str, new: &str, format: &str) -> RunResult {
+pub(super) fn diff(old: &str, new: &str, format: &str) -> RunResult {
     Sandbox::new(&[("old", old.as_bytes()), ("new", new.as_bytes())])
         .run(&["diff", "--format", format, "old", "new"])
 }
@@ -93,18 +93,53 @@ fn comment_has_no_secret_and_cannot_be_ended() {
 }
 
 #[test]
-fn outdated_copy_is_announced_first() {
+fn damaged_text_gets_a_warning_and_no_plan() {
+    let wrapped = crm(&[("directory=/srv/db", "directory=\"/srv\n/db\"")]);
+    let plan = diff(&xml(&[]), &wrapped, "crm");
+    assert!(
+        plan.code == 2 && plan.stdout.is_empty() && plan.stderr.contains("joined"),
+        "{plan:?}"
+    );
+    assert!(
+        diff(&xml(&[]), &wrapped, "text")
+            .stdout
+            .starts_with("Warning: new:")
+    );
+}
+
+#[test]
+fn wrapped_xml_value_gets_no_plan() {
+    let wrapped = xml(&[]).replace("/srv/db", "/srv\n/db");
+    assert!(
+        diff(&xml(&[]), &wrapped, "pcs")
+            .stderr
+            .contains("has a line break")
+    );
+    // The cluster already has this value.
+    assert_eq!(
+        diff(&wrapped, &wrapped.replace("63s", "64s"), "pcs").code,
+        0
+    );
+}
+
+#[test]
+fn earlier_export_gets_a_note_and_no_alarm() {
     let cluster = xml(&[("Kq81zzp", "Zr55qqw")]).replace(r#"epoch="7""#, r#"epoch="8""#);
     for format in ["text", "markdown", "json", "pcs", "crm", "patch"] {
         let text = diff(&cluster, &xml(&[]), format).stdout;
-        let (before, _) = text.split_once("exported at version 0.7").unwrap();
-        assert!(!before.contains("f2"), "{text}");
+        assert!(text.contains("exported at version 0.7"), "{text}");
+        assert!(
+            !text.contains("WARNING") && !text.contains("Warning"),
+            "{text}"
+        );
     }
 
     // A rollback stays possible.
     let ran = diff(&cluster, &xml(&[]), "pcs");
     assert!(
-        ran.code == 0 && ran.stdout.contains("password=Kq81zzp") && ran.stderr.contains("undone"),
+        ran.code == 0
+            && ran.stdout.contains("password=Kq81zzp")
+            && ran.stdout.contains("may be undone"),
         "{ran:?}"
     );
 

@@ -11,7 +11,7 @@ fn fix(cib: &str, flags: &[&str]) -> (String, String) {
 }
 
 /// Asserts that nothing is fixed for this reason, and that the report promises nothing.
-fn assert_held_back(cib: &str, reason: &str) {
+pub(super) fn assert_held_back(cib: &str, reason: &str) {
     let (text, messages) = fix(cib, &[]);
     assert!(text == cib && messages.contains(reason), "{messages}");
 
@@ -176,4 +176,56 @@ fn crossed_ban_has_only_a_command() {
         cib.as_bytes(),
     );
     assert!(ran.stdout.contains("location ban1 f1 -inf: n1"), "{ran:?}");
+}
+
+#[test]
+fn removed_delay_needs_no_longer_timeout() {
+    let cib = xml(&[
+        ("node 2: n2", "node 2: n2\nnode 3: n3"),
+        (r#"hostlist="n1""#, r#"hostlist="n1 n3""#),
+        ("pcmk_delay_base=10s", "pcmk_delay_max=120s"),
+    ]);
+    let (text, messages) = fix(&cib, &[]);
+    assert!(
+        !text.contains("pcmk_delay_max") && !messages.contains("timeout"),
+        "{messages}"
+    );
+}
+
+#[test]
+fn corrected_option_is_completed_unless_it_is_harmful() {
+    let fixed = |option: &str| {
+        fix(
+            &xml(&[("stonith-timeout", &format!("{option} stonith-timeout"))]),
+            &[],
+        )
+        .0
+    };
+    let text = fixed("priority_fencing_delay=30");
+    assert!(
+        text.contains(r#"name="priority-fencing-delay""#) && text.contains(r#"name="priority""#),
+        "{text}"
+    );
+    assert!(fixed("startup_fencing=false").contains(r#"name="startup_fencing""#));
+}
+
+#[test]
+fn systemd_unit_gets_the_recommended_monitor() {
+    let cib = xml(&[
+        (" op monitor interval=63s", ""),
+        ("op_defaults timeout=600\n", ""),
+    ]);
+    let (text, _) = fix(&cib, &["--select", "resource-without-monitor"]);
+    assert!(text.contains(r#"interval="60s" timeout="100s""#), "{text}");
+}
+
+#[test]
+fn output_is_not_mistaken_for_the_fixed_file() {
+    let cib = xml(&[(" op monitor interval=63s", "")]);
+    let (text, messages) = fix(&cib, &["-o", "repaired.xml"]);
+    assert!(
+        text == cib && messages.contains("<cib.xml >repaired.xml"),
+        "{messages}"
+    );
+    assert_ne!(fix(&cib, &["-o", "report.xml", "--format", "junit"]).0, cib);
 }

@@ -89,7 +89,14 @@ impl<'c> Cluster<'c> {
                     Some(Migration::Aborted) | None => {}
                 }
             }
-            active.extend(replay.is_active.then(|| self.instance(history, &replay)));
+            // Without a recurring monitor, a pending action overwrites the only record that the resource has started.
+            let is_busy = matches!(
+                replay.pending,
+                Some("stop" | "demote" | "migrate_to" | "reload" | "reload-agent")
+            ) && history.node.state.is_online() == Some(true);
+            if replay.is_active || is_busy {
+                active.push(self.instance(history, &replay));
+            }
         }
 
         let places: HashSet<_> = active.iter().map(|it| (it.resource, it.node)).collect();

@@ -6,7 +6,7 @@ use crate::cluster::Cluster;
 use crate::drill::index::{NodeId, PerNode, UnitId};
 use crate::drill::model::{Model, Unit};
 use crate::drill::outcome::InstanceRole;
-use crate::drill::state::{ClusterState, Condition, Running, history};
+use crate::drill::state::{ClusterState, Condition, Running, Stray, StrayKind, history};
 use crate::drill::steps::{ActionKind, Steps, Trigger, instance_name};
 
 /// Returns the state for the new model. Records the stops of orphans, that is, of instances that the new configuration lacks.
@@ -99,6 +99,50 @@ pub(super) fn carry_over<'v>(
     history::apply_changed_targets(old_model, model, &mut state);
     state.normalize_clones(model);
     state
+}
+
+/// Adds the resources that the `recorded` state has on a node that is about to be fenced.
+///
+/// Without fencing, Pacemaker ignores the history of a lost node, and recovers its resources elsewhere. With fencing, it
+/// believes that history again, so these resources are active twice. (Seen on live clusters of 2.1.5 and 3.0.0.)
+pub(super) fn restore_history(
+    model: &Model<'_>,
+    recorded: &ClusterState,
+    node: NodeId,
+    state: &mut ClusterState,
+) {
+    for stray in &recorded.strays {
+        let StrayKind::Duplicate(unit) = stray.kind else {
+            continue;
+        };
+        let (Some(first), Some(current)) = (recorded.running[unit], state.running[unit]) else {
+            continue;
+        };
+
+        let copy = [first, stray.running]
+            .into_iter()
+            .find(|copy| copy.node == node);
+        if let Some(running) = copy
+            && current.node != node
+        {
+            state.strays.push(Stray { running, ..*stray });
+            // This is `multiple-active=block`.
+            if first.condition == Condition::Blocked {
+                state.set_condition(unit, Condition::Blocked);
+            }
+        }
+    }
+
+    // The stop of a clone instance can restart what is ordered after the clone.
+    for (unit, running) in recorded.running.indexed() {
+        if running.is_some_and(|running| running.node == node)
+            && model.is_anonymous(unit)
+            && let Some(free) =
+                history::free_instance(model, state, model.units[unit].id, None, node)
+        {
+            state.running[free] = *running;
+        }
+    }
 }
 
 /// Stops the instances of one primitive that have no successor, each given with its node and role.

@@ -38,6 +38,12 @@ impl Repairs {
         self.0.retain(|(known, ..)| *known != repair);
     }
 
+    /// Returns whether lines were joined or skipped. Unlike the other repairs, that is a guess which can change values.
+    pub(crate) fn has_guessed_lines(&self) -> bool {
+        let mut repairs = self.0.iter();
+        repairs.any(|(repair, ..)| matches!(repair, Repair::Joined | Repair::Skipped))
+    }
+
     /// Summarizes all repairs in one diagnostic. `save` is the command that exports an undamaged text.
     pub(crate) fn into_error(mut self, save: &str) -> Option<SyntaxError> {
         self.0.sort_unstable_by_key(|(repair, ..)| *repair);

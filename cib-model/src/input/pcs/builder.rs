@@ -182,6 +182,7 @@ impl DraftBuilder {
             gaps: self.gaps,
             unread: self.unread,
             damage: None,
+            has_guessed_lines: false,
             unknown_ids: self.unknown_ids,
             mistakes: Vec::new(),
             corosync: self.corosync.sets_quorum().then_some(self.corosync),

@@ -165,6 +165,7 @@ fn read(source: &SourceFile, contents: &mut Contents, notes: &mut Draft) -> Vec<
         Language::Crm => "crm configure show > cluster.crm",
         _ => "pcs config > cluster.txt",
     };
+    notes.has_guessed_lines |= repairs.has_guessed_lines();
     notes.damage = notes.damage.take().or_else(|| repairs.into_error(save));
     drafts
 }

@@ -46,7 +46,11 @@ fn help_with_names(problem: &Problem) -> Option<String> {
                 "correct the base first, the cluster would reject the result: `cib-lint FILE` shows the mistake{others}"
             )
         }
-        Problem::NoSuchNode { known, .. } | Problem::NotInNodelist { known, .. } => {
+        Problem::NoSuchNode { known, .. } => format!(
+            "if the node is new, let it join the cluster, and run cib-gen again; otherwise use one of its nodes: {}",
+            quoted_list(known)
+        ),
+        Problem::NotInNodelist { known, .. } => {
             format!("use one of its nodes: {}", quoted_list(known))
         }
         Problem::NotSaid { id, .. } => format!(

@@ -1,6 +1,6 @@
 //! Help texts for conflicts between the specification and the existing cluster.
 
-use cib_lint::hazards::HazardKind;
+use cib_lint::hazards::{Hazard, HazardKind};
 
 use super::spec::policy_help;
 use crate::diagnostic::error::problem::Problem;
@@ -78,10 +78,11 @@ fn help_with_names(problem: &Problem) -> Option<String> {
             "write `{node}:{domain}`, or `{node}:{node}` if the domain really has the name of the node"
         ),
         Problem::LintError { help, .. } => help.clone()?,
-        Problem::Harmful(hazards) => format!(
-            "{}; `--force` accepts the harm",
-            safe_way(hazards.first()?.kind)
-        ),
+        Problem::Harmful(hazards) => {
+            // The state of a node explains the other hazards, such as the stop of a service.
+            let first = hazards.iter().min_by_key(|hazard| hazard.help.is_none())?;
+            format!("{}; `--force` accepts the harm", safe_way(first))
+        }
         Problem::ActionPending { .. } => {
             "use `--format patch` with `cibadmin --patch --xml-pipe`, or run `crm_resource --wait` \
             and read the configuration again; `--force` writes the result anyway"
@@ -91,10 +92,13 @@ fn help_with_names(problem: &Problem) -> Option<String> {
     })
 }
 
-fn safe_way(kind: HazardKind) -> &'static str {
-    match kind {
-        HazardKind::OnlineNodeFenced => {
-            "first repair and clean up the failure, which `cib-lint status` explains"
+fn safe_way(hazard: &Hazard) -> &str {
+    if let Some(help) = &hazard.help {
+        return help;
+    }
+    match hazard.kind {
+        HazardKind::QuorumLost => {
+            "keep `no-quorum-policy` until corosync.conf gives the survivors quorum, as `two_node: 1` does for a pair; `cib-lint` checks that file"
         }
         HazardKind::FencingLost => {
             "keep a device for the node that another node can run, usually by listing it in the specification, or remove the node from the cluster first"

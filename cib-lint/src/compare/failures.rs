@@ -1,0 +1,112 @@
+//! Describes the failures that have another outcome after a change.
+
+use cib_model::diff::{Diff, EventChange, Harm, Scenario};
+use cib_model::internal::{Phase, predictions};
+use cib_model::text::prose_list;
+use foldhash::HashMap;
+
+use super::Consequence;
+use super::harms::{MAX_NAMES, consequence, predicates};
+use crate::text::phrases::short_list;
+
+/// Describes the failures of all phases whose outcome is worse, or better.
+pub(super) fn failures(diff: &Diff, is_worse: bool) -> Vec<Consequence> {
+    predictions(diff)
+        .flat_map(|prediction| failures_in(prediction.phase, prediction.events, is_worse))
+        .collect()
+}
+
+/// Describes the failures of one phase. Resources with the same outcome share a line.
+fn failures_in(phase: Phase, events: &[EventChange], is_worse: bool) -> Vec<Consequence> {
+    let mut groups: Vec<(&EventChange, Vec<String>)> = Vec::new();
+    for event in events.iter().filter(|it| it.is_worse == is_worse) {
+        let mut of_scenario = groups
+            .iter_mut()
+            .rev()
+            .take_while(|(first, _)| first.scenario == event.scenario);
+        match of_scenario
+            .find(|(first, _)| first.harm == event.harm && first.otherwise == event.otherwise)
+        {
+            Some((_, resources)) => resources.push(event.resource.clone()),
+            None => groups.push((event, vec![event.resource.clone()])),
+        }
+    }
+
+    // Failures of single resources with the same outcome share a line too.
+    let mut lines: Vec<(Vec<&Scenario>, String)> = Vec::new();
+    let mut by_outcome = HashMap::default();
+    for (event, resources) in &groups {
+        let outcome = describe_outcome(event, resources);
+        let index = match event.scenario {
+            Scenario::ResourceFails { node: None, .. } => {
+                *by_outcome.entry(outcome.clone()).or_insert(lines.len())
+            }
+            _ => lines.len(),
+        };
+        match lines.get_mut(index) {
+            Some((scenarios, _)) => scenarios.push(&event.scenario),
+            None => lines.push((vec![&event.scenario], outcome)),
+        }
+    }
+
+    let period = match phase {
+        Phase::Now => "",
+        Phase::AfterMaintenance => "after the maintenance: ",
+        Phase::WithAllNodes => "with all nodes back: ",
+    };
+    let lines = lines.iter().map(|(scenarios, outcome)| {
+        format!("{period}{}, {outcome}", describe_scenarios(scenarios))
+    });
+    lines.map(|line| consequence("failure", line)).collect()
+}
+
+/// Describes one event, or the failures of several resources.
+fn describe_scenarios(scenarios: &[&Scenario]) -> String {
+    match scenarios {
+        [Scenario::NodeFails(node)] => format!("if {node} fails"),
+        [Scenario::NodeReturns(node)] => format!("when {node} returns after a failure"),
+        [
+            Scenario::ResourceFails {
+                resource,
+                node: Some(node),
+            },
+        ] => format!("if {resource} fails on {node}"),
+        [Scenario::ColdStart] => "after a cold start".to_owned(),
+        _ => {
+            let resources: Vec<_> = scenarios
+                .iter()
+                .filter_map(|scenario| match scenario {
+                    Scenario::ResourceFails { resource, .. } => Some(resource.clone()),
+                    _ => None,
+                })
+                .collect();
+            if resources.len() > MAX_NAMES {
+                return format!("if one of {} fails", short_list(&resources, MAX_NAMES));
+            }
+            format!("if {} fails", prose_list(&resources, "or"))
+        }
+    }
+}
+
+fn describe_outcome(event: &EventChange, resources: &[String]) -> String {
+    let is = if resources.len() == 1 { "is" } else { "are" };
+    let (bad, good) = predicates(
+        &event.harm,
+        resources,
+        &short_list(&event.otherwise, MAX_NAMES),
+    );
+    let good = if event.otherwise.is_empty() && event.harm != Harm::Fenced {
+        format!("{is} stopped")
+    } else {
+        good
+    };
+    let (now, before) = if event.is_worse {
+        (bad, good)
+    } else {
+        (good, bad)
+    };
+    format!(
+        "{} {now} (before: {before})",
+        short_list(resources, MAX_NAMES)
+    )
+}

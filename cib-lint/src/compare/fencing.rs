@@ -1,0 +1,156 @@
+//! Compares the fencing of each node before and after a change.
+
+use std::collections::BTreeSet;
+
+use cib_model::Cluster;
+use cib_model::text::{quote_value, truncated_list};
+use foldhash::HashMap;
+
+use super::Consequence;
+use super::harms::{MAX_NAMES, consequence};
+use crate::fencing::{Coverage, Device, FencedNode, FencingReport};
+use crate::text::phrases::short_list;
+
+/// Describes the nodes that cannot be fenced according to the first report, but can according to the second.
+pub(super) fn fencing_gaps(
+    [report, other]: [&Option<FencingReport>; 2],
+    is_worse: bool,
+) -> Option<Consequence> {
+    let message = if is_worse {
+        "can no longer be fenced"
+    } else {
+        "can now be fenced"
+    };
+    let other: HashMap<_, _> = other
+        .as_ref()?
+        .nodes
+        .iter()
+        .map(|it| (&it.name, it.coverage))
+        .collect();
+    // A node whose verdict becomes unknown has not improved.
+    let is_fenced =
+        |coverage: &Coverage| !coverage.is_gap() && (is_worse || *coverage != Coverage::Undecided);
+    let gaps = report
+        .as_ref()?
+        .gaps()
+        .filter(|node| other.get(&node.name).is_some_and(is_fenced));
+    let names: Vec<_> = gaps.map(|node| node.name.clone()).collect();
+    (!names.is_empty()).then(|| {
+        consequence(
+            "fencing",
+            format!("{} {message}", short_list(&names, MAX_NAMES)),
+        )
+    })
+}
+
+/// Describes the nodes that can still be fenced, but lose a fencing level, a second device or SBD.
+pub(super) fn lost_fallbacks(old: &FencingReport, new: &FencingReport) -> Vec<Consequence> {
+    let old_nodes: HashMap<_, _> = old.nodes.iter().map(|node| (&node.name, node)).collect();
+    let mut groups: Vec<(BTreeSet<&str>, Vec<String>)> = Vec::new();
+    for node in new.nodes.iter().filter(|node| !node.coverage.is_gap()) {
+        let Some(old_node) = old_nodes
+            .get(&node.name)
+            .filter(|node| !node.coverage.is_gap())
+        else {
+            continue;
+        };
+        let [before, after] = [*old_node, node].map(alternatives);
+        let loses_sbd = has_sbd(&before) && !has_sbd(&after);
+        if count_distinct(&after) >= count_distinct(&before) && !loses_sbd {
+            continue;
+        }
+
+        let lost = &device_names(&before) - &device_names(&after);
+        match groups.iter_mut().find(|(known, _)| *known == lost) {
+            Some((_, nodes)) => nodes.push(quote_value(&node.name)),
+            None => groups.push((lost, vec![quote_value(&node.name)])),
+        }
+    }
+
+    let mut all = Vec::new();
+    for (lost, nodes) in groups {
+        let mut message = format!(
+            "the fencing of {} loses a fallback",
+            truncated_list(nodes.into_iter(), MAX_NAMES)
+        );
+        if !lost.is_empty() {
+            message.push_str(": Pacemaker no longer tries ");
+            message.push_str(&truncated_list(
+                lost.into_iter().map(quote_value),
+                MAX_NAMES,
+            ));
+        }
+        all.push(consequence("fallback", message));
+    }
+    all
+}
+
+/// Returns whether none of the nodes that are online in `cluster` can fence a node.
+pub(crate) fn is_unfenceable(name: &str, report: &FencingReport, cluster: &Cluster<'_>) -> bool {
+    let Some(node) = report.nodes.iter().find(|node| node.name == name) else {
+        return false;
+    };
+    let statuses = cluster.node_statuses();
+    if node.coverage != Coverage::Covered || statuses.is_empty() {
+        return node.coverage.is_gap();
+    }
+
+    let is_online = |name: &String| {
+        statuses.iter().any(|status| {
+            status.name.eq_ignore_ascii_case(name) && status.state.is_online() == Some(true)
+        })
+    };
+    let is_available = |device: &Device| {
+        device.is_watchdog
+            || device.runs_on.iter().chain(&device.may_run_on).any(is_online)
+            // An online node fences itself as a last resort.
+            || (device.runs_on_target != Some(false) && is_online(&node.name))
+    };
+    !alternatives(node)
+        .iter()
+        .any(|devices| devices.iter().all(is_available))
+}
+
+/// Returns the sets of devices that may each fence a node alone: its levels, or else its single devices.
+fn alternatives(node: &FencedNode) -> Vec<&[Device]> {
+    let mut all = Vec::new();
+    for way in node.ways.iter().filter(|way| way.works != Some(false)) {
+        if way.level.is_some() {
+            all.push(&way.devices[..]);
+        } else {
+            let usable = way
+                .devices
+                .iter()
+                .filter(|device| device.usable != Some(false));
+            all.extend(usable.map(std::slice::from_ref));
+        }
+    }
+    all
+}
+
+/// Counts the alternatives. Two that use the same agents and hosts fail together, and count as one.
+fn count_distinct(alternatives: &[&[Device]]) -> usize {
+    let mut distinct = BTreeSet::new();
+    for devices in alternatives {
+        let routes = devices
+            .iter()
+            .map(|device| (&device.agent, &device.endpoint));
+        distinct.insert(routes.collect::<BTreeSet<_>>());
+    }
+    distinct.len()
+}
+
+fn has_sbd(alternatives: &[&[Device]]) -> bool {
+    alternatives.iter().copied().flatten().any(|device| {
+        device.is_watchdog || matches!(device.agent.as_deref(), Some("fence_sbd" | "external/sbd"))
+    })
+}
+
+fn device_names<'r>(alternatives: &[&'r [Device]]) -> BTreeSet<&'r str> {
+    alternatives
+        .iter()
+        .copied()
+        .flatten()
+        .map(|device| device.name.as_str())
+        .collect()
+}
