@@ -11,6 +11,11 @@ inputs:
   arguments:
     description: More arguments for cib-lint, such as `--fail-on error` or `--output sarif:cib.sarif`
     default: ""
+  baseline:
+    description: >-
+      The branch that the change is for, such as `origin/main`. Only findings that are new since the merge base then fail the job.
+      Check out with `fetch-depth: 0`.
+    default: ""
   diff-from:
     description: >-
       A git revision, such as `origin/main`. The job summary then shows what the change since that revision does to the cluster.
@@ -78,9 +83,17 @@ runs:
       env:
         FILES: ${{ inputs.files }}
         ARGUMENTS: ${{ inputs.arguments }}
+        BASELINE: ${{ inputs.baseline }}
       run: |
         read -rd '' -a files <<<"$FILES" || true
         read -rd '' -a arguments <<<"$ARGUMENTS" || true
+        if [[ $BASELINE ]]; then
+          if ! base=$(git merge-base --end-of-options "$BASELINE" HEAD); then
+            echo "::error::Found no merge base with $BASELINE. Check the name, and check out with 'fetch-depth: 0'."
+            exit 2
+          fi
+          arguments+=(--baseline "$base")
+        fi
         cib-lint --format github "${arguments[@]}" "${files[@]}"
     - name: Show what the change does
       if: ${{ !cancelled() && inputs.diff-from != '' }}

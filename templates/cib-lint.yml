@@ -7,11 +7,14 @@ spec:
     arguments:
       description: More arguments for cib-lint, such as `--fail-on error`
       default: ""
+    baseline:
+      description: The branch that the change is for, such as `origin/main`. Only findings that are new since the merge base then fail the job
+      default: ""
     repository:
       description: URL of the repository of cib-lint. A runner that has cib-lint does not need it
       default: $CIB_LINT_GIT
     revision:
-      description: The commit to build. A branch is built only once, because the cache keeps it
+      description: The commit or tag to build, but no branch
       default: $CIB_LINT_REV
     stage:
       default: test
@@ -31,7 +34,15 @@ cib-lint:
     # Without a revision, every job builds the newest one.
     - if [ -n "$revision" ]; then export CARGO_INSTALL_ROOT=$PWD/.cib-lint PATH=$PWD/.cib-lint/bin:$PATH; fi
     - command -v cib-lint || cargo install --locked --git "$[[ inputs.repository ]]" ${revision:+--rev "$revision"} cib-lint
-    - cib-lint --output gitlab:cib-lint.json $[[ inputs.arguments ]] $[[ inputs.files ]]
+    - baseline="$[[ inputs.baseline ]]" base=
+    # A runner fetches only the last commits of one branch.
+    - |
+      if [ -n "$baseline" ]; then
+        if [ "$(git rev-parse --is-shallow-repository)" = true ]; then git fetch --quiet --unshallow origin; fi
+        git fetch --quiet origin "${baseline#origin/}"
+        base=$(git merge-base FETCH_HEAD HEAD)
+      fi
+    - cib-lint --output gitlab:cib-lint.json ${base:+--baseline "$base"} $[[ inputs.arguments ]] $[[ inputs.files ]]
   artifacts:
     reports:
       codequality: cib-lint.json

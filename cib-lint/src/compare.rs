@@ -22,6 +22,7 @@ mod error;
 mod failures;
 pub(crate) mod fencing;
 mod files;
+mod findings;
 mod gate;
 mod harms;
 mod json;

@@ -75,7 +75,7 @@ pub use fix::{Attempt, FixEffect, FixError, FixRejection, Fixed};
 pub use linter::allow::Allow;
 pub use linter::project::{LoadError, Project};
 pub use linter::selector::{RuleSelector, UnknownChoice};
-pub use linter::suppress::baseline::{Baseline, BaselineError};
+pub use linter::suppress::baseline::{Baseline, BaselineError, InvalidBaseline};
 pub use linter::suppress::review::{Allowed, CoreResult, Gate, Review};
 pub use linter::verdict::{Fenceability, NodeVerdict};
 pub use linter::{Config, Linter};

@@ -43,6 +43,8 @@ mod statistics;
 pub use checkstyle::{checkstyle, checkstyle_review};
 #[cfg(feature = "cli")]
 pub(crate) use closing::{not_checked_lines, summary_line};
+#[cfg(feature = "cli")]
+pub(crate) use common::summary::solved_note;
 #[cfg(feature = "html")]
 pub use compat::*;
 pub use concise::concise;

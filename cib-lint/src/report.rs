@@ -7,6 +7,7 @@ mod fix;
 pub(crate) mod hints;
 pub(crate) mod identity;
 pub(crate) mod not_checked;
+pub(crate) mod objects;
 pub(crate) mod outcome;
 pub(crate) mod profile_hint;
 pub(crate) mod record;

@@ -101,6 +101,7 @@ impl From<finding::Finding> for Finding {
 impl From<Finding> for finding::Finding {
     fn from(finding: Finding) -> Self {
         Self {
+            affected: Vec::new(),
             correction: Vec::new(),
             meaning: None,
             is_suspicion: None,

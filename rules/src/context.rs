@@ -4,6 +4,7 @@ pub(crate) mod cache;
 mod core_parts;
 mod host_lists;
 
+use std::collections::HashMap;
 use std::sync::Arc;
 
 use cib_model::Cluster;
@@ -121,6 +122,19 @@ impl<'c> Context<'c> {
         });
         for (primitive, operation) in wrong {
             self.report_if(find(cluster, primitive, operation));
+        }
+    }
+
+    /// Records one finding for each value that these point at, such as a default. It affects the subjects of all.
+    pub(crate) fn report_once_per_value(&mut self, findings: Vec<Finding>) {
+        let mut indexes = HashMap::new();
+        for finding in findings {
+            let affected = finding.subject.clone().into();
+            let index = *indexes.entry(finding.primary.span).or_insert_with(|| {
+                self.findings.push(finding);
+                self.findings.len() - 1
+            });
+            self.findings[index].affected.push(affected);
         }
     }
 

@@ -9,8 +9,10 @@
 //! assert_eq!(finding.subject.to_string(), "primitive[vip]");
 //! ```
 
+mod affected;
 mod remedy;
 
+pub use affected::Affected;
 pub(crate) use remedy::{describe_replacement, describe_setting};
 
 use std::borrow::Cow;
@@ -43,6 +45,8 @@ pub struct Finding {
     pub help: Option<String>,
     /// The object that the finding is about, identified without line numbers.
     pub subject: Subject,
+    /// The objects that the finding stands for. Empty if that is always just its subject, or the whole cluster.
+    pub affected: Vec<Affected>,
     /// The severity, if it overrides that of the rule. It may depend on the Pacemaker release.
     pub severity: Option<Severity>,
     /// The changes that the help shows as a crmsh or pcs command. A rule states either these or the edits of a fix: the
@@ -96,6 +100,7 @@ impl Finding {
             related: Vec::new(),
             help: None,
             subject,
+            affected: Vec::new(),
             severity: None,
             changes: Vec::new(),
             fix: None,

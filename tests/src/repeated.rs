@@ -1,6 +1,7 @@
 //! Enlarges a CIB by repeating its elements, so that a rule has to do its work once per copy.
 
 use std::collections::HashSet;
+use std::ops::Range;
 
 use roxmltree::{Document, Node};
 
@@ -29,6 +30,11 @@ pub enum Nodes {
 /// Repeats the resources, constraints and other elements `times` times, with new ids for each copy. Returns `None` if
 /// the text is not XML.
 pub fn cib(text: &str, times: usize, nodes: Nodes) -> Option<String> {
+    copies(text, 0..times, nodes)
+}
+
+/// Like [`cib`], with only the copies that have these numbers. The original has the number 0.
+pub fn copies(text: &str, numbers: Range<usize>, nodes: Nodes) -> Option<String> {
     let document = Document::parse(text).ok()?;
     let sections = document.descendants().filter(|node| {
         let tag = node.tag_name().name();
@@ -40,12 +46,17 @@ pub fn cib(text: &str, times: usize, nodes: Nodes) -> Option<String> {
     let names: HashSet<_> = names.flatten().collect();
     let (mut repeated, mut done) = (String::new(), 0);
     for section in sections {
-        let Some(last) = section.last_child() else {
+        let Some((first, last)) = section.first_child().zip(section.last_child()) else {
             continue;
         };
-        repeated.push_str(text.get(done..last.range().end)?);
+        let kept = if numbers.contains(&0) {
+            last.range().end
+        } else {
+            first.range().start
+        };
+        repeated.push_str(text.get(done..kept)?);
         done = last.range().end;
-        for number in 1..times {
+        for number in numbers.start.max(1)..numbers.end {
             for child in section.children().filter(Node::is_element) {
                 append_copy(child, &names, number, &mut repeated);
             }

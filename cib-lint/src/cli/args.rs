@@ -154,8 +154,8 @@ pub(super) struct LintArgs {
     /// corosync.conf. A Pacemaker release that is newer than cib-lint fails too.
     #[arg(long, help_heading = REPORT)]
     pub(super) strict: bool,
-    /// Report only findings that are not in this earlier JSON report or configuration, which can be REVISION:PATH in git
-    #[arg(long, value_name = "FILE", help_heading = REPORT)]
+    /// Report only findings that are not in this git revision (such as origin/main), earlier JSON report or configuration, or REVISION:PATH
+    #[arg(long, value_name = "REVISION|FILE", help_heading = REPORT)]
     pub(super) baseline: Option<PathBuf>,
     /// Run only these rules, categories or areas, such as `fence-race,safety,area:fencing`
     ///

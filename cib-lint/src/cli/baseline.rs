@@ -1,17 +1,18 @@
-//! `--baseline FILE`: an earlier JSON report, or an earlier configuration in any form that cib-lint checks.
+//! `--baseline`: an earlier JSON report, an earlier configuration in any form that cib-lint checks, or a git revision.
+
+mod revision;
 
 use std::io;
 use std::path::Path;
 
 use cib_model::SourceFile;
-use cib_model::input::{FileKind, SourceError, Translation};
+use cib_model::input::{FileKind, SourceError};
 
 use super::input::{self, Inputs};
 use super::output;
 use super::results::LintResults;
 use super::settings::scope::SettingsScope;
-use crate::input::reports::is_report;
-use crate::linter::suppress::baseline::{Baseline, BaselineError};
+use crate::linter::suppress::baseline::{Baseline, InvalidBaseline};
 use crate::linter::suppress::review::Review;
 use crate::system::git;
 use crate::text::sanitize::plain;
@@ -23,10 +24,10 @@ pub(super) enum UnusableBaseline {
     Unreadable { name: String, reason: io::Error },
     #[error("the baseline {name} {reason}")]
     NotText { name: String, reason: SourceError },
-    #[error("the baseline {0} is neither a JSON report of cib-lint nor a cluster configuration")]
-    Other(String),
-    #[error("the baseline {name} {reason}")]
-    InvalidReport { name: String, reason: BaselineError },
+    #[error(transparent)]
+    Invalid(#[from] InvalidBaseline),
+    #[error("cannot read the baseline {name}: there is no such file, and {reason}")]
+    Revision { name: String, reason: git::GitError },
     #[error("cannot use the baseline: {0}")]
     Incomplete(String),
 }
@@ -76,7 +77,10 @@ fn apply(
         .filter(|(at, _)| wanted(*at))
         .map(|(_, it)| it)
         .collect();
-    let baseline = read(path, scope, &sources)?;
+    let baseline = match revision::named_by(path) {
+        Some(revision) => revision::read(revision, scopes, checked)?,
+        None => read(path, scope, &sources)?,
+    };
     let unpaired = baseline.apply_to(&mut checked.review, &wanted, &|name| {
         name_in_baseline(name, path, scope)
     });
@@ -136,21 +140,14 @@ fn read(
         Ok(bytes) => bytes,
         Err(reason) => return Err(UnusableBaseline::Unreadable { name, reason }),
     };
-    let text = SourceFile::from_bytes("", bytes.clone());
-    // pcs prints configurations as JSON, too.
-    if let Ok(text) = &text
-        && text.content().starts_with('{')
-        && (is_report(text)
-            || !Translation::reads(text)
-            || Baseline::from_json(text.content()).is_ok())
-    {
-        let baseline = Baseline::from_json(text.content());
-        return baseline.map_err(|reason| UnusableBaseline::InvalidReport { name, reason });
+    let text = SourceFile::from_bytes(&*name, bytes.clone());
+    if let Some(saved) = text.as_ref().ok().and_then(Baseline::if_saved) {
+        return Ok(saved?);
     }
 
     let inputs = input::read_bytes(path, bytes, limit_gib);
     match text {
-        Ok(_) if inputs.clusters.is_empty() => Err(UnusableBaseline::Other(name)),
+        Ok(_) if inputs.clusters.is_empty() => Err(InvalidBaseline::OtherFile(name).into()),
         Err(reason) if inputs.clusters.is_empty() => {
             Err(UnusableBaseline::NotText { name, reason })
         }
@@ -177,7 +174,7 @@ fn from_configuration(
         return Err(UnusableBaseline::Incomplete(note.to_string()));
     }
     if inputs.clusters.is_empty() {
-        return Err(UnusableBaseline::Other(name));
+        return Err(InvalidBaseline::OtherFile(name).into());
     }
 
     let (cibs, related): (Vec<&SourceFile>, Vec<_>) =

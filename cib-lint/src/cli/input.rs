@@ -26,6 +26,7 @@ use cib_model::SourceFile;
 use cib_model::internal::Play;
 pub(super) use clusters::{Inputs, read, read_all, read_bytes};
 use found::FoundFile;
+pub(super) use repository::is_yaml;
 
 use crate::input::archive::Role;
 use crate::input::{self, EXPECTED, InputRejection, names};

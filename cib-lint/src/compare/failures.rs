@@ -71,6 +71,9 @@ fn describe_scenarios(scenarios: &[&Scenario]) -> String {
                 node: Some(node),
             },
         ] => format!("if {resource} fails on {node}"),
+        [Scenario::HypervisorFails(host)] => format!("if the hypervisor {host} fails"),
+        [Scenario::ResourceKeepsFailing(id)] => format!("if {id} keeps failing"),
+        [Scenario::StartFailsOnce(id)] => format!("if one start of {id} fails"),
         [Scenario::ColdStart] => "after a cold start".to_owned(),
         _ => {
             let resources: Vec<_> = scenarios
@@ -95,11 +98,12 @@ fn describe_outcome(event: &EventChange, resources: &[String]) -> String {
         resources,
         &short_list(&event.otherwise, MAX_NAMES),
     );
-    let good = if event.otherwise.is_empty() && event.harm != Harm::Fenced {
-        format!("{is} stopped")
-    } else {
-        good
-    };
+    let good =
+        if event.otherwise.is_empty() && !matches!(event.harm, Harm::Fenced | Harm::NotFenced) {
+            format!("{is} stopped")
+        } else {
+            good
+        };
     let (now, before) = if event.is_worse {
         (bad, good)
     } else {

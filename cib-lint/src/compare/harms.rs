@@ -239,6 +239,7 @@ pub(super) fn predicates(harm: &Harm, resources: &[String], nodes: &str) -> (Str
             format!("run{s} on {nodes}"),
         ),
         Harm::NeedsCleanup => (format!("need{s} a cleanup"), format!("run{s} on {nodes}")),
+        Harm::NotFenced => ("cannot be fenced".to_owned(), "can be fenced".to_owned()),
         Harm::Fenced => (format!("{is} fenced"), format!("{is} not fenced")),
         _ => (format!("run{s} nowhere"), format!("run{s} on {nodes}")),
     }

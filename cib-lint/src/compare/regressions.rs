@@ -9,17 +9,19 @@ use cib_model::input::FileKind;
 use cib_model::internal::{Quorum, changed_cluster};
 use cib_model::{Cluster, SourceFile};
 use cib_rules::internal::traits;
-use cib_rules::{Area, Category, Severity};
+use cib_rules::{Area, Severity};
 use foldhash::{HashMap, HashSet};
 
 use super::Consequence;
 use super::failures::failures;
 use super::fencing::{fencing_gaps, lost_fallbacks};
+use super::findings::{Unmatched, only_in};
 use super::harms::{self, consequence};
 use super::quorum::QuorumChange;
-use crate::fencing::{Coverage, FencingReport, ListDetail};
+use crate::fencing::{Coverage, FencedNode, FencingReport, ListDetail};
 use crate::linter::Linter;
 use crate::linter::project::Project;
+use crate::linter::suppress::review::Review;
 use crate::linter::verdict::FencingFindings;
 use crate::report::ReportedFinding;
 
@@ -102,7 +104,7 @@ impl<'s, 'p> Side<'s, 'p> {
         other: &Side<'_, '_>,
         old: &Cluster<'_>,
         linter: &Linter,
-    ) -> (Option<FencingReport>, Vec<ReportedFinding>) {
+    ) -> (Option<FencingReport>, Review) {
         let (related, companions, hosts) = if self.related.is_empty() {
             (
                 &other.related,
@@ -120,7 +122,12 @@ impl<'s, 'p> Side<'s, 'p> {
             let found = FencingFindings::new(&cluster, companions, hosts, linter.config());
             FencingReport::build(&cluster, companions, &found, ListDetail::Whole)
         });
-        (fencing, findings(self.cib, related, linter))
+        let sources: Vec<_> = [&self.cib]
+            .into_iter()
+            .chain(related)
+            .map(|file| file.with_text(file.text()))
+            .collect();
+        (fencing, linter.without_previews().open_findings(&sources))
     }
 }
 
@@ -159,47 +166,57 @@ pub(super) fn find(
         .changes
         .iter()
         .filter_map(|it| Some((it.old_id.as_deref()?, it.id.as_str())));
-    let renames: HashMap<_, _> = id_pairs.collect();
+    let new_ids: HashMap<_, _> = id_pairs.clone().collect();
+    let old_ids: HashMap<_, _> = id_pairs.map(|(old, new)| (new, old)).collect();
     let changed: HashSet<_> = diff
         .changes
         .iter()
         .flat_map(|it| it.properties.iter().map(|it| &it.name).chain([&it.id]))
         .collect();
     // Rules see less in crm and pcs text than in XML. Between these forms, a finding on an unchanged object comes from the form.
-    let is_comparable = |finding: &&ReportedFinding| {
+    let is_comparable = |Unmatched {
+                             finding, objects, ..
+                         }: &Unmatched<'_>| {
         old.is_text == new.is_text
+            || objects.iter().flatten().any(|id| changed.contains(id))
             || changed.contains(&finding.subject.id)
             || matches!(finding.rule.area, Area::Fencing | Area::Quorum)
     };
     // Until every node has a working device, the severity of a weak point is only an estimate.
-    let had_gaps = old_fencing.as_ref().is_some_and(|report| {
-        report
-            .nodes
-            .iter()
-            .any(|node| node.coverage.is_gap() || node.coverage == Coverage::Undecided)
-    });
-    let is_regraded = |finding: &ReportedFinding| {
-        let has_rule =
-            |all: &[ReportedFinding]| all.iter().any(|other| other.rule.id == finding.rule.id);
+    let old_nodes = || old_fencing.iter().flat_map(|report| &report.nodes);
+    let is_open =
+        |node: &FencedNode| node.coverage.is_gap() || node.coverage == Coverage::Undecided;
+    let had_gaps = old_nodes().any(is_open);
+    let is_regraded = |unmatched: &Unmatched<'_>| {
+        let finding = unmatched.finding;
+        let has_rule = |side: &Review| {
+            side.report
+                .findings()
+                .any(|other| other.rule.id == finding.rule.id)
+        };
         had_gaps
+            && unmatched
+                .objects
+                .iter()
+                .flatten()
+                .all(|name| old_nodes().any(|node| node.name == *name && is_open(node)))
             && traits(finding.rule).needs_working_devices
             && has_rule(&old_findings)
             && has_rule(&new_findings)
     };
 
     let [appeared, mut solved] = [
-        [&new_findings[..], &old_findings],
-        [&old_findings, &new_findings],
+        only_in(&new_findings, &old_findings, &new_ids),
+        only_in(&old_findings, &new_findings, &old_ids),
     ]
-    .map(|lists| {
-        let mut only = only_in(lists, &renames);
+    .map(|mut only| {
         only.retain(|finding| is_comparable(finding) && !is_regraded(finding));
         only
     });
     // A finding is not solved if its resource is gone or down, or if another finding takes its place.
-    solved.retain(|finding| {
+    solved.retain(|Unmatched { finding, .. }| {
         !removed.contains(finding.subject.id.as_str())
-            && !appeared.iter().any(|new| may_hide(new, finding))
+            && !appeared.iter().any(|new| may_hide(new.finding, finding))
     });
 
     let mut worse = harms::immediate(diff, old.project, new.project);
@@ -257,66 +274,15 @@ fn may_hide(new: &ReportedFinding, gone: &ReportedFinding) -> bool {
     }
 }
 
-fn describe_finding(finding: &ReportedFinding) -> Consequence {
+fn describe_finding(
+    Unmatched {
+        finding, message, ..
+    }: Unmatched<'_>,
+) -> Consequence {
     Consequence {
         kind: "finding",
-        message: finding.message.clone(),
+        message,
         rule: Some(finding.rule.id),
         severity: Some(finding.severity.name()),
     }
-}
-
-fn findings(cib: &SourceFile, related: &[&SourceFile], linter: &Linter) -> Vec<ReportedFinding> {
-    let sources: Vec<_> = [&cib]
-        .into_iter()
-        .chain(related)
-        .map(|it| it.with_text(it.text()))
-        .collect();
-    let findings = linter
-        .without_previews()
-        .lint_cluster(&sources)
-        .files
-        .into_iter()
-        .flat_map(|file| file.findings);
-    // A change does not replace the status section.
-    findings
-        .filter(|it| it.rule.category != Category::State)
-        .collect()
-}
-
-/// Returns the findings of the first list that have no counterpart of the same rule and object in the second.
-fn only_in<'f>(
-    [findings, others]: [&'f [ReportedFinding]; 2],
-    renames: &HashMap<&'f str, &'f str>,
-) -> Vec<&'f ReportedFinding> {
-    let key = |finding: &'f ReportedFinding| {
-        let id = finding.subject.id.as_str();
-        (
-            finding.rule.id,
-            finding.severity,
-            finding.subject.kind,
-            renames.get(id).copied().unwrap_or(id),
-        )
-    };
-
-    let mut unmatched: HashMap<_, Vec<&str>> = HashMap::default();
-    for other in others {
-        unmatched
-            .entry(key(other))
-            .or_default()
-            .push(&other.message);
-    }
-
-    let mut only: Vec<_> = findings.iter().collect();
-    // Identical findings are paired first, so that the one that is reported is the one that is new.
-    for needs_same_message in [true, false] {
-        only.retain(|finding| {
-            let messages = unmatched.entry(key(finding)).or_default();
-            let position = messages
-                .iter()
-                .position(|it| !needs_same_message || *it == finding.message);
-            position.map(|it| messages.swap_remove(it)).is_none()
-        });
-    }
-    only
 }

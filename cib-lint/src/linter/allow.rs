@@ -26,11 +26,15 @@ pub struct Allow {
 
 impl Allow {
     /// Returns the finding for an allow that matched nothing. If several clusters share the settings, another one may
-    /// still need it. `open_subjects` are those of the open findings of its rule.
+    /// still need it. `open_subjects` are the objects of the open findings of its rule, if it has any.
     pub(crate) fn unused_finding(&self, open_subjects: Option<&BTreeSet<&str>>) -> Option<Finding> {
         const MAX_SUBJECTS: usize = 5;
 
         let (problem, help) = match open_subjects {
+            Some(subjects) if subjects.is_empty() => (
+                "the finding is about the whole cluster".to_owned(),
+                "write `subject = \"*\"`",
+            ),
             Some(subjects) => {
                 let names = truncated_list(subjects.iter().map(|id| quote_value(id)), MAX_SUBJECTS);
                 (

@@ -104,7 +104,7 @@ impl Linter {
     ) -> Diagnostics {
         // The file may be no CIB at all, such as the output of `crm_mon`.
         if let Some(finding) = foreign_document(source, root_tag, recovery) {
-            info.add_unread(finding.primary.span, &finding.message);
+            info.add_unread(Cause::Input, finding.primary.span, &finding.message);
             let mut findings = self.lint_related_files(related);
             self.push_if_enabled(&mut findings, reading::FOREIGN_DOCUMENT, finding);
             return findings;
@@ -120,7 +120,10 @@ impl Linter {
             info.unjudged.push(unjudged::session(source.name()));
         }
 
-        info.add_syntax_errors(Cause::Syntax, errors.iter().copied());
+        // An error message of cibadmin, for example, is not even malformed XML.
+        let is_xml = source.content().starts_with('<') || recovery.rest().is_some();
+        let cause = if is_xml { Cause::Syntax } else { Cause::Input };
+        info.add_syntax_errors(cause, errors.iter().copied());
         let mut findings = Vec::new();
         for error in errors {
             self.push_if_enabled(&mut findings, reading::XML_SYNTAX, syntax_finding(error));

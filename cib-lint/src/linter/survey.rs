@@ -42,8 +42,8 @@ pub(super) struct CibInfo {
 
 impl CibInfo {
     /// Records text that could not be read.
-    pub(super) fn add_unread(&mut self, span: Span, message: &str) {
-        self.unread.push((Cause::Syntax, span, message.to_owned()));
+    pub(super) fn add_unread(&mut self, cause: Cause, span: Span, message: &str) {
+        self.unread.push((cause, span, message.to_owned()));
     }
 
     pub(super) fn add_syntax_errors<'f>(

@@ -39,7 +39,11 @@ impl Linter {
 
         let mut findings = self.syntax_findings(translation);
         let Ok(parsed) = parsed else {
-            info.add_unread(Span::new(0, 0), "the text cannot be converted to a CIB");
+            info.add_unread(
+                Cause::Syntax,
+                Span::new(0, 0),
+                "the text cannot be converted to a CIB",
+            );
             findings.extend(self.lint_related_files(related));
             return findings;
         };

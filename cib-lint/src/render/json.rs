@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::io::{self, BufWriter, Write};
 
 use cib_model::text::Position;
+use cib_rules::Subject;
 use serde::{Serialize, Serializer};
 
 use super::common::problems::entries;
@@ -15,7 +16,7 @@ use crate::report::core_checks::Words;
 use crate::report::effect::Effect;
 use crate::report::identity::Identity;
 use crate::report::not_checked::NotChecked;
-use crate::report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix};
+use crate::report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix, objects};
 use crate::text::sanitize::TOOL;
 
 /// Writes the report as indented JSON.
@@ -61,6 +62,7 @@ impl Serialize for Review {
                 .collect(),
         );
         report.allowed = Some(allowed.collect());
+        report.solved = (self.solved > 0).then_some(self.solved);
         report.serialize(serializer)
     }
 }
@@ -93,6 +95,8 @@ struct JsonReport<'a> {
     #[serde(serialize_with = "findings")]
     findings: (&'a Report, &'a [Origin]),
     summary: JsonCounts,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    solved: Option<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     allowed: Option<Vec<JsonAllowed<'a>>>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -167,6 +171,8 @@ struct JsonFinding<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     effect: Option<&'a Effect>,
     subject: JsonSubject<'a>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    affected: Option<Vec<JsonSubject<'a>>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     fingerprint: Option<String>,
     cause: Option<JsonCause>,
@@ -286,6 +292,7 @@ impl<'a> JsonReport<'a> {
             clusters: clusters(report, origins),
             findings: (report, origins),
             summary: JsonCounts::new(report.counts()),
+            solved: None,
             allowed: None,
             not_checked: None,
             core_checks: None,
@@ -303,7 +310,7 @@ impl<'a> JsonFile<'a> {
 }
 
 impl<'a> JsonFinding<'a> {
-    fn new(file: &'a str, finding: &'a ReportedFinding, origin: Option<&Origin>) -> Self {
+    fn new(file: &'a str, finding: &'a ReportedFinding, origin: Option<&'a Origin>) -> Self {
         Self {
             file: Some(file),
             rule: finding.rule.id,
@@ -314,10 +321,13 @@ impl<'a> JsonFinding<'a> {
             help: finding.help.as_deref(),
             command: None,
             effect: None,
-            subject: JsonSubject {
-                kind: finding.subject.kind,
-                id: &finding.subject.id,
-            },
+            subject: JsonSubject::new(&finding.subject),
+            affected: origin.map(|origin| {
+                objects::affected(finding, origin.records.of(finding))
+                    .into_iter()
+                    .map(JsonSubject::new)
+                    .collect()
+            }),
             fingerprint: origin.and_then(|it| it.fingerprint(finding)),
             cause: None,
             primary: JsonLocation::new(&finding.primary),
@@ -325,6 +335,15 @@ impl<'a> JsonFinding<'a> {
             // The pages of the rules are not on the web yet.
             url: None,
             fix: finding.fix.as_ref().map(JsonFix::new),
+        }
+    }
+}
+
+impl<'a> JsonSubject<'a> {
+    fn new(subject: &'a Subject) -> Self {
+        Self {
+            kind: subject.kind,
+            id: &subject.id,
         }
     }
 }

@@ -7,11 +7,14 @@ use std::hash::BuildHasher as _;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use cib_model::Span;
+use cib_model::secrets::Secrets;
+use cib_rules::finding::{Affected, Finding};
 use cib_rules::internal::{CoreCheck, FencingEffect, Impact, Meaning, ids};
 use cib_rules::{Category, Rule, Severity};
 use foldhash::fast::FixedState;
 
 use super::ReportedFinding;
+use super::objects::with_open_objects;
 use super::suggestion::{Proposal, Suggestion};
 
 /// Identifies a finding. Ids are unique in the process, so they stay valid when reviews are joined. No output has them.
@@ -45,6 +48,10 @@ pub(crate) struct Record {
     pub(crate) state: State,
     /// The resource whose operation is the subject. An allow may name it instead.
     pub(crate) owner: Option<Box<str>>,
+    /// The objects of a finding that stands for several, without those that an allow accepts. Secrets are redacted.
+    pub(crate) affected: Vec<Affected>,
+    /// Whether the subject owns these objects, instead of being the first of them.
+    pub(crate) subject_owns_affected: bool,
     /// The finding whose correction also removes this one. There are no cycles.
     pub(crate) cause: Option<FindingId>,
     /// See [`Finding::plural`](cib_rules::finding::Finding::plural). Secrets are redacted.
@@ -68,11 +75,38 @@ impl Record {
             is_later: false,
             state: State::Open,
             owner: None,
+            affected: Vec::new(),
+            subject_owns_affected: false,
             cause: None,
             plural: None,
             proposal: None,
             suggestion: None,
             key: Key(Span::NONE, 0),
+        }
+    }
+
+    /// Takes over the affected objects of a finding, each once.
+    pub(crate) fn take_affected(&mut self, finding: &mut Finding, secrets: &Secrets<'_>) {
+        let subject = &finding.subject;
+        self.affected = std::mem::take(&mut finding.affected);
+        self.subject_owns_affected = !subject.id.is_empty()
+            && !self.affected.is_empty()
+            && self
+                .affected
+                .iter()
+                .all(|affected| affected.object != *subject);
+
+        self.affected
+            .sort_by(|one, other| one.object.id.cmp(&other.object.id));
+        self.affected.dedup_by(|next, kept| {
+            let is_same = next.object == kept.object;
+            if is_same {
+                kept.aliases.append(&mut next.aliases);
+            }
+            is_same
+        });
+        for affected in &mut self.affected {
+            secrets.hide_in_value(&mut affected.object.id);
         }
     }
 
@@ -156,9 +190,24 @@ impl Records {
     }
 
     /// Removes the record of a finding that moves to another file.
-    #[cfg(feature = "cli")]
     pub(crate) fn take(&mut self, finding: &ReportedFinding) -> Option<Record> {
         Some(self.0.remove(self.position(finding)?))
+    }
+
+    /// Adds to the message of a finding which of its objects are still open, as in "(new for `b` and `c`)".
+    pub(crate) fn name_open_objects(
+        &mut self,
+        finding: &mut ReportedFinding,
+        label: &str,
+        ids: &[String],
+    ) {
+        let record = self.take(finding);
+        finding.message = with_open_objects(&finding.message, label, ids);
+        if let Some(mut record) = record {
+            record.attach_to(finding);
+            let index = self.0.partition_point(|other| other.key < record.key);
+            self.0.insert(index, record);
+        }
     }
 
     /// Records why a finding has left the report.

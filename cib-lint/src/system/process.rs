@@ -50,6 +50,20 @@ pub fn run<A: AsRef<OsStr>>(
     })
 }
 
+/// Like [`run`], with further environment variables.
+#[cfg(feature = "cli")]
+pub(crate) fn run_with_variables(
+    program: &str,
+    args: &[&str],
+    variables: &[(&str, &OsStr)],
+    limit: Duration,
+) -> io::Result<Option<Answer>> {
+    run_with(program, args, limit, |mut command| {
+        command.envs(variables.iter().copied());
+        spawn(command, Stdio::null())
+    })
+}
+
 /// Like [`run`], but with `stdin` as input and in the environment of a daemon: no ssh agent, no graphical prompts, and
 /// the C locale.
 ///

@@ -1,5 +1,7 @@
 //! Runs the CI examples from the manual the way GitHub and GitLab runners do.
 
+mod pull_requests;
+
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
@@ -26,19 +28,21 @@ const MOCK_CARGO: &str = "#!/bin/sh\necho \"$*\" >>asked\nln -s \"$BUILT\" bin/c
 /// They run without `corosync.conf`, so that each must report that the votes were not checked.
 fn documented_jobs() -> [Yaml<'static>; 3] {
     let page = PAGE.replace("cib.xml corosync.conf", "cib.xml");
-    let blocks = page.split("```yaml\n").skip(1).take(3);
+    let blocks = page.split("```yaml\n").skip(2).take(3);
     let texts = blocks.map(|block| block.split_once("```").unwrap().0);
     let documents = texts.map(|text| Yaml::load_from_str(text).unwrap().remove(0));
     let [github, include, security] = documents.collect::<Vec<_>>().try_into().unwrap();
     let files = include["include"][0]["inputs"]["files"].as_str().unwrap();
-    [github, component_job(files), security]
+    [github, component_job(files, ""), security]
 }
 
-/// Returns the job of the GitLab component, with the defaults of all inputs but `files`.
-fn component_job(files: &str) -> Yaml<'static> {
+/// Returns the job of the GitLab component, with the defaults of all inputs but these two.
+fn component_job(files: &str, baseline: &str) -> Yaml<'static> {
     let (inputs, job) = COMPONENT.split_once("---\n").unwrap();
     let inputs = Yaml::load_from_str(inputs).unwrap().remove(0);
-    let mut job = job.replace("$[[ inputs.files ]]", files);
+    let mut job = job
+        .replace("$[[ inputs.files ]]", files)
+        .replace("$[[ inputs.baseline ]]", baseline);
     for (name, input) in inputs["spec"]["inputs"].as_mapping().unwrap() {
         let default = input["default"].as_str().unwrap();
         job = job.replace(
@@ -56,9 +60,14 @@ fn action_script(inputs: &Yaml<'_>) -> String {
     let steps = action["runs"]["steps"].as_sequence().unwrap().iter();
     let mut scripts = steps.filter_map(|step| step.as_mapping_get("run")?.as_str());
     let check = scripts.find(|script| script.contains("--format github"));
-    let [files, arguments] = ["files", "arguments"].map(|name| inputs[name].as_str().unwrap());
+    let [files, arguments, baseline] = ["files", "arguments", "baseline"].map(|name| {
+        inputs
+            .as_mapping_get(name)
+            .and_then(Yaml::as_str)
+            .unwrap_or_default()
+    });
     format!(
-        "ln -s \"$BUILT\" bin/cib-lint\nFILES='{files}' ARGUMENTS='{arguments}'\n{}",
+        "ln -sf \"$BUILT\" bin/cib-lint\nFILES='{files}' ARGUMENTS='{arguments}' BASELINE='{baseline}'\n{}",
         check.unwrap()
     )
 }

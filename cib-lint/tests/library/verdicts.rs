@@ -361,3 +361,21 @@ fn too_many_periods_are_named_as_not_checked() {
         assert_eq!(answers(&files).1[0], Passed);
     }
 }
+
+#[test]
+fn other_input_is_incomplete_and_no_baseline() {
+    let linter = Linter::new(Config::standard());
+    for text in [
+        "Could not connect to the CIB\n",
+        "<project><name/></project>",
+        "",
+    ] {
+        let files = [SourceFile::new("cib.xml", text)];
+        assert_eq!(
+            linter.review(&files).outcome(cib_lint::Gate::default()),
+            cib_lint::Outcome::Incomplete,
+            "{text}"
+        );
+        assert!(cib_lint::Baseline::read(&files, &linter).is_err(), "{text}");
+    }
+}

@@ -27,6 +27,12 @@ pub enum Scenario {
     },
     /// The whole cluster starts.
     ColdStart,
+    /// This hypervisor fails, with all its guests.
+    HypervisorFails(String),
+    /// The monitor of this primitive fails again and again, although each start succeeds.
+    ResourceKeepsFailing(String),
+    /// One start of this primitive fails.
+    StartFailsOnce(String),
 }
 
 /// A bad outcome for one resource.
@@ -49,6 +55,8 @@ pub enum Harm {
     NeedsCleanup,
     /// It is a healthy node, and is fenced.
     Fenced,
+    /// It is a node that has failed with its hypervisor, and cannot be fenced.
+    NotFenced,
 }
 
 /// A bad outcome that only one of the two configurations has.
@@ -59,7 +67,7 @@ pub struct EventChange {
     pub is_worse: bool,
     /// The event.
     pub scenario: Scenario,
-    /// The primitive that is affected, or the node for [`Harm::Fenced`].
+    /// The primitive that is affected, or the node for [`Harm::Fenced`] and [`Harm::NotFenced`].
     pub resource: String,
     /// The bad outcome.
     pub harm: Harm,
@@ -116,14 +124,19 @@ pub(super) fn compare<'v>(
     let reach = relations.and_then(|it| it.reach(changes, moved.copied()));
 
     let mut new_events = after.events();
-    new_events.retain(|scenario, _| match (scenario, &reach) {
-        _ if options.only_failover.is_some() => {
-            matches!(scenario, Scenario::NodeFails(_))
-        }
-        (Scenario::ResourceFails { resource, .. }, Some(reach)) => {
-            reach.contains(resource.as_str())
-        }
-        _ => true,
+    let is_reached = |id: &str| reach.as_ref().is_none_or(|reach| reach.contains(id));
+    let [changes_threshold, changes_timeout] = ["migration-threshold", "failure-timeout"]
+        .map(|name| changes.iter().any(|change| change.touches(&[name])));
+    let hosts = comparable_hosts(old, after.drill);
+    new_events.retain(|scenario, _| match scenario {
+        Scenario::NodeFails(_) => true,
+        _ if options.only_failover.is_some() => false,
+        Scenario::ResourceFails { resource, .. } => is_reached(resource),
+        // Otherwise these two differ only where the plain failure does.
+        Scenario::ResourceKeepsFailing(id) => changes_threshold && is_reached(id),
+        Scenario::StartFailsOnce(id) => changes_timeout && is_reached(id),
+        Scenario::HypervisorFails(host) => hosts.contains(&host.as_str()),
+        Scenario::NodeReturns(_) | Scenario::ColdStart => true,
     });
 
     let mut found = Vec::new();
@@ -172,7 +185,25 @@ pub(super) fn compare<'v>(
     without_repetitions(found)
 }
 
-/// Removes the outcomes of a failed remote connection that the failure of its node has too.
+/// Returns the hypervisors whose failure both sides can simulate. The first device of a node reveals its hypervisor, but
+/// does not move the node there.
+fn comparable_hosts<'v>(old: &'v Cluster<'_>, new: &Drill<'_, '_>) -> Vec<&'v str> {
+    let hosts = old.hypervisors();
+    let placed: BTreeSet<_> = hosts
+        .iter()
+        .flat_map(|host| &host.guests)
+        .map(|guest| &*guest.name)
+        .collect();
+    let mut names: Vec<_> = hosts.iter().map(|hypervisor| hypervisor.host).collect();
+    names.retain(|host| {
+        new.lost_guests(host)
+            .iter()
+            .all(|guest| placed.contains(guest.node) || old.node(guest.node).is_none())
+    });
+    names
+}
+
+/// Removes the outcomes of a failed remote connection or hypervisor that the failure of a node has too.
 fn without_repetitions(mut found: Vec<EventChange>) -> Vec<EventChange> {
     let key = |node: &str, change: &EventChange| {
         (
@@ -182,13 +213,24 @@ fn without_repetitions(mut found: Vec<EventChange>) -> Vec<EventChange> {
         )
     };
     let mut of_nodes = BTreeSet::new();
+    let mut of_any_node = BTreeSet::new();
     // The failures of nodes come first.
     found.retain(|change| match &change.scenario {
         Scenario::NodeFails(node) => {
             of_nodes.insert(key(node, change));
+            of_any_node.insert((
+                change.is_worse,
+                change.resource.clone(),
+                change.harm.clone(),
+            ));
             true
         }
         Scenario::ResourceFails { resource, .. } => !of_nodes.contains(&key(resource, change)),
+        Scenario::HypervisorFails(_) => !of_any_node.contains(&(
+            change.is_worse,
+            change.resource.clone(),
+            change.harm.clone(),
+        )),
         _ => true,
     });
     found
@@ -202,26 +244,53 @@ impl<'v> Side<'_, 'v, '_> {
     }
 
     fn events(&self) -> BTreeMap<Scenario, Event<'v>> {
-        let events = self.drill.events().into_iter().filter_map(|event| {
+        let mut events = Vec::new();
+        for event in self.drill.events() {
             let scenario = match event {
                 Event::Start => Scenario::ColdStart,
                 Event::NodeFails(node) => Scenario::NodeFails(node.to_owned()),
                 Event::NodeReturns(node) => Scenario::NodeReturns(node.to_owned()),
-                Event::ResourceFails { resource, node, .. } => Scenario::ResourceFails {
-                    resource: self.new_id(resource).to_owned(),
-                    node: self.drill.is_cloned(resource).then(|| node.to_owned()),
-                },
-                _ => return None,
+                Event::HypervisorFails(host) => Scenario::HypervisorFails(host.to_owned()),
+                Event::ResourceFails {
+                    resource,
+                    instance,
+                    node,
+                } => {
+                    let id = self.new_id(resource).to_owned();
+                    events.extend([
+                        (
+                            Scenario::ResourceKeepsFailing(id.clone()),
+                            Event::ResourceKeepsFailing {
+                                resource,
+                                instance,
+                                node,
+                            },
+                        ),
+                        (
+                            Scenario::StartFailsOnce(id.clone()),
+                            Event::StartFailsOnce {
+                                resource,
+                                instance,
+                                node,
+                            },
+                        ),
+                    ]);
+                    Scenario::ResourceFails {
+                        resource: id,
+                        node: self.drill.is_cloned(resource).then(|| node.to_owned()),
+                    }
+                }
+                _ => continue,
             };
-            Some((scenario, event))
-        });
+            events.push((scenario, event));
+        }
         // Unlike after the failure of its connection, a remote node stays down.
         let remotes = self
             .drill
             .remote_nodes()
             .into_iter()
             .map(|node| (Scenario::NodeFails(node.to_owned()), Event::NodeFails(node)));
-        events.chain(remotes).collect()
+        events.into_iter().chain(remotes).collect()
     }
 
     fn locations(&self, placement: &Placement<'v>) -> Locations<'v> {
@@ -293,7 +362,25 @@ impl<'v> Side<'_, 'v, '_> {
             Some((id, harm))
         });
         let separations = (!is_return).then(|| expected.separations(locations));
-        harms.chain(separations.unwrap_or_default()).collect()
+        let mut harms: Harms<'v> = harms.chain(separations.unwrap_or_default()).collect();
+
+        match event {
+            // The other harms are the price of a failover, or of a second attempt.
+            Event::ResourceKeepsFailing { .. } => {
+                harms.retain(|(_, harm)| *harm == Harm::NeverMoves);
+            }
+            Event::StartFailsOnce { .. } => harms.retain(|(_, harm)| *harm == Harm::RunsNowhere),
+            // The simulation assumes that fencing works.
+            Event::HypervisorFails(host) => {
+                for guest in self.drill.lost_guests(host) {
+                    if guest.needs_hypervisor || guest.loses_quorum {
+                        harms.insert((guest.node, Harm::NotFenced));
+                    }
+                }
+            }
+            _ => {}
+        }
+        harms
     }
 }
 

@@ -20,6 +20,7 @@ mod parameters;
 mod planted;
 mod public_paths;
 mod repairs;
+mod second_object;
 mod shortcuts;
 mod siblings;
 mod traits;

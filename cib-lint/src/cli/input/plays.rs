@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use cib_model::SourceFile;
 use cib_model::internal::{Play, hide_by_translation, translate};
 use cib_model::secrets::has_secret;
 
@@ -52,9 +53,7 @@ pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Plays 
 
     let mut files = Vec::new();
     for (source, play) in Play::find_all(&repository, only, |value| has_secret("", value)) {
-        if let Some(translation) = translate(&source, Some(&play)) {
-            hide_by_translation(&source, &translation);
-        }
+        hide_secrets(&source, &play);
         files.push(InputFile {
             input: input(source.name().into()),
             origin: source.name().into(),
@@ -66,6 +65,13 @@ pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Plays 
     Plays {
         files,
         paths: repository.into_used_paths(),
+    }
+}
+
+/// Marks the secrets that the joined text of a play has in its variables.
+pub(in crate::cli) fn hide_secrets(source: &SourceFile, play: &Play) {
+    if let Some(translation) = translate(source, Some(play)) {
+        hide_by_translation(source, &translation);
     }
 }
 

@@ -10,7 +10,7 @@ use cib_model::internal::{DoubtCause, Repository, RepositoryEntry};
 
 const MAX_FILE_BYTES: u64 = 1 << 20;
 
-pub(super) fn is_yaml(path: &Path) -> bool {
+pub(in crate::cli) fn is_yaml(path: &Path) -> bool {
     path.extension()
         .is_some_and(|extension| extension == "yml" || extension == "yaml")
 }

@@ -104,7 +104,7 @@ fn notes(cluster: &[&Candidate<'_>], has_broken: bool) -> Vec<Note> {
     let chosen = cluster[0];
     let state = match chosen.state {
         CibSource::Live => "the CIB of the running cluster",
-        CibSource::Saved => "a CIB from the disk of a node, which can be outdated",
+        CibSource::Saved => "a saved CIB, which can be outdated",
         CibSource::Copy => "a copy of a CIB, which can be outdated",
         CibSource::SchedulerInput if has_broken => "the last input of the scheduler",
         CibSource::SchedulerInput => "the last input of the scheduler, because there is no CIB",

@@ -3,18 +3,25 @@
 mod known;
 mod pairing;
 mod saved;
+mod solved;
 mod wording;
 
 use std::collections::VecDeque;
 
+use cib_model::SourceFile;
+use cib_model::input::Translation;
 use cib_rules::internal::ids;
 use foldhash::{HashMap, HashSet};
 use known::KnownFinding;
 
+use crate::linter::Linter;
 use crate::linter::suppress::review::{Origin, Review};
 use crate::report::identity::Identity;
+use crate::report::not_checked::Cause;
+use crate::report::objects::{KnownObjects, has_arbitrary_id};
 use crate::report::record::State;
 use crate::report::{Report, ReportedFinding};
+use crate::text::sanitize::plain;
 
 /// The findings of an earlier run. They are recognized even if they have moved in the file.
 #[derive(Debug, Default)]
@@ -36,6 +43,9 @@ struct SavedCluster {
     #[serde(flatten)]
     identity: Identity,
     files: Vec<String>,
+    /// `None` if its findings do not list their objects.
+    #[serde(skip)]
+    objects: Option<KnownObjects>,
 }
 
 /// The lookup key of a finding: its cluster, rule and object.
@@ -74,13 +84,78 @@ impl FindingKey {
 pub enum BaselineError {
     /// The text is not JSON, or does not have the structure of a report.
     #[error("is not a JSON report of cib-lint: {0}")]
-    Malformed(#[from] serde_json::Error),
+    Malformed(serde_json::Error),
     /// The report has a newer format version than this release can read.
     #[error("is a report in version {0} of the format, which this release of cib-lint cannot read")]
     TooNew(u32),
 }
 
+// With `#[from]`, the cause would be printed twice: in the message, and as its source.
+impl From<serde_json::Error> for BaselineError {
+    fn from(error: serde_json::Error) -> Self {
+        Self::Malformed(error)
+    }
+}
+
+/// The error of [`Baseline::read`].
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum InvalidBaseline {
+    /// The file with this name is JSON, but no report that this release can read.
+    #[error("the baseline {0} {1}")]
+    Report(String, BaselineError),
+    /// The file with this name is of another kind.
+    #[error("the baseline {0} is neither a JSON report of cib-lint nor a cluster configuration")]
+    OtherFile(String),
+}
+
 impl Baseline {
+    /// Reads either kind of baseline, like `--baseline`: a saved JSON report, or the earlier files of one cluster.
+    ///
+    /// ```
+    /// use cib_lint::{Baseline, Config, Linter, SourceFile};
+    ///
+    /// let old = "node 1: a\nnode 2: b\nproperty stonith-enabled=false\n";
+    /// let linter = Linter::new(Config::standard());
+    /// let mut review = linter.review(&[SourceFile::new("cib.crm", format!("node 3: c\n{old}"))]);
+    /// Baseline::read(&[SourceFile::new("cib.crm", old)], &linter)?.apply(&mut review);
+    /// assert_eq!((review.report.worst(), review.known), (None, 1));
+    /// # Ok::<(), cib_lint::InvalidBaseline>(())
+    /// ```
+    pub fn read(files: &[SourceFile], linter: &Linter) -> Result<Self, InvalidBaseline> {
+        if let [file] = files
+            && let Some(saved) = Self::if_saved(file)
+        {
+            return saved;
+        }
+        let review = linter.without_previews().review(files);
+        match review
+            .not_checked
+            .iter()
+            .find(|entry| entry.cause == Cause::Input)
+        {
+            Some(entry) => Err(InvalidBaseline::OtherFile(plain(&entry.file).into_owned())),
+            None => Ok(Self::from_review(&review)),
+        }
+    }
+
+    /// Reads a saved report. Returns `None` if the file may be a configuration, which pcs prints as JSON too.
+    pub(crate) fn if_saved(file: &SourceFile) -> Option<Result<Self, InvalidBaseline>> {
+        let text = file.content();
+        if !text.starts_with('{') {
+            return None;
+        }
+        match Self::from_json(text) {
+            Ok(baseline) => Some(Ok(baseline)),
+            // A damaged report can quote crm and pcs commands.
+            Err(_) if !text.contains("\"schema\"") && Translation::reads(file) => None,
+            Err(reason) => Some(Err(InvalidBaseline::Report(
+                plain(file.name()).into_owned(),
+                reason,
+            ))),
+        }
+    }
+
     /// Reads a saved JSON report.
     pub fn from_json(text: &str) -> Result<Self, BaselineError> {
         saved::read(text)
@@ -112,28 +187,46 @@ impl Baseline {
                 let identity = origins.get(main_file).map(|it| it.identity.clone());
                 baseline.clusters.push(SavedCluster {
                     identity: identity.unwrap_or_default(),
-                    files: Vec::new(),
+                    ..SavedCluster::default()
                 });
                 baseline.clusters.len() - 1
             });
             baseline.clusters[cluster].files.push(file.name.clone());
 
             for finding in &file.findings {
-                let known = baseline
-                    .known
-                    .entry(FindingKey::from_finding(Some(cluster), finding));
-                known
-                    .or_default()
-                    .push_back(KnownFinding::new(finding, origin));
+                let key = FindingKey::from_finding(Some(cluster), finding);
+                baseline.add(finding.rule.id, key, KnownFinding::new(finding, origin));
             }
         }
         baseline
     }
 
+    fn add(&mut self, rule: &str, mut key: FindingKey, finding: KnownFinding) {
+        if let (Some(cluster), Some(extent)) = (key.cluster, &finding.extent) {
+            let objects = self.clusters[cluster].objects.get_or_insert_default();
+            objects.add(
+                rule,
+                &key.id,
+                extent.severity,
+                extent.objects.iter().map(String::as_str),
+            );
+        }
+        self.generalize(&mut key, &finding);
+        self.known.entry(key).or_default().push_back(finding);
+    }
+
+    /// Identifies a finding by its message instead of an id that another tool would write differently.
+    fn generalize(&self, key: &mut FindingKey, finding: &KnownFinding) {
+        if self.is_fresh && has_arbitrary_id(&key.kind) {
+            key.id = finding.wording.values().collect();
+        }
+    }
+
     /// Removes the known findings from a review. Each baseline entry removes only one: a second mistake of the same
     /// kind is new.
     ///
-    /// A finding is known if its cluster, its rule, its object and the offending value are the same.
+    /// A finding is known if its cluster, its rule, its object and the offending value are the same, and it is not more severe.
+    /// One that stands for several objects is known if it affects no further one.
     pub fn apply(self, review: &mut Review) {
         self.apply_to(review, &|_| true, &|_| None);
     }
@@ -147,6 +240,7 @@ impl Baseline {
         alias: &dyn Fn(&str) -> Option<String>,
     ) -> Vec<usize> {
         let clusters = pairing::pair(&self, review, wanted, alias);
+        review.solved += solved::count(&self, review, &clusters);
         let mut unpaired = Vec::new();
         let files = review.report.files.iter_mut().zip(clusters).enumerate();
         for (at, (file, cluster)) in files.filter(|(at, _)| wanted(*at)) {
@@ -177,6 +271,17 @@ impl Baseline {
                 for finding in &known {
                     origin.records.close(finding, State::Known);
                 }
+                for finding in &mut file.findings {
+                    let all = origin
+                        .records
+                        .of(finding)
+                        .map_or(0, |record| record.affected.len());
+                    if let Some(new) = self.new_objects(cluster, finding, Some(origin))
+                        && new.len() < all
+                    {
+                        origin.records.name_open_objects(finding, "new for", &new);
+                    }
+                }
             }
             review.known += known.len();
             if cluster.is_none() {
@@ -188,6 +293,17 @@ impl Baseline {
         unpaired
     }
 
+    /// Returns the objects for which a finding is new. `None` unless both it and the baseline list their objects.
+    fn new_objects(
+        &self,
+        cluster: Option<usize>,
+        finding: &ReportedFinding,
+        origin: Option<&Origin>,
+    ) -> Option<Vec<String>> {
+        let known = self.clusters[cluster?].objects.as_ref()?;
+        known.new_objects(finding, origin?.records.of(finding)?)
+    }
+
     fn remove_match(
         &mut self,
         cluster: Option<usize>,
@@ -195,16 +311,23 @@ impl Baseline {
         origin: Option<&Origin>,
         is_exact: bool,
     ) -> bool {
-        let Some(known) = self
-            .known
-            .get_mut(&FindingKey::from_finding(cluster, finding))
-        else {
+        match self.new_objects(cluster, finding, origin) {
+            Some(new) if new.is_empty() => return true,
+            Some(_) if !has_arbitrary_id(finding.subject.kind) => return false,
+            _ => {}
+        }
+
+        let current = KnownFinding::new(finding, origin);
+        let mut key = FindingKey::from_finding(cluster, finding);
+        self.generalize(&mut key, &current);
+        let Some(known) = self.known.get_mut(&key) else {
             return false;
         };
 
-        let current = KnownFinding::new(finding, origin);
         let same = known.iter().position(|known| {
-            if is_exact {
+            if known.is_milder_than(&current) {
+                false
+            } else if is_exact {
                 known.is_identical(&current)
             } else {
                 known.matches(&current, self.is_fresh)

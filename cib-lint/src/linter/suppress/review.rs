@@ -29,7 +29,7 @@ use crate::linter::allow::{Allow, Directives};
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::report::record::{Record, Records, State};
 use crate::report::suggestion::Suggestion;
-use crate::report::{FileReport, Report, ReportedFinding};
+use crate::report::{FileReport, Report, ReportedFinding, objects};
 use crate::text::mask::MaskedText;
 
 /// The result of a lint: the open findings, the accepted ones, and the record of what was not checked.
@@ -45,6 +45,8 @@ pub struct Review {
     pub unused: Vec<usize>,
     /// The number of findings that a [baseline](crate::linter::suppress::baseline::Baseline) has removed.
     pub known: usize,
+    /// The number of findings that a baseline has, and that no longer occur.
+    pub solved: usize,
     /// The parts of the input that were not checked, whichever rules ran and whichever findings are accepted.
     pub not_checked: Vec<NotChecked>,
     /// The origin of each file of the report, except for settings files.
@@ -72,6 +74,11 @@ impl Review {
     /// [`outcome`](Self::outcome) is the complete answer.
     pub fn is_complete(&self) -> bool {
         !self.not_checked.iter().any(|it| it.cause.is_unread())
+    }
+
+    /// Returns every object that a finding affects. That is usually its subject, and nothing for the cluster as a whole.
+    pub fn affected_by<'r>(&'r self, finding: &'r ReportedFinding) -> Vec<&'r Subject> {
+        objects::affected(finding, self.record_of(finding))
     }
 
     /// Returns the open finding whose correction also removes this one.
@@ -216,6 +223,7 @@ impl Review {
         self.upgrades.extend(other.upgrades);
         self.rolling_upgrades.extend(other.rolling_upgrades);
         self.known += other.known;
+        self.solved += other.solved;
         self.report.append(other.report);
     }
 
@@ -224,15 +232,12 @@ impl Review {
         let rule = reading::ALLOW_WITHOUT_EFFECT;
         let secrets = Secrets::of(std::slice::from_ref(settings));
         let mut subjects: HashMap<_, BTreeSet<_>> = HashMap::default();
-        for finding in self
-            .report
-            .findings()
-            .filter(|finding| !finding.subject.id.is_empty())
-        {
+        for finding in self.report.findings().filter(|_| !self.unused.is_empty()) {
+            let objects = self.affected_by(finding).into_iter();
             subjects
                 .entry(finding.rule.id)
                 .or_default()
-                .insert(finding.subject.id.as_str());
+                .extend(objects.map(|object| &*object.id));
         }
 
         let allows = self.unused.iter();
@@ -274,7 +279,7 @@ impl Linter {
                 origin.hash_values(&file.findings, source, &filter.secrets);
             }
             let before = filter.allowed.len();
-            filter.filter_file(at, source, play, report, &origin.records, self);
+            filter.filter_file(at, source, play, report, &mut origin.records, self);
             for allowed in &filter.allowed[before..] {
                 origin.records.close(&allowed.finding, State::Accepted);
             }
@@ -336,7 +341,7 @@ impl<'c> AllowFilter<'c> {
         source: &SourceFile,
         play: Option<&Play>,
         report: &mut Report,
-        records: &Records,
+        records: &mut Records,
         linter: &Linter,
     ) {
         let Directives { allows, mistakes } =
@@ -349,10 +354,11 @@ impl<'c> AllowFilter<'c> {
         if !allows.is_empty() || !self.allows.is_empty() {
             let found = std::mem::take(&mut report.findings).into_iter();
             let mut comments = CommentSweep::new(&allows);
-            let to_do = found.filter_map(|finding| {
+            let to_do = found.filter_map(|mut finding| {
                 let comment = mark_used(comments.covering(&finding), &mut used);
                 let setting = self.reason(&finding, records);
                 let reason = comment.map(|at| &*allows[at].reason).or(setting);
+                let reason = reason.or_else(|| self.accept_objects(&mut finding, records));
                 self.accept_or_return(file, finding, reason)
             });
             report.findings = to_do.collect();
@@ -404,6 +410,39 @@ impl<'c> AllowFilter<'c> {
             finding,
             reason,
         });
+        None
+    }
+
+    /// Accepts single objects of a finding that stands for several. Returns a reason if none of them remains.
+    fn accept_objects(
+        &mut self,
+        finding: &mut ReportedFinding,
+        records: &mut Records,
+    ) -> Option<&'c str> {
+        let record = records.of_mut(finding)?;
+        let mut covering = Vec::new();
+        let mut open = record.affected.clone();
+        open.retain(|affected| {
+            let before = covering.len();
+            for name in affected.aliases.iter().chain([&affected.object.id]) {
+                covering.extend(
+                    self.index
+                        .covering(finding.rule, &Subject::new(affected.object.kind, name)),
+                );
+            }
+            covering.len() == before
+        });
+
+        let first = mark_used(covering, &mut self.used)?;
+        if open.is_empty() {
+            return Some(&self.allows.get(first)?.reason);
+        }
+        let ids: Vec<_> = open
+            .iter()
+            .map(|affected| affected.object.id.clone())
+            .collect();
+        record.affected = open;
+        records.name_open_objects(finding, "not accepted for", &ids);
         None
     }
 

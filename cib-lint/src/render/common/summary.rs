@@ -147,7 +147,15 @@ pub(crate) fn suppressed_note(review: &Review) -> Option<String> {
         .filter(|(count, _)| *count > 0)
         .map(|(count, what)| format!("{count} {what}"))
         .collect();
-    (!counted.is_empty()).then(|| format!("not shown: {}", counted.join(", ")))
+    let hidden = (!counted.is_empty()).then(|| format!("not shown: {}", counted.join(", ")));
+    let parts: Vec<_> = solved_note(review).into_iter().chain(hidden).collect();
+    (!parts.is_empty()).then(|| parts.join("; "))
+}
+
+/// Returns a note such as "the change solves 2 findings".
+#[cfg(feature = "html")]
+pub(crate) fn solved_note(review: &Review) -> Option<String> {
+    (review.solved > 0).then(|| format!("the change solves {}", count(review.solved, "finding")))
 }
 
 /// Returns the different notes on profiles.

@@ -90,6 +90,7 @@ fn check(cx: &mut Context<'_>) {
         quote_value(user)
     );
     let mut finding = Finding::new(Subject::new("option", "enable-acl"), place, message)
+        .affects_all("option", ["enable-acl"])
         .help("set `enable-acl` to `true`, or remove the ACLs");
     if option.is_some() {
         finding = finding.related(first.place.tag, "Pacemaker ignores this ACL");

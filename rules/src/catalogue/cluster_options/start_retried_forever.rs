@@ -67,12 +67,12 @@ fn check(cx: &mut Context<'_>) {
             && threshold
                 .is_none_or(|it| !it.conditional && allows_unlimited_failures(it.value.as_str()))
     };
-    let mut unlimited = cluster.primitives().iter().filter(is_unlimited);
-    let Some(first) = unlimited.next() else {
+    let unlimited: Vec<_> = cluster.primitives().iter().filter(is_unlimited).collect();
+    let Some((first, others)) = unlimited.split_first() else {
         return;
     };
 
-    let more = match unlimited.count() {
+    let more = match others.len() {
         0 => " has".to_owned(),
         1 => " and one more resource have".to_owned(),
         count => format!(" and {count} more resources have"),
@@ -83,7 +83,10 @@ fn check(cx: &mut Context<'_>) {
         quote_value(first.id())
     );
     let place = first.primitive.id.as_ref().map(cib_model::cib::Attr::span);
-    let mut finding = Finding::for_option(&setting, message);
+    let mut finding = Finding::for_option(&setting, message).affects_all(
+        "primitive",
+        unlimited.iter().map(|primitive| primitive.id()),
+    );
     // A threshold that is already set may override the defaults.
     finding = if cluster.meta(first, "migration-threshold").is_some() {
         finding.help("set `migration-threshold` to a finite number above 0, for example to 3")

@@ -117,6 +117,8 @@ fn unnamed_nodes_finding(
     };
     let message = format!("{nodes} no `name`: {what}");
     let finding = Finding::for_corosync_node(conf, first, span(first), message);
+    let kind = finding.subject.kind;
+    let finding = finding.affects_all(kind, members.iter().map(|member| member.label()));
     let others = others.iter().map(|other| span(other));
     Some(others.fold(finding, |finding, other| {
         finding.related(other, "also without a name")

@@ -69,14 +69,21 @@ fn check(cx: &mut Context<'_>) {
             .insert(&entry.node.name);
     }
 
-    let mut reported = HashSet::default();
+    let mut by_cause: HashMap<_, Vec<_>> = HashMap::default();
+    for entry in &confined {
+        let service = Subject::for_resource(&cluster.outermost(entry.service));
+        by_cause
+            .entry(entry.cause.number())
+            .or_default()
+            .push(service);
+    }
     for entry in &confined {
         // Several nodes each have their own instance of this service.
         let has_twin = nodes_by_agent
             .get(&agent(entry))
             .is_some_and(|nodes| nodes.len() > 1);
-        if !has_twin && reported.insert(entry.cause.number()) {
-            cx.report(finding(cluster, entry));
+        if !has_twin && let Some(services) = by_cause.remove(&entry.cause.number()) {
+            cx.report(finding(cluster, entry).affects(services));
         }
     }
 }

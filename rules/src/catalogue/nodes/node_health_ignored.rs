@@ -59,10 +59,17 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     // One finding is enough: all agents and attributes lack the same option.
-    if let Some(finding) =
-        health_agent_finding(cx.cluster).or_else(|| health_attribute_finding(cx.cluster))
-    {
-        let finding = finding.help("set `node-health-strategy`, for example to `migrate-on-red`");
+    let findings: Vec<_> = health_agent_findings(cx.cluster)
+        .chain(health_attribute_findings(cx.cluster))
+        .collect();
+    let subjects: Vec<_> = findings
+        .iter()
+        .map(|finding| finding.subject.clone())
+        .collect();
+    if let Some(finding) = findings.into_iter().next() {
+        let finding = finding
+            .affects(subjects)
+            .help("set `node-health-strategy`, for example to `migrate-on-red`");
         cx.report(match cx.cluster.option("node-health-strategy") {
             Some(strategy) => finding.related(strategy.value.span(), "this ignores node health"),
             None => finding,
@@ -70,24 +77,25 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn health_agent_finding(cluster: &Cluster<'_>) -> Option<Finding> {
-    let mut primitives = cluster.primitives().iter();
-    let primitive = primitives.find(|primitive| {
+fn health_agent_findings(cluster: &Cluster<'_>) -> impl Iterator<Item = Finding> {
+    let agents = cluster.primitives().iter().filter(|primitive| {
         let agent = primitive.agent();
         primitive.class() == "ocf"
             && primitive.provider() == Some("pacemaker")
             && agent.is_some_and(|agent| is_health_agent(agent.as_str()))
-    })?;
-    let message = format!(
-        "the health agent {} has no effect: `node-health-strategy` is `none`",
-        quote_value(primitive.id())
-    );
-    let subject = Subject::new("primitive", primitive.id());
-    Some(Finding::new(subject, primitive.agent()?.span(), message))
+    });
+    agents.filter_map(|primitive| {
+        let message = format!(
+            "the health agent {} has no effect: `node-health-strategy` is `none`",
+            quote_value(primitive.id())
+        );
+        let subject = Subject::new("primitive", primitive.id());
+        Some(Finding::new(subject, primitive.agent()?.span(), message))
+    })
 }
 
-fn health_attribute_finding(cluster: &Cluster<'_>) -> Option<Finding> {
-    cluster.cib.nodes().find_map(|node| {
+fn health_attribute_findings(cluster: &Cluster<'_>) -> impl Iterator<Item = Finding> {
+    cluster.cib.nodes().filter_map(|node| {
         let pairs = node.instance_attributes.iter().flat_map(|set| &set.pairs);
         let attribute = pairs.filter_map(|pair| pair.name.as_ref()).find(|name| {
             special_attribute(name.as_str())

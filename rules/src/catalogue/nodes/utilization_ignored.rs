@@ -102,7 +102,12 @@ fn check(cx: &mut Context<'_>) {
             truncated_list(names.into_iter(), MAX_NAMED)
         )
     };
-    let mut finding = Finding::for_nvset(*first, first.set.place.tag, message).help(advice);
+    let mut finding = Finding::for_nvset(*first, first.set.place.tag, message)
+        .help(advice)
+        .affects(
+            all.iter()
+                .map(|held| Subject::new(held.holder.tag(), held.holder.id())),
+        );
     if let Some(strategy) = cx.cluster.option("placement-strategy") {
         finding = finding.related(strategy.value.span(), "this ignores utilization");
     }

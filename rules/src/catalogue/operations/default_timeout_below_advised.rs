@@ -115,6 +115,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(&name),
         );
         let mut finding = Finding::for_resource(resource, resource.span(), message)
+            .affects_all("action", short.iter().map(|(action, _)| *action))
             .label(format!("recommended here: {asked}"))
             .help(help);
         longest = short

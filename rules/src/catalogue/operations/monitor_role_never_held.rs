@@ -127,6 +127,13 @@ fn finding(first: &RoleMonitor<'_, '_>, others: &[&RoleMonitor<'_, '_>]) -> Find
     let span = role.map_or(first.operation.place.tag, Attr::span);
 
     let mut finding = Finding::for_operation(first.operation, span, message)
+        .affects_all(
+            "op",
+            [first]
+                .iter()
+                .chain(others)
+                .map(|monitor| monitor.operation.id()),
+        )
         .help("remove `role`, or write a role that the resource has");
     for other in others {
         let role = other.operation.role.as_ref();

@@ -129,6 +129,12 @@ fn finding(first: &FrequentMonitor<'_, '_>, others: &[FrequentMonitor<'_, '_>]) 
         Change::operation(fast.operation, "interval", fast.advised.to_string())
     };
     let finding = Finding::for_operation(first.operation, first.place, message)
+        .affects_all(
+            "op",
+            std::iter::once(first)
+                .chain(others)
+                .map(|fast| fast.operation.id()),
+        )
         .help(help)
         .change(longer(first));
     others.iter().fold(finding, |finding, other| {

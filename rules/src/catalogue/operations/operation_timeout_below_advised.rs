@@ -157,6 +157,11 @@ fn finding(all: &[ShortTimeout<'_, '_>]) -> Option<Finding> {
         finding = finding.severity(Severity::Info);
     }
 
+    // A timeout that alone would give only an info is no part of the warning.
+    let alike = all
+        .iter()
+        .filter(|short| short.is_far_below() == first.is_far_below());
+    finding = finding.affects_all("op", alike.map(|short| short.operation.id()));
     for other in others() {
         finding = finding.related(other.span, format!("at least {}", other.advice()));
     }

@@ -127,7 +127,11 @@ fn finding<'c>(
         (None, _) => "list the names of the cluster nodes, with spaces between them".to_owned(),
     };
     let subject = Subject::new("primitive", primitive.id());
-    Some(Finding::new(subject, setting.value.span(), message).help(help))
+    Some(
+        Finding::new(subject, setting.value.span(), message)
+            .affects_all("node", missing.iter().map(|node| &*node.name))
+            .help(help),
+    )
 }
 
 fn known_parameter_value<'c>(

@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut seen = HashSet::new();
+    let mut findings = Vec::new();
     for resource in cluster.primitives() {
         let Some(setting) = cluster.meta(resource, "failure-timeout") else {
             continue;
@@ -64,9 +64,6 @@ fn check(cx: &mut Context<'_>) {
         let Some(blocking) = cluster.blocking_operation(resource) else {
             continue;
         };
-        if !seen.insert(std::ptr::from_ref(setting.pair)) {
-            continue;
-        }
 
         let name = blocking.name.as_ref().map_or("", Attr::as_str);
         let message = format!(
@@ -80,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
         if let Some(on_fail) = &blocking.on_fail {
             finding = finding.related(on_fail.span(), "blocks the resource");
         }
-        cx.report(finding);
+        findings.push(finding);
     }
+    cx.report_once_per_value(findings);
 }

@@ -62,7 +62,7 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut seen = HashSet::new();
+    let mut findings = Vec::new();
     for resource in cluster.resources() {
         let agent = cluster
             .resolved(resource)
@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         };
 
         let can = agent.can("migrate_to") && agent.can("migrate_from");
-        if can || !seen.insert(std::ptr::from_ref(setting.pair)) {
+        if can {
             continue;
         }
 
@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(resource.id()),
             quote_value(&agent.name),
         );
-        cx.report(
+        findings.push(
             Finding::for_resource(resource, setting.value.span(), message)
                 .help(
                     "remove `allow-migrate`, or set it only on resources whose agents can migrate",
@@ -94,4 +94,5 @@ fn check(cx: &mut Context<'_>) {
                 )),
         );
     }
+    cx.report_once_per_value(findings);
 }

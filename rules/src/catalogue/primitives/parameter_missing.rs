@@ -101,7 +101,12 @@ fn check(cx: &mut Context<'_>) {
             "add {} to the parameters of {id}",
             describe_required(&absent)
         );
-        let finding = Finding::new(subject, primitive.span(), message).help(help);
+        let finding = Finding::new(subject, primitive.span(), message)
+            .affects_all(
+                "parameter",
+                absent.iter().filter_map(|names| names.first().copied()),
+            )
+            .help(help);
         let mut finding = lower_for_copy(finding, primitive, RULE.severity);
         let needed: Vec<_> = match common_alternative(&absent) {
             Some((common, _)) => vec![common],

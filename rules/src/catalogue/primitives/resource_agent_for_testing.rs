@@ -72,6 +72,10 @@ fn check(cx: &mut Context<'_>) {
         agent_span(first),
         message,
     )
+    .affects_all(
+        "primitive",
+        pretending.iter().map(|primitive| primitive.id()),
+    )
     .help("use the agents of the services, or remove the resources");
 
     for other in others {

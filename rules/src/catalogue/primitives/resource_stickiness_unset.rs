@@ -105,6 +105,10 @@ fn check(cx: &mut Context<'_>) {
     let subject = Subject::new("rsc_location", location.id());
     cx.report(
         Finding::new(subject, score.span(), message)
+            .affects(strongest.iter().map(|(resource, _, location)| Affected {
+                object: Subject::new("rsc_location", location.id()),
+                aliases: vec![resource.id().to_owned()],
+            }))
             .help("set `resource-stickiness` in the resource defaults to more than this score")
             .change(Change::set(
                 ChangeTarget::ResourceDefaults,

@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut seen = HashSet::new();
+    let mut findings = Vec::new();
     for resource in cluster.resources() {
         let ResourceElement::Primitive(_) = resource.element else {
             continue;
@@ -64,7 +64,6 @@ fn check(cx: &mut Context<'_>) {
         if !matches!(role, Ok(Role::Promoted | Role::Unpromoted))
             || setting.conditional
             || cluster.is_promotable(resource) != Some(false)
-            || !seen.insert(std::ptr::from_ref(setting.pair))
         {
             continue;
         }
@@ -74,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(setting.value.as_str()),
             quote_value(resource.id())
         );
-        cx.report(
+        findings.push(
             Finding::new(
                 Subject::new("primitive", resource.id()),
                 setting.value.span(),
@@ -83,4 +82,5 @@ fn check(cx: &mut Context<'_>) {
             .help("write `Started`, or make the resource a promotable clone"),
         );
     }
+    cx.report_once_per_value(findings);
 }

@@ -93,6 +93,7 @@ fn check(cx: &mut Context<'_>) {
         "`no-quorum-policy` is `stop`, but DLM ({id}) cannot stop without quorum: the nodes are fenced"
     );
     let mut finding = Finding::new(Subject::new("option", "no-quorum-policy"), place, message)
+        .affects_all("option", ["no-quorum-policy"])
         .help("set `no-quorum-policy` to `freeze`")
         .fix_by(Change::set(
             ChangeTarget::ClusterOptions,

@@ -154,5 +154,13 @@ fn finding(host: &Hypervisor<'_>, mut voters: Vec<String>, arbiter: Option<&str>
         quote_value(host.host),
         prose_list(voters.into_iter(), "and")
     );
-    Finding::new(Subject::new("cluster", ""), host.span, message)
+    let affected = Affected {
+        object: Subject::new("host", host.host),
+        aliases: host
+            .guests
+            .iter()
+            .map(|guest| guest.name.to_string())
+            .collect(),
+    };
+    Finding::new(Subject::new("cluster", ""), host.span, message).affects([affected])
 }

@@ -69,6 +69,11 @@ pub(super) fn write_reports(
     output::print_messages(&errors);
 
     output::print_messages(&args.report.misnamed_files(args.stream_format(stream)));
+    let shows_notes =
+        args.statistics || (is_printed && args.stream_format(stream) == Format::Fancy);
+    if !shows_notes && !args.quiet && stream == Stream::Stdout {
+        output::print_messages(render::solved_note(&reported.review).as_slice());
+    }
     if !is_printed && !args.quiet {
         output::print_message(&render::summary_line(&reported.review));
     }

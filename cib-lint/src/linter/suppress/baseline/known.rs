@@ -1,8 +1,10 @@
 //! Decides whether two findings of one rule about one object are the same.
 
+use cib_rules::Severity;
+
 use super::wording::Wording;
 use crate::linter::suppress::review::Origin;
-use crate::report::ReportedFinding;
+use crate::report::{ReportedFinding, objects};
 
 /// The data by which a baseline recognizes a finding.
 #[derive(Debug)]
@@ -12,6 +14,15 @@ pub(super) struct KnownFinding {
     /// The length of the offending value in bytes.
     pub(super) length: Option<u32>,
     pub(super) wording: Wording,
+    /// `None` in a report of a version that did not list the affected objects, which matches as it did then.
+    pub(super) extent: Option<Extent>,
+}
+
+/// How bad a finding is, and for which objects.
+#[derive(Debug)]
+pub(super) struct Extent {
+    pub(super) severity: Severity,
+    pub(super) objects: Vec<String>,
 }
 
 impl KnownFinding {
@@ -20,7 +31,24 @@ impl KnownFinding {
             fingerprint: origin.and_then(|it| it.fingerprint(finding)),
             length: Some(finding.primary.span.len()),
             wording: Wording::parse(&finding.message),
+            extent: origin.map(|origin| {
+                let objects = objects::affected(finding, origin.records.of(finding));
+                Extent {
+                    severity: finding.severity,
+                    objects: objects.iter().map(|object| object.id.clone()).collect(),
+                }
+            }),
         }
+    }
+
+    /// Returns whether a current finding is more severe than this one, or has more objects.
+    pub(super) fn is_milder_than(&self, current: &Self) -> bool {
+        self.extent
+            .as_ref()
+            .zip(current.extent.as_ref())
+            .is_some_and(|(known, current)| {
+                known.severity < current.severity || known.objects.len() < current.objects.len()
+            })
     }
 
     pub(super) fn is_identical(&self, current: &Self) -> bool {

@@ -1,10 +1,11 @@
 //! Reads a baseline from a JSON report.
 
+use cib_rules::Severity;
 use foldhash::HashMap;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer};
 
-use super::known::KnownFinding;
+use super::known::{Extent, KnownFinding};
 use super::wording::Wording;
 use super::{Baseline, BaselineError, FindingKey, SavedCluster};
 
@@ -30,6 +31,8 @@ struct SavedFinding {
     file: String,
     rule: String,
     subject: SavedSubject,
+    affected: Option<Vec<SavedSubject>>,
+    severity: Option<Severity>,
     message: String,
     primary: Option<SavedLocation>,
     fingerprint: Option<String>,
@@ -94,15 +97,23 @@ pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
         }
 
         let length = |it: SavedLocation| it.end.offset.saturating_sub(it.start.offset);
-        baseline
-            .known
-            .entry(key)
-            .or_default()
-            .push_back(KnownFinding {
+        let extent = finding
+            .affected
+            .zip(finding.severity)
+            .map(|(objects, severity)| Extent {
+                severity,
+                objects: objects.into_iter().map(|object| object.id).collect(),
+            });
+        baseline.add(
+            rule,
+            key,
+            KnownFinding {
                 fingerprint: finding.fingerprint,
                 length: finding.primary.map(length),
                 wording: Wording::parse(&finding.message),
-            });
+                extent,
+            },
+        );
     }
     Ok(baseline)
 }

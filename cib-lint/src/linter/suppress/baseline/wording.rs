@@ -34,6 +34,10 @@ impl Wording {
         Self { sentence, values }
     }
 
+    pub(super) fn values(&self) -> impl Iterator<Item = &str> {
+        self.values.iter().map(String::as_str)
+    }
+
     pub(super) fn has_same_sentence(&self, other: &Self) -> bool {
         self.sentence == other.sentence
     }

@@ -77,8 +77,11 @@ fn check(cx: &mut Context<'_>) {
         );
     }
 
-    let mut devices = cluster.fence_devices().iter();
-    let first = devices.find(|device| device.agent() == AGENT);
+    let devices = cluster
+        .fence_devices()
+        .iter()
+        .filter(|device| device.agent() == AGENT);
+    let first = devices.clone().next();
     let (Some(device), Some(FenceAction::Off), Some(action)) = (
         first,
         cluster.fencing_action(),
@@ -93,6 +96,7 @@ fn check(cx: &mut Context<'_>) {
     );
     cx.report(
         Finding::for_option(&action, message)
+            .affects_all("primitive", devices.map(|device| device.id().to_owned()))
             .related(device.span(), "uses `external/libvirt`")
             .help(
                 "remove `stonith-action`: a reboot, the default, fails if the domain is not found",

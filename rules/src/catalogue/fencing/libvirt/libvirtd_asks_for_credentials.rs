@@ -78,7 +78,9 @@ fn check(cx: &mut Context<'_>) {
             let mismatched = uris.at_odds(asked);
             let setting = daemon.get(auth).or_else(|| daemon.get(listen));
             if let (Some(uri), Some(setting)) = (mismatched.first(), setting) {
-                let finding = finding(uri, auth, how, setting.span).in_file(daemon.file);
+                let finding = finding(uri, auth, how, setting.span)
+                    .in_file(daemon.file)
+                    .affects_all("primitive", mismatched.iter().map(|uri| uri.device.id()));
                 let words = "cannot answer a prompt";
                 cx.report(finding.related_in(FileId::Cib, uri.transport_span(), words));
             }

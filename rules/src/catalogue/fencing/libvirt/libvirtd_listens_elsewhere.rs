@@ -109,7 +109,10 @@ fn check(cx: &mut Context<'_>) {
                 "the daemon does not listen here",
             )
         };
-        let finding = mismatched.iter().fold(finding, related);
+        let finding = mismatched
+            .iter()
+            .fold(finding, related)
+            .affects_all("primitive", mismatched.iter().map(|uri| uri.device.id()));
         cx.report(finding.help("set `listen_addr` to the address in the `hypervisor_uri`"));
     }
 }

@@ -70,7 +70,9 @@ fn check(cx: &mut Context<'_>) {
             };
             let mismatched = uris.at_odds(|uri| uri.goes_over(transport));
             if let Some(finding) = finding(daemon, (transport, flag), &mismatched) {
-                cx.report(finding);
+                cx.report(
+                    finding.affects_all("primitive", mismatched.iter().map(|uri| uri.device.id())),
+                );
             }
         }
     }

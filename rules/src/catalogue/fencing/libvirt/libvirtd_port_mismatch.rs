@@ -72,7 +72,9 @@ fn check(cx: &mut Context<'_>) {
             };
             let mismatched = uris.at_odds(|uri| uri.goes_over(transport) && !fits(uri));
             if let Some(finding) = finding(daemon, (name, flag), port, &mismatched) {
-                cx.report(finding);
+                cx.report(
+                    finding.affects_all("primitive", mismatched.iter().map(|uri| uri.device.id())),
+                );
             }
         }
     }

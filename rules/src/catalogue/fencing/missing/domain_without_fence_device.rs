@@ -94,7 +94,10 @@ fn check(cx: &mut Context<'_>) {
         quote_value(&first.text)
     );
     let subject = Subject::new("domain", &*first.text);
-    let finding = Finding::new(subject, first.span, message).in_file(file);
+    let finding = Finding::new(subject, first.span, message)
+        .in_file(file)
+        .affects_all("domain", [&*first.text])
+        .affects_all("domain", others.iter().map(|(_, name)| &*name.text));
     let related = |finding: Finding, (file, name): &(FileId, &DomainText<'_>)| {
         finding.related_in(*file, name.span, "also without a fence device")
     };

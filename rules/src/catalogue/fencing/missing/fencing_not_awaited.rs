@@ -77,7 +77,8 @@ fn check(cx: &mut Context<'_>) {
         .clone()
         .filter(|(primitive, _)| is_storage(cluster, primitive));
 
-    let mut reported: HashSet<_> = storage.map(|(_, setting)| setting.value.span()).collect();
+    let reported: HashSet<_> = storage.map(|(_, setting)| setting.value.span()).collect();
+    let mut findings = Vec::new();
     for (primitive, setting) in not_waiting {
         let is_own = {
             let mut sets = primitive.primitive.meta_attributes.iter();
@@ -87,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
                     .any(|pair| std::ptr::eq(pair, setting.pair))
             })
         };
-        if !must_run_once(primitive, is_own) || !reported.insert(setting.value.span()) {
+        if !must_run_once(primitive, is_own) || reported.contains(&setting.value.span()) {
             continue;
         }
 
@@ -99,8 +100,9 @@ fn check(cx: &mut Context<'_>) {
         let subject = Subject::new("primitive", primitive.id());
         let help = "remove `requires`, or set it to `fencing`";
         let finding = Finding::new(subject, setting.value.span(), message).help(help);
-        cx.report(finding.fix_by_removing(cluster, setting.pair, Safety::Unsafe));
+        findings.push(finding.fix_by_removing(cluster, setting.pair, Safety::Unsafe));
     }
+    cx.report_once_per_value(findings);
 }
 
 /// Returns whether two running copies of the resource would do harm. A `requires` on the primitive itself is

@@ -105,8 +105,15 @@ fn check(cx: &mut Context<'_>) {
     let blocking = hosts
         .iter()
         .position(|host| knows_hosts && blocks_failover(cx, host));
+    let mut affected = Vec::new();
+    for host in &hosts {
+        for node in &host.dependents {
+            affected.push(Affected::fencing_of(cluster, &node.name).on_host(host.host));
+        }
+    }
+
     let host = hosts.remove(blocking.unwrap_or(0));
-    let mut finding = finding(cluster, &host, &hosts);
+    let mut finding = finding(cluster, &host, &hosts).affects(affected);
     finding.severity = blocking.map(|_| Severity::Warning);
     cx.report(finding);
 }

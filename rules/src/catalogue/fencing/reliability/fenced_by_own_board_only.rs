@@ -85,5 +85,8 @@ fn check(cx: &mut Context<'_>) {
         let words = format!("the only way to fence {}", quote_value(&node.name));
         finding = finding.related(board.span(), words);
     }
-    cx.report(finding);
+    let nodes = onboard
+        .iter()
+        .map(|(node, _)| Affected::fencing_of(cluster, &node.name));
+    cx.report(finding.affects(nodes));
 }

@@ -51,7 +51,11 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for (primitive, setting) in cluster.metas_in_force("requires") {
+    let mut findings = Vec::new();
+    for primitive in cluster.primitives() {
+        let Some(setting) = cluster.meta(primitive, "requires") else {
+            continue;
+        };
         let value = setting.value.as_str();
         if Requires::read(value).is_ok() || setting.is_hidden() {
             continue;
@@ -74,6 +78,7 @@ fn check(cx: &mut Context<'_>) {
         } else {
             finding = finding.help(format!("write one of {}", Requires::NAMES.join(", ")));
         }
-        cx.report(finding);
+        findings.push(finding);
     }
+    cx.report_once_per_value(findings);
 }

@@ -67,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
         );
 
         let mut finding = Finding::for_disk(first, message)
+            .affects_all("disk", disks.iter().map(|disk| disk.path))
             .help("name the disk by its path in `/dev/disk/by-id`");
         for other in others {
             finding = finding.related(other.span, "can change too");

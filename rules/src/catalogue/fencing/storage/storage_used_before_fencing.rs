@@ -1,7 +1,5 @@
 //! `storage-used-before-fencing`: storage may start before a lost node is fenced
 
-use std::collections::HashSet;
-
 use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
 use crate::shared::storage::is_storage;
@@ -63,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
 
-    let mut reported = HashSet::new();
+    let mut findings = Vec::new();
     for primitive in cluster.primitives() {
         let Some(setting) = cluster.meta(primitive, "requires") else {
             continue;
@@ -71,11 +69,7 @@ fn check(cx: &mut Context<'_>) {
 
         let value = setting.value.as_str();
         let waits = !matches!(value, "nothing" | "quorum");
-        if waits
-            || setting.conditional
-            || !is_storage(cluster, primitive)
-            || !reported.insert(setting.value.span())
-        {
+        if waits || setting.conditional || !is_storage(cluster, primitive) {
             continue;
         }
 
@@ -87,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
         let subject = Subject::new("primitive", primitive.id());
         let help = "remove `requires`, or set it to `fencing`";
         let finding = Finding::new(subject, setting.value.span(), message).help(help);
-        cx.report(finding.fix_by_removing(cluster, setting.pair, Safety::Unsafe));
+        findings.push(finding.fix_by_removing(cluster, setting.pair, Safety::Unsafe));
     }
+    cx.report_once_per_value(findings);
 }

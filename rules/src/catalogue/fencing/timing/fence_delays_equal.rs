@@ -93,6 +93,7 @@ fn check(cx: &mut Context<'_>) {
     );
     let span = second_delay.value.span();
     let mut finding = Finding::new(Subject::new("cluster", ""), span, message)
+        .affects(names.map(|node| Affected::fencing_of(cluster, node)))
         .help("keep the delay only on the device that fences the more important node");
     if first.id() != second.id() {
         finding = finding.related(first_delay.value.span(), "the same delay");

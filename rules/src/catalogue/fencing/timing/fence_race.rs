@@ -93,8 +93,9 @@ fn check(cx: &mut Context<'_>) {
     let label = |target: &RaceTarget<'_, '_>| {
         format!("fences {} without a delay", quote_value(&target.node.name))
     };
-    let mut finding =
-        Finding::new(Subject::new("cluster", ""), span(one), message).label(label(one));
+    let mut finding = Finding::new(Subject::new("cluster", ""), span(one), message)
+        .label(label(one))
+        .affects([one, other].map(|target| Affected::fencing_of(cx.cluster, &target.node.name)));
     if span(other) != span(one) {
         finding = finding.related(span(other), label(other));
     }

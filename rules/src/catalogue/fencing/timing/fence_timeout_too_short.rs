@@ -84,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
                 let advice = advice.get_or_insert_with(|| TimeoutAdvice::new(cx));
                 advice.raise_limit(finding, Some(device), Some(limit), advice.usual_limit)
             };
-            by_limit.insert(span, finding);
+            by_limit.insert(span, finding.affects_all("primitive", [device.id()]));
             continue;
         }
         if !device.agent().starts_with("fence_") {

@@ -1,0 +1,66 @@
+//! Counts the findings of a baseline that no longer occur.
+
+use std::collections::BTreeMap;
+
+use cib_rules::Severity;
+use foldhash::{HashMap, HashSet};
+
+use super::Baseline;
+use crate::linter::suppress::review::Review;
+
+/// Returns how many fewer findings each rule has, in total. A finding that only changes, or that is accepted, is not solved.
+///
+/// `clusters` has the baseline's cluster for each file of the review, to which the baseline is not applied yet.
+pub(super) fn count(baseline: &Baseline, review: &Review, clusters: &[Option<usize>]) -> usize {
+    if !review.is_complete() {
+        return 0;
+    }
+
+    let mut surplus = baseline
+        .known
+        .iter()
+        .fold(BTreeMap::new(), |mut counts, (key, findings)| {
+            *counts.entry((key.cluster, &*key.rule)).or_insert(0_usize) += findings.len();
+            counts
+        });
+
+    let files = review.report.files.iter().enumerate();
+    let open =
+        files.flat_map(|(index, file)| file.findings.iter().map(move |finding| (index, finding)));
+    let allowed = review
+        .allowed
+        .iter()
+        .map(|allowed| (allowed.file, &allowed.finding));
+    let mut hidden_areas = HashSet::default();
+    for (file, finding) in open.chain(allowed) {
+        let cluster = clusters.get(file).copied().flatten();
+        if let Some(count) = surplus.get_mut(&(cluster, finding.rule.original_id())) {
+            *count = count.saturating_sub(1);
+        }
+        // A new error can hide other findings, as disabled fencing ends a fence race.
+        if finding.severity == Severity::Error
+            && !surplus.contains_key(&(cluster, finding.rule.original_id()))
+        {
+            hidden_areas.insert((cluster, finding.rule.area));
+        }
+    }
+
+    // This run says nothing about the rules and files that it leaves out.
+    let areas: HashMap<_, _> = review
+        .report
+        .rules
+        .iter()
+        .map(|rule| (rule.original_id(), rule.area))
+        .collect();
+    let mut files = vec![0; baseline.clusters.len()];
+    for cluster in clusters.iter().flatten() {
+        files[*cluster] += 1;
+    }
+    surplus.retain(|(cluster, rule), _| {
+        cluster.is_some_and(|index| files[index] >= baseline.clusters[index].files.len())
+            && areas
+                .get(rule)
+                .is_some_and(|area| !hidden_areas.contains(&(*cluster, *area)))
+    });
+    surplus.values().sum()
+}

@@ -1,0 +1,110 @@
+//! Decides for which objects a finding is new, if it stands for several. A baseline and `cib-lint diff` both ask here.
+
+use cib_model::text::{quote_value, truncated_list};
+use cib_rules::internal::{ids, traits};
+use cib_rules::{Severity, Subject};
+use foldhash::HashMap;
+
+use super::ReportedFinding;
+use super::record::Record;
+
+const MAX_NAMES: usize = 6;
+
+/// Returns all objects that a finding affects. One about the whole cluster or file has none.
+pub(crate) fn affected<'f>(
+    finding: &'f ReportedFinding,
+    record: Option<&'f Record>,
+) -> Vec<&'f Subject> {
+    match record {
+        Some(record) if !record.affected.is_empty() => record
+            .affected
+            .iter()
+            .map(|affected| &affected.object)
+            .collect(),
+        _ if finding.subject.id.is_empty() => Vec::new(),
+        _ => vec![&finding.subject],
+    }
+}
+
+/// Returns whether the ids of a kind of element mean nothing to Pacemaker, so that each tool invents its own.
+pub(crate) fn has_arbitrary_id(kind: &str) -> bool {
+    matches!(
+        kind,
+        "op" | "nvpair"
+            | "rule"
+            | "expression"
+            | "date_expression"
+            | "resource_set"
+            | "fencing-level"
+            | "instance_attributes"
+            | "meta_attributes"
+            | "cluster_property_set"
+            | "utilization"
+    )
+}
+
+/// Appends the objects to a message, as in "... (new for `b` and `c`)".
+pub(crate) fn with_open_objects(message: &str, label: &str, ids: &[String]) -> String {
+    let names = truncated_list(ids.iter().map(|id| quote_value(id)), MAX_NAMES);
+    format!("{message} ({label} {names})")
+}
+
+/// The objects that the findings of one cluster affect, by rule and id.
+#[derive(Debug, Default)]
+pub(crate) struct KnownObjects(HashMap<String, HashMap<String, Mentions>>);
+
+/// The worst severity with which a rule has reported an object, for each subject of its findings.
+type Mentions = HashMap<String, Severity>;
+
+impl KnownObjects {
+    /// Records the objects of a finding.
+    pub(crate) fn add<'o>(
+        &mut self,
+        rule: &str,
+        subject: &str,
+        severity: Severity,
+        objects: impl IntoIterator<Item = &'o str>,
+    ) {
+        let of_rule = self.0.entry(rule.to_owned()).or_default();
+        for id in objects {
+            let mentions = of_rule.entry(id.to_owned()).or_default();
+            let worst = mentions.entry(subject.to_owned()).or_insert(severity);
+            *worst = severity.max(*worst);
+        }
+    }
+
+    /// Returns whether a rule has reported an object. With an `owner`, only findings about that subject count.
+    pub(crate) fn contains(&self, rule: &str, owner: Option<&str>, id: &str) -> bool {
+        self.severity(rule, owner, id).is_some()
+    }
+
+    fn severity(&self, rule: &str, owner: Option<&str>, id: &str) -> Option<Severity> {
+        let mentions = self.0.get(rule)?.get(id)?;
+        match owner {
+            Some(owner) => mentions.get(owner).copied(),
+            None => mentions.values().copied().max(),
+        }
+    }
+
+    /// Returns the ids of the objects that a finding affects for the first time, or more severely. `None` if it has no list.
+    pub(crate) fn new_objects(
+        &self,
+        finding: &ReportedFinding,
+        record: &Record,
+    ) -> Option<Vec<String>> {
+        if record.affected.is_empty() {
+            return None;
+        }
+        let owner = record.subject_owns_affected.then_some(&*finding.subject.id);
+        // Weak fencing is better than none, and its severity is only an estimate until every node has a device.
+        let had_gaps = traits(finding.rule).needs_working_devices
+            && self.0.contains_key(ids::NODE_WITHOUT_FENCING);
+
+        let is_known = |id: &String| match self.severity(finding.rule.id, owner, id) {
+            Some(severity) => severity >= finding.severity || had_gaps,
+            None => had_gaps && self.contains(ids::NODE_WITHOUT_FENCING, None, id),
+        };
+        let ids = record.affected.iter().map(|affected| &affected.object.id);
+        Some(ids.filter(|id| !is_known(id)).cloned().collect())
+    }
+}

@@ -1,0 +1,65 @@
+//! The objects of a finding that stands for several of them.
+
+use cib_model::Cluster;
+
+use super::{Finding, Subject};
+
+/// One of the objects that a finding affects. Baselines, allows and `cib-lint diff` treat each on its own.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Affected {
+    /// The object.
+    pub object: Subject,
+    /// Further names by which an allow can accept it, such as the fence device or the hypervisor of a node.
+    pub aliases: Vec<String>,
+}
+
+impl From<Subject> for Affected {
+    fn from(object: Subject) -> Self {
+        Self {
+            object,
+            aliases: Vec::new(),
+        }
+    }
+}
+
+impl Affected {
+    /// Creates the entry for a node whose fencing is affected, with its devices as aliases.
+    pub(crate) fn fencing_of(cluster: &Cluster<'_>, node: &str) -> Self {
+        let devices = cluster.devices_for(node).unwrap_or_default();
+        Self {
+            object: Subject::new("node", node),
+            aliases: devices
+                .iter()
+                .map(|device| device.id().to_owned())
+                .collect(),
+        }
+    }
+
+    /// Adds the hypervisor of a node as an alias.
+    pub(crate) fn on_host(mut self, host: &str) -> Self {
+        self.aliases.push(host.to_owned());
+        self
+    }
+}
+
+impl Finding {
+    /// Lists every object that the finding stands for, also if there is only one this time.
+    ///
+    /// If the subject is among them, it is merely the first. Otherwise it owns them, as a resource owns its parameters.
+    #[must_use]
+    pub fn affects(mut self, objects: impl IntoIterator<Item = impl Into<Affected>>) -> Self {
+        self.affected.extend(objects.into_iter().map(Into::into));
+        self
+    }
+
+    /// Like [`affects`](Self::affects), for the ids of objects of one kind.
+    #[must_use]
+    pub(crate) fn affects_all(
+        self,
+        kind: &'static str,
+        ids: impl IntoIterator<Item = impl Into<String>>,
+    ) -> Self {
+        self.affects(ids.into_iter().map(|id| Subject::new(kind, id)))
+    }
+}
