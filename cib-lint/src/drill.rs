@@ -44,7 +44,7 @@ use cib_model::drill::HarmKind;
 #[cfg(feature = "html")]
 pub use html::html;
 #[cfg(feature = "html")]
-pub(crate) use html::{predicts_outage, verdict_and_table};
+pub(crate) use html::{outage_causes, predicts_outage, verdict_and_table};
 pub use json::{json, json_with_record};
 pub use query::unknown::UnknownEvent;
 use serde::Serialize;

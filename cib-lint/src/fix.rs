@@ -5,6 +5,7 @@
 
 mod attempt;
 mod candidate;
+mod offers;
 mod overlap;
 mod rounds;
 mod verify;
@@ -16,13 +17,14 @@ use cib_model::input::{FileKind, Translation};
 use cib_model::internal::is_editable;
 use cib_model::secrets::Secrets;
 use cib_rules::Safety;
-use foldhash::{HashMap, HashSet};
+use foldhash::HashMap;
+use offers::Refusals;
 use rounds::{Outcome, Rounds};
 
 use crate::linter::Linter;
 use crate::linter::suppress::review::Review;
+use crate::report::Report;
 use crate::report::effect::Effect;
-use crate::report::{Report, ReportedFinding};
 use crate::text::sanitize::plain;
 
 /// The result of fixing a text.
@@ -127,17 +129,6 @@ impl Linter {
         Ok(self.fix_beside(source, &related_files(source, files), least))
     }
 
-    /// Returns the fixes that a report offers, but that no safety would apply.
-    #[cfg(feature = "cli")]
-    pub(crate) fn held_back_fixes(&self, source: &SourceFile, files: &[SourceFile]) -> HeldBack {
-        let related = related_files(source, files);
-        HeldBack::new(
-            &Rounds::new(self, source, &related, Safety::Unsafe)
-                .run()
-                .refused,
-        )
-    }
-
     fn fix_beside(&self, source: &SourceFile, related: &[SourceFile], least: Safety) -> Fixed {
         let rounds = Rounds::new(self, source, related, least);
         let Outcome {
@@ -155,7 +146,7 @@ impl Linter {
         let mut review = linter.open_findings(&files);
         review.add_previews(linter.previews(&review, 0, &files, None));
         add_commands(&mut refused, &review);
-        HeldBack::new(&refused).mark_as_manual(&mut review.report.files[0].findings);
+        Refusals::new(&refused).mark(&mut review, 0);
 
         let mut fixed = Fixed {
             source: text,
@@ -218,29 +209,6 @@ fn add_commands(refused: &mut [(Attempt, FixRejection)], review: &Review) {
         {
             attempt.command.clone_from(&suggestion.command);
             attempt.effect = suggestion.effect_summary().map(str::to_owned);
-        }
-    }
-}
-
-/// The findings whose fixes would be rejected with any safety.
-pub(crate) struct HeldBack(HashSet<Problem>);
-
-impl HeldBack {
-    fn new(refused: &[(Attempt, FixRejection)]) -> Self {
-        let problems = refused
-            .iter()
-            .filter(|(_, reason)| *reason != FixRejection::Disruptive)
-            .map(|(attempt, _)| attempt.problem.clone());
-        Self(problems.collect())
-    }
-
-    pub(crate) fn mark_as_manual(&self, findings: &mut [ReportedFinding]) {
-        for finding in findings {
-            if self.0.contains(&Problem::of(finding))
-                && let Some(fix) = &mut finding.fix
-            {
-                fix.safety = Safety::Manual;
-            }
         }
     }
 }

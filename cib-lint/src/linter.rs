@@ -46,11 +46,12 @@ mod translated;
 pub(crate) mod trial;
 pub(crate) mod verdict;
 
-use cib_model::SourceFile;
+use cib_model::internal::Budget;
 #[cfg(feature = "cli")]
 use cib_model::internal::Play;
-use cib_rules::Rule;
+use cib_model::{Cluster, SourceFile};
 use cib_rules::finding::Finding;
+use cib_rules::{Rule, Severity};
 pub use config::Config;
 use diagnostic::Diagnostic;
 use preview::Previews;
@@ -106,10 +107,10 @@ impl Linter {
         Self::new(self.config.clone()).with_previews(Previews::None)
     }
 
-    /// Returns whether the output shows suggestions and fixes.
-    #[cfg(feature = "cli")]
-    pub(crate) fn has_previews(&self) -> bool {
-        self.previews != Previews::None
+    /// Returns whether the output shows the suggestion and the fix of a finding with this severity.
+    pub(crate) fn shows_remedy(&self, severity: Severity) -> bool {
+        self.previews == Previews::All
+            || (self.previews != Previews::None && severity > Severity::Info)
     }
 
     pub(crate) fn is_brief(&self) -> bool {
@@ -152,10 +153,11 @@ impl Linter {
     /// Lints the files of one cluster like [`lint_cluster`](Self::lint_cluster), and also returns the findings accepted
     /// by [`Config::allows`] or by comments in the files.
     ///
-    /// With [`Config::standard`], this is the lint of the command. [`Review::outcome`] tells whether it has passed.
+    /// With [`Config::standard`], this is the lint of the command. [`Review::outcome`] tells whether it has passed. Before
+    /// you offer its fixes, call [`verify_fixes`](Self::verify_fixes).
     pub fn review(&self, sources: &[SourceFile]) -> Review {
         // Parse the sources, run the rules, and answer the core checks.
-        let all = self.find_all(sources, None, self.review_options(sources));
+        let all = self.find_all(sources, None, RunOptions::REVIEW);
 
         // Set aside what the settings and comments accept.
         let mut review = self.apply_allows(all, sources, None);
@@ -174,24 +176,16 @@ impl Linter {
         sources: &[SourceFile],
         play: Option<&Play>,
     ) -> Review {
-        let all = self.find_all(sources, play, self.review_options(sources));
+        let all = self.find_all(sources, play, RunOptions::REVIEW);
         self.apply_allows(all, sources, play)
     }
 
-    fn review_options(&self, sources: &[SourceFile]) -> RunOptions {
-        /// Up to this size, even a brief report says which findings follow from others.
-        const SMALL: usize = 1 << 17;
-
-        let links_causes =
-            !self.is_brief || sources.iter().all(|source| source.text().len() <= SMALL);
-        if !links_causes {
-            log::debug!("limit: above {SMALL} bytes, this format names no causes");
-        }
-
-        RunOptions {
-            links_causes,
-            answers_core_checks: true,
-            ..RunOptions::ONLY_FINDINGS
+    /// Returns what is left for trials in a cluster, after the rules and other work. [`Config::drill`] lifts the limit.
+    pub(crate) fn budget(&self, cluster: &Cluster<'_>, other_work: usize) -> Budget {
+        if self.config.drill {
+            Budget::UNLIMITED
+        } else {
+            Budget::after_rules(cluster, other_work)
         }
     }
 

@@ -30,6 +30,8 @@ pub mod manual;
 pub mod process;
 #[cfg(all(feature = "live", feature = "write"))]
 pub mod signals;
+#[cfg(feature = "cli")]
+pub mod terminal;
 
 /// The version of both commands, followed by the commit if the build knows it.
 pub const VERSION: &str = env!("CIB_VERSION");

@@ -44,6 +44,7 @@
 //! ```
 
 mod assumptions;
+pub(crate) mod budget;
 mod definitions;
 mod explain;
 mod harm;

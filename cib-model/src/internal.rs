@@ -72,6 +72,7 @@ pub use crate::diff::{
 };
 #[cfg(feature = "simulation")]
 pub use crate::drill::{
+    budget::{Budget, has_too_many_instances},
     judgement::{Judgement, Loss, Shortfall},
     model::setters::attribute_setter,
     simulator::quorum::acts_without,

@@ -148,6 +148,7 @@ impl<'c> Context<'c> {
         let commands = Commands::new(self.cluster, Language::Xml);
         for finding in &mut self.findings {
             finding.derive_fix(&commands);
+            finding.name_fixed_resource(self.cluster);
         }
         std::mem::take(&mut self.findings)
     }

@@ -31,10 +31,8 @@ impl CoreCheck {
 /// The words for a core check.
 #[derive(Debug)]
 pub struct Words {
-    /// The name in JSON.
+    /// The name in all reports.
     pub id: &'static str,
-    /// The name in a report.
-    pub title: &'static str,
     /// What is true if the check has passed.
     pub claim: &'static str,
 }
@@ -42,21 +40,13 @@ pub struct Words {
 impl Words {
     /// Returns the words for a check.
     pub fn of(check: CoreCheck) -> Self {
-        let (id, title, claim) = match check {
-            CoreCheck::Fencing => ("fencing", "fencing of every node", "every node has fencing"),
-            CoreCheck::SelfFencing => ("self-fencing", "self-fencing", "no device fences itself"),
-            CoreCheck::Connections => (
-                "connections",
-                "connections and URIs",
-                "addresses and URIs are valid",
-            ),
-            CoreCheck::Quorum => (
-                "quorum",
-                "votes and quorum",
-                "votes and quorum fit the cluster",
-            ),
+        let (id, claim) = match check {
+            CoreCheck::Fencing => ("fencing", "every node can be fenced"),
+            CoreCheck::SelfFencing => ("self-fencing", "no device depends on its target"),
+            CoreCheck::Connections => ("connections", "addresses and URIs are valid"),
+            CoreCheck::Quorum => ("quorum", "any one node can fail"),
         };
-        Self { id, title, claim }
+        Self { id, claim }
     }
 }
 

@@ -203,7 +203,15 @@ pub(super) fn parse() -> Result<Arguments, clap::Error> {
     const COMMON: [&str; 8] = [
         "uri", "discover", "base", "live", "format", "diff", "output", "from",
     ];
-    let words: Vec<_> = std::env::args_os().collect();
+    let mut words: Vec<_> = std::env::args_os().collect();
+    // With more words, `help` can be a guest.
+    if let [_, word] | [_, word, _] = &words[..]
+        && word == "help"
+        && !std::path::Path::new(word).exists()
+    {
+        words.remove(1);
+        words.push("--help".into());
+    }
     let has_nodes = words.iter().filter_map(|word| word.to_str()).any(|word| {
         ["--uri", "--hypervisor-uri", "--discover"]
             .iter()

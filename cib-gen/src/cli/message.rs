@@ -1,11 +1,12 @@
 //! Prints errors, warnings and notes to stderr.
 
-use std::io::{self, Write as _};
+use std::io::{self, IsTerminal as _, Write as _};
 
 use anstyle::AnsiColor;
 use cib_lint::Severity;
 use cib_lint::system::atomic_write::WriteError;
 use cib_lint::system::cibadmin::LiveError;
+use cib_lint::system::terminal;
 use cib_model::SourceFile;
 use cib_model::input::{DecodeError, EncodingError};
 use cib_model::secrets::Secrets;
@@ -17,9 +18,6 @@ use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
 use crate::diagnostic::text::{abbreviated_list, escape_unprintable};
 use crate::review::findings::{self, LintMessage};
-
-/// The number of columns to which the summary is wrapped.
-const SUMMARY_WIDTH: usize = 80;
 
 /// A fatal error of the command.
 #[derive(Debug, thiserror::Error)]
@@ -155,11 +153,21 @@ pub(super) fn use_color(choice: ColorChoice, is_terminal: bool) -> bool {
 /// Writes formatted, optionally coloured messages to stderr.
 pub(super) struct Messages {
     color: bool,
+    /// The width of the terminal. A log gets each message on one line.
+    width: usize,
+    /// Whether the last line was empty.
+    is_after_gap: bool,
 }
 
 impl Messages {
     pub(super) fn new(color: bool) -> Self {
-        Self { color }
+        let is_for_screen = io::stderr().is_terminal() || std::env::var_os("COLUMNS").is_some();
+        let width = terminal::width().filter(|_| is_for_screen);
+        Self {
+            color,
+            width: width.unwrap_or(usize::MAX),
+            is_after_gap: false,
+        }
     }
 
     pub(super) fn error(&mut self, failure: &Failure) {
@@ -175,27 +183,41 @@ impl Messages {
             );
             self.push_location_and_help(&mut text, None, reason.help.as_deref());
         }
-        write_stderr(&text);
+        self.write(&text);
     }
 
     /// Prints a note, with secrets redacted.
     pub(super) fn note(&mut self, note: &Note, secrets: &Secrets<'_>) {
         let mut message = note.to_string();
         secrets.hide_in_message(&mut message);
-        write_stderr(&self.format_note(note.is_warning(), &message));
+        self.write(&self.format_note(note.is_warning(), &message));
     }
 
-    /// Prints a line of the summary, with secrets redacted.
-    pub(super) fn summary(&mut self, heading: &str, mut text: String, secrets: &Secrets<'_>) {
-        secrets.hide_in_message(&mut text);
-        // Names stay whole, so that they can be copied.
-        let options = textwrap::Options::new(SUMMARY_WIDTH)
-            .subsequent_indent("  ")
-            .break_words(false)
-            .word_separator(textwrap::WordSeparator::AsciiSpace)
-            .word_splitter(textwrap::WordSplitter::NoHyphenation);
-        let line = self.format_line(AnsiColor::Green, heading, &text);
-        write_stderr(&format!("{}\n", textwrap::fill(line.trim_end(), options)));
+    /// Prints texts beside their headings, with secrets redacted.
+    pub(super) fn table(&mut self, lines: Vec<(&str, String)>, secrets: &Secrets<'_>) {
+        let Some(indent) = lines.iter().map(|(heading, _)| heading.len() + 2).max() else {
+            return;
+        };
+        for (heading, mut text) in lines {
+            secrets.hide_in_message(&mut text);
+            let text = terminal::wrap(&escape_unprintable(&text), indent, self.width);
+            self.write(&format!("{heading:indent$}{text}\n"));
+        }
+        self.write("\n");
+    }
+
+    /// Prints sentences after an empty line.
+    pub(super) fn closing(&mut self, sentences: &[String]) {
+        if !self.is_after_gap {
+            self.write("\n");
+        }
+        for sentence in sentences {
+            self.write(&(terminal::wrap(&escape_unprintable(sentence), 0, self.width) + "\n"));
+        }
+    }
+
+    pub(super) fn remark(&mut self, message: &str) {
+        self.write(&self.format_note(false, message));
     }
 
     pub(super) fn finding(&mut self, said: &LintMessage) {
@@ -205,7 +227,7 @@ impl Messages {
         }
         let mut text = self.format_note(said.severity > Severity::Info, &message);
         self.push_location_and_help(&mut text, said.place.as_deref(), said.help.as_deref());
-        write_stderr(&text);
+        self.write(&text);
     }
 
     fn format_note(&self, is_warning: bool, message: &str) -> String {
@@ -226,26 +248,29 @@ impl Messages {
     }
 
     pub(super) fn warning(&mut self, message: &str) {
-        write_stderr(&self.format_line(AnsiColor::Yellow, "warning", message));
+        self.write(&self.format_line(AnsiColor::Yellow, "warning", message));
     }
 
     pub(super) fn help(&mut self, help: &str) {
-        write_stderr(&self.format_line(AnsiColor::Cyan, "help", help));
+        self.write(&self.format_line(AnsiColor::Cyan, "help", help));
     }
 
     fn format_line(&self, color: AnsiColor, head: &str, message: &str) -> String {
         // File names and messages of cib-lint and `cibadmin` are not escaped yet.
-        let message = escape_unprintable(message);
-        if self.color {
-            let style = color.on_default().bold();
-            format!("{style}{head}{style:#}: {message}\n")
+        let line = format!("{head}: {}", escape_unprintable(message));
+        let indent = if head == "help" { "  " } else { "" };
+        let line = terminal::wrap(&line, indent.len() + 2, self.width);
+        let style = if self.color {
+            color.on_default().bold()
         } else {
-            format!("{head}: {message}\n")
-        }
+            anstyle::Style::new()
+        };
+        format!("{indent}{style}{head}{style:#}{}\n", &line[head.len()..])
     }
-}
 
-fn write_stderr(text: &str) {
-    // A failure to write to stderr cannot be reported anywhere.
-    let _ = io::stderr().write_all(text.as_bytes());
+    fn write(&mut self, text: &str) {
+        self.is_after_gap = text == "\n";
+        // A failure to write to stderr cannot be reported anywhere.
+        let _ = io::stderr().write_all(text.as_bytes());
+    }
 }

@@ -8,11 +8,9 @@ use cib_model::SourceFile;
 use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 
-use super::message::{Failure, Messages};
-use crate::diagnostic::error::Error;
+use super::message::Failure;
 use crate::diagnostic::note::Note;
-use crate::emit::{Format, emit};
-use crate::generate::output::Generated;
+use crate::emit::Format;
 
 /// The danger of the formats `xml` and `configuration` without a base.
 const DELETES_EVERYTHING: &str = "this is a new configuration: with `--scope configuration`, `cibadmin --replace` deletes all \
@@ -25,7 +23,7 @@ pub(super) struct OutputArguments {
     pub(super) format: Format,
     /// Write to this file instead of stdout
     #[arg(short, long, value_name = "FILE", conflicts_with = "diff")]
-    output: Option<OsString>,
+    pub(super) output: Option<OsString>,
 }
 
 fn format_value_parser() -> impl TypedValueParser<Value = Format> {
@@ -97,20 +95,13 @@ impl OutputArguments {
         output.is_some() && output == whole(file)
     }
 
-    /// Renders the result in the selected format.
-    pub(super) fn render_result(
-        &self,
-        generated: &Generated,
-        base: Option<&SourceFile>,
-        messages: &mut Messages,
-    ) -> Result<String, Error> {
-        let text = emit(generated, base, self.format)?;
+    /// Returns the danger of the selected format.
+    pub(super) fn warning(&self, base: Option<&SourceFile>) -> Option<String> {
         match (self.format, base) {
-            (Format::Configuration, Some(_)) => messages.warning(&Note::Unguarded.to_string()),
-            (Format::Configuration, None) => messages.warning(DELETES_EVERYTHING),
-            _ => {}
+            (Format::Configuration, Some(_)) => Some(Note::Unguarded.to_string()),
+            (Format::Configuration, None) => Some(DELETES_EVERYTHING.to_owned()),
+            _ => None,
         }
-        Ok(text)
     }
 
     /// Returns the summary's note about a result without a base, unless the format already has a warning.

@@ -31,6 +31,19 @@ impl SourceArguments {
         spec.chain(self.guests.files())
     }
 
+    /// Returns the advice to probe the same guests.
+    pub(super) fn probe_advice(&self) -> String {
+        match &self.words[..] {
+            [file] if !self.guests.has_hypervisor_flag() && file != "-" => {
+                format!(
+                    "run `cib-gen probe {}`",
+                    cib_model::text::shell_word(&file.to_string_lossy())
+                )
+            }
+            _ => "run `cib-gen probe` with the same guests".to_owned(),
+        }
+    }
+
     /// Returns the specification, and its source if it came from a file.
     pub(super) fn read(
         &self,
@@ -41,7 +54,7 @@ impl SourceArguments {
         }
         let [file] = self.words.as_slice() else {
             return Err(Failure::Usage(
-                "several arguments without `--uri`: name one specification, or add `--uri` with the hypervisor of the guests",
+                "several arguments without `--uri`: name one specification, and pass a CIB with `--base`; for guests, add `--uri` with their hypervisor",
             ));
         };
         let (spec, file) = input::read_spec(file, self.guests.encryption())?;

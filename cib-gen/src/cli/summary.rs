@@ -1,15 +1,19 @@
-//! The summary on stderr: what cib-gen added, which node survives a split, and what can still go wrong.
+//! The summary on stderr: what changes, the result, each risk, and the next command.
 
-pub(super) mod effects;
+mod effects;
+mod risks;
 
-use cib_lint::fencing::{Coverage, FencingReport, Outcome, Split};
+use cib_lint::fencing::{Outcome, Split};
 use cib_model::input::Companions;
 use cib_model::internal::Quorum;
+use cib_model::secrets::Secrets;
 use cib_model::{Cluster, SourceFile, Version, parse};
 
+use super::arguments::GenerateArguments;
+use super::message::Messages;
 use crate::agent::Agent;
 use crate::base::context::ClusterContext;
-use crate::diagnostic::text::quoted_list;
+use crate::emit::Format;
 use crate::plan::devices::ban::is_banned;
 use crate::plan::{Device, Plan};
 use crate::review::Reviewed;
@@ -20,11 +24,66 @@ const MAX_NAMES: usize = 4;
 /// The first release whose `fence_legacy`, which runs the agents of cluster-glue, imports a Python module of Pacemaker.
 const NEEDS_PYTHON_MODULE: Version = Version::new(2, 1, 6);
 
-/// A line of the summary: its heading and its text.
-pub(super) type Line = (&'static str, String);
+const IF_CHANGED: &str = "If `cibadmin` exits with 103, the cluster has changed and nothing was applied: run cib-gen again \
+    with `--live`, or use `--format patch`.";
 
-/// Returns the summary. It is empty if nothing changes, because a note already reports that.
-pub(super) fn summary_lines(reviewed: &Reviewed, context: &ClusterContext<'_>) -> Vec<Line> {
+/// A line of the table: its heading and its text.
+type Line = (&'static str, String);
+
+/// Prints the summary. `--quiet` leaves only the notes and warnings.
+pub(super) fn print(
+    arguments: &GenerateArguments,
+    reviewed: &Reviewed,
+    context: &ClusterContext<'_>,
+    secrets: &Secrets<'_>,
+    messages: &mut Messages,
+) {
+    let mut lines = if arguments.quiet {
+        Vec::new()
+    } else {
+        table(reviewed, context)
+    };
+    let has_table = !lines.is_empty();
+    if let Some(comparison) = &reviewed.comparison
+        && arguments.diff
+        && !arguments.quiet
+    {
+        lines.extend(effects::lines(comparison, reviewed.safety));
+    }
+    messages.table(lines, secrets);
+
+    risks::print(reviewed, has_table, secrets, messages);
+    if let Some(problem) = &reviewed.overridden
+        && !arguments.reach.force
+    {
+        messages.warning("without `--diff`, cib-gen refuses this change");
+        messages.help(&problem.help().unwrap_or_default());
+    }
+    let output = &arguments.output;
+    if let Some(warning) = output.warning(context.base) {
+        messages.warning(&warning);
+    }
+    if !has_table {
+        return;
+    }
+    if let Some(note) = output
+        .note_without_base()
+        .filter(|_| context.base.is_none())
+    {
+        messages.remark(note);
+    }
+
+    let mut sentences = vec![next_step(arguments, &reviewed.generated.plan)];
+    let prints_replacement =
+        output.format == Format::Xml && output.output.is_none() && !arguments.diff;
+    if prints_replacement && reviewed.comparison.is_some() {
+        sentences.push(IF_CHANGED.to_owned());
+    }
+    messages.closing(&sentences);
+}
+
+/// Returns the changes and their result. It is empty if nothing changes, because a note already reports that.
+fn table(reviewed: &Reviewed, context: &ClusterContext<'_>) -> Vec<Line> {
     let generated = &reviewed.generated;
     let plan = &generated.plan;
     if context.base.is_some() && generated.edits.is_empty() {
@@ -47,13 +106,7 @@ pub(super) fn summary_lines(reviewed: &Reviewed, context: &ClusterContext<'_>) -
                 .and_then(describe_survivor)
                 .map(|text| ("split", text)),
         );
-        lines.extend(
-            host_risks(report, plan)
-                .into_iter()
-                .map(|text| ("risk", text)),
-        );
     }
-    lines.push(("next", next_step(plan)));
     lines
 }
 
@@ -129,8 +182,11 @@ fn describe_changes(plan: &Plan, base: Option<&SourceFile>) -> String {
         parts.push(format!("sets `on-fail=restart` in {devices}"));
     }
     let options = plan.options.iter();
-    parts.extend(options.map(|option| format!("sets `{}={}`", option.name, option.value)));
-    parts.join(", ")
+    parts.extend(options.map(|option| match (option.name, &*option.value) {
+        ("stonith-enabled" | "fencing-enabled", "true") => "enables fencing".to_owned(),
+        (name, value) => format!("sets `{name}={value}`"),
+    }));
+    parts.join("; ")
 }
 
 fn has_new_address(base: &Cluster<'_>, device: &Device) -> bool {
@@ -179,70 +235,22 @@ fn describe_survivor(split: &Split) -> Option<String> {
     })
 }
 
-fn shared_host_risk(report: &FencingReport) -> Option<String> {
-    let covered = report
-        .nodes
-        .iter()
-        .filter(|node| node.coverage == Coverage::Covered);
-    let mut weaknesses = covered.flat_map(|node| &node.weaknesses);
-    let shared = weaknesses.find(|weakness| weakness.is_shared_endpoint())?;
-    let host = shared.endpoint.as_ref()?.host.as_ref()?;
-    Some(format!(
-        "all fencing depends on `{host}`: if it cannot be reached, no node can be fenced"
-    ))
-}
-
-/// Describes which guests cannot be fenced after a hypervisor has failed.
-fn host_risks(report: &FencingReport, plan: &Plan) -> Vec<String> {
-    let mut fixed = Vec::new();
-    let mut migrating = Vec::new();
-    for node in &report.nodes {
-        let mut weaknesses = node.weaknesses.iter();
-        if !weaknesses.any(|it| it.needs_own_hypervisor() || it.is_shared_endpoint()) {
-            continue;
-        }
-
-        if plan
-            .devices
-            .iter()
-            .any(|device| device.is_for_migration && device.has_target(&node.name))
-        {
-            migrating.push(node.name.clone());
-        } else {
-            fixed.push(node.name.clone());
-        }
-    }
-
-    if migrating.is_empty()
-        && let Some(risk) = shared_host_risk(report)
-    {
-        return vec![risk];
-    }
-
-    let mut risks = Vec::new();
-    if !fixed.is_empty() {
-        let their = if fixed.len() == 1 { "its" } else { "their" };
-        let nodes = quoted_list(&fixed);
-        risks.push(format!("{nodes} cannot be fenced if {their} hypervisor fails: give each hypervisor a `second-level`"));
-    }
-    if !migrating.is_empty() {
-        let nodes = quoted_list(&migrating);
-        risks.push(format!(
-            "{nodes} cannot be fenced unless every listed hypervisor answers: virtual machines can add `[sbd]`"
-        ));
-    }
-    risks
-}
-
-fn next_step(plan: &Plan) -> String {
+fn next_step(arguments: &GenerateArguments, plan: &Plan) -> String {
     let uses_cluster_glue = plan
         .devices
         .iter()
         .any(|device| device.guest_agent() == Some(Agent::Libvirt));
     let packages = match (uses_cluster_glue, plan.version >= NEEDS_PYTHON_MODULE) {
-        (true, true) => "install cluster-glue, virsh and python3-pacemaker on every node, and ",
-        (true, false) => "install cluster-glue and virsh on every node, and ",
+        (true, true) => "install cluster-glue, virsh and python3-pacemaker, and ",
+        (true, false) => "install cluster-glue and virsh, and ",
         (false, _) => "",
     };
-    format!("{packages}test the connection with `cib-gen probe` before you apply this")
+    let probe = arguments.source.probe_advice();
+    match &arguments.output.output {
+        Some(file) => format!(
+            "Wrote {}. Before you apply it, on each node: {packages}{probe}.",
+            file.to_string_lossy()
+        ),
+        None => format!("Before you apply this, on each node: {packages}{probe}."),
+    }
 }

@@ -184,7 +184,7 @@ pub(super) struct LintArgs {
     pub(super) profile: Vec<&'static Profile>,
     /// Simulate failures in large clusters too; this can take several seconds
     ///
-    /// Some rules simulate the failure of a node or resource. By default, they do so only in small clusters.
+    /// Some rules simulate the failure of a node or resource. Commands and fixes are tried on a copy. This lifts the limit on that work.
     #[arg(long, help_heading = RULES)]
     pub(super) drill: bool,
     /// Check corosync.conf for this corosync release, such as `2.4` [default: inferred]

@@ -45,6 +45,9 @@ pub(super) fn suggestion(word: &str) -> Option<String> {
             "to get from one configuration to another, run `cib-lint diff --format pcs OLD NEW`"
         }
         "graph" | "draw" => "for a picture, run `cib-lint show --format svg PATH`",
+        "allow" | "accept" | "ignore" => {
+            "to accept a finding, add an `[[allow]]` to cib-lint.toml, which `cib-lint init` creates"
+        }
         "fix" => "to apply fixes, run `cib-lint --fix PATH`",
         "live" => "to check the running cluster, run `cib-lint --live`",
         "upgrade" => "to prepare an upgrade, run `cib-lint --target VERSION PATH`",

@@ -15,6 +15,7 @@ pub(super) use super::stream::Stream;
 use crate::linter::suppress::review::Review;
 use crate::render::{self, HtmlOptions, TerminalOptions, TerminalView};
 use crate::system::atomic_write::{self, WriteError};
+use crate::system::terminal;
 use crate::text::sanitize::plain;
 
 /// The line width to use if the terminal size is unknown.
@@ -56,7 +57,7 @@ pub(super) fn write_report(
     } = reported;
     let look = terminal_options(stream, color);
     print(stream, |out| match args.stream_format(stream) {
-        _ if args.statistics && args.quiet => render::statistics(&review.report, out),
+        _ if args.statistics && args.quiet => render::statistics(review, out),
         _ if args.statistics => render::statistics_review(review, out),
         Format::Fancy if args.quiet => {
             TerminalView::new(&review.report, &review.origins, look, args.verbose)
@@ -166,18 +167,15 @@ pub(super) fn print_messages(messages: &[impl Display]) {
     }
 }
 
-/// Returns the colour and width settings for a stream. `COLUMNS` overrides the width of the terminal.
+/// Returns the colour and width settings for a stream.
 pub(super) fn terminal_options(stream: Stream, color: Color) -> TerminalOptions {
-    let columns = env::var("COLUMNS").ok().and_then(|it| it.parse().ok());
-    let measured = || terminal_size::terminal_size().map(|(width, _)| width.0);
-    let width = columns.filter(|it| *it > 0).or_else(measured);
     TerminalOptions {
         color: match color {
             Color::Always => true,
             Color::Never => false,
             Color::Auto => stream.is_terminal() && !wants_no_color(),
         },
-        width: width.map_or(DEFAULT_WIDTH, usize::from),
+        width: terminal::width().unwrap_or(DEFAULT_WIDTH),
     }
 }
 

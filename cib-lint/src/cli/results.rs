@@ -9,11 +9,6 @@ use crate::cli::settings::scope::{ClusterJob, SettingsScope};
 use crate::linter::suppress::review::{Review, SplitPlay};
 use crate::system::crash;
 
-/// The size in bytes up to which the fixes of a file are tried before a report offers them.
-const MAX_VERIFIED_SIZE: usize = 256 << 10;
-/// The same limit for nodes. A trial runs the scheduler, whose work is the product of nodes and resources.
-const MAX_VERIFIED_NODES: usize = 32;
-
 /// The findings of all clusters.
 #[derive(Default)]
 pub(super) struct LintResults {
@@ -54,35 +49,19 @@ impl LintResults {
 
     /// Tries the fixes that the report offers, and calls those manual that `--fix` would reject.
     pub(super) fn verify_fixes(&mut self, scopes: &[SettingsScope]) {
-        let mut files = Vec::new();
-        for job in &self.jobs {
-            let SettingsScope { linter, args, .. } = &scopes[self.scopes[job.start]];
-            for file in job.clone() {
-                let offers_fix = self.review.report.files[file]
-                    .findings
-                    .iter()
-                    .any(|finding| finding.fix.is_some());
-                if !linter.has_previews() || !offers_fix {
-                    continue;
-                }
-
-                let is_small = self.sources[file].text().len() <= MAX_VERIFIED_SIZE
-                    && self.review.origins[file].identity.node_count() <= MAX_VERIFIED_NODES;
-                if args.fixes.fix || is_small {
-                    files.push((file, &self.sources[job.clone()], linter));
-                } else {
-                    log::debug!(
-                        "limit: above {MAX_VERIFIED_SIZE} bytes or {MAX_VERIFIED_NODES} nodes, only --fix tries the fixes"
-                    );
-                }
-            }
-        }
-
-        let held_back = parallel::map(&files, "fixes tried", |(file, cluster, linter)| {
-            linter.held_back_fixes(&self.sources[*file], cluster)
+        let refusals = parallel::map(&self.jobs, "clusters verified", |job| {
+            let linter = &scopes[self.scopes[job.start]].linter;
+            let cluster = &self.sources[job.clone()];
+            let refusals = job.clone().filter_map(|file| {
+                Some((
+                    file,
+                    linter.refused_fixes(&self.review, file, &self.sources[file], cluster)?,
+                ))
+            });
+            refusals.collect::<Vec<_>>()
         });
-        for ((file, ..), fixes) in files.iter().zip(held_back) {
-            fixes.mark_as_manual(&mut self.review.report.files[*file].findings);
+        for (file, refusals) in refusals.into_iter().flatten() {
+            refusals.mark(&mut self.review, file);
         }
     }
 

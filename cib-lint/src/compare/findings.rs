@@ -30,7 +30,7 @@ pub(super) fn only_in<'r>(
     for (finding, record) in findings(other) {
         let objects = affected(finding, record)
             .into_iter()
-            .map(|object| own_id(&object.id));
+            .map(|(object, degree)| (own_id(&object.id), degree));
         known.add(
             finding.rule.id,
             own_id(&finding.subject.id),
@@ -71,8 +71,9 @@ pub(super) fn only_in<'r>(
             |Unmatched {
                  finding, objects, ..
              }| {
-                let may_be_renamed =
-                    pairing == Pairing::Identical && has_arbitrary_id(finding.subject.kind);
+                let may_be_renamed = pairing == Pairing::Identical
+                    && has_arbitrary_id(finding.subject.kind)
+                    && !known.contains(finding.rule.id, None, &finding.subject.id);
                 if objects.is_some() && !may_be_renamed {
                     return true;
                 }

@@ -86,10 +86,9 @@ impl DrillReport {
         Some(report)
     }
 
-    /// Like [`new`](Self::new), but also returns `None` if the simulation would be slow. `clusters` reports share a
-    /// small fraction of the usual budget.
+    /// Like [`new`](Self::new), but also returns `None` beyond the budget of a report, which `clusters` clusters share.
     #[cfg(feature = "cli")]
-    pub(crate) fn quick(cluster: &Cluster<'_>, clusters: usize) -> Option<Self> {
+    pub(crate) fn quick(cluster: &Cluster<'_>, clusters: usize, config: &Config) -> Option<Self> {
         let report = Self::empty(cluster)?;
         let nodes = report.nodes.len();
         let instances = report
@@ -97,8 +96,11 @@ impl DrillReport {
             .iter()
             .map(|it| it.resources.len() * if it.is_clone { nodes } else { 1 });
         let events = 3 * nodes + instances.sum::<usize>();
-        let work = events.saturating_mul(event_cost(cluster, nodes));
-        if work > MAX_WORK / 50 / clusters.max(1) {
+        let repetitions = event_cost(cluster, nodes) / (nodes * cluster.primitives().len()).max(1);
+        let events = events
+            .saturating_mul(repetitions)
+            .saturating_mul(clusters.max(1));
+        if !config.drill && !cib_model::internal::Budget::admits_events(cluster, events) {
             log::debug!("limit: the drill is too large to accompany the report");
             return None;
         }

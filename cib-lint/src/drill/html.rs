@@ -31,6 +31,15 @@ pub(crate) fn predicts_outage(report: &DrillReport) -> bool {
     css_class(Overview::new(report).verdict.style) == Some("error")
 }
 
+/// Returns the lines of the constraints and settings that cause an outage.
+pub(crate) fn outage_causes(report: &DrillReport) -> Vec<u32> {
+    let harms = report.events.iter().flat_map(|event| &event.harms);
+    harms
+        .filter(|harm| harm.kind.is_outage() && harm.unset.is_none())
+        .filter_map(|harm| harm.line)
+        .collect()
+}
+
 fn tables(overview: &Overview) -> Markup {
     markup! {
         @for section in &overview.sections { (table(section)) }

@@ -306,7 +306,7 @@ fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
     if !assumptions.is_empty() {
         notes.push(format!("Assumed: {}.", prose_list(assumptions, "and")));
     }
-    notes.extend(defaults::note(report));
+    notes.extend(defaults::notes(report));
     if !report.confined.is_empty() {
         let confined = report
             .confined

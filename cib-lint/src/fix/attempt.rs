@@ -20,6 +20,8 @@ pub struct Attempt {
     pub effect: Option<String>,
     /// The crm or pcs command for a fix that was rejected as [`FixRejection::NotLiteral`], if there is one.
     pub command: Option<String>,
+    /// The line of its first edit, if that is known, and else of its finding.
+    pub(crate) edited_line: u32,
     pub(super) problem: Problem,
 }
 
@@ -67,6 +69,8 @@ pub enum FixRejection {
     NotSelected,
     /// The text is crm or pcs, and the fix does more than replace a literal name or value. See [`Attempt::command`].
     NotLiteral,
+    /// The cluster is too large to try the fix.
+    NotVerified,
 }
 
 impl fmt::Display for FixRejection {
@@ -82,6 +86,9 @@ impl fmt::Display for FixRejection {
                     f,
                     "`{rule}` would then report a problem too; correct both by hand"
                 );
+            }
+            Self::NotVerified => {
+                "it was not verified, because the cluster is too large to simulate"
             }
             Self::NoEffect => "the problem would remain",
             Self::Endless => "each fix leads to another one",

@@ -140,7 +140,16 @@ impl Candidate<'_> {
             secrets.hide_in_message(&mut text);
             text
         };
+        let edit = self
+            .finding
+            .fix
+            .as_ref()
+            .and_then(|fix| fix.shown_edits().next());
         Attempt {
+            edited_line: edit
+                .map_or(&self.finding.primary, |(place, _)| place)
+                .start
+                .line,
             rule: self.finding.rule,
             title: masked(self.fix.title.clone()),
             line: self.finding.primary.start.line,

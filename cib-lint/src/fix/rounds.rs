@@ -1,10 +1,12 @@
 //! Lints and fixes a text in turn, until no fix is left.
 
+use std::cell::RefCell;
+
 use cib_model::input::Translation;
-use cib_model::internal::is_editable;
+use cib_model::internal::{Budget, is_editable};
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, SourceFile};
-use cib_rules::Safety;
+use cib_rules::{Safety, Severity};
 
 use super::attempt::{Attempt, FixRejection};
 use super::candidate::{Candidate, candidates};
@@ -24,6 +26,9 @@ pub(super) struct Rounds<'r> {
     unfixed: &'r SourceFile,
     related: &'r [SourceFile],
     least: Safety,
+    /// The mildest severity whose fixes are tried.
+    mildest: Severity,
+    budget: RefCell<Budget>,
 }
 
 pub(super) struct Outcome {
@@ -44,6 +49,17 @@ impl<'r> Rounds<'r> {
             unfixed,
             related,
             least,
+            mildest: Severity::Info,
+            budget: RefCell::new(Budget::UNLIMITED),
+        }
+    }
+
+    /// Tries only the fixes of findings with at least this severity, and only within a budget.
+    pub(super) fn limited_to(self, mildest: Severity, budget: Budget) -> Self {
+        Self {
+            mildest,
+            budget: RefCell::new(budget),
+            ..self
         }
     }
 
@@ -60,8 +76,16 @@ impl<'r> Rounds<'r> {
 
             // Without a fix to try, the text need not be parsed again.
             let records = &review.origins[0].records;
-            let mut proposals = records.iter().filter_map(|record| record.proposal.as_ref());
-            if proposals.all(|proposal| proposal.fix.is_none()) {
+            let mut tried = review.report.files[0]
+                .findings
+                .iter()
+                .filter(|finding| finding.severity >= self.mildest);
+            if !tried.any(|finding| {
+                records
+                    .of(finding)
+                    .and_then(|record| record.proposal.as_ref())
+                    .is_some_and(|proposal| proposal.fix.is_some())
+            }) {
                 outcome.refused.clear();
                 break;
             }
@@ -74,7 +98,8 @@ impl<'r> Rounds<'r> {
                         {
                             return None;
                         }
-                        let open = candidates(&review, original, self.least);
+                        let mut open = candidates(&review, original, self.least);
+                        open.retain(|fix| fix.finding.severity >= self.mildest);
                         Some(self.next_fixes(open, original, translation.map(|it| (&files[0], it))))
                     });
             let Verdicts {
@@ -121,6 +146,7 @@ impl<'r> Rounds<'r> {
             original,
             text,
             related: self.related,
+            budget: &self.budget,
             total_effect: (self.least == Safety::Safe).then_some(&total_effect),
         };
 

@@ -1,9 +1,11 @@
 //! Verifies fixes in a trial, and uses bisection to find those that must be rejected.
 
+use std::cell::RefCell;
+
 use cib_model::change::Commands;
 use cib_model::diff::{PropertyKind, changes_between};
 use cib_model::input::Translation;
-use cib_model::internal::literal_edit;
+use cib_model::internal::{Budget, has_too_many_instances, literal_edit};
 use cib_model::text::{Edit, Language, apply_edits};
 use cib_model::xml::Root;
 use cib_model::{Cluster, SourceFile, Span};
@@ -28,6 +30,7 @@ pub(super) struct FixVerifier<'v, 'c> {
     /// The crm or pcs text from which the cluster is translated.
     pub(super) text: Option<(&'v SourceFile, &'v Translation)>,
     pub(super) related: &'v [SourceFile],
+    pub(super) budget: &'v RefCell<Budget>,
     /// Is set if the fixes must not act on the cluster.
     pub(super) total_effect: Option<TotalEffect<'v>>,
 }
@@ -71,6 +74,13 @@ impl FixVerifier<'_, '_> {
 
     /// Accepts fixes with one purpose if they pass together. Otherwise tries each half in turn.
     pub(super) fn bisect<'f>(&self, fixes: &[Candidate<'f>], verdicts: &mut Verdicts<'f>) {
+        if !self.budget.borrow_mut().pay_fixes() {
+            let rejected = fixes
+                .iter()
+                .map(|fix| (*fix, (FixRejection::NotVerified, None)));
+            return verdicts.refused.extend(rejected);
+        }
+
         let together = [&verdicts.accepted, fixes].concat();
         match (self.try_apply(&together), fixes) {
             (Ok(result), _) => {
@@ -99,6 +109,10 @@ impl FixVerifier<'_, '_> {
         let verify = |trial: &Trial<'_, '_, '_>| {
             if root_and_version(self.original.cluster) != root_and_version(trial.copy) {
                 return Err((FixRejection::OtherDocument, None));
+            }
+
+            if has_too_many_instances(trial.copy) {
+                return Err((FixRejection::NotVerified, None));
             }
 
             let effect = trial.effect();

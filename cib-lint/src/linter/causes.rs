@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use std::iter::successors;
 
 use cib_model::Span;
+use cib_model::internal::Budget;
 use cib_model::text::Edit;
 use cib_rules::{Category, Severity};
 use foldhash::{HashMap, HashSet};
@@ -18,21 +19,18 @@ use super::selector::is_own_id;
 use super::trial::{Original, Trial};
 use crate::report::record::FindingId;
 
-/// The maximum number of trials for one document.
-const MAX_TRIALS: usize = 32;
-/// The maximum number of bytes that all trials of one document parse.
-const MAX_TRIAL_BYTES: usize = 2 << 20;
-
 type Found<'f> = &'f Diagnostic;
 /// The cause of each consequence. There are no cycles.
 type Causes = HashMap<FindingId, FindingId>;
 
-/// Records the cause of each finding that has one. `found` has the findings of each rule.
-pub(super) fn link_causes(original: Original<'_, '_>, found: &mut [Diagnostics]) {
-    let causes = Trials { original, found }.causes();
+/// Records the cause of each finding that has one. `found` has the findings of each rule. Returns the work of the trials.
+pub(super) fn link_causes(original: Original<'_, '_>, found: &mut [Diagnostics]) -> usize {
+    let mut budget = original.linter.budget(original.cluster, 0).half();
+    let causes = Trials { original, found }.causes(&mut budget);
     for consequence in found.iter_mut().flatten() {
         consequence.record.cause = causes.get(&consequence.record.id).copied();
     }
+    budget.take_spent()
 }
 
 /// A document and its findings.
@@ -42,10 +40,8 @@ struct Trials<'f, 'c> {
 }
 
 impl<'f> Trials<'f, '_> {
-    fn causes(&self) -> Causes {
+    fn causes(&self, budget: &mut Budget) -> Causes {
         let mut links = Causes::default();
-        let mut trials_left = MAX_TRIALS
-            .min(MAX_TRIAL_BYTES / self.original.cluster.parsed().source.text().len().max(1));
         let mut by_rule: Vec<_> = self.found.iter().filter(|it| !it.is_empty()).collect();
         // If two findings each correct the other, the first is the cause.
         by_rule.sort_by_cached_key(|own| Reverse(own.iter().map(Diagnostic::severity).max()));
@@ -55,8 +51,7 @@ impl<'f> Trials<'f, '_> {
             if causes.is_empty() || by_rule.len() == 1 {
                 continue;
             }
-            if trials_left == 0 {
-                log::debug!("limit: no trials are left to find the causes of findings");
+            if !budget.pay_trials(1) {
                 break;
             }
 
@@ -67,18 +62,14 @@ impl<'f> Trials<'f, '_> {
                 .flatten()
                 .collect();
             // Most rules have no consequences, so try all their corrections at once first.
-            trials_left -= 1;
             let resolved = self.resolved_by(&causes, &others).unwrap_or_default();
             if let [cause] = causes[..] {
                 record(&mut links, cause, &resolved);
-            } else if !resolved.is_empty() && causes.len() <= trials_left {
-                trials_left -= causes.len();
+            } else if !resolved.is_empty() && budget.pay_trials(causes.len()) {
                 for cause in causes {
                     let own = self.resolved_by(&[cause], &resolved).unwrap_or_default();
                     record(&mut links, cause, &own);
                 }
-            } else if !resolved.is_empty() {
-                log::debug!("limit: too few trials are left to tell which finding is a cause");
             }
         }
         links

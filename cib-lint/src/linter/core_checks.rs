@@ -26,7 +26,7 @@ use crate::report::core_checks::{Outcome, Outcomes, Status};
 use crate::report::not_checked::unjudged::list;
 
 const QUERY: &str = "check the output of `cibadmin --query`";
-const SEE_FENCING: &str = "run `cib-lint fencing`";
+const SEE_FENCING: &str = "run `cib-lint fencing` to see why";
 
 /// Returns the checks of which the user has selected a rule. A check of an upgrade selects none.
 pub(super) fn selected(linter: &Linter) -> BTreeSet<CoreCheck> {
@@ -54,7 +54,7 @@ pub(super) fn outcomes(
     Outcomes(CoreCheck::ALL.map(|check| {
         if linter.config.target_release().is_some() {
             return Outcome::new(Status::NotSelected, "--target checks only the upgrade")
-                .help("omit it for the other rules");
+                .help("omit --target to check this");
         }
         if !selected.contains(&check) {
             return Outcome::new(Status::NotSelected, "other rules are selected");
@@ -119,7 +119,7 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
     if !nodes.disputed.is_empty() {
         let reason = format!("the fencing of {} may not work", list(&nodes.disputed));
         return Outcome::new(Status::NotChecked, reason)
-            .help(refer_to("see", &nodes.disputing_rules));
+            .help(refer_to("first resolve", &nodes.disputing_rules));
     }
     if cluster.fencing_enabled().is_none() && !cluster.knows_options() {
         return Outcome::excerpt();
@@ -143,8 +143,9 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
         return too_large();
     }
     if cluster.switched_on("maintenance-mode").is_some() {
-        let reason = "the devices are in order, but no node is fenced in maintenance mode";
-        return Outcome::new(Status::NotChecked, reason).help("check again when that has ended");
+        let reason = "the devices are in order";
+        return Outcome::new(Status::NotChecked, reason)
+            .help("check again after maintenance mode, in which no node is fenced");
     }
     evidence::fencing(cluster, votes, nodes)
 }
@@ -174,7 +175,7 @@ fn self_fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
             quote_value(device)
         );
         return Outcome::new(Status::NotChecked, reason)
-            .help("write a number, `INFINITY` or `-INFINITY`");
+            .help("give each location constraint a valid score");
     }
 
     let mut devices = cluster.fence_devices().iter();
@@ -182,7 +183,7 @@ fn self_fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
         let id = quote_value(device.id());
         let reason = format!("the file does not tell whether {id} prefers its own target");
         return Outcome::new(Status::NotChecked, reason)
-            .help("name its target in `pcmk_host_list`, and ban the device from that node");
+            .help("name the target of each device in `pcmk_host_list`, and ban it from there");
     }
     if nodes.is_partial {
         return too_large();

@@ -44,6 +44,8 @@ pub(crate) struct Preview {
     suggestion: Option<Suggestion>,
     /// Whether a fix that its rule calls safe acts on a service.
     is_unsafe: bool,
+    /// The part of the budget that this has used.
+    work: usize,
 }
 
 /// Records the changes that the rules propose, while their spans still refer to the document that the rules saw.
@@ -84,6 +86,7 @@ impl Review {
                     continue;
                 };
 
+                origin.work += preview.work;
                 if let Some(fix) = &mut finding.fix
                     && preview.is_unsafe
                 {
@@ -125,7 +128,10 @@ impl Linter {
                 .extend(open);
         }
 
-        by_cluster.retain(|_, open| open.iter().any(|record| record.proposal.is_some()));
+        for open in by_cluster.values_mut() {
+            self.retain_shown_proposals(open);
+        }
+        by_cluster.retain(|_, open| !open.is_empty());
         if by_cluster.is_empty() {
             return previews;
         }
@@ -139,7 +145,8 @@ impl Linter {
             let source = &sources[main_file];
             let is_alone = has_several_cibs && FileKind::is_read_as_cib(source);
             let related = if is_alone { &none } else { &related };
-            for (id, mut preview) in self.preview_cluster(source, related, &open) {
+            let work = review.work_in(first_file + main_file);
+            for (id, mut preview) in self.preview_cluster(source, related, &open, work) {
                 preview.suggestion = preview
                     .suggestion
                     .map(|suggestion| suggestion.redacted(&secrets));
@@ -149,29 +156,39 @@ impl Linter {
         previews
     }
 
-    /// Previews the proposals among the open findings of one cluster. Each of its documents has its own budget.
+    /// Keeps those of the open findings of a cluster whose proposal the output shows.
+    fn retain_shown_proposals(&self, open: &mut Vec<&Record>) {
+        let causes = open
+            .iter()
+            .filter(|record| self.previews != Previews::All && !record.has_own_severity);
+        let causes: HashSet<_> = causes.map(|record| record.id).collect();
+        open.retain(|record| {
+            record.proposal.is_some()
+                && self.shows_remedy(self.severity_of(record))
+                && !record.cause.is_some_and(|cause| causes.contains(&cause))
+        });
+    }
+
+    fn severity_of(&self, record: &Record) -> Severity {
+        self.configured_severity(record.rule)
+            .unwrap_or(record.severity)
+    }
+
+    /// Previews the proposals of one cluster, whose earlier trials have done this `work`.
     fn preview_cluster(
         &self,
         source: &SourceFile,
         related: &RelatedFiles<'_>,
         open: &[&Record],
+        mut work: usize,
     ) -> Vec<(FindingId, Preview)> {
-        let severity = |record: &Record| {
-            self.configured_severity(record.rule)
-                .unwrap_or(record.severity)
-        };
-        let ids: HashSet<_> = open.iter().map(|record| record.id).collect();
-        let is_shown = |record: &Record| {
-            let is_consequence = record.cause.is_some_and(|cause| ids.contains(&cause));
-            self.previews == Previews::All || (severity(record) > Severity::Info && !is_consequence)
-        };
         let mut proposals: Vec<_> = open
             .iter()
             .filter_map(|record| Some((*record, record.proposal.as_deref()?)))
             .collect();
         // The rules take turns, the worst finding first, so that one rule cannot use up the budget.
         proposals.sort_by_cached_key(|(record, Proposal { document, turn, .. })| {
-            (*document, turn.0, Reverse(severity(record)), turn.1)
+            (*document, turn.0, Reverse(self.severity_of(record)), turn.1)
         });
         let translation = translate(source, related.play);
 
@@ -184,12 +201,12 @@ impl Linter {
                     .with_hosts(&related.hosts);
                 let language = self.config.commands.unwrap_or(language);
 
-                let mut previewer = Previewer::new(self, &cluster, related, language);
+                let budget = self.budget(&cluster, work);
+                let mut previewer = Previewer::new(self, &cluster, related, language, budget);
                 for (record, proposal) in own {
-                    previews.push((
-                        record.id,
-                        previewer.suggest(proposal, record.severity, is_shown(record)),
-                    ));
+                    let preview = previewer.suggest(proposal, record.severity);
+                    work += preview.work;
+                    previews.push((record.id, preview));
                 }
             };
             with_document(

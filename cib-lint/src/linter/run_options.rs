@@ -25,4 +25,10 @@ impl RunOptions {
         document: Document::Xml,
         language: Language::Xml,
     };
+
+    pub(super) const REVIEW: Self = Self {
+        links_causes: true,
+        answers_core_checks: true,
+        ..Self::ONLY_FINDINGS
+    };
 }

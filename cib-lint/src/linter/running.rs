@@ -8,7 +8,7 @@ use cib_model::{Cluster, Parsed, Span};
 use cib_rules::internal::{
     Meaning, Skip, ids, lower_in_guide, may_concern_core_check, meaning, take_skips, traits,
 };
-use cib_rules::{Category, Context, Rule, reading};
+use cib_rules::{Category, Context, Rule, Severity, reading};
 use foldhash::HashSet;
 
 use super::causes::link_causes;
@@ -75,8 +75,8 @@ impl Linter {
             cluster: &cluster,
             related,
         };
-        if options.links_causes {
-            link_causes(original, &mut by_rule);
+        if options.links_causes && self.needs_causes(&cluster, &by_rule) {
+            info.work += link_causes(original, &mut by_rule);
         }
         original.reveal(&mut by_rule, &ignored);
 
@@ -112,7 +112,7 @@ impl Linter {
     ) -> (Vec<Diagnostics>, Skips) {
         // In crm and pcs text, the related locations decide whether a conflict is real.
         let needs_details =
-            !self.is_brief || options.language != Language::Xml || options.links_causes;
+            !self.is_brief || options.language != Language::Xml || is_small(context.cluster);
 
         // Each thread has its own context, which collects the findings of one rule at a time.
         let threads = self.threads(context.cluster.parsed().source);
@@ -245,6 +245,17 @@ impl Linter {
         found
     }
 
+    /// Returns whether the causes are worth their trials. A brief report of a large file needs them only to raise a severity.
+    fn needs_causes(&self, cluster: &Cluster<'_>, found: &[Diagnostics]) -> bool {
+        let has = |severity| {
+            found
+                .iter()
+                .flatten()
+                .any(|found| found.severity() == severity)
+        };
+        !self.is_brief || is_small(cluster) || (has(Severity::Warning) && has(Severity::Error))
+    }
+
     /// Returns the input of the rules for a cluster.
     pub(super) fn context<'c>(
         &'c self,
@@ -282,10 +293,15 @@ fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostics, Skips) {
     (found, skips.collect())
 }
 
-/// Frees what a brief report does not show. The fix of a broken device stays, because it can reveal other findings.
+/// Returns whether even a brief report says which findings follow from others.
+fn is_small(cluster: &Cluster<'_>) -> bool {
+    cluster.parsed().source.text().len() <= 128 << 10
+}
+
+/// Frees what a brief report does not show. The fix of a warning or error stays, because it can cause or hide other findings.
 fn drop_details(findings: &mut Diagnostics) {
     for Diagnostic { finding, record } in findings {
-        if !record.meaning.effect.disputes_fencing() {
+        if record.severity == Severity::Info {
             finding.help = None;
             finding.fix = None;
             finding.related = Vec::new();

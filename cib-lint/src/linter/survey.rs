@@ -36,6 +36,8 @@ pub(super) struct CibInfo {
     pub(super) core: Option<Outcomes>,
     /// The areas in which the cluster has something, and no rule gave up.
     pub(super) areas: Vec<Area>,
+    /// The part of the budget that trials have used.
+    pub(super) work: usize,
     unread: Vec<(Cause, Span, String)>,
     pub(super) unjudged: Vec<NotChecked>,
 }
@@ -159,6 +161,7 @@ impl CibInfo {
         if let Some(core) = self.core {
             origin.core = Some(core.redacted(secrets));
             origin.areas = self.areas;
+            origin.work = self.work;
         }
         if has_cib {
             origin.main_file = main_file;

@@ -250,7 +250,7 @@ impl fmt::Display for Harm {
             }
             Self::Outage(phrase) => f.write_str(phrase),
             Self::Findings(id) => {
-                write!(f, "would cause a more severe finding, {}", quote_value(id))
+                write!(f, "would cause a worse problem ({})", quote_value(id))
             }
         }
     }

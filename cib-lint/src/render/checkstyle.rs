@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use cib_rules::Severity;
 
 use super::NOT_CHECKED;
+use super::common::problems::with_effective_severities;
 use crate::linter::suppress::review::Review;
 use crate::report::Report;
 use crate::report::not_checked::NotChecked;
@@ -17,7 +18,11 @@ pub fn checkstyle(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 
 /// Writes the open findings like [`checkstyle`], and an item for each part that was not checked.
 pub fn checkstyle_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    write(&review.report, &review.skipped(), out)
+    write(
+        &with_effective_severities(&review.report, &review.origins),
+        &review.skipped(),
+        out,
+    )
 }
 
 fn write(report: &Report, not_checked: &[NotChecked], out: &mut dyn Write) -> io::Result<()> {

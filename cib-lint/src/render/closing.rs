@@ -1,6 +1,6 @@
-//! The last lines of a terminal report: the core checks, and what else was not checked.
+//! The lines of a terminal report that say what was not checked.
 
-use cib_rules::internal::CoreCheck;
+use cib_rules::internal::{CoreCheck, Words};
 
 use super::common::core_rows::{self, Row};
 use super::common::fragments::Fragments;
@@ -16,22 +16,12 @@ use crate::text::sanitize::plain;
 /// The maximum number of lines for the concise format.
 const MAX_ITEMS: usize = 3;
 
-/// A line with a label such as "passed".
-pub(super) struct Line {
-    pub(super) status: Status,
-    pub(super) label: &'static str,
-    pub(super) text: String,
+/// Returns the notes that the rows of the core checks do not replace.
+pub(super) fn notes(review: &Review, rows: &[Row]) -> Vec<String> {
+    note_lines(review, rows, &Fragments::of(review))
 }
 
-/// Returns the core checks, followed by the notes that they do not replace.
-pub(super) fn lines(review: &Review) -> Vec<Line> {
-    let fragments = Fragments::of(review);
-    let rows = core_rows::rows(review, &fragments);
-    let notes = note_lines(review, &rows, &fragments);
-    rows.iter().map(row_line).chain(notes).collect()
-}
-
-/// Returns the result in one line, such as "2 errors, 1 warning in cib.xml".
+/// Returns the result in one line, such as "2 errors and 1 warning in cib.xml".
 pub(crate) fn summary_line(review: &Review) -> String {
     Totals::of(&problems(&review.report, &review.origins)).verdict(review)
 }
@@ -39,25 +29,24 @@ pub(crate) fn summary_line(review: &Review) -> String {
 /// Returns a few lines with what was not checked, for a format whose report has only findings.
 pub(crate) fn not_checked_lines(review: &Review) -> Vec<String> {
     let fragments = Fragments::of(review);
-    let mut rows = core_rows::rows(review, &fragments);
+    let mut results = review.core_checks();
     // Input that was not read has its own messages.
-    rows.retain(|row| row.outcome.status == Status::NotChecked && row.outcome != Outcome::unread());
-    let notes = note_lines(review, &rows, &fragments);
+    results.retain(|result| {
+        result.outcome.status == Status::NotChecked
+            && result.outcome != Outcome::unread()
+            && !fragments.cover_result(result)
+    });
+    let rows = core_rows::rows_of(review, &results);
+
     // A missing `corosync.conf` is usual, and must not displace the rest.
     let (usual, urgent): (Vec<_>, Vec<_>) = rows
-        .iter()
-        .partition(|row| row.checks == [CoreCheck::Quorum]);
-    let urgent = urgent.into_iter().map(row_line);
-    let lines: Vec<_> = urgent
-        .chain(notes)
-        .chain(usual.into_iter().map(row_line))
-        .collect();
+        .chunk_by(|one, next| one.text(true) == next.text(true))
+        .partition(|alike| alike[0].name == Words::of(CoreCheck::Quorum).id);
+    let mut lines: Vec<_> = urgent.into_iter().map(common_line).collect();
+    lines.extend(note_lines(review, &rows, &fragments));
+    lines.extend(usual.into_iter().map(common_line));
 
-    let mut items = Vec::new();
-    for line in lines.iter().take(MAX_ITEMS) {
-        items.push(format!("{}: {}", line.label, line.text));
-    }
-
+    let mut items: Vec<_> = lines.iter().take(MAX_ITEMS).cloned().collect();
     if lines.len() > MAX_ITEMS {
         items.push(format!(
             "not checked: {} more, which `--format text` lists",
@@ -81,23 +70,20 @@ fn main_files(review: &Review) -> Vec<&str> {
     main.map(|(file, _)| file.name.as_str()).collect()
 }
 
-fn row_line(row: &Row) -> Line {
-    let status = row.outcome.status;
-    Line {
-        status,
-        label: status.label(),
-        text: row.text(),
-    }
+/// Returns one line for rows with the same text.
+fn common_line(rows: &[Row]) -> String {
+    let names: Vec<_> = rows.iter().map(|row| row.name).collect();
+    format!("not checked: {}: {}", names.join(", "), rows[0].text(true))
 }
 
-fn note_lines(review: &Review, rows: &[Row], fragments: &Fragments) -> Vec<Line> {
+fn note_lines(review: &Review, rows: &[Row], fragments: &Fragments) -> Vec<String> {
     let mut lines = Vec::new();
     let main_files = main_files(review);
-    lines.extend(fragments.summary(review).map(|summary| Line {
-        status: Status::NotChecked,
-        label: Status::NotChecked.label(),
-        text: summary.message_and_help(),
-    }));
+    lines.extend(
+        fragments
+            .summary(review)
+            .map(|summary| format!("not checked: {}", summary.message_and_help())),
+    );
 
     let mut entries = review.not_checked.clone();
     entries.retain(|entry| !fragments.cover_entry(entry));
@@ -111,11 +97,10 @@ fn note_lines(review: &Review, rows: &[Row], fragments: &Fragments) -> Vec<Line>
         if main_files != [&note.entry.file] {
             text = format!("{}: {text}", plain(&note.entry.file));
         }
-        lines.push(Line {
-            status: Status::NotChecked,
-            label: note.entry.label().unwrap_or_default(),
-            text,
-        });
+        lines.push(format!(
+            "{}: {text}",
+            note.entry.label().unwrap_or_default()
+        ));
     }
     lines
 }
@@ -127,7 +112,7 @@ fn replaces(row: &Row, note: &Note<'_>) -> bool {
         return false;
     }
     if entry.cause == Cause::Nodes {
-        return row.checks.contains(&CoreCheck::Fencing);
+        return row.name == Words::of(CoreCheck::Fencing).id;
     }
     match row.outcome.reason.as_deref() {
         Some(Outcome::EXCERPT) => entry.topic == Topic::Remainder,

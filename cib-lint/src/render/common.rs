@@ -3,6 +3,8 @@
 mod consequence;
 pub(super) mod core_rows;
 pub(super) mod fingerprint;
+#[cfg(feature = "html")]
+pub(super) mod fix_line;
 pub(super) mod fleet;
 pub(super) mod fragments;
 pub(super) mod group;

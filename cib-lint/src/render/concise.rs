@@ -4,6 +4,7 @@ use foldhash::HashMap;
 
 use std::io::{self, Write};
 
+use super::common::problems::with_effective_severities;
 use crate::linter::suppress::review::Origin;
 use crate::report::Report;
 use crate::report::record::State;
@@ -20,6 +21,7 @@ pub(crate) fn concise_with_causes(
     origins: &[Origin],
     out: &mut dyn Write,
 ) -> io::Result<()> {
+    let report = with_effective_severities(report, origins);
     let mut rules = HashMap::default();
     let records = || origins.iter().flat_map(|origin| origin.records.iter());
     if records().any(|record| record.cause.is_some()) {

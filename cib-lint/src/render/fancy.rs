@@ -5,19 +5,23 @@ mod excerpt;
 use std::io::{self, Write};
 
 use cib_model::SourceFile;
-use cib_rules::Severity;
+use cib_rules::{Safety, Severity};
 use excerpt::Excerpts;
 
-use super::closing::{self, Line};
+use super::closing;
+use super::common::core_rows::{self, Row};
+use super::common::fix_line::fix_line;
 use super::common::fleet;
 use super::common::problems::{MAX_LISTED, Problem, by_urgency, entries, merge_similar, problems};
 use super::common::summary::{Totals, profile_notes, suppressed_note};
 use crate::linter::suppress::review::{Origin, Review};
+use crate::report::Report;
 use crate::report::core_checks::Status;
+use crate::report::hints::{DIFF, UNSAFE_FIXES};
 use crate::report::not_checked::lines;
-use crate::report::{Report, ReportedFix, hints};
+use crate::system::terminal::wrap;
 use crate::text::sanitize::plain;
-use crate::text::terminal::{Style, words_and_code, wrap_unbroken};
+use crate::text::terminal::{Style, pad};
 
 /// The minimum line width. A narrower terminal wraps the lines itself.
 const MIN_WIDTH: usize = 40;
@@ -41,7 +45,7 @@ pub fn fancy(
 ) -> io::Result<()> {
     let view = TerminalView::new(report, &[], look, false);
     view.write_findings(sources, out)?;
-    view.write_summary(&view.totals.in_report(report), Vec::new(), out)
+    view.write_result(&view.totals.in_report(report), out)
 }
 
 /// Writes the open findings like [`fancy`], each cause with its consequences, the number of accepted findings, the
@@ -106,8 +110,17 @@ impl<'r> TerminalView<'r> {
         let mut notes = lines::unread_lines(review.unreported());
         notes.extend(suppressed_note(review));
         notes.extend(profile_notes(review));
-        self.write_summary(&self.totals.verdict(review), notes, out)?;
-        self.write_closing_lines(&closing::lines(review), out)
+        let rows = core_rows::rows(review);
+        notes.extend(closing::notes(review, &rows));
+        for note in &notes {
+            writeln!(out, "{}", self.wrap(0, note))?;
+        }
+        if !notes.is_empty() {
+            writeln!(out)?;
+        }
+
+        self.write_core_checks(&rows, out)?;
+        self.write_result(&self.totals.verdict(review), out)
     }
 
     pub(crate) fn write_findings(
@@ -123,13 +136,10 @@ impl<'r> TerminalView<'r> {
         }
 
         brief.sort_by_key(|it| (it.first.file, it.first.finding.primary.span));
-        for infos in brief.chunk_by(|a, b| a.first.file == b.first.file) {
-            if self.report.files.len() > 1 {
-                writeln!(out, "{}:", plain(infos[0].first.file_name))?;
-            }
-            infos
-                .iter()
-                .try_for_each(|it| self.write_briefly(it, out))?;
+        for info in &brief {
+            self.write_briefly(info, out)?;
+        }
+        if !brief.is_empty() {
             writeln!(out)?;
         }
         Ok(())
@@ -180,27 +190,34 @@ impl<'r> TerminalView<'r> {
         steps.sort_by_key(|(command, _)| command.is_some());
 
         for (command, effect) in steps {
+            // Without a command, the effect is that of following the help.
+            let label = if command.is_some() {
+                "effect:"
+            } else {
+                "note: this change"
+            };
             if let Some(command) = command {
                 // A command is never wrapped, so that it can be copied.
                 writeln!(out, "  run: {}", plain(command))?;
             }
             if let Some(effect) = effect {
-                writeln!(out, "{}", self.wrap(2, &format!("effect: {effect}")))?;
+                writeln!(out, "{}", self.wrap(2, &format!("{label} {effect}")))?;
             }
         }
 
-        if let Some(ReportedFix { title, safety, .. }) = &finding.fix {
-            writeln!(out, "{}", self.wrap(2, &format!("fix: {title} ({safety})")))?;
+        if let Some(fix) = fix_line(&problem.first) {
+            writeln!(out, "{}", self.wrap(2, &format!("fix: {fix}")))?;
         }
         writeln!(out)
     }
 
-    /// Writes the line number, the message and the rule.
+    /// Writes the place, the message and the rule.
     fn write_briefly(&self, problem: &Problem<'_>, out: &mut dyn Write) -> io::Result<()> {
         let finding = problem.first.finding;
         let label = problem.severity.name();
         let text = format!(
-            "{label}: line {}: {}{} [{}]",
+            "{label}: {}:{}: {}{} [{}]",
+            problem.first.file_name,
             finding.primary.start.line,
             problem.message(),
             problem.remainder(),
@@ -237,80 +254,61 @@ impl<'r> TerminalView<'r> {
         writeln!(out)
     }
 
-    fn write_summary(
-        &self,
-        verdict: &str,
-        mut notes: Vec<String>,
-        out: &mut dyn Write,
-    ) -> io::Result<()> {
+    /// Writes the result, and at most one line of advice.
+    fn write_result(&self, verdict: &str, out: &mut dyn Write) -> io::Result<()> {
         if self.report.files.is_empty() {
             return Ok(());
         }
+        writeln!(out, "{}", self.wrap(0, verdict))?;
 
-        if let [first, _, ..] = &self.problems[..]
-            && first.severity > Severity::Info
-        {
-            let line = first.first.finding.primary.start.line;
-            let place = match self.report.files.len() {
-                1 => format!("line {line}"),
-                _ => format!("{}:{line}", first.first.file_name),
-            };
-            notes.insert(0, format!("fix first: {place}: {}", first.message()));
-        }
-        let findings = self.report.findings().count();
-        if self.problems.iter().filter(|it| !self.is_brief(it)).count() < findings {
-            notes.push(hints::verbose());
-        }
-        notes.extend(hints::fixable(self.report));
-        notes.extend(
-            self.problems
-                .first()
-                .map(|it| hints::explain(it.first.finding.rule)),
-        );
-
-        for note in &notes {
-            writeln!(out, "{}", self.wrap(0, note))?;
-        }
-
-        if !notes.is_empty() {
-            writeln!(out)?;
-        }
-        writeln!(out, "{}", self.wrap(0, verdict))
+        let Some(worst) = self
+            .problems
+            .iter()
+            .find(|problem| problem.severity > Severity::Info)
+        else {
+            return Ok(());
+        };
+        let finding = worst.first.finding;
+        let advice = match finding.fix.as_ref().map(|fix| fix.safety) {
+            Some(Safety::Safe) => format!("To preview the fixes, add `--{DIFF}`."),
+            Some(Safety::Unsafe) => {
+                format!("To preview the fixes, add `--{DIFF} --{UNSAFE_FIXES}`.")
+            }
+            _ => format!("To learn more, run `cib-lint explain {}`.", finding.rule.id),
+        };
+        writeln!(out, "{}", self.wrap(0, &advice))
     }
 
-    /// Writes a table with the labels on the left.
-    fn write_closing_lines(&self, lines: &[Line], out: &mut dyn Write) -> io::Result<()> {
-        let label_width = lines
-            .iter()
-            .map(|line| line.label.len())
-            .max()
-            .unwrap_or_default();
-        let indent = " ".repeat(label_width + 4);
+    /// Writes a table with the name, the result and the text of each check.
+    fn write_core_checks(&self, rows: &[Row], out: &mut dyn Write) -> io::Result<()> {
+        let Some(name_width) = rows.iter().map(|row| row.name.len()).max() else {
+            return Ok(());
+        };
+        let labels = rows.iter().map(|row| row.outcome.status.label().len());
+        let label_width = labels.max().unwrap_or_default();
 
-        for Line {
-            status,
-            label,
-            text,
-        } in lines
-        {
+        for row in rows {
+            let status = row.outcome.status;
             let style = match status {
                 Status::Failed => Style::Bad,
                 Status::Passed => Style::Good,
                 Status::NotChecked => Style::Doubtful,
                 Status::NotApplicable | Status::NotSelected => Style::Faint,
             };
-            let label = style.paint(&format!("{label:label_width$}"), self.look.color);
-            let text = wrap_unbroken(words_and_code(&plain(text)), self.look.width - indent.len());
-            writeln!(out, "  {label}  {}", text.join(&format!("\n{indent}")))?;
+            let label = pad(&style.paint(status.label(), self.look.color), label_width);
+            let text = wrap(
+                &row.text(self.is_verbose),
+                name_width + label_width + 4,
+                self.look.width,
+            );
+            writeln!(out, "{:name_width$}  {label}  {text}", row.name)?;
         }
-        Ok(())
+        writeln!(out)
     }
 
-    /// Sanitizes and wraps a text, with a hanging indent. Text in backticks is not broken, because it may be a command.
+    /// Sanitizes and wraps a text, with a hanging indent.
     fn wrap(&self, indent: usize, text: &str) -> String {
-        let lines = wrap_unbroken(words_and_code(&plain(text)), self.look.width - indent - 2);
-        let indent = " ".repeat(indent);
-        format!("{indent}{}", lines.join(&format!("\n{indent}  ")))
+        " ".repeat(indent) + &wrap(&plain(text), indent + 2, self.look.width)
     }
 
     fn paint(&self, severity: Severity, text: &str) -> String {

@@ -135,7 +135,8 @@ fn body(
         main {
             (overview::fleet(review))
             (passed::core_checks(review))
-            (overview::priorities(problems, report.files.len() > 1))
+            (overview::priorities(problems, clusters, report.files.len() > 1))
+            (passed::accepted(review))
             (overview::sections(report, clusters))
             h2 #findings { "Findings" }
             div.columns {
@@ -156,7 +157,7 @@ fn counts(Totals(counted): &Totals) -> Markup {
     markup! {
         @if counted.is_empty() { "no problems" }
         @for (at, (severity, count)) in counted.iter().enumerate() {
-            @if at > 0 { ", " }
+            @if at > 0 { @if at + 1 == counted.len() { " and " } @else { ", " } }
             span class=(severity.name()) {
                 (count) " " (severity.name()) @if *count != 1 { "s" }
             }

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::io::{self, BufWriter, Write};
+use std::num::NonZero;
 
 use cib_model::text::Position;
 use cib_rules::Subject;
@@ -164,6 +165,8 @@ struct JsonFinding<'a> {
     area: &'static str,
     category: &'static str,
     severity: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    effective_severity: Option<&'static str>,
     message: &'a str,
     help: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -195,6 +198,8 @@ struct JsonCause {
 struct JsonFix<'a> {
     title: &'a str,
     safety: &'static str,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    unverified: bool,
     edits: Vec<JsonEdit<'a>>,
 }
 
@@ -209,6 +214,8 @@ struct JsonEdit<'a> {
 struct JsonSubject<'a> {
     kind: &'static str,
     id: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    degree: Option<NonZero<u64>>,
 }
 
 #[derive(Serialize)]
@@ -242,6 +249,11 @@ fn findings<S: Serializer>(
     let entries = entries(report, origins);
     serializer.collect_seq(entries.iter().map(|entry| {
         JsonFinding {
+            effective_severity: Some(entry.severity.name()),
+            fix: entry.finding.fix.as_ref().map(|fix| JsonFix {
+                unverified: entry.is_fix_unverified,
+                ..JsonFix::new(fix)
+            }),
             cause: entry.cause.map(|index| JsonCause {
                 rule: entries[index].finding.rule.id,
                 index,
@@ -317,6 +329,7 @@ impl<'a> JsonFinding<'a> {
             area: finding.rule.area.name(),
             category: finding.rule.category.name(),
             severity: finding.severity.name(),
+            effective_severity: None,
             message: &finding.message,
             help: finding.help.as_deref(),
             command: None,
@@ -325,7 +338,10 @@ impl<'a> JsonFinding<'a> {
             affected: origin.map(|origin| {
                 objects::affected(finding, origin.records.of(finding))
                     .into_iter()
-                    .map(JsonSubject::new)
+                    .map(|(object, degree)| JsonSubject {
+                        degree: NonZero::new(degree),
+                        ..JsonSubject::new(object)
+                    })
                     .collect()
             }),
             fingerprint: origin.and_then(|it| it.fingerprint(finding)),
@@ -344,6 +360,7 @@ impl<'a> JsonSubject<'a> {
         Self {
             kind: subject.kind,
             id: &subject.id,
+            degree: None,
         }
     }
 }
@@ -358,6 +375,7 @@ impl<'a> JsonFix<'a> {
         Self {
             title: &fix.title,
             safety: fix.safety.name(),
+            unverified: false,
             edits: edits.collect(),
         }
     }

@@ -9,6 +9,7 @@ use cib_rules::{Rule, Severity};
 use xmlwriter::XmlWriter;
 
 use super::NOT_CHECKED;
+use super::common::problems::with_effective_severities;
 use crate::linter::suppress::review::Review;
 use crate::report::not_checked::NotChecked;
 use crate::report::{FileReport, Report, ReportedFinding};
@@ -22,7 +23,11 @@ pub fn junit(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 /// Writes the open findings like [`junit`], and a suite for what was not checked: a test with an error for input that
 /// could not be read, and a skipped test for anything else.
 pub fn junit_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    write(&review.report, &review.skipped(), out)
+    write(
+        &with_effective_severities(&review.report, &review.origins),
+        &review.skipped(),
+        out,
+    )
 }
 
 fn write(report: &Report, not_checked: &[NotChecked], out: &mut dyn Write) -> io::Result<()> {

@@ -6,7 +6,7 @@ use super::common::fragments::Fragments;
 use super::common::problems::{Problem, by_urgency, problems};
 use super::common::summary::Totals;
 use super::common::{core_rows, fleet};
-use crate::linter::suppress::review::Review;
+use crate::linter::suppress::review::{Allowed, Review};
 use crate::report::Report;
 use crate::text::markdown::inline;
 
@@ -28,7 +28,7 @@ pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     )?;
 
     let fragments = Fragments::of(review);
-    let rows = core_rows::rows(review, &fragments);
+    let rows = core_rows::rows(review);
     let summary = fragments.summary(review);
     let mut entries = review.unreported();
     entries.retain(|entry| !fragments.cover_entry(entry));
@@ -39,9 +39,10 @@ pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     for row in rows {
         writeln!(
             out,
-            "- **{}**: {}",
+            "- {}: **{}**: {}",
+            row.name,
             row.outcome.status.label(),
-            inline(&row.text())
+            inline(&row.text(true))
         )?;
     }
 
@@ -51,6 +52,30 @@ pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
 
     for entry in entries {
         writeln!(out, "- {}", inline(&entry.to_string()))?;
+    }
+    write_accepted(review, out)
+}
+
+fn write_accepted(review: &Review, out: &mut dyn Write) -> io::Result<()> {
+    if !review.allowed.is_empty() {
+        writeln!(out, "\n| place | accepted risk | reason |\n|---|---|---|")?;
+    }
+    for Allowed {
+        file,
+        finding,
+        reason,
+    } in &review.allowed
+    {
+        let name = review.report.files.get(*file).map_or("", |file| &file.name);
+        writeln!(
+            out,
+            "| {}:{} | {} ({}) | {} |",
+            inline(name),
+            finding.primary.start.line,
+            inline(&finding.message),
+            finding.rule.id,
+            inline(reason)
+        )?;
     }
     Ok(())
 }

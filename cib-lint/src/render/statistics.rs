@@ -6,30 +6,30 @@ use std::io::{self, Write};
 
 use cib_rules::Safety;
 
+use super::common::problems::with_effective_severities;
 use super::common::summary::{Totals, suppressed_note};
 use crate::linter::suppress::review::Review;
-use crate::report::{Report, hints};
 
 /// Writes the table of [`statistics`], and the totals.
 pub(crate) fn statistics_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    let report = &review.report;
+    let report = &*with_effective_severities(&review.report, &review.origins);
     if report.files.is_empty() {
         return Ok(());
     }
-    statistics(report, out)?;
+    statistics(review, out)?;
     if report.worst().is_some() {
         writeln!(out)?;
     }
     let totals = Totals::new(report.findings().map(|it| it.severity));
     writeln!(out, "{}", totals.verdict(review))?;
-    let mut notes = hints::fixable(report)
-        .into_iter()
-        .chain(suppressed_note(review));
-    notes.try_for_each(|note| writeln!(out, "{note}"))
+    suppressed_note(review)
+        .iter()
+        .try_for_each(|note| writeln!(out, "{note}"))
 }
 
 /// Writes a row for each rule and severity, the most frequent first. Writes nothing if there are no findings.
-pub(crate) fn statistics(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn statistics(review: &Review, out: &mut dyn Write) -> io::Result<()> {
+    let report = with_effective_severities(&review.report, &review.origins);
     let mut counts: BTreeMap<_, (usize, usize)> = BTreeMap::new();
     for finding in report.findings() {
         let key = (Reverse(finding.severity), finding.rule.id);

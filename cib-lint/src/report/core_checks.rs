@@ -26,7 +26,7 @@ pub enum Status {
 impl Status {
     pub(crate) fn label(self) -> &'static str {
         match self {
-            Self::Failed => "failed",
+            Self::Failed => "FAILED",
             Self::Passed => "passed",
             Self::NotApplicable => "does not apply",
             Self::NotChecked | Self::NotSelected => "not checked",
@@ -109,7 +109,7 @@ impl Outcome {
 
     pub(crate) fn unread() -> Self {
         Self::new(Status::NotChecked, "part of the input was not read")
-            .help("correct it, or check the output of `cibadmin --query`")
+            .help("correct the input, or check the output of `cibadmin --query`")
     }
 
     pub(crate) fn help(mut self, help: impl Into<String>) -> Self {

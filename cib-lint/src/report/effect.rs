@@ -174,13 +174,6 @@ impl Effect {
         self
     }
 
-    /// Warns that the command can do more harm than the summary says.
-    pub(crate) fn mark_unchecked(&mut self) {
-        let mut clauses = Vec::from_iter(self.summary.take());
-        clauses.push("was not checked for side effects".to_owned());
-        self.summary = join(&clauses);
-    }
-
     /// Records that there is no command, because it would do this harm.
     pub(crate) fn withhold(&mut self, harm: &str) {
         self.summary = Some(format!("{harm}, so there is no command"));

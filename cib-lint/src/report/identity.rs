@@ -38,11 +38,6 @@ impl Identity {
             .map(String::as_str)
     }
 
-    #[cfg(feature = "cli")]
-    pub(crate) fn node_count(&self) -> usize {
-        self.nodes.len()
-    }
-
     /// Returns a phrase such as `the cluster shop (node1 and node2)`.
     pub(crate) fn describe(&self) -> Option<String> {
         let nodes = short_list(&self.nodes.iter().cloned().collect::<Vec<_>>(), MAX_NODES);

@@ -1,6 +1,7 @@
 //! Decides for which objects a finding is new, if it stands for several. A baseline and `cib-lint diff` both ask here.
 
 use cib_model::text::{quote_value, truncated_list};
+use cib_rules::finding::Affected;
 use cib_rules::internal::{ids, traits};
 use cib_rules::{Severity, Subject};
 use foldhash::HashMap;
@@ -10,19 +11,19 @@ use super::record::Record;
 
 const MAX_NAMES: usize = 6;
 
-/// Returns all objects that a finding affects. One about the whole cluster or file has none.
+/// Returns all objects that a finding affects, each with its degree. One about the whole cluster or file has none.
 pub(crate) fn affected<'f>(
     finding: &'f ReportedFinding,
     record: Option<&'f Record>,
-) -> Vec<&'f Subject> {
+) -> Vec<(&'f Subject, u64)> {
     match record {
         Some(record) if !record.affected.is_empty() => record
             .affected
             .iter()
-            .map(|affected| &affected.object)
+            .map(|affected| (&affected.object, affected.degree))
             .collect(),
         _ if finding.subject.id.is_empty() => Vec::new(),
-        _ => vec![&finding.subject],
+        _ => vec![(&finding.subject, 0)],
     }
 }
 
@@ -53,8 +54,8 @@ pub(crate) fn with_open_objects(message: &str, label: &str, ids: &[String]) -> S
 #[derive(Debug, Default)]
 pub(crate) struct KnownObjects(HashMap<String, HashMap<String, Mentions>>);
 
-/// The worst severity with which a rule has reported an object, for each subject of its findings.
-type Mentions = HashMap<String, Severity>;
+/// The worst severity and degree with which a rule has reported an object, for each subject of its findings.
+type Mentions = HashMap<String, (Severity, u64)>;
 
 impl KnownObjects {
     /// Records the objects of a finding.
@@ -63,13 +64,15 @@ impl KnownObjects {
         rule: &str,
         subject: &str,
         severity: Severity,
-        objects: impl IntoIterator<Item = &'o str>,
+        objects: impl IntoIterator<Item = (&'o str, u64)>,
     ) {
         let of_rule = self.0.entry(rule.to_owned()).or_default();
-        for id in objects {
+        for (id, degree) in objects {
             let mentions = of_rule.entry(id.to_owned()).or_default();
-            let worst = mentions.entry(subject.to_owned()).or_insert(severity);
-            *worst = severity.max(*worst);
+            let worst = mentions
+                .entry(subject.to_owned())
+                .or_insert((severity, degree));
+            *worst = (severity, degree).max(*worst);
         }
     }
 
@@ -78,7 +81,7 @@ impl KnownObjects {
         self.severity(rule, owner, id).is_some()
     }
 
-    fn severity(&self, rule: &str, owner: Option<&str>, id: &str) -> Option<Severity> {
+    fn severity(&self, rule: &str, owner: Option<&str>, id: &str) -> Option<(Severity, u64)> {
         let mentions = self.0.get(rule)?.get(id)?;
         match owner {
             Some(owner) => mentions.get(owner).copied(),
@@ -92,19 +95,32 @@ impl KnownObjects {
         finding: &ReportedFinding,
         record: &Record,
     ) -> Option<Vec<String>> {
+        // The first fence device is an improvement, even if it covers only some nodes.
+        let needs_devices = traits(finding.rule).needs_working_devices;
+        if self.0.contains_key(ids::NO_FENCE_DEVICE)
+            && (needs_devices || finding.rule.id == ids::NODE_WITHOUT_FENCING)
+        {
+            return Some(Vec::new());
+        }
         if record.affected.is_empty() {
             return None;
         }
         let owner = record.subject_owns_affected.then_some(&*finding.subject.id);
         // Weak fencing is better than none, and its severity is only an estimate until every node has a device.
-        let had_gaps = traits(finding.rule).needs_working_devices
-            && self.0.contains_key(ids::NODE_WITHOUT_FENCING);
+        let had_gaps = needs_devices && self.0.contains_key(ids::NODE_WITHOUT_FENCING);
 
-        let is_known = |id: &String| match self.severity(finding.rule.id, owner, id) {
-            Some(severity) => severity >= finding.severity || had_gaps,
-            None => had_gaps && self.contains(ids::NODE_WITHOUT_FENCING, None, id),
+        let is_known = |Affected { object, degree, .. }: &Affected| match self.severity(
+            finding.rule.id,
+            owner,
+            &object.id,
+        ) {
+            Some(known) => known >= (finding.severity, *degree) || had_gaps,
+            None => had_gaps && self.contains(ids::NODE_WITHOUT_FENCING, None, &object.id),
         };
-        let ids = record.affected.iter().map(|affected| &affected.object.id);
-        Some(ids.filter(|id| !is_known(id)).cloned().collect())
+        let new = record
+            .affected
+            .iter()
+            .filter(|affected| !is_known(affected));
+        Some(new.map(|affected| affected.object.id.clone()).collect())
     }
 }

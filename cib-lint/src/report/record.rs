@@ -35,11 +35,16 @@ pub(crate) enum State {
 
 /// The identity, state, cause and suggestion of one finding.
 #[derive(Debug, Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "the facts are independent")]
 pub(crate) struct Record {
     pub(crate) id: FindingId,
     pub(crate) rule: &'static Rule,
     /// The severity that the rule gave, whatever the settings make of it.
     pub(crate) severity: Severity,
+    /// Whether the user has set the severity, so that no consequence raises it.
+    pub(crate) has_own_severity: bool,
+    /// Whether the budget did not suffice to try the fix.
+    pub(crate) is_fix_unverified: bool,
     pub(crate) meaning: Meaning,
     /// Whether all nodes were judged with this finding, and none lacks a working device.
     pub(crate) breaks_no_node: bool,
@@ -70,6 +75,8 @@ impl Record {
             id: FindingId(NEXT_ID.fetch_add(1, Ordering::Relaxed)),
             rule,
             severity,
+            has_own_severity: false,
+            is_fix_unverified: false,
             meaning: Meaning::NOT_CORE,
             breaks_no_node: false,
             is_later: false,

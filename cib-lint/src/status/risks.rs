@@ -91,7 +91,8 @@ impl Risks {
     pub(super) fn limits(&self) -> Option<String> {
         let mut limits = String::new();
         if let Some(count @ 1..) = self.without_failover {
-            limits = format!("; the configuration gives {count} of them no other node");
+            let services = crate::text::phrases::count(count, "service");
+            limits = format!("; the configuration allows no other node for {services}");
             if !self.pins.is_empty() {
                 limits = format!("{limits} ({})", self.pins);
             }

@@ -302,3 +302,57 @@ fn unmanaged_machine_disputes_only_its_guest_node() {
         ["covered", "covered", "undecided"]
     );
 }
+
+#[test]
+fn cause_has_one_severity_unless_the_user_sets_it() {
+    let sandbox = Sandbox::new(&[]);
+    sandbox.write("cib.crm", HEALTHY.replace("b.example.com:vm-b", "b:vm-b"));
+    let report = |format| sandbox.run(&["--format", format, "cib.crm"]).stdout;
+    for format in ["text", "concise"] {
+        assert!(
+            report(format).contains("error[fence-target-unknown]"),
+            "{}",
+            report(format)
+        );
+    }
+    let json: Value = serde_json::from_str(&report("json")).unwrap();
+    let mut findings = json["findings"].as_array().unwrap().iter();
+    let cause = findings
+        .find(|finding| finding["rule"] == "fence-target-unknown")
+        .unwrap();
+    assert_eq!(
+        [&cause["severity"], &cause["effective_severity"]],
+        ["warning", "error"]
+    );
+
+    sandbox.write(
+        "cib-lint.toml",
+        "[severity]\nfence-target-unknown = \"warning\"\n",
+    );
+    for format in ["text", "concise"] {
+        let text = report(format);
+        assert!(
+            text.contains("warning[fence-target-unknown]")
+                && text.contains("error[node-without-fencing]"),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn accepted_risk_is_listed_and_its_check_still_fails() {
+    let sandbox = Sandbox::new(&[]);
+    sandbox.write(
+        "cib.crm",
+        HEALTHY.replace("stonith-enabled=true", "no-quorum-policy=ignore"),
+    );
+    sandbox.write("cib-lint.toml", "[[allow]]\nrule = \"no-quorum-ignored\"\nsubject = \"*\"\nreason = \"only a laboratory\"\n");
+    for format in ["text", "markdown", "html"] {
+        let text = sandbox.run(&["--format", format, "cib.crm"]).stdout;
+        assert!(
+            text.contains("but the check of quorum still fails"),
+            "{text}"
+        );
+        assert_eq!(text.contains("only a laboratory"), format != "text");
+    }
+}

@@ -13,6 +13,7 @@ mod archives;
 mod attributes;
 mod baselines;
 mod broken;
+mod budget;
 mod bug_reports;
 mod bytes;
 mod causes;

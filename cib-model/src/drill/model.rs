@@ -279,6 +279,9 @@ impl<'v> Model<'v> {
     ) -> Result<Self, NotKnown<'v>> {
         unknown::check_supported(cluster)?;
         capacity::check_shown(cluster)?;
+        if super::budget::has_too_many_instances(cluster) {
+            return Err(NotKnown::new("`clone-max` asks for too many instances"));
+        }
         let mut model = Self {
             nodes: PerNode::default(),
             node_indexes: BTreeMap::new(),

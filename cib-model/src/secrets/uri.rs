@@ -80,15 +80,18 @@ fn password_before_at(value: &str) -> Option<Range<usize>> {
     Some(colon..at)
 }
 
-/// Returns the offset after the colon in `driver+transport://`. Returns 0 without the slashes, because the word could
-/// then be a user name.
+/// Returns the offset after the colon in `driver+transport://`. Returns 0 if the word could be a user name: if it
+/// has no two slashes after it, and no transport of libvirt with one.
 fn scheme_end(value: &str) -> usize {
     let first = decoded_chars(value, 0).find(|(c, _)| matches!(c, ':' | '/' | '@'));
     let Some((':', colon)) = first else {
         return 0;
     };
     let mut after = decoded_chars(value, colon.end).map(|(c, _)| c);
-    let slashes = after.next() == Some('/') && after.next() == Some('/');
+    let has_transport = ["+ssh", "+tcp", "+tls", "+libssh", "+libssh2"]
+        .iter()
+        .any(|transport| value[..colon.start].ends_with(transport));
+    let slashes = after.next() == Some('/') && (has_transport || after.next() == Some('/'));
     if slashes { colon.end } else { 0 }
 }
 
@@ -109,7 +112,11 @@ fn password_without_at(value: &str, closed: bool) -> Option<Range<usize>> {
             from = authority.end;
             continue;
         }
-        if is_port(&value[colon..], closed) {
+        // In `root@kvm:system`, the colon is a typo for the slash before the path.
+        let is_path = closed
+            && host.len() < authority.len()
+            && matches!(&value[colon..], "system" | "session");
+        if is_path || is_port(&value[colon..], closed) {
             from = colon;
             continue;
         }

@@ -8,6 +8,7 @@ pub const FENCE_DELAYS_EQUAL: &str = fencing::timing::fence_delays_equal::RULE.i
 pub const FENCE_RACE: &str = fencing::timing::fence_race::RULE.id;
 pub const FENCE_VIRSH_DEFAULT_DRIVER: &str =
     fencing::hypervisor_uris::fence_virsh_default_driver::RULE.id;
+pub const FENCE_SHARED_HYPERVISOR: &str = fencing::reliability::fence_shared_hypervisor::RULE.id;
 pub const FENCING_DISABLED: &str = fencing::missing::fencing_disabled::RULE.id;
 pub const HYPERVISOR_URI_IMPLICIT_TLS: &str =
     fencing::hypervisor_uris::hypervisor_uri_implicit_tls::RULE.id;
@@ -15,6 +16,7 @@ pub const FENCE_PLUG_FIXED: &str = fencing::targets::fence_plug_fixed::RULE.id;
 pub const HYPERVISOR_URI_UNENCRYPTED: &str =
     fencing::hypervisor_uris::hypervisor_uri_unencrypted::RULE.id;
 pub const MAINTENANCE_MODE_LEFT_ON: &str = cluster_options::maintenance_mode_left_on::RULE.id;
+pub const NO_FENCE_DEVICE: &str = fencing::missing::no_fence_device::RULE.id;
 pub const NODE_WITHOUT_FENCING: &str = fencing::missing::node_without_fencing::RULE.id;
 pub const PARAMETER_UNKNOWN: &str = primitives::parameter_unknown::RULE.id;
 pub const QUORUM_DEPENDS_ON_ONE_HYPERVISOR: &str =

@@ -1,6 +1,7 @@
 //! The objects of a finding that stands for several of them.
 
 use cib_model::Cluster;
+use cib_model::value::Duration;
 
 use super::{Finding, Subject};
 
@@ -12,6 +13,8 @@ pub struct Affected {
     pub object: Subject,
     /// Further names by which an allow can accept it, such as the fence device or the hypervisor of a node.
     pub aliases: Vec<String>,
+    /// How bad it is for this object, if that can be measured: the seconds that a timeout lacks. A higher degree is a new finding.
+    pub degree: u64,
 }
 
 impl From<Subject> for Affected {
@@ -19,6 +22,7 @@ impl From<Subject> for Affected {
         Self {
             object,
             aliases: Vec::new(),
+            degree: 0,
         }
     }
 }
@@ -29,10 +33,19 @@ impl Affected {
         let devices = cluster.devices_for(node).unwrap_or_default();
         Self {
             object: Subject::new("node", node),
+            degree: 0,
             aliases: devices
                 .iter()
                 .map(|device| device.id().to_owned())
                 .collect(),
+        }
+    }
+
+    /// Creates the entry for an object whose timeout is shorter than it should be.
+    pub(crate) fn short_timeout(object: Subject, given: Duration, needed: Duration) -> Self {
+        Self {
+            degree: needed.milliseconds().saturating_sub(given.milliseconds()) / 1000,
+            ..object.into()
         }
     }
 

@@ -1,10 +1,13 @@
 //! Attaches the remedy of a finding, which a rule states once: as changes, or as edits of the XML.
 
+use std::iter::successors;
+
 use cib_model::Cluster;
-use cib_model::change::{Change, Commands};
+use cib_model::change::{Change, ChangeTarget, Commands};
 use cib_model::cib::{Attr, NvPair, Setting};
+use cib_model::input::FileId;
 use cib_model::internal::fix_edits;
-use cib_model::text::{quote_value, truncated_list};
+use cib_model::text::{Edit, quote_value, truncated_list};
 
 use super::{Finding, quote_masked};
 use crate::fix::{Fix, Safety};
@@ -99,14 +102,51 @@ impl Finding {
             edits,
         });
     }
+
+    /// Adds the resource that a fix changes to its title, unless that names it.
+    pub(crate) fn name_fixed_resource(&mut self, cluster: &Cluster<'_>) {
+        if let Some(fix) = &mut self.fix
+            && self.primary.file == FileId::Cib
+            && let Some(id) = edited_resource(cluster, &fix.edits)
+            && !fix.title.contains(&id)
+            && !fix.title.contains(" in `")
+        {
+            fix.title.extend([" in ", &id]);
+        }
+    }
+}
+
+/// Returns the quoted id of the innermost resource that has all edits.
+fn edited_resource(cluster: &Cluster<'_>, edits: &[Edit]) -> Option<String> {
+    let start = edits.first()?.span.start();
+    let resources = cluster.resources();
+    let before = resources.partition_point(|resource| resource.place().whole.start() < start);
+    let mut enclosing = successors(resources[..before].last(), |resource| {
+        cluster.container_of(resource)
+    });
+    let resource = enclosing.find(|resource| {
+        edits
+            .iter()
+            .all(|edit| resource.place().whole.contains(edit.span))
+    })?;
+    resource.id_attr().map(|id| quote_value(id.as_str()))
 }
 
 fn describe(change: &Change) -> String {
     match change {
-        Change::Value { name, value, .. } => match value {
-            Some(value) => describe_setting(name, value),
-            None => format!("remove {}", quote_value(name)),
-        },
+        Change::Value { among, name, value } => {
+            let action = match value {
+                Some(value) => describe_setting(name, value),
+                None => format!("remove {}", quote_value(name)),
+            };
+            match among {
+                ChangeTarget::Parameters(id)
+                | ChangeTarget::MetaAttributes(id)
+                | ChangeTarget::Utilization(id)
+                | ChangeTarget::NodeAttributes(id) => format!("{action} in {}", quote_value(id)),
+                _ => action,
+            }
+        }
         Change::Operation { id, name, value } => {
             format!("{} in {}", describe_setting(name, value), quote_value(id))
         }

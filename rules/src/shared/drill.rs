@@ -4,26 +4,18 @@ use std::sync::Arc;
 
 use cib_model::cluster::ClusterResource;
 use cib_model::drill::{Drill, Event, Harm, HarmKind, InstanceRole, NotKnown, Placement};
+use cib_model::internal::Budget;
 use cib_model::text::quote_value;
 use cib_model::{Cluster, facts};
 
 use crate::context::Context;
 
-/// The largest product of nodes and primitives for which rules simulate failures by default.
-const MAX_NODE_PRIMITIVE_PAIRS: usize = 2_000;
-
 /// Returns whether the cluster has too many nodes and primitives to simulate failures in this run.
 pub(crate) fn is_too_large(cx: &Context<'_>) -> bool {
-    let members = cx.cluster.members().map_or(0, |members| members.len());
-    if cx.drills_all
-        || members.saturating_mul(cx.cluster.primitives().len()) <= MAX_NODE_PRIMITIVE_PAIRS
-    {
+    if cx.drills_all || Budget::admits_rules(cx.cluster) {
         return false;
     }
-
-    log::debug!(
-        "limit: without --drill, rules simulate up to {MAX_NODE_PRIMITIVE_PAIRS} pairs of a node and a primitive"
-    );
+    log::debug!("limit: without --drill, rules simulate only within the budget of the report");
     true
 }
 

@@ -33,7 +33,6 @@ const PARTNER_CHANGES: &[&str] = &[
     "node-releases-mixed",
     "shared-disk-not-fenced",
     "start-before-needed-resource",
-    "unique-parameter-shared",
 ];
 
 /// The rules that report a node, disk, name or line of a related file once. A copy uses the same one, and is no second mistake.

@@ -6,17 +6,12 @@ use cib_lint::system::diff;
 use cib_model::SourceFile;
 use clap::ColorChoice;
 
-use crate::base::context::ClusterContext;
 use crate::cli::arguments::GenerateArguments;
 use crate::cli::message::{Failure, Messages, input_secrets, use_color};
-use crate::cli::summary::effects;
 use crate::cli::{new_configuration, summary};
-use crate::emit::Format;
+use crate::emit::emit;
 use crate::generate::output::Generated;
-use crate::review::{ReviewOptions, Reviewed, generate_reviewed};
-
-const APPLY_AT_ONCE: &str = "if `cibadmin` exits with 103, the cluster has changed and nothing was applied: run cib-gen \
-    again with `--live`. To apply the result later, use `--format patch`";
+use crate::review::{ReviewOptions, generate_reviewed};
 
 /// Returns the configuration or its diff, for stdout. Notes and the summary go to stderr.
 pub(in crate::cli) fn run(
@@ -46,58 +41,17 @@ pub(in crate::cli) fn run(
     let generated = &reviewed.generated;
     let secrets = input_secrets(file.as_ref(), &context);
 
-    for note in &generated.plan.notes {
-        messages.note(note, &secrets);
-    }
-    for finding in &reviewed.findings {
-        messages.finding(finding);
-    }
-
-    if let Some(problem) = &reviewed.overridden
-        && !arguments.reach.force
-    {
-        messages.warning("without `--diff`, cib-gen refuses this change");
-        messages.help(&problem.help().unwrap_or_default());
-    }
-
     let output = if arguments.diff {
         let color = use_color(color, io::stdout().is_terminal());
         render_diff(context.base, generated, color).into_bytes()
     } else {
-        let text = arguments
-            .output
-            .render_result(generated, context.base, messages);
+        let text = emit(generated, context.base, arguments.output.format);
         let text =
             text.map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
         arguments.output.write_or_return(text, context.base)?
     };
-    if !arguments.quiet {
-        for (heading, text) in summary_lines(arguments, &reviewed, &context) {
-            messages.summary(heading, text, &secrets);
-        }
-    }
+    summary::print(arguments, &reviewed, &context, &secrets, messages);
     Ok(output)
-}
-
-/// Returns the summary, with the lines that depend on the output format.
-fn summary_lines(
-    arguments: &GenerateArguments,
-    reviewed: &Reviewed,
-    context: &ClusterContext<'_>,
-) -> Vec<summary::Line> {
-    let mut lines = summary::summary_lines(reviewed, context);
-    if context.base.is_none() {
-        let note = arguments.output.note_without_base();
-        lines.extend(note.map(|note| ("note", note.to_owned())));
-    }
-    if let Some(comparison) = &reviewed.comparison {
-        if arguments.diff {
-            lines.extend(effects::lines(comparison, reviewed.safety));
-        } else if arguments.output.format == Format::Xml {
-            lines.push(("apply", APPLY_AT_ONCE.to_owned()));
-        }
-    }
-    lines
 }
 
 /// Returns a unified diff from the base to the result. Without a base, every line is new.

@@ -10,7 +10,7 @@ use super::{Line, MAX_NAMES};
 use crate::review::Safety;
 
 /// Returns the predicted actions and the traps.
-pub(in crate::cli) fn lines(comparison: &DiffReport, safety: Safety) -> Vec<Line> {
+pub(super) fn lines(comparison: &DiffReport, safety: Safety) -> Vec<Line> {
     let actions = match &comparison.reason {
         None => describe(comparison, safety),
         Some(reason) => format!("not known, because {reason}"),

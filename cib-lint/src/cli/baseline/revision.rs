@@ -48,12 +48,6 @@ pub(super) fn read(
         .iter()
         .filter_map(|path| Some((path.clone(), revision.path_of(path)?)))
         .unzip();
-    if revision.is_checked_out(&tracked).map_err(failed)? {
-        output::print_message(&format_args!(
-            "the baseline {shown} is the checked-out commit, and no file differs, so no finding can be new; \
-             to review a committed change, name the branch that it is for"
-        ));
-    }
 
     // A folder, a link or a playbook can lead to any other file of the repository.
     let stands_alone =
@@ -63,6 +57,13 @@ pub(super) fn read(
     } else {
         &[]
     };
+    if revision.is_checked_out(wanted).map_err(failed)? {
+        output::print_message(&format_args!(
+            "the baseline {shown} is the checked-out commit, and no file differs, so no finding can be new; \
+             to review a committed change, name the branch that it is for"
+        ));
+    }
+
     let folder = tempfile::tempdir().map_err(|error| failed(GitError::NotRun(error)))?;
     let root = revision.extract(wanted, folder.path()).map_err(failed)?;
 

@@ -83,16 +83,16 @@ impl Coverage {
             partial.iter().map(|it| format!("`{}`", plain(it))),
             MAX_NAMES,
         );
-        Some(format!(
-            "checked {} fully, {} in part, and {} not at all{}",
-            count(self.read.saturating_sub(partial.len()), "file"),
-            partial.len(),
-            self.unread,
-            if partial.is_empty() {
-                names
-            } else {
-                format!("; in part: {names}")
-            },
-        ))
+        let mut parts = vec![format!(
+            "checked {} fully",
+            count(self.read.saturating_sub(partial.len()), "file")
+        )];
+        if !partial.is_empty() {
+            parts.push(format!("{} in part ({names})", partial.len()));
+        }
+        if self.unread > 0 {
+            parts.push(format!("could not check {}", self.unread));
+        }
+        Some(parts.join("; "))
     }
 }

@@ -90,6 +90,20 @@ fn print_verdict(verdict: &Verdict) -> CommandResult<bool> {
 
 /// Runs `cib-lint drill`. Without `--fail-on`, only a service that cannot run anywhere gives exit status 1.
 pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
+    if let [name, _, ..] = &args.cluster.paths[..]
+        && name.extension().is_none()
+        && !name.exists()
+        && let Some(name) = name
+            .to_str()
+            .filter(|name| *name != "-" && !name.contains(['/', ':']))
+    {
+        let event = cib_model::text::shell_word(name);
+        let message = format!(
+            "`{name}` is not a file; to simulate its failure, run `cib-lint drill --event {event} PATH`"
+        );
+        return Err(plain(&message).into());
+    }
+
     report::run_with_settings(&args.cluster, |project, not_checked, scope| {
         let cluster = project.cluster;
         let now = args.cluster.settings.now;

@@ -148,10 +148,13 @@ fn describe_rejection(attempt: &Attempt, refusal: FixRejection) -> String {
 
 fn describe_attempt(fixed: &Fixed, attempt: &Attempt) -> String {
     let Attempt {
-        rule, title, line, ..
+        rule,
+        title,
+        edited_line,
+        ..
     } = attempt;
     let name = plain(fixed.source.name());
-    format!("{name}:{line}: {} ({})", plain(title), rule.id)
+    format!("{name}:{edited_line}: {} ({})", plain(title), rule.id)
 }
 
 /// Prints the diff of all fixes, and returns the exit status. A non-empty diff gives 1.
@@ -187,7 +190,7 @@ pub(in crate::cli) fn diff(
             output::print_messages(&lines::unread_lines(&review.not_checked));
             is_complete &= review.is_complete();
             is_same &= before.text() == fixed.source.text();
-            has_unsafe |= !is_quiet && has_unsafe_fixes(&fixed, job, &scopes[job.scope]);
+            has_unsafe |= !is_quiet && count_unsafe_fixes(&fixed, job, &scopes[job.scope]) > 0;
             cibs += usize::from(FileKind::is_read_as_cib(before));
             if !is_quiet {
                 effects.extend(describe_effect(&fixed));
@@ -212,14 +215,14 @@ pub(in crate::cli) fn diff(
     })
 }
 
-/// Returns whether `--unsafe-fixes` would change more of a file, or tell how to edit it.
-pub(in crate::cli) fn has_unsafe_fixes(
+/// Counts the further fixes that `--unsafe-fixes` would apply to a file, or tell how to make.
+pub(in crate::cli) fn count_unsafe_fixes(
     fixed: &Fixed,
     job: &ClusterJob<InputFile>,
     scope: &SettingsScope,
-) -> bool {
+) -> usize {
     if scope.args.fixes.min_safety() != Safety::Safe {
-        return false;
+        return 0;
     }
 
     let files = job.files.iter().map(|file| &file.source);
@@ -233,7 +236,9 @@ pub(in crate::cli) fn has_unsafe_fixes(
     scope
         .linter
         .fix_in_cluster(&fixed.source, files, Safety::Unsafe)
-        .is_ok_and(|more| !more.applied.is_empty() || by_hand(&more) > by_hand(fixed))
+        .map_or(0, |more| {
+            more.applied.len() + by_hand(&more).saturating_sub(by_hand(fixed))
+        })
 }
 
 /// Describes what all fixes of a file do to the running cluster.

@@ -34,7 +34,7 @@ impl ClusterReports {
         let all = Project::load_each_with_play(files, play, config, |project| {
             Some((
                 FencingReport::of_project_for_display(project),
-                DrillReport::quick(project.cluster, clusters)
+                DrillReport::quick(project.cluster, clusters, config)
                     .map(|drill| drill.with_lines(project)),
                 StatusReport::of_project(project, options).ok(),
                 Some(Overview::of(project)),

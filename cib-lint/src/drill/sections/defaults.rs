@@ -8,8 +8,8 @@ use crate::text::phrases::short_list;
 /// The maximum number of services that are named for one default.
 const MAX_NAMES: usize = 4;
 
-/// Returns a note about the harms that only an unset meta-attribute causes.
-pub(super) fn note(report: &DrillReport) -> Option<String> {
+/// Returns a note for each meta-attribute that causes harm only because it is unset.
+pub(super) fn notes(report: &DrillReport) -> Vec<String> {
     let mut by_setting: BTreeMap<_, Vec<&str>> = BTreeMap::new();
     let results = report
         .events
@@ -42,9 +42,9 @@ pub(super) fn note(report: &DrillReport) -> Option<String> {
             _ => "can move while healthy",
         };
         sentences.push(format!(
-            "without `{setting}`, {} {consequence}",
+            "By default, {} {consequence}. To change that, set `{setting}`.",
             short_list(&services, MAX_NAMES)
         ));
     }
-    (!sentences.is_empty()).then(|| format!("Pacemaker's defaults: {}.", sentences.join("; ")))
+    sentences
 }

@@ -5,11 +5,10 @@ use std::collections::BTreeSet;
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, OnOwnTarget, SplitOutcome, TargetCondition};
 use cib_model::internal::{Quorum, QuorumAid};
-use cib_model::text::{prose_list, quote_value};
+use cib_model::text::quote_value;
 
 use super::NodeSummary;
 use crate::report::core_checks::Outcome;
-use crate::report::not_checked::unjudged::list;
 
 /// Counts the nodes that can be fenced, names the survivor of a pair, and states what is assumed.
 pub(super) fn fencing(
@@ -22,7 +21,7 @@ pub(super) fn fencing(
         count => format!("all {count} nodes can be fenced"),
     };
     if let Some(survivor) = describe_survivor(cluster, quorum) {
-        evidence = format!("{evidence}, and {survivor}");
+        evidence = format!("{evidence}; {survivor}");
     }
 
     let mut assumptions: Vec<_> = nodes
@@ -37,7 +36,7 @@ pub(super) fn fencing(
 
     let mut outcome = Outcome::passed(evidence);
     if !assumptions.is_empty() {
-        outcome.reason = Some(format!("if {}", assumptions.join(", and ")));
+        outcome.reason = Some(format!("assumes that {}", assumptions.join(", and ")));
     }
     outcome
 }
@@ -71,33 +70,34 @@ fn describe_survivor(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> Option<S
     Some(format!("{decider} a split"))
 }
 
-/// Names the devices that have no reason to run on their own target.
+/// Says why no device has to run on its own target.
 pub(super) fn self_fencing(cluster: &Cluster<'_>) -> Outcome {
     let devices = cluster.fence_devices();
     let is_banned = |device| {
         let relation = cluster.on_own_target(device);
         matches!(relation, Some((_, OnOwnTarget::Forbidden)))
     };
-    let ids = list_ids(devices.iter());
+    let first = quote_value(devices.first().map_or("", FenceDevice::id));
     Outcome::passed(match (devices.len(), devices.iter().all(is_banned)) {
-        (1, true) => format!("{ids} is banned from its target"),
-        (_, true) => format!("{ids} are banned from their targets"),
-        (1, false) => format!("{ids} does not depend on the node that it fences"),
-        (_, false) => format!("{ids} do not depend on the nodes that they fence"),
+        (1, true) => format!("{first} is banned from its target"),
+        (_, true) => "each device is banned from its target".to_owned(),
+        (1, false) => format!("{first} does not depend on its targets"),
+        (_, false) => "no device depends on its target".to_owned(),
     })
 }
 
-/// Names the devices whose connection settings were checked.
+/// Counts the devices whose connection settings were checked.
 pub(super) fn connections(cluster: &Cluster<'_>, devices: &[&FenceDevice<'_>]) -> Outcome {
-    let ids = list_ids(devices.iter().copied());
+    let first = quote_value(devices.first().map_or("", |device| device.id()));
     let with_uri: BTreeSet<_> = cluster
         .hypervisor_uris()
         .map(|uri| uri.device.id())
         .collect();
     Outcome::passed(match (devices.len(), with_uri.len() == devices.len()) {
-        (1, true) => format!("the hypervisor URI of {ids} is valid"),
-        (_, true) => format!("the hypervisor URIs of {ids} are valid"),
-        (_, false) => format!("the connection settings of {ids} are valid"),
+        (1, true) => format!("the hypervisor URI of {first} is valid"),
+        (count, true) => format!("{count} hypervisor URIs are valid"),
+        (1, false) => format!("the settings of {first} are valid"),
+        (count, false) => format!("the settings of {count} devices are valid"),
     })
 }
 
@@ -114,12 +114,4 @@ pub(super) fn quorum(quorum: &Quorum<'_, '_>) -> Outcome {
         }
         (nodes, _) => format!("any one of {nodes} nodes can fail; quorum needs {majority}"),
     })
-}
-
-fn list_ids<'d, 'c: 'd>(devices: impl Iterator<Item = &'d FenceDevice<'c>>) -> String {
-    let ids: BTreeSet<_> = devices.map(|device| device.id().to_owned()).collect();
-    match ids.len() {
-        ..=3 => prose_list(ids.iter().map(|id| quote_value(id)), "and"),
-        _ => list(&ids),
-    }
 }

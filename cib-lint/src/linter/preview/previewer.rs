@@ -2,6 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::change::{Change, Commands};
+use cib_model::internal::Budget;
 use cib_model::text::{Edit, Language};
 use cib_rules::{Safety, Severity};
 
@@ -12,12 +13,6 @@ use crate::linter::trial::{Original, Trial};
 use crate::report::effect::Effect;
 use crate::report::suggestion::{Proposal, Suggestion};
 
-/// The maximum number of simulated previews for one document.
-const MAX_PREVIEWS: usize = 32;
-/// The maximum size of all previews of one document, in bytes.
-const MAX_PREVIEW_BYTES: usize = 2 << 20;
-/// The number of bytes that cost as much time as one pair of a node and a primitive in the scheduler.
-const BYTES_PER_PAIR: usize = 60;
 const INCOMPLETE: &str = "the configuration is not complete";
 
 /// Previews the suggestions for one document.
@@ -26,7 +21,7 @@ pub(super) struct Previewer<'p, 'c> {
     cluster: &'p Cluster<'c>,
     related: &'p RelatedFiles<'p>,
     commands: Commands<'p, 'c>,
-    previews_left: usize,
+    budget: Budget,
 }
 
 impl<'p, 'c> Previewer<'p, 'c> {
@@ -35,33 +30,19 @@ impl<'p, 'c> Previewer<'p, 'c> {
         cluster: &'p Cluster<'c>,
         related: &'p RelatedFiles<'p>,
         language: Language,
+        budget: Budget,
     ) -> Self {
-        let pairs = cluster
-            .nodes()
-            .map_or(0, <[_]>::len)
-            .saturating_mul(cluster.primitives().len());
-        let size = cluster
-            .parsed()
-            .source
-            .text()
-            .len()
-            .max(pairs.saturating_mul(BYTES_PER_PAIR));
         Self {
             linter,
             cluster,
             related,
             commands: Commands::new(cluster, language),
-            previews_left: MAX_PREVIEWS.min(MAX_PREVIEW_BYTES / size.max(1)),
+            budget,
         }
     }
 
-    /// Returns the preview for a finding of this severity. `is_shown` says whether the output has its command.
-    pub(super) fn suggest(
-        &mut self,
-        proposal: &Proposal,
-        severity: Severity,
-        is_shown: bool,
-    ) -> Preview {
+    /// Returns the preview for a finding of this severity.
+    pub(super) fn suggest(&mut self, proposal: &Proposal, severity: Severity) -> Preview {
         let language = self.commands.language();
         let safe_fix = proposal.fix.as_ref().filter(|it| it.safety == Safety::Safe);
         let changes = match &proposal.fix {
@@ -76,13 +57,9 @@ impl<'p, 'c> Previewer<'p, 'c> {
         let mut command = self.commands.of(&changes).filter(|_| !proposal.is_rejected);
         let is_runnable = command.is_some() && language != Language::Xml;
         let mut effect = match safe_fix {
-            _ if is_runnable && is_shown => Some(self.preview(&changes, None, Some(severity))),
-            // The summary counts the safe fixes, even of findings that are not shown.
+            _ if is_runnable => Some(self.preview(&changes, None, Some(severity))),
             Some(fix) => Some(self.preview(&changes, Some(&fix.edits), None)),
-            None => is_runnable.then(|| {
-                self.implied(&changes)
-                    .because("the finding is not shown in full")
-            }),
+            None => None,
         };
         let mut is_unsafe = false;
         if safe_fix.is_some() {
@@ -99,6 +76,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
         Preview {
             suggestion: advice.map(|advice| Suggestion::new(advice, command, language, effect)),
             is_unsafe,
+            work: self.budget.take_spent(),
         }
     }
 
@@ -117,17 +95,14 @@ impl<'p, 'c> Previewer<'p, 'c> {
         if only_operations && implied.summary.is_none() && self.cluster.node_statuses().is_empty() {
             return implied.because("only operations change");
         }
-        let Some(left) = self.previews_left.checked_sub(1) else {
-            log::debug!("limit: no previews are left for further commands");
-            let mut effect = implied.because("the limit of previews for one file was reached");
-            // Within the budget, this command might be withheld.
-            if severity.is_some() && !only_operations {
-                effect.mark_unchecked();
+        if !self.budget.pay_trials(1) {
+            let is_harmless = only_operations && implied.summary.is_none();
+            let mut effect = implied.because("the report has reached its limit of simulations");
+            if severity.is_some() && !is_harmless {
+                effect.withhold("is not verified without `--drill`");
             }
             return effect;
-        };
-
-        self.previews_left = left;
+        }
         let judge = |trial: &Trial<'_, '_, '_>| {
             let effect = trial.effect();
             let Some(harm) = severity.and_then(|own| trial.harm(effect.as_ref(), own)) else {

@@ -208,7 +208,10 @@ impl Baseline {
                 rule,
                 &key.id,
                 extent.severity,
-                extent.objects.iter().map(String::as_str),
+                extent
+                    .objects
+                    .iter()
+                    .map(|(id, degree)| (id.as_str(), *degree)),
             );
         }
         self.generalize(&mut key, &finding);

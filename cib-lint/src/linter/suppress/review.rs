@@ -78,7 +78,8 @@ impl Review {
 
     /// Returns every object that a finding affects. That is usually its subject, and nothing for the cluster as a whole.
     pub fn affected_by<'r>(&'r self, finding: &'r ReportedFinding) -> Vec<&'r Subject> {
-        objects::affected(finding, self.record_of(finding))
+        let objects = objects::affected(finding, self.record_of(finding));
+        objects.into_iter().map(|(object, _)| object).collect()
     }
 
     /// Returns the open finding whose correction also removes this one.
@@ -109,6 +110,12 @@ impl Review {
         self.suggestion_of(finding)?.effect_summary()
     }
 
+    /// Returns whether [`Linter::verify_fixes`] has left out the fix of a finding, because its budget was used up.
+    pub fn is_fix_unverified(&self, finding: &ReportedFinding) -> bool {
+        self.record_of(finding)
+            .is_some_and(|record| record.is_fix_unverified)
+    }
+
     fn suggestion_of(&self, finding: &ReportedFinding) -> Option<&Suggestion> {
         self.record_of(finding)?.suggestion.as_deref()
     }
@@ -136,6 +143,13 @@ impl Review {
         self.origins
             .iter()
             .filter(move |origin| main_files.contains(&origin.main_file))
+    }
+
+    /// Returns the part of a cluster's budget that trials have used.
+    pub(crate) fn work_in(&self, main_file: usize) -> usize {
+        self.origins_of(main_file..main_file + 1)
+            .map(|origin| origin.work)
+            .sum()
     }
 
     /// Returns the `not_checked` entries that the report does not already show as a finding.
@@ -277,6 +291,9 @@ impl Linter {
         for (at, (source, origin)) in sources.iter().zip(&mut review.origins).enumerate() {
             if let Some(file) = report.files.get(at).filter(|_| !self.is_brief()) {
                 origin.hash_values(&file.findings, source, &filter.secrets);
+            }
+            for record in origin.records.iter_mut() {
+                record.has_own_severity = self.configured_severity(record.rule).is_some();
             }
             let before = filter.allowed.len();
             filter.filter_file(at, source, play, report, &mut origin.records, self);

@@ -1,9 +1,8 @@
-//! The core checks of all clusters as a few rows of text.
+//! The four core checks as four rows of text, for any number of clusters.
 
 use cib_model::text::truncated_list;
 use cib_rules::internal::CoreCheck;
 
-use super::fragments::Fragments;
 use crate::linter::suppress::review::{CoreResult, Review};
 use crate::report::core_checks::{Outcome, Status, Words};
 use crate::text::sanitize::plain;
@@ -11,125 +10,124 @@ use crate::text::sanitize::plain;
 /// The maximum number of files that a row names.
 const MAX_FILES: usize = 2;
 
-/// The checks that have the same result.
+/// A check has passed only if it has passed wherever it applies.
+const WORST_FIRST: [Status; 5] = [
+    Status::Failed,
+    Status::NotChecked,
+    Status::NotSelected,
+    Status::Passed,
+    Status::NotApplicable,
+];
+
+/// The worst result of one check.
 pub(crate) struct Row {
-    pub(crate) checks: Vec<CoreCheck>,
+    pub(crate) name: &'static str,
     pub(crate) outcome: Outcome,
-    /// The clusters, such as " in a.xml and b.xml". Empty if the result is that of all.
-    place: String,
+    /// The clusters with this result, such as "in 1 of 14 clusters (a.xml)". `None` if there is only one.
+    place: Option<String>,
 }
 
 impl Row {
-    /// Returns the titles of the checks, and the clusters.
-    pub(crate) fn subject(&self) -> String {
-        if self.checks.len() == CoreCheck::ALL.len() {
-            return format!("fencing and quorum{}", self.place);
-        }
-        let titles: Vec<_> = self
-            .checks
-            .iter()
-            .map(|check| Words::of(*check).title)
-            .collect();
-        format!("{}{}", titles.join(", "), self.place)
-    }
-
-    /// Returns the text that follows the label of the status.
-    pub(crate) fn text(&self) -> String {
-        if let Some(evidence) = &self.outcome.evidence {
-            let parts = [Some(evidence), self.outcome.reason.as_ref()];
-            let parts: Vec<_> = parts
-                .into_iter()
-                .flatten()
-                .map(|part| plain(part))
-                .collect();
-            return parts.join(", ");
-        }
-        format!("{}: {}", self.subject(), plain(&self.outcome.details()))
-    }
-}
-
-/// Returns the rows, those of failed checks first. A check has passed only if it has passed wherever it applies.
-/// The results that the summary of the `fragments` covers get no row.
-pub(crate) fn rows(review: &Review, fragments: &Fragments) -> Vec<Row> {
-    let results = review.core_checks();
-    let mut rows: Vec<Row> = Vec::new();
-    for check in CoreCheck::ALL {
-        let own: Vec<_> = results
-            .iter()
-            .filter(|result| result.check == check)
-            .collect();
-
-        for new in rows_of_check(review, &own, fragments) {
-            let is_alike = |row: &&mut Row| row.outcome == new.outcome && row.place == new.place;
-            match rows.iter_mut().find(is_alike) {
-                Some(row) => row.checks.push(check),
-                None => rows.push(new),
+    /// Returns the evidence, or what to do. The reason for asking for something is optional.
+    pub(crate) fn text(&self, has_reason: bool) -> String {
+        let Outcome {
+            status,
+            reason,
+            help,
+            evidence,
+        } = &self.outcome;
+        let text = match (status, reason, help) {
+            (Status::NotChecked, Some(reason), Some(help)) if has_reason => {
+                format!("{help} ({reason})")
             }
-        }
-    }
-
-    rows.sort_by_key(|row| row.outcome.status);
-    rows
-}
-
-/// Summarizes the results of one check in all clusters.
-fn rows_of_check(review: &Review, results: &[&CoreResult], fragments: &Fragments) -> Vec<Row> {
-    let with_status = |status| -> Vec<&CoreResult> {
-        let all = results.iter().copied();
-        all.filter(|result| result.outcome.status == status && !fragments.cover_result(result))
-            .collect()
-    };
-
-    let mut rows = Vec::new();
-    for status in [Status::Failed, Status::NotChecked, Status::NotSelected] {
-        let some = with_status(status);
-        let Some(mut row) = common_row(&some) else {
-            continue;
+            (Status::NotChecked, _, Some(help)) => help.clone(),
+            _ => {
+                let parts: Vec<_> = [evidence, reason, help]
+                    .into_iter()
+                    .flatten()
+                    .map(String::as_str)
+                    .collect();
+                parts.join("; ")
+            }
         };
-
-        if some.len() < results.len() {
-            let files = some
-                .iter()
-                .map(|result| plain(&review.report.files[result.file].name));
-            row.place = format!(" in {}", truncated_list(files, MAX_FILES));
-        }
-        rows.push(row);
+        let text = match &self.place {
+            Some(place) if text.is_empty() => place.clone(),
+            Some(place) => format!("{place}: {text}"),
+            None => text,
+        };
+        plain(&text).into_owned()
     }
-
-    if rows.is_empty() && !results.iter().any(|result| fragments.cover_result(result)) {
-        rows.extend(common_row(&with_status(Status::Passed)).or_else(|| common_row(results)));
-    }
-    rows
 }
 
-/// Returns the row for results with one status. `None` if there are none.
-fn common_row(results: &[&CoreResult]) -> Option<Row> {
-    let first = results.first()?;
-    let status = first.outcome.status;
-    let outcome = if results.iter().all(|result| result.outcome == first.outcome) {
-        first.outcome.clone()
-    } else if status == Status::Passed {
-        let conditional = results
-            .iter()
-            .find(|result| result.outcome.reason.is_some());
-        let mut outcome = conditional.unwrap_or(first).outcome.clone();
-        outcome.evidence = Some(Words::of(first.check).claim.to_owned());
-        outcome
-    } else if status == Status::Failed {
-        Outcome::with_help_only(status, "see their findings")
-    } else if let Some(help) = &first.outcome.help
+/// Returns the four rows. The check of an upgrade asks other questions, and has none.
+pub(crate) fn rows(review: &Review) -> Vec<Row> {
+    rows_of(review, &review.core_checks())
+}
+
+/// Like [`rows`], for some of the results.
+pub(crate) fn rows_of(review: &Review, results: &[CoreResult]) -> Vec<Row> {
+    if !review.upgrades.is_empty()
         && results
             .iter()
-            .all(|result| result.outcome.help == first.outcome.help)
+            .all(|result| result.outcome.status == Status::NotSelected)
     {
-        Outcome::with_help_only(status, help)
-    } else {
-        Outcome::with_help_only(status, "`--format json` has the reason for each cluster")
-    };
+        return Vec::new();
+    }
+    CoreCheck::ALL
+        .into_iter()
+        .filter_map(|check| row(review, check, results))
+        .collect()
+}
 
+fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row> {
+    let own = results.iter().filter(|result| result.check == check);
+    let status = WORST_FIRST
+        .into_iter()
+        .find(|status| own.clone().any(|result| result.outcome.status == *status))?;
+    let worst: Vec<_> = own
+        .filter(|result| result.outcome.status == status)
+        .collect();
+
+    let clusters = review
+        .origins
+        .iter()
+        .filter(|origin| origin.core.is_some())
+        .count();
+    let place = (clusters > 1).then(|| {
+        let share = format!("in {} of {clusters} clusters", worst.len());
+        if worst.len() == clusters || status == Status::Passed {
+            return share;
+        }
+        let files = worst
+            .iter()
+            .map(|result| &review.report.files[result.file].name);
+        format!("{share} ({})", truncated_list(files, MAX_FILES))
+    });
     Some(Row {
-        checks: vec![first.check],
-        outcome,
-        place: String::new(),
+        name: Words::of(check).id,
+        outcome: common_outcome(&worst),
+        place,
     })
+}
+
+/// Returns what results with one status have in common. A pass keeps the first condition.
+fn common_outcome(results: &[&CoreResult]) -> Outcome {
+    let mut common = results[0].outcome.clone();
+    for CoreResult { check, outcome, .. } in results {
+        if common.evidence != outcome.evidence {
+            common.evidence = Some(Words::of(*check).claim.to_owned());
+        }
+        if common.help != outcome.help {
+            common.help = None;
+        }
+        if common.status == Status::Passed {
+            common.reason = common.reason.or_else(|| outcome.reason.clone());
+        } else if common.reason != outcome.reason {
+            common.reason = None;
+        }
+    }
+    if common.status == Status::NotChecked && common.help.is_none() {
+        return common.help("check each alone to see why");
+    }
+    common
 }

@@ -34,6 +34,10 @@ pub(crate) struct Entry<'r> {
     pub(crate) finding: &'r ReportedFinding,
     /// The index of the entry that this one follows from, directly or not. That entry has no cause itself.
     pub(crate) cause: Option<usize>,
+    /// The worst severity of the finding and its open consequences, unless the user has set one.
+    pub(crate) severity: Severity,
+    has_own_severity: bool,
+    pub(crate) is_fix_unverified: bool,
     plural: Option<&'r str>,
     breaks_fencing: bool,
     pub(crate) suggestion: Option<&'r Suggestion>,
@@ -58,6 +62,9 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
                 file_name: &file.name,
                 finding,
                 cause: None,
+                severity: finding.severity,
+                has_own_severity: record.is_some_and(|record| record.has_own_severity),
+                is_fix_unverified: record.is_some_and(|record| record.is_fix_unverified),
                 breaks_fencing: record.is_some_and(Record::breaks_fencing),
                 suggestion: record.and_then(|record| record.suggestion.as_deref()),
                 plural: record.and_then(|record| record.plural.as_deref()),
@@ -66,10 +73,33 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
     }
 
     let cause_of = |at: &usize| index.get(&causes[*at]?).copied();
-    for (at, entry) in entries.iter_mut().enumerate() {
-        entry.cause = iter::successors(cause_of(&at), cause_of).last();
+    for at in 0..entries.len() {
+        for cause in iter::successors(cause_of(&at), cause_of) {
+            entries[at].cause = Some(cause);
+            if !entries[cause].has_own_severity {
+                entries[cause].severity = entries[cause].severity.max(entries[at].finding.severity);
+            }
+        }
     }
     entries
+}
+
+/// Returns the report with the [severity](Entry::severity) that all formats show for each finding.
+pub(crate) fn with_effective_severities<'r>(
+    report: &'r Report,
+    origins: &[Origin],
+) -> Cow<'r, Report> {
+    let mut records = origins.iter().flat_map(|origin| origin.records.iter());
+    if records.all(|record| record.cause.is_none()) {
+        return Cow::Borrowed(report);
+    }
+
+    let mut copy = report.clone();
+    let findings = copy.files.iter_mut().flat_map(|file| &mut file.findings);
+    for (finding, entry) in findings.zip(entries(report, origins)) {
+        finding.severity = entry.severity;
+    }
+    Cow::Owned(copy)
 }
 
 impl<'r> Entry<'r> {
@@ -119,10 +149,13 @@ pub(crate) struct Problem<'r> {
 pub(crate) fn causes<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Problem<'r>> {
     let entries = entries(report, origins);
     let mut problems: Vec<_> = entries.iter().copied().map(Problem::new).collect();
-    for entry in entries {
-        if let Some(cause) = entry.cause.map(|at| &mut problems[at]) {
-            cause.severity = cause.severity.max(entry.finding.severity);
-            cause.consequences.push(entry);
+    for (at, entry) in entries.into_iter().enumerate() {
+        match entry.cause {
+            Some(cause) if entry.severity <= problems[cause].severity => {
+                problems[cause].consequences.push(entry);
+            }
+            // A cause that the user has made milder must not hide its consequence.
+            _ => problems[at].first.cause = None,
         }
     }
     problems.retain(|it| it.first.cause.is_none());
@@ -199,7 +232,7 @@ impl<'r> Problem<'r> {
             first,
             others: Vec::new(),
             consequences: Vec::new(),
-            severity: first.finding.severity,
+            severity: first.severity,
         }
     }
 

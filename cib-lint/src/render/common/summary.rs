@@ -1,8 +1,9 @@
 //! Summary lines with the number of findings.
 
+use cib_model::text::prose_list;
 use cib_rules::Severity;
-use cib_rules::internal::CoreCheck;
 
+use super::core_rows;
 use super::problems::Problem;
 use crate::linter::suppress::review::Review;
 use crate::report::Report;
@@ -45,35 +46,43 @@ impl Totals {
             .collect()
     }
 
-    /// Returns a text such as "2 errors, 1 warning in cib.xml".
+    /// Returns a text such as "2 errors and 1 warning in cib.xml".
     pub(crate) fn in_report(&self, report: &Report) -> String {
         self.in_place(&files(report))
     }
 
-    /// Like [`Self::in_report`], or that the check is incomplete: there may be problems in what could not be read.
+    /// Returns whether there is an error or a warning.
+    pub(crate) fn has_alarm(&self) -> bool {
+        self.0
+            .iter()
+            .any(|(severity, _)| *severity > Severity::Info)
+    }
+
+    /// Returns the result in one line, which contradicts no core check.
     pub(crate) fn verdict(&self, review: &Review) -> String {
-        if !self.0.is_empty() {
-            return self.in_place(&scope(review));
+        let place = scope(review);
+        if self.has_alarm() {
+            return self.in_place(&place);
         }
         if !review.is_complete() {
             return "Incomplete check: part of the input could not be read.".to_owned();
         }
 
-        let place = scope(review);
-        let statuses = fencing_statuses(review);
-        if statuses.contains(&Status::Failed) {
-            let accepted = match review.allowed.len() + review.known {
-                0 => String::new(),
-                number => format!(" ({number} accepted)"),
-            };
-            return format!(
-                "No open findings in {place}{accepted}, but the check of fencing still fails."
-            );
+        let has_accepted = review.allowed.len() + review.known > 0;
+        let absent = match (has_accepted, self.0.is_empty()) {
+            (true, true) => "new findings",
+            (true, false) => "new errors or warnings",
+            (false, _) => "errors or warnings",
+        };
+        match caveat(review) {
+            Some(caveat) => format!("No {absent} in {place}, but {caveat}."),
+            None if has_accepted => format!("No {absent} in {place}."),
+            None if self.0.is_empty() => self.in_place(&place),
+            None => format!("Passed, with {}: {place}", self.describe()),
         }
-        self.in_place(&(place + fencing_caveat(&statuses)))
     }
 
-    /// Returns a text such as "2 errors, 1 warning".
+    /// Returns a text such as "2 errors and 1 warning".
     pub(crate) fn describe(&self) -> String {
         let counted: Vec<_> = self
             .0
@@ -83,7 +92,7 @@ impl Totals {
         if counted.is_empty() {
             "no findings".to_owned()
         } else {
-            counted.join(", ")
+            prose_list(counted, "and")
         }
     }
 
@@ -96,30 +105,35 @@ impl Totals {
     }
 }
 
-/// Returns the status of the check of fencing in each cluster.
-fn fencing_statuses(review: &Review) -> Vec<Status> {
-    let results = review.core_checks();
-    let fencing = results
-        .iter()
-        .filter(|result| result.check == CoreCheck::Fencing);
-    fencing.map(|result| result.outcome.status).collect()
-}
-
-/// Returns what must follow "No problems found" if fencing was not checked.
-fn fencing_caveat(statuses: &[Status]) -> &'static str {
-    let is_unchecked = |status: &Status| matches!(status, Status::NotChecked | Status::NotSelected);
-    if !statuses.iter().any(is_unchecked) {
-        ""
-    } else if statuses.iter().all(is_unchecked) {
-        ", but fencing was not checked"
-    } else {
-        ", but fencing was not checked in some"
-    }
+/// Returns a clause about the core checks that have failed, or else about those that were not checked.
+fn caveat(review: &Review) -> Option<String> {
+    let rows = core_rows::rows(review);
+    let names_with = |statuses: &[Status]| {
+        let rows = rows
+            .iter()
+            .filter(|row| statuses.contains(&row.outcome.status));
+        let names: Vec<_> = rows.map(|row| row.name).collect();
+        (names.len(), prose_list(names, "and"))
+    };
+    Some(
+        match (
+            names_with(&[Status::Failed]),
+            names_with(&[Status::NotChecked, Status::NotSelected]),
+        ) {
+            ((1, name), _) => format!("the check of {name} still fails"),
+            ((2.., names), _) => format!("the checks of {names} still fail"),
+            (_, (0, _)) => return None,
+            (_, (1, name)) => format!("{name} was not checked"),
+            (_, (4, _)) => "none of the four checks was made".to_owned(),
+            (_, (_, names)) => format!("{names} were not checked"),
+        },
+    )
 }
 
 fn files(report: &Report) -> String {
     match &report.files[..] {
         [file] => plain(&file.name).into_owned(),
+        [one, other] => plain(&format!("{} and {}", one.name, other.name)).into_owned(),
         files => format!("{} files", files.len()),
     }
 }
@@ -134,12 +148,12 @@ pub(crate) fn scope(review: &Review) -> String {
     format!("{files} for the upgrade {}", upgrades.join(", and "))
 }
 
-/// Returns a note such as "not shown: 5 allowed, 12 known from the baseline". `None` if nothing was suppressed.
+/// Returns a note such as "not shown: 5 accepted, 12 known from the baseline". `None` if nothing was suppressed.
 #[cfg(feature = "html")]
 pub(crate) fn suppressed_note(review: &Review) -> Option<String> {
     let allowed = review.allowed.len();
     let counted = [
-        (allowed, "allowed"),
+        (allowed, "accepted"),
         (review.known, "known from the baseline"),
     ];
     let counted: Vec<String> = counted

@@ -4,6 +4,7 @@ use cib_rules::Rule;
 use maud::{Markup, html};
 
 use super::file::Files;
+use crate::render::common::fix_line::fix_line;
 use crate::render::common::problems::Problem;
 use crate::text::html::inline_markup;
 use crate::text::sanitize::plain;
@@ -40,8 +41,8 @@ pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Mar
                     @if !place.text.is_empty() { ": " (inline_markup(&place.text)) }
                 }
             }
-            @if let Some(fix) = &finding.fix {
-                p.place { "fix: " (inline_markup(&fix.title)) " (" (fix.safety) ")" }
+            @if let Some(fix) = fix_line(&problem.first) {
+                p.place { "fix: " (inline_markup(&fix)) }
             }
             footer {
                 a href={ "#rule-" (rule.id) } { (rule.id) }

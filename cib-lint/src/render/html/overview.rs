@@ -1,5 +1,7 @@
 //! The top of the HTML report: the verdict, what to fix first, and the status, fencing and drill of each cluster.
 
+use std::cmp::Reverse;
+
 use cib_rules::Severity;
 use foldhash::{HashMap, HashSet};
 use maud::{Markup, html};
@@ -12,7 +14,8 @@ use crate::linter::suppress::review::{Origin, Review};
 use crate::render::common::fleet;
 use crate::render::common::problems::{CAUSE, Problem};
 use crate::render::common::summary::{Totals, profile_notes, scope, suppressed_note};
-use crate::report::{Report, hints};
+use crate::report::Report;
+use crate::report::core_checks::Status;
 use crate::show;
 use crate::status::{self, StatusReport};
 use crate::text::html::inline_markup;
@@ -40,6 +43,8 @@ pub(super) struct ClusterView<'r> {
     drill: Option<(Markup, Markup)>,
     /// Whether the status, the fencing or the drill shows a present or possible outage.
     has_outage: bool,
+    /// The lines of the constraints and settings that cause an outage in the drill.
+    outage_causes: Vec<u32>,
 }
 
 /// Returns a view for each file with a fencing report.
@@ -60,6 +65,7 @@ pub(super) fn clusters<'r>(options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
             has_outage: status.is_some_and(StatusReport::has_alarm)
                 || fencing.gaps().next().is_some()
                 || drills.get(file).and_then(Option::as_ref).is_some_and(drill::predicts_outage),
+            outage_causes: drills.get(file).and_then(Option::as_ref).map(drill::outage_causes).unwrap_or_default(),
             file,
             overview: overviews.get(file).and_then(Option::as_ref).map(show::html::section),
             timeouts: timeouts.map(Timeouts::html),
@@ -81,8 +87,19 @@ pub(super) fn clusters<'r>(options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
 
 /// Returns the verdict on the findings. It is no all-clear if another part of the report shows an outage.
 pub(super) fn verdict(review: &Review, totals: &Totals, clusters: &[ClusterView<'_>]) -> String {
-    if totals.0.is_empty() && review.is_complete() && clusters.iter().any(|it| it.has_outage) {
-        format!("No findings in {}, but a risk of outages", scope(review))
+    let has_failed = review
+        .core_checks()
+        .iter()
+        .any(|result| result.outcome.status == Status::Failed);
+    if !totals.has_alarm()
+        && !has_failed
+        && review.is_complete()
+        && clusters.iter().any(|it| it.has_outage)
+    {
+        format!(
+            "No errors or warnings in {}, but a risk of outages",
+            scope(review)
+        )
     } else {
         totals.verdict(review)
     }
@@ -100,11 +117,10 @@ pub(super) fn head(
     let advice = match report.worst() {
         Some(Severity::Error) => Some("Fix the errors before you rely on this configuration."),
         Some(_) if clusters.iter().any(|it| it.has_outage) => {
-            Some("Services are at risk: review the status, fencing and failures below.")
+            Some("Services are at risk: see the results below.")
         }
         Some(Severity::Warning) => Some("No errors were found. Review the warnings."),
-        Some(Severity::Info) => Some("No errors or warnings were found."),
-        None => None,
+        Some(Severity::Info) | None => None,
     };
     html! {
         header.head {
@@ -113,7 +129,7 @@ pub(super) fn head(
                 @if let Some(cluster) = only.and_then(|it| it.name) {
                     span.cluster-name { "Cluster " (name(cluster)) } " "
                 }
-                @if report.worst().is_none() {
+                @if !totals.has_alarm() {
                     (verdict(review, totals, clusters))
                 } @else {
                     (counts(totals)) " in " (scope(review))
@@ -124,7 +140,7 @@ pub(super) fn head(
                 // The table of several clusters has their dates.
                 @if fleet::rows(review).is_empty() {
                     @for (file, origin) in report.files.iter().zip(&review.origins) {
-                        @if origin.last_written.is_some() || origin.identity.label().is_some() {
+                        @if origin.last_written.is_some() {
                             p { (plain(&file.name)) " " (date(origin)) }
                         }
                     }
@@ -159,10 +175,23 @@ fn date(origin: &Origin) -> String {
 }
 
 /// Renders the most urgent errors and warnings, at most one for each rule and value. `problems` are sorted by urgency.
-pub(super) fn priorities(problems: &[Problem<'_>], names_files: bool) -> Markup {
+/// Within a severity, the cause of a simulated outage comes first.
+pub(super) fn priorities(
+    problems: &[Problem<'_>],
+    clusters: &[ClusterView<'_>],
+    names_files: bool,
+) -> Markup {
+    let causes_outage = |problem: &Problem<'_>| {
+        let line = problem.first.finding.primary.start.line;
+        clusters.iter().any(|cluster| {
+            cluster.file == problem.first.file && cluster.outage_causes.contains(&line)
+        })
+    };
+    let mut ranked: Vec<_> = problems.iter().zip(1..).collect();
+    ranked.sort_by_cached_key(|(problem, _)| Reverse((problem.severity, causes_outage(problem))));
     let mut rules = HashSet::default();
     let mut values = HashSet::default();
-    let urgent = problems.iter().zip(1..).filter(|(it, _)| {
+    let urgent = ranked.into_iter().filter(|(it, _)| {
         it.severity > Severity::Info
             && values.insert((it.first.file_name, it.first.finding.primary.span))
             && rules.insert(it.first.finding.rule.id)
@@ -266,9 +295,7 @@ pub(super) fn fleet(review: &Review) -> Markup {
 /// Renders what was checked, and what was not.
 pub(super) fn coverage(review: &Review) -> Markup {
     let report = &review.report;
-    let notes = profile_notes(review)
-        .into_iter()
-        .chain(hints::fixable(report));
+    let notes = profile_notes(review).into_iter();
     html! {
         section #coverage {
             h2 { "What was checked" }

@@ -1,4 +1,4 @@
-//! The parts of the HTML report that say what has passed: the core checks, and the other areas.
+//! The parts of the HTML report that say what has passed: the core checks, the accepted risks, and the other areas.
 
 use std::collections::BTreeSet;
 
@@ -7,12 +7,12 @@ use maud::{Markup, html};
 
 use crate::linter::suppress::review::Review;
 use crate::render::common::core_rows;
-use crate::render::common::fragments::Fragments;
 use crate::report::core_checks::Status;
 use crate::text::html::inline_markup;
+use crate::text::sanitize::plain;
 
 pub(super) fn core_checks(review: &Review) -> Markup {
-    let rows = core_rows::rows(review, &Fragments::default());
+    let rows = core_rows::rows(review);
     html! {
         @if !rows.is_empty() {
             section.drill #core-checks {
@@ -26,8 +26,33 @@ pub(super) fn core_checks(review: &Review) -> Markup {
                             _ => None,
                         };
                         tr {
-                            th scope="row" { span class=[class] { (status.label()) } }
-                            td { (inline_markup(&row.text())) }
+                            th scope="row" { (row.name) }
+                            td { b class=[class] { (status.label()) } ": " (inline_markup(&row.text(true))) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Lists the accepted findings with their reasons.
+pub(super) fn accepted(review: &Review) -> Markup {
+    html! {
+        @if !review.allowed.is_empty() {
+            section.drill #accepted {
+                h2 { "Accepted risks" }
+                table {
+                    tr { th scope="col" { "Finding" } th scope="col" { "Reason" } }
+                    @for allowed in &review.allowed {
+                        @let finding = &allowed.finding;
+                        @let file = review.report.files.get(allowed.file).map_or("", |file| &file.name);
+                        tr {
+                            td {
+                                (inline_markup(&finding.message)) " "
+                                span.place { "(" (finding.rule.id) ", " (plain(file)) ":" (finding.primary.start.line) ")" }
+                            }
+                            td { (plain(&allowed.reason)) }
                         }
                     }
                 }

@@ -278,3 +278,55 @@ fn allow_accepts_one_node_device_or_host() {
         assert!(lint(NO_LEVEL_FOR_B).contains("(not accepted for `b`)"));
     }
 }
+
+#[test]
+fn gates_tell_worse_from_better() {
+    let with_addresses = |addresses: &[(&str, u8)]| {
+        let primitives = addresses.iter().map(|(id, host)| {
+            format!("primitive {id} IPaddr2 params ip=192.0.2.{host} op monitor interval=10s\n")
+        });
+        CLUSTER.to_owned() + &primitives.collect::<Vec<_>>().concat()
+    };
+    let without = |words: &[&str]| {
+        let kept = CLUSTER
+            .split_inclusive('\n')
+            .filter(|line| !words.iter().any(|word| line.contains(word)));
+        kept.collect::<String>()
+    };
+    for (better, worse) in [
+        (
+            CLUSTER.to_owned(),
+            CLUSTER.replace("timeout=5s", "timeout=1s"),
+        ),
+        (
+            CLUSTER.to_owned(),
+            CLUSTER.replace("timeout=6s", "timeout=1s"),
+        ),
+        (
+            with_addresses(&[("x", 21), ("z", 20), ("y", 20)]),
+            with_addresses(&[("x", 20), ("y", 20), ("z", 20)]),
+        ),
+        (
+            without(&["fence-b", "fence-c", "pdu"]),
+            without(&["fence-", "pdu"]),
+        ),
+    ] {
+        let sandbox = Runner::new("").0;
+        sandbox.write("better.crm", &better);
+        sandbox.write("worse.crm", &worse);
+        for (old, new, code) in [
+            ("better.crm", "worse.crm", 1),
+            ("worse.crm", "better.crm", 0),
+        ] {
+            sandbox.write("old.json", sandbox.run(&["--format", "json", old]).stdout);
+            for arguments in [
+                &["--baseline", old, new][..],
+                &["--baseline", "old.json", new],
+                &["diff", "--fail-on", "regression", old, new],
+            ] {
+                let ran = sandbox.run(arguments);
+                assert_eq!(ran.code, code, "{arguments:?}: {ran:?}\n{worse}");
+            }
+        }
+    }
+}

@@ -266,7 +266,11 @@ impl Validator<'_> {
             } else {
                 "an unknown key".to_owned()
             };
-            let what = format!("{shown} in `{}`", parent.as_str());
+            let owner = map.get("id").filter(|id| !is_pair && !id.is_unknown());
+            let owner = owner.map_or_else(String::new, |id| {
+                format!(" of {}", quote_value(id.as_str()))
+            });
+            let what = format!("{shown}{owner} in `{}`", parent.as_str());
             let help = meant.map_or_else(|| list_keys(keys), |it| format!("write `{it}`"));
             if let Some(at) = missing.iter().position(|key| Some(key.name) == meant) {
                 let problem = format!("{what} replaces `{}`", missing.remove(at).name);

@@ -117,7 +117,10 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::new(Subject::new("option", name.as_str()), value.span(), message)
                 .severity(severity)
-                .help(format!("after all nodes are upgraded, write `{new}`"))
+                .help(match safety {
+                    Safety::Safe => format!("write `{new}`"),
+                    _ => format!("after all nodes are upgraded, write `{new}`"),
+                })
                 .fix(Fix::new(
                     safety,
                     describe_setting(name.as_str(), new),

@@ -147,7 +147,7 @@ fn differences(copies: Copies) -> Vec<Finding> {
             continue;
         };
 
-        if let Some((_, location)) = others.iter().find(|it| it.0 != *value) {
+        for (_, location) in others.iter().filter(|it| it.0 != *value) {
             let finding = Finding::on_host(
                 &name.replace('`', ""),
                 *location,

@@ -7,6 +7,7 @@ use cib_model::facts::{self, Agent};
 use cib_model::value::Duration;
 use foldhash::{HashSet, HashSetExt as _};
 
+use crate::finding::Affected;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -115,7 +116,9 @@ fn check(cx: &mut Context<'_>) {
             quote_value(&name),
         );
         let mut finding = Finding::for_resource(resource, resource.span(), message)
-            .affects_all("action", short.iter().map(|(action, _)| *action))
+            .affects(short.iter().map(|(action, advised)| {
+                Affected::short_timeout(Subject::new("action", *action), default, *advised)
+            }))
             .label(format!("recommended here: {asked}"))
             .help(help);
         longest = short

@@ -9,6 +9,7 @@ use cib_model::text::{prose_list, quote_value};
 use cib_model::value::{Duration, Scalar as _, Timeout};
 use cib_model::{Cluster, Span};
 
+use crate::finding::Affected;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -161,7 +162,13 @@ fn finding(all: &[ShortTimeout<'_, '_>]) -> Option<Finding> {
     let alike = all
         .iter()
         .filter(|short| short.is_far_below() == first.is_far_below());
-    finding = finding.affects_all("op", alike.map(|short| short.operation.id()));
+    finding = finding.affects(alike.map(|short| {
+        Affected::short_timeout(
+            Subject::new("op", short.operation.id()),
+            short.given,
+            short.advised,
+        )
+    }));
     for other in others() {
         finding = finding.related(other.span, format!("at least {}", other.advice()));
     }

@@ -2,7 +2,6 @@
 
 use cib_model::cib::Attr;
 use cib_model::value::{Duration, Scalar as _};
-use foldhash::{HashSet, HashSetExt as _};
 
 use crate::prelude::*;
 

@@ -1,7 +1,6 @@
 //! `migration-not-supported`: live migration with an agent that does not support it
 
 use cib_model::change::{Change, ChangeTarget};
-use foldhash::{HashSet, HashSetExt as _};
 
 use crate::prelude::*;
 

@@ -2,7 +2,6 @@
 
 use cib_model::cluster::ResourceElement;
 use cib_model::value::{Role, Scalar as _};
-use foldhash::{HashSet, HashSetExt as _};
 
 use crate::prelude::*;
 

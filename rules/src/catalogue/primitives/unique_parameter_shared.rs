@@ -145,6 +145,7 @@ fn check_system_services(cx: &mut Context<'_>) {
         );
         cx.report(
             Finding::for_resource(resource, resource.span(), message)
+                .affects_all("primitive", [first.id(), resource.id()])
                 .related(first.span(), "the same service")
                 .help(format!(
                     "use a clone, or give {id} its own instance of a template unit"
@@ -204,10 +205,12 @@ fn finding(
         quote_value(setting.name),
     );
     let subject = Subject::new("primitive", resource.id());
-    let finding = Finding::new(subject, place, message).help(format!(
-        "give {id} another {}, or remove {id} if it is a duplicate",
-        quote_value(setting.name)
-    ));
+    let finding = Finding::new(subject, place, message)
+        .affects_all("primitive", [first.id, resource.id()])
+        .help(format!(
+            "give {id} another {}, or remove {id} if it is a duplicate",
+            quote_value(setting.name)
+        ));
     if place == first.place {
         finding
     } else {

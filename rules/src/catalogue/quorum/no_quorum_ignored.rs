@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
             .help(format!(
                 "{advice}: with `two_node`, one of two nodes keeps quorum"
             ))
-            .related_in(file, place, "this replaces `no-quorum-policy=ignore`")
+            .related_in(file, place, "this already lets one node keep quorum")
             .fix_by(change),
         None if has_tie_breaker(cx) => finding
             .help(format!(

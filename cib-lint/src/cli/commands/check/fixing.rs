@@ -1,7 +1,7 @@
 //! Applies `--fix` to the files of a cluster before they are linted.
 
 use cib_model::SourceFile;
-use cib_model::input::Translation;
+use cib_model::input::FileKind;
 
 use crate::cli::commands::fix::{self, WriteBackError};
 use crate::cli::input::InputFile;
@@ -10,6 +10,7 @@ use crate::cli::settings::scope::{ClusterJob, SettingsScope};
 use crate::fix::{FixEffect, Fixed};
 use crate::report::hints::UNSAFE_FIXES;
 use crate::report::not_checked::{Cause, NotChecked};
+use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
 /// Returns the source files of a cluster, with fixes applied if `--fix` is given.
@@ -57,18 +58,31 @@ fn fix_file(
     fix::ensure_fixable(read)?;
     let fixed = fix::apply(&read.source, job, scope)?;
     fix::write_back(read, &fixed)?;
+    let mut summary = None;
     // Do not mix messages into a report on stderr, which a program may parse.
     if stream == Stream::Stdout && !scope.args.quiet {
         fix::print_applied(&fixed);
         if fixed.effect == FixEffect::Disruptive {
             output::print_messages(fix::describe_effect(&fixed).as_slice());
         }
-        // The report of crm or pcs text shows commands, and counts no fixes.
-        if Translation::reads(&fixed.source) && fix::has_unsafe_fixes(&fixed, job, scope) {
-            let name = plain(fixed.source.name());
-            output::print_message(&format_args!("{name} has more fixes with --{UNSAFE_FIXES}"));
+        if FileKind::is_read_as_cib(&fixed.source) {
+            summary = Some(summarize(
+                &fixed,
+                fix::count_unsafe_fixes(&fixed, job, scope),
+            ));
         }
     }
     fix::print_rejected(&fixed);
+    output::print_messages(summary.as_slice());
     Ok(fixed)
+}
+
+/// Returns a line such as "cib.xml: fixed 1 finding; --unsafe-fixes has fixes for 2 more".
+fn summarize(fixed: &Fixed, unsafe_fixes: usize) -> String {
+    let name = plain(fixed.source.name());
+    let done = count(fixed.applied.len(), "finding");
+    match unsafe_fixes {
+        0 => format!("{name}: fixed {done}"),
+        more => format!("{name}: fixed {done}; --{UNSAFE_FIXES} has fixes for {more} more"),
+    }
 }

@@ -74,6 +74,10 @@ pub(super) fn write_reports(
     if !shows_notes && !args.quiet && stream == Stream::Stdout {
         output::print_messages(render::solved_note(&reported.review).as_slice());
     }
+    let omits_commands = args.formats(stream).all(|format| format == Format::Concise);
+    if args.commands.is_some() && omits_commands && !args.quiet {
+        output::print_message(&"this format has no commands; add `--format text` to see them");
+    }
     if !is_printed && !args.quiet {
         output::print_message(&render::summary_line(&reported.review));
     }

@@ -22,7 +22,17 @@ pub(super) struct KnownFinding {
 #[derive(Debug)]
 pub(super) struct Extent {
     pub(super) severity: Severity,
-    pub(super) objects: Vec<String>,
+    /// The id and the degree of each.
+    pub(super) objects: Vec<(String, u64)>,
+}
+
+impl Extent {
+    fn total_degree(&self) -> u128 {
+        self.objects
+            .iter()
+            .map(|(_, degree)| u128::from(*degree))
+            .sum()
+    }
 }
 
 impl KnownFinding {
@@ -35,7 +45,10 @@ impl KnownFinding {
                 let objects = objects::affected(finding, origin.records.of(finding));
                 Extent {
                     severity: finding.severity,
-                    objects: objects.iter().map(|object| object.id.clone()).collect(),
+                    objects: objects
+                        .iter()
+                        .map(|(object, degree)| (object.id.clone(), *degree))
+                        .collect(),
                 }
             }),
         }
@@ -47,7 +60,9 @@ impl KnownFinding {
             .as_ref()
             .zip(current.extent.as_ref())
             .is_some_and(|(known, current)| {
-                known.severity < current.severity || known.objects.len() < current.objects.len()
+                known.severity < current.severity
+                    || known.total_degree() < current.total_degree()
+                    || known.objects.len() < current.objects.len()
             })
     }
 

@@ -47,6 +47,8 @@ fn is_present<'de, D: Deserializer<'de>>(value: D) -> Result<bool, D::Error> {
 
 #[derive(Deserialize)]
 struct SavedSubject {
+    #[serde(default)]
+    degree: u64,
     kind: String,
     id: String,
 }
@@ -102,7 +104,10 @@ pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
             .zip(finding.severity)
             .map(|(objects, severity)| Extent {
                 severity,
-                objects: objects.into_iter().map(|object| object.id).collect(),
+                objects: objects
+                    .into_iter()
+                    .map(|object| (object.id, object.degree))
+                    .collect(),
             });
         baseline.add(
             rule,

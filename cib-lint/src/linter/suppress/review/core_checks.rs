@@ -109,13 +109,13 @@ impl Review {
         for of_cluster in results.chunk_by(|one, next| one.file == next.file) {
             let mut parts = Vec::new();
             for alike in of_cluster.chunk_by(|one, next| one.outcome == next.outcome) {
-                let titles: Vec<_> = alike
+                let names: Vec<_> = alike
                     .iter()
-                    .map(|result| Words::of(result.check).title)
+                    .map(|result| Words::of(result.check).id)
                     .collect();
                 parts.push(format!(
                     "{}: {}",
-                    titles.join(", "),
+                    names.join(", "),
                     alike[0].outcome.details()
                 ));
             }
@@ -141,24 +141,28 @@ fn with_findings(mut outcome: Outcome, check: CoreCheck, records: &[&Record]) ->
             // A mild finding, such as a misspelt parameter, can be the cause to correct.
             let causes: HashSet<_> = worst.iter().filter_map(|record| record.cause).collect();
             worst.extend(records.iter().filter(|record| causes.contains(&record.id)));
-            failed(worst)
+            let reason = outcome.reason.filter(|_| outcome.status == Status::Failed);
+            failed(worst, reason)
         }
         (Some(Impact::LeavesOpen), Status::Passed) => {
             Outcome::new(Status::NotChecked, "a warning leaves it open")
-                .help(format!("see {}", list_rules(&rule_ids(&worst))))
+                .help(format!("first resolve {}", list_rules(&rule_ids(&worst))))
         }
         (Some(Impact::Warns), Status::Passed) => {
             let (later, current): (Vec<_>, Vec<_>) =
                 worst.into_iter().partition(|record| record.is_later);
             let mut parts = Vec::from_iter(outcome.reason);
             if !current.is_empty() {
-                parts.push(format!("despite {}", list_rules(&rule_ids(&current))));
+                parts.push(format!(
+                    "a risk remains ({})",
+                    list_rules(&rule_ids(&current))
+                ));
             }
             if !later.is_empty() {
                 let rules = list_rules(&rule_ids(&later));
-                parts.push(format!("but see {rules} for a later period"));
+                parts.push(format!("a later period has a problem ({rules})"));
             }
-            outcome.reason = Some(parts.join(", "));
+            outcome.reason = Some(parts.join("; "));
             outcome
         }
         _ => outcome,
@@ -171,7 +175,7 @@ fn rule_ids(records: &[&Record]) -> Vec<&'static str> {
 }
 
 /// Names the findings to correct, or else says why the report does not show them.
-fn failed(mut failures: Vec<&Record>) -> Outcome {
+fn failed(mut failures: Vec<&Record>, reason: Option<String>) -> Outcome {
     failures.sort_by_key(|record| {
         (
             record.state,
@@ -187,12 +191,20 @@ fn failed(mut failures: Vec<&Record>) -> Outcome {
     let mut seen = BTreeSet::new();
     failures.retain(|record| seen.insert(record.rule.id));
     let rules = list_rules(failures.iter().map(|record| &record.rule.id));
-    let (why, help) = match state {
-        State::Open => return Outcome::with_help_only(Status::Failed, format!("fix {rules}")),
-        State::Accepted => ("accepted", "remove the allow to see it"),
-        State::Known => ("known from the baseline", "omit the baseline to see it"),
-        State::Ignored => ("ignored", "select the rule to see it"),
+    let why = match state {
+        State::Open => {
+            return Outcome {
+                reason,
+                ..Outcome::with_help_only(Status::Failed, format!("fix {rules}"))
+            };
+        }
+        State::Accepted => "accepted",
+        State::Known => "known from the baseline",
+        State::Ignored => "ignored",
     };
     let verb = if failures.len() == 1 { "is" } else { "are" };
-    Outcome::new(Status::Failed, format!("{rules} {verb} {why}")).help(help)
+    Outcome::new(
+        Status::Failed,
+        format!("{rules} {verb} {why}, but not solved"),
+    )
 }

@@ -63,10 +63,10 @@ impl Review {
         for result in self.core_checks() {
             if result.outcome.status == Status::NotChecked {
                 let name = &self.report.files[result.file].name;
-                let title = Words::of(result.check).title;
+                let check = Words::of(result.check).id;
                 undecided.push((
                     result.file,
-                    format!("{name}: not checked: {title}: {}", result.outcome.details()),
+                    format!("{name}: not checked: {check}: {}", result.outcome.details()),
                 ));
             }
         }

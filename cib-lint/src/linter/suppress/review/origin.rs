@@ -32,6 +32,8 @@ pub(crate) struct Origin {
     pub(crate) core: Option<Outcomes>,
     /// The areas that were checked in its cluster. Empty unless it is the main file.
     pub(crate) areas: Vec<Area>,
+    /// The part of its cluster's budget that trials have used for this file.
+    pub(crate) work: usize,
     /// The value of `cib-last-written`: the local time of a node, without a zone.
     pub(crate) last_written: Option<String>,
     /// The profiles that were checked, or the one that would fit.

@@ -149,7 +149,10 @@ fn finding(cluster: &Cluster<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_
     ));
     for other in others.iter().take(3) {
         let node = quote_value(&other.dependents[0].name);
-        finding = finding.related(other.span, format!("also needed to fence {node}"));
+        finding = finding.related(
+            other.span,
+            format!("without this host, {node} cannot be fenced"),
+        );
     }
     finding
 }

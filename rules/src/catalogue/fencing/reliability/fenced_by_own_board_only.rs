@@ -1,6 +1,7 @@
 //! `fenced-by-own-board-only`: a node can be fenced only through its own BMC
 
 use cib_model::facts::FenceAgent;
+use cib_model::text::truncated_list;
 
 use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
@@ -66,15 +67,14 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
 
-    let also = match others.len() {
-        0 => String::new(),
-        1 => ", and so can one other node".to_owned(),
-        count => format!(", and so can {count} other nodes"),
+    let names = truncated_list(onboard.iter().map(|(node, _)| quote_value(&node.name)), 3);
+    let (noun, owner) = if others.is_empty() {
+        ("node", "its")
+    } else {
+        ("nodes", "their")
     };
     let message = format!(
-        "the node {} can be fenced only through its own BMC{also}: without power, the \
-         BMC does not answer",
-        quote_value(&node.name)
+        "the {noun} {names} can be fenced only through {owner} own BMC: without power, the BMC does not answer"
     );
     let subject = Subject::new("node", node.name.as_ref());
 

@@ -58,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
 
-    let mut seen: HashMap<_, Vec<(Endpoint<'_>, &str)>> =
+    let mut seen: HashMap<_, Vec<(Endpoint<'_>, &str, &str)>> =
         HashMap::with_capacity(cluster.fence_devices().len());
     for device in cluster.fence_devices() {
         if !switches_one_machine(cluster, device) {
@@ -81,12 +81,12 @@ fn check(cx: &mut Context<'_>) {
         // Nearly every BMC is used by one device, so reserve one entry.
         let seen = seen.entry((endpoint.host.clone(), selectors(cluster, device)));
         let seen = seen.or_insert_with(|| Vec::with_capacity(1));
-        let taken = seen.iter().find(|(other, taken)| {
+        let taken = seen.iter().find(|(other, taken, _)| {
             other.is_same_as(&endpoint)
                 && host_name(taken) != host_name(target)
                 && !cluster.are_guests_of_one_host(&[taken, target])
         });
-        if let Some((other, taken)) = taken {
+        if let Some((other, taken, other_device)) = taken {
             let message = format!(
                 "the BMC {} is used for {} and {}: it switches only the machine that contains it",
                 quote_value(&endpoint.host),
@@ -95,6 +95,7 @@ fn check(cx: &mut Context<'_>) {
             );
             cx.report(
                 Finding::for_device(device, endpoint.span(), message)
+                    .affects_all("primitive", [other_device, device.id()])
                     .related(other.span(), format!("used for {}", quote_value(taken)))
                     .help(format!(
                         "write the address of the BMC of {}",
@@ -102,10 +103,11 @@ fn check(cx: &mut Context<'_>) {
                     )),
             );
         }
-        let is_known =
-            |(other, taken): &(Endpoint<'_>, &str)| other.is_same_as(&endpoint) && *taken == target;
+        let is_known = |(other, taken, _): &(Endpoint<'_>, &str, &str)| {
+            other.is_same_as(&endpoint) && *taken == target
+        };
         if !seen.iter().any(is_known) {
-            seen.push((endpoint, target));
+            seen.push((endpoint, target, device.id()));
         }
     }
 }

@@ -251,7 +251,7 @@ fn help<'c>(
     };
 
     let machine = match agent.through {
-        _ if agent.libvirt => "domain",
+        _ if agent.libvirt => "name in libvirt",
         Some(Through::Hypervisor | Through::Manager | Through::Cloud) => "machine",
         Some(Through::Switch) => "outlet",
         _ => return advice,

@@ -1,0 +1,102 @@
+//! Corrects the fixes that a report offers, by what `--fix` would do with them.
+
+use cib_model::SourceFile;
+use cib_rules::{Safety, Severity};
+use foldhash::HashMap;
+
+use super::attempt::{Attempt, FixRejection, Problem};
+use super::related_files;
+use super::rounds::Rounds;
+use crate::linter::Linter;
+use crate::linter::suppress::review::Review;
+
+impl Linter {
+    /// Tries the fixes of a [review](Self::review) of these sources on a copy, as the command does before it shows them.
+    ///
+    /// A fix that [`fix_in_cluster`](Self::fix_in_cluster) would reject with any safety becomes [`Safety::Manual`]. The work is
+    /// limited unless [`Config::drill`](crate::Config::drill) is set; see [`Review::is_fix_unverified`].
+    ///
+    /// ```
+    /// use cib_lint::{Config, Linter, SourceFile};
+    ///
+    /// let files = [SourceFile::new("cib.xml", "<resources/>")];
+    /// let linter = Linter::new(Config::default());
+    /// let mut review = linter.review(&files);
+    /// linter.verify_fixes(&mut review, &files);
+    /// for fix in review.report.findings().filter_map(|finding| finding.fix.as_ref()) {
+    ///     println!("{} ({})", fix.title, fix.safety);
+    /// }
+    /// ```
+    pub fn verify_fixes(&self, review: &mut Review, sources: &[SourceFile]) {
+        for (file, source) in sources.iter().enumerate() {
+            if let Some(refusals) = self.refused_fixes(review, file, source, sources) {
+                refusals.mark(review, file);
+            }
+        }
+    }
+
+    /// Tries the fixes that the output shows for one file of a review. `None` if it shows none.
+    pub(crate) fn refused_fixes(
+        &self,
+        review: &Review,
+        file: usize,
+        source: &SourceFile,
+        cluster: &[SourceFile],
+    ) -> Option<Refusals> {
+        let findings = review.report.files.get(file)?.findings.iter();
+        findings
+            .filter(|finding| self.shows_remedy(finding.severity))
+            .find(|finding| {
+                finding
+                    .fix
+                    .as_ref()
+                    .is_some_and(|fix| fix.safety != Safety::Manual)
+            })?;
+        let mildest = if self.shows_remedy(Severity::Info) {
+            Severity::Info
+        } else {
+            Severity::Warning
+        };
+
+        let related = related_files(source, cluster);
+        let work = review.work_in(review.origins.get(file)?.main_file);
+        let budget = self.with_original(source, &related, |original, _| {
+            Some(self.budget(original.cluster, work))
+        })?;
+        let rounds =
+            Rounds::new(self, source, &related, Safety::Unsafe).limited_to(mildest, budget);
+        Some(Refusals::new(&rounds.run().refused))
+    }
+}
+
+/// The findings whose fixes were not applied, each with the reason.
+pub(crate) struct Refusals(HashMap<Problem, FixRejection>);
+
+impl Refusals {
+    pub(super) fn new(refused: &[(Attempt, FixRejection)]) -> Self {
+        Self(
+            refused
+                .iter()
+                .map(|(attempt, reason)| (attempt.problem.clone(), *reason))
+                .collect(),
+        )
+    }
+
+    pub(crate) fn mark(&self, review: &mut Review, file: usize) {
+        for finding in &mut review.report.files[file].findings {
+            match self.0.get(&Problem::of(finding)) {
+                None | Some(FixRejection::Disruptive) => {}
+                Some(FixRejection::NotVerified) => {
+                    if let Some(record) = review.origins[file].records.of_mut(finding) {
+                        record.is_fix_unverified = true;
+                    }
+                }
+                Some(_) => {
+                    if let Some(fix) = &mut finding.fix {
+                        fix.safety = Safety::Manual;
+                    }
+                }
+            }
+        }
+    }
+}
