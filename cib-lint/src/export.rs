@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use cib_model::facts::corosync_sections;
 use cib_model::facts::is_secret;
+use cib_model::internal::without_password;
 use cib_model::internal::{hides_node_attributes, sbd_values};
 use cib_model::resolved::corosync_values;
 use cib_model::resolved::{Model, Object, Origin, Typed, Value, Values};
-use cib_model::secrets::has_secret;
 use serde_json::{Value as Json, json};
 
 use crate::fencing::FencingCheck;
@@ -74,13 +74,9 @@ struct Export<'e, 'p> {
 impl Export<'_, '_> {
     /// Returns a text from the configuration, with any secret in it masked.
     fn text(&self, text: &str) -> String {
-        let mut shown = text.to_owned();
+        let mut shown = without_password(text);
         self.project.secrets.hide_in_value(&mut shown);
-        if shown == text && has_secret("", text) {
-            MASK.to_owned()
-        } else {
-            shown
-        }
+        shown
     }
 
     /// Returns the known settings of each `corosync.conf`, each with one text for each section that has it.

@@ -274,7 +274,7 @@ impl<'c> Cluster<'c> {
     ) -> Self {
         let cib = &parsed.cib;
         let references = References::new(cib);
-        let known_version = release::known_release(cib, version).map(|(release, _)| release);
+        let known_version = release::release_of(parsed, version).map(|(release, _)| release);
         let version = known_version.unwrap_or_else(facts::newest_release);
         let primitives = resources::resolve_primitives(cib, &references, agents);
         let mut nodes = Nodes::new(cib, &primitives);

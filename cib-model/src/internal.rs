@@ -23,6 +23,7 @@ pub use crate::cib::gap::{
     assumption, has_uncertain_devices, hides_agent_operations, hides_capacities,
     hides_node_attributes, hides_set_order, is_guide,
 };
+pub use crate::cib::query::setting::is_hidden;
 pub use crate::cluster::arguments::{
     Argument, PREFERS_PLUG_SINCE, PREFERS_PORT_UNTIL, agent_arguments, is_passed_to_agent,
 };
@@ -51,12 +52,13 @@ pub use crate::cluster::plug_conflict::{
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::quorum::{Quorum, QuorumAid};
 pub use crate::cluster::recorded_failures::ignored_failures;
-pub use crate::cluster::release::{ReleaseOrigin, known_release};
+pub use crate::cluster::release::{ReleaseOrigin, known_release, release_of};
 pub use crate::cluster::replication::{broken_replication, doubtful_drbd_score};
 pub use crate::cluster::shipping::{
     MissingAgent, missing_agent, missing_cluster_glue, unlisted_agents,
 };
 pub use crate::cluster::status::fencing_history::{FencingResult, fencing_results};
+pub use crate::cluster::status::history::has_run_agent;
 pub use crate::cluster::status::promotion_scores::{PromotionScores, ScoreOwner, promotion_scores};
 pub use crate::cluster::tickets::is_held_by_other_site;
 pub use crate::corosync::quorum::heuristics_commands;
@@ -98,7 +100,7 @@ pub use crate::input::translation::{
     generated::{GeneratedFiles, generated_files},
     has_guessed_lines, lacks_backslash,
     literals::{is_editable, literal_edit},
-    mistakes, operations, sets_up_cluster, translate, unfollowed, unsupported_commands,
+    mistakes, operations, sets_up_cluster, switch_of, translate, unfollowed, unsupported_commands,
 };
 #[cfg(feature = "readers")]
 pub use crate::input::{
@@ -109,7 +111,7 @@ pub use crate::input::{
     document::play::{
         Play,
         doubt::{Doubt, DoubtCause},
-        repository::{Repository, RepositoryEntry},
+        repository::{Repository, RepositoryEntry, may_be_playbook},
     },
     script::{Unfollowed, UnfollowedReason},
     shell::prompt::has_prompt,
@@ -122,7 +124,7 @@ pub use crate::resolved::sbd::sbd_values;
 pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_secrets};
 #[cfg(feature = "readers")]
 pub use crate::secrets::hidden::hide_by_translation;
-pub use crate::secrets::hidden::part_of;
+pub use crate::secrets::hidden::{part_of, without_password};
 pub use crate::text::suggest::suggest_name;
 pub use crate::value::placeholder::{is_description, is_omission, is_unknown};
 pub use crate::xml::recovery::without_surrounding_text;

@@ -746,3 +746,5 @@ pub fn find(id: &str) -> Option<&'static Rule> {
     let id = former.map_or(id, |(_, id)| id);
     ALL.get(position(id)?).copied()
 }
+/// The reader of scripts reports this too, for a command that pcs refuses.
+pub static CONSTRAINT_INSIDE_CLONE: &Rule = &location::constraint_inside_clone::RULE;

@@ -13,7 +13,8 @@ use cib_model::change::Commands;
 use cib_model::cib::Operation;
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::facts::Profile;
-use cib_model::input::{Companions, HostFiles};
+use cib_model::input::{Companions, FileId, HostFiles};
+use cib_model::internal::is_hidden;
 use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
 use cib_model::value::DateTime;
@@ -144,7 +145,14 @@ impl<'c> Context<'c> {
     }
 
     /// Removes and returns the findings recorded so far. The query cache is kept for the next rule.
+    ///
+    /// A finding that points at an unknown value is dropped, because its rule has only seen the mask.
     pub fn take_findings(&mut self) -> Vec<Finding> {
+        let text = self.cluster.parsed().source.text();
+        self.findings.retain(|Finding { primary, .. }| {
+            primary.file != FileId::Cib || !text.get(primary.span.range()).is_some_and(is_hidden)
+        });
+
         let commands = Commands::new(self.cluster, Language::Xml);
         for finding in &mut self.findings {
             finding.derive_fix(&commands);

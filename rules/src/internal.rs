@@ -20,3 +20,4 @@ pub fn traits(rule: &Rule) -> &'static Traits {
 pub fn take_skips(context: &mut Context<'_>) -> Vec<Skip> {
     std::mem::take(&mut context.skips)
 }
+pub use crate::catalogue::CONSTRAINT_INSIDE_CLONE;

@@ -6,7 +6,7 @@ use cib_model::internal::{
 };
 use cib_model::{Parsed, SourceFile};
 use cib_rules::Severity;
-use cib_rules::internal::lower_in_guide;
+use cib_rules::internal::{CONSTRAINT_INSIDE_CLONE, lower_in_guide};
 use cib_rules::reading::{
     CIB_NEVER_PUSHED, CIB_PUSH_STALE, COMMAND_ID_UNKNOWN, COMMAND_UNSUPPORTED,
 };
@@ -44,6 +44,7 @@ impl Linter {
             let (rule, finding) = match mistake {
                 Mistake::UnknownId => (COMMAND_ID_UNKNOWN, finding),
                 Mistake::CreatedLater => (COMMAND_ID_UNKNOWN, finding.severity(Severity::Error)),
+                Mistake::InsideClone => (CONSTRAINT_INSIDE_CLONE, finding),
                 Mistake::NeverPushed => (CIB_NEVER_PUSHED, finding),
                 Mistake::StalePush => (
                     CIB_PUSH_STALE,

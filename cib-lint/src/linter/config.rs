@@ -9,7 +9,7 @@ use crate::linter::selector::RuleSelection;
 use crate::linter::selector::RuleSelector;
 use cib_model::facts::{Agent, Platform, Profile, Schema};
 use cib_model::input::Companions;
-use cib_model::internal::{ReleaseOrigin, known_release, set_corosync_release, with_votes};
+use cib_model::internal::{ReleaseOrigin, release_of, set_corosync_release, with_votes};
 use cib_model::text::Language;
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Parsed, Version};
@@ -164,7 +164,7 @@ impl Config {
         {
             return ReleaseOrigin::Platform;
         }
-        known_release(cluster.cib, self.pacemaker)
+        release_of(cluster.parsed(), self.pacemaker)
             .map_or(ReleaseOrigin::Default, |(_, origin)| origin)
     }
 }

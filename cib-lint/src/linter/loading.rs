@@ -111,7 +111,8 @@ impl Linter {
         }
 
         // `[root@node1 ~]# cibadmin -Q` above the XML is no mistake, unless the name says that the file is for Pacemaker.
-        let is_session = recovery.rest().is_some() && !source.name().contains(".xml");
+        let file_name = source.name().rsplit('/').next().unwrap_or_default();
+        let is_session = recovery.rest().is_some() && !file_name.contains(".xml");
         let (prompts, errors): (Vec<_>, Vec<_>) = recovery
             .flaws()
             .iter()

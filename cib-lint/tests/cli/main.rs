@@ -60,6 +60,7 @@ mod quiet;
 mod real_cluster;
 mod repair;
 mod repository;
+mod repository_habits;
 mod runbooks;
 mod running;
 mod sample;

@@ -6,6 +6,7 @@ use std::marker::PhantomData;
 use std::ops::Range;
 
 use crate::text::{SourceFile, Span};
+use crate::value::placeholder::{HIDDEN, hidden_text};
 use crate::value::{InvalidValue, Scalar, Text};
 use crate::xml::RawAttr;
 
@@ -92,8 +93,18 @@ impl<'a, T> Attr<'a, T> {
         })
     }
 
-    /// Returns the value with XML entities resolved.
+    /// Returns the value with XML entities resolved. A value that a script or template leaves open is `****`.
     pub fn as_str(&self) -> &str {
+        let text = self.with_placeholders();
+        if hidden_text(text).is_some() {
+            HIDDEN
+        } else {
+            text
+        }
+    }
+
+    /// Like [`as_str`](Self::as_str), but an unknown list of nodes keeps its text. No rule can read that.
+    pub(crate) fn with_placeholders(&self) -> &str {
         match &self.content {
             Content::Plain { source, .. } => {
                 let text = source.text().get(self.span().range());

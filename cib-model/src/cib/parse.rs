@@ -28,6 +28,8 @@ pub struct Parsed<'a> {
     pub source: &'a SourceFile,
     /// Whether the document was derived from a script, playbook or guide, and was not saved from a cluster.
     pub is_script: bool,
+    /// The release of Pacemaker that the commands of a script need.
+    pub(crate) implied_release: Option<crate::value::Version>,
     /// The parts of the configuration that may be incomplete even if their section is present.
     pub(crate) gaps: Vec<Gap>,
     pub(crate) document: Arc<Document<'a>>,
@@ -155,6 +157,7 @@ impl<'a> WellFormed<'a> {
             root_tag: node.tag_span(),
             source,
             is_script: false,
+            implied_release: None,
             gaps,
             document,
         }
@@ -187,6 +190,7 @@ impl Parsed<'_> {
     pub fn parse_copy<'c>(&self, copy: &'c SourceFile) -> Result<Parsed<'c>, XmlError> {
         Ok(Parsed {
             is_script: self.is_script,
+            implied_release: self.implied_release,
             gaps: self.gaps.clone(),
             ..parse(copy)?
         })

@@ -1,6 +1,6 @@
 //! Finds the release of Pacemaker that a document is interpreted for.
 
-use crate::cib::Cib;
+use crate::cib::{Cib, Parsed};
 use crate::facts;
 use crate::value::{Scalar as _, Version};
 
@@ -15,6 +15,8 @@ pub enum ReleaseOrigin {
     DcVersion,
     /// The attribute `crm_feature_set`.
     FeatureSet,
+    /// A script has commands that only an old pcs accepts.
+    Commands,
     /// Nothing names a release.
     Default,
 }
@@ -27,9 +29,16 @@ impl ReleaseOrigin {
             Self::Platform => "platform",
             Self::DcVersion => "dc-version",
             Self::FeatureSet => "crm_feature_set",
+            Self::Commands => "commands",
             Self::Default => "default",
         }
     }
+}
+
+/// Returns the [`known_release`], or else the one that the commands of a script need.
+pub fn release_of(parsed: &Parsed<'_>, named: Option<Version>) -> Option<(Version, ReleaseOrigin)> {
+    known_release(&parsed.cib, named)
+        .or_else(|| Some((parsed.implied_release?, ReleaseOrigin::Commands)))
 }
 
 /// Returns the release that the user has named, or else the one that wrote the document.

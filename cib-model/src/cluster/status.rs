@@ -4,7 +4,7 @@ mod activity;
 pub(crate) mod durations;
 mod failures;
 pub(crate) mod fencing_history;
-mod history;
+pub(crate) mod history;
 mod migration;
 mod node_conditions;
 mod on_fail;

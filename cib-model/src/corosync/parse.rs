@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 
 use super::{CorosyncConf, Entry, Problem, ProblemKind, Section, SectionId};
 use crate::text::{SourceFile, Span};
-use crate::value::placeholder::{is_omission, is_unknown};
+use crate::value::placeholder::{is_marker, is_omission, is_unknown};
 
 /// Corosync's limits in bytes: for a line without its line ending, and for a dotted name.
 const MAX_LINE_LENGTH: usize = 510;
@@ -166,7 +166,7 @@ impl<'c> Parser<'c> {
         if content.is_empty() || content.starts_with('#') {
             return true;
         }
-        if is_omission(content) {
+        if is_omission(content) || is_marker(content) {
             self.conf.is_excerpt = true;
             return true;
         }

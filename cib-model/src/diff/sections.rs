@@ -124,6 +124,7 @@ pub(crate) fn apply<'a>(old: &Parsed<'a>, new: &Parsed<'a>) -> Parsed<'a> {
     let gaps = new.gaps.iter().copied();
     Parsed {
         is_script: new.is_script,
+        implied_release: new.implied_release,
         cib,
         root: new.root,
         root_tag: new.root_tag,

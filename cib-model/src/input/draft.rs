@@ -65,6 +65,8 @@ pub enum Mistake {
     StalePush,
     /// It names a resource that only a later command creates.
     CreatedLater,
+    /// It puts a constraint on a resource inside a clone.
+    InsideClone,
 }
 
 impl Draft {

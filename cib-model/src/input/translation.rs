@@ -19,6 +19,7 @@
 //! 6. List the spans that were read in [`Draft::commands`] and [`Draft::output`]. No other text is shown in excerpts.
 
 mod assembly;
+mod clone_members;
 mod early_references;
 pub(crate) mod generated;
 pub(crate) mod literals;
@@ -44,6 +45,7 @@ use crate::input::document::play::Play;
 use crate::input::{ansible, document, paste, pcs, script};
 use crate::text::syntax_error::ErrorKind;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
+use crate::value::Version;
 use crate::xml::{XmlError, root};
 
 /// A crm or pcs text translated into CIB XML, with a source map back to the text.
@@ -72,6 +74,9 @@ pub struct Translation {
     has_commands: bool,
     /// Whether the text runs `pcs cluster setup`.
     has_setup: bool,
+    implied_release: Option<Version>,
+    /// For an alternative of a play: the condition that is false, and without which its tasks would run.
+    switch: Option<String>,
     kind: DraftKind,
     mistakes: Vec<(Mistake, SyntaxError)>,
     generated: Option<Box<GeneratedFiles>>,
@@ -233,6 +238,8 @@ impl Translation {
             operations: Vec::new(),
             has_commands: false,
             has_setup: false,
+            implied_release: None,
+            switch: None,
             kind: DraftKind::Possible,
             mistakes: Vec::new(),
             generated: None,
@@ -262,6 +269,7 @@ impl Translation {
         let mut parsed = parse(&self.source)?;
         parsed.gaps.clone_from(&self.gaps);
         parsed.is_script = self.has_commands;
+        parsed.implied_release = self.implied_release;
         Ok(parsed)
     }
 
@@ -368,9 +376,14 @@ pub fn has_guessed_lines(translation: &Translation) -> bool {
 /// Like [`Translation::of`]. With a play, `source` is its joined text.
 pub fn translate(source: &SourceFile, play: Option<&Play>) -> Option<Translation> {
     match play {
-        Some(play) => Some(assembly::translate(source, vec![play.contents()])),
+        Some(play) => Some(assembly::translate_play(source, play)),
         None => Translation::of(source),
     }
+}
+
+/// Returns the condition that keeps the tasks of an alternative from running, as in `bootstrap | bool`.
+pub fn switch_of(alternative: &Translation) -> Option<&str> {
+    alternative.switch.as_deref()
 }
 
 /// Returns an error for each form of a call that these releases reject. `is_device` is `None` for an unknown resource.

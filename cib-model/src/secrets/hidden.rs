@@ -83,3 +83,12 @@ pub fn part_of(source: &SourceFile, name: &str, span: crate::text::Span) -> Sour
     });
     part
 }
+
+/// Returns a value with `****` in the place that an excerpt of its file masks.
+pub fn without_password(value: &str) -> String {
+    let mut shown = value.to_owned();
+    if let Some(password) = super::password_in_value(value, true) {
+        shown.replace_range(password, crate::value::placeholder::HIDDEN);
+    }
+    shown
+}

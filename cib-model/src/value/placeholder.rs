@@ -16,6 +16,7 @@ pub(crate) fn is_masked(value: &str) -> bool {
 }
 
 /// Returns the text with placeholders that a reader has kept in a masked value.
+#[inline]
 pub(crate) fn hidden_text(value: &str) -> Option<&str> {
     let text = value.strip_prefix(HIDDEN_TEXT)?;
     (!text.starts_with('*') && is_unknown(text)).then_some(text)
@@ -60,7 +61,8 @@ pub(crate) fn is_leftover(value: &str) -> bool {
         || (value.contains("{{") && value.contains("}}"))
 }
 
-/// Returns whether the user redacted a value before sharing the text: `xxxx`, `10.0.x.x`, `[REDACTED]`.
+/// Returns whether the user redacted a value before sharing the text: `xxxx`, `***`, `10.0.x.x`, `[REDACTED]`,
+/// `[address of the BMC]`, `(address)`, `__ADDRESS__`.
 pub(crate) fn is_redacted(value: &str) -> bool {
     const MIN_LENGTH: usize = 3;
     let is_run = |sign: u8| {
@@ -68,6 +70,20 @@ pub(crate) fn is_redacted(value: &str) -> bool {
     };
     is_run(b'x')
         || is_run(b'.')
+        || is_run(b'*')
+        || [("[", "]"), ("(", ")"), ("__", "__")]
+            .iter()
+            .any(|(open, close)| {
+                let words = value
+                    .strip_prefix(open)
+                    .and_then(|rest| rest.strip_suffix(close));
+                words.is_some_and(|words| {
+                    words.starts_with(char::is_alphabetic)
+                        && words
+                            .chars()
+                            .all(|c| c.is_alphanumeric() || " _".contains(c))
+                })
+            })
         || is_redacted_address(value)
         || value
             .trim_matches(['[', ']', '*'])
@@ -99,6 +115,13 @@ pub fn is_omission(line: &str) -> bool {
         return line.contains(['.', '…']);
     }
     WORDS.iter().any(|known| known.eq_ignore_ascii_case(word))
+}
+
+/// Returns whether a line is a marker that an install script replaces: `@NODES@`, `%NODES%`, `__NODES__` or `NODES`.
+pub(crate) fn is_marker(line: &str) -> bool {
+    let name = line.trim_matches(['@', '%', '_']);
+    let is_capitals = name.len() > 3 && name.chars().all(|c| c.is_ascii_uppercase() || c == '_');
+    is_capitals || (is_word(name) && name.len() + 2 <= line.len())
 }
 
 /// Returns whether a text has the conditions or loops of a Jinja or ERB template.

@@ -12,6 +12,7 @@ use cib_model::cluster::{
 use cib_model::connection::Defect;
 use cib_model::drill::Drill;
 use cib_model::facts::AgentSuggestion;
+use cib_model::internal::has_run_agent;
 use cib_model::internal::{InfrastructureNeed, infrastructure_needs, similar_fence_agents};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
@@ -250,7 +251,7 @@ fn misspelt_agents<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<MisspeltAgent<'v, 'c
         let meant = meant
             .clone()
             .or_else(|| similar_by_parameters(cluster, primitive))?;
-        Some(MisspeltAgent { primitive, meant })
+        (!has_run_agent(cluster, primitive)).then_some(MisspeltAgent { primitive, meant })
     });
     used.collect()
 }

@@ -24,4 +24,5 @@ mod second_object;
 mod shortcuts;
 mod siblings;
 mod traits;
+mod unknown_values;
 mod verdict;

@@ -23,6 +23,8 @@ const MAX_NAMES: usize = 10;
 pub(super) struct Coverage {
     /// The names of the files that were found in a folder.
     found: HashSet<String>,
+    /// The names of the files with tasks for the cluster that do not run, or were not followed.
+    idle: BTreeSet<String>,
     read: usize,
     unread: usize,
     clusters: usize,
@@ -34,7 +36,15 @@ impl Coverage {
         let found = files
             .clone()
             .filter(|it| matches!(it.input, Input::Found(_)));
+        let plays = files.clone().filter_map(|file| file.play.as_ref());
+        let idle = plays.flat_map(|play| {
+            play.idle_tasks
+                .iter()
+                .chain(&play.unfollowed)
+                .map(|task| play.file_at(task.start()).0.clone())
+        });
         Self {
+            idle: idle.collect(),
             found: found.flat_map(file_names).map(str::to_owned).collect(),
             read: files.flat_map(file_names).collect::<HashSet<_>>().len(),
             unread: inputs.notes.iter().map(Note::unchecked_files).sum(),
@@ -78,7 +88,7 @@ impl Coverage {
             return None;
         }
 
-        let partial: BTreeSet<_> = entries.map(|it| &it.file).collect();
+        let partial: BTreeSet<_> = entries.map(|it| &it.file).chain(&self.idle).collect();
         let names = truncated_list(
             partial.iter().map(|it| format!("`{}`", plain(it))),
             MAX_NAMES,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
-use cib_model::internal::{Play, hide_by_translation, translate};
+use cib_model::internal::{Play, hide_by_translation, may_be_playbook, translate};
 use cib_model::secrets::has_secret;
 
 use super::repository::{self, is_yaml};
@@ -18,16 +18,14 @@ pub(super) struct Plays {
     pub(super) paths: BTreeSet<PathBuf>,
 }
 
-/// Reads a named playbook with the files in and below its folder. One that stands alone is an ordinary file.
+/// Reads a named playbook with the files of its project. One that stands alone is an ordinary file.
 pub(super) fn read_named(path: &Path) -> Plays {
-    let is_playbook = |bytes: Vec<u8>| {
-        let text = String::from_utf8_lossy(&bytes);
-        text.contains("hosts:") || text.contains("import_playbook:")
-    };
+    let is_playbook =
+        |bytes| SourceFile::from_bytes("", bytes).is_ok_and(|source| may_be_playbook(&source));
     if !is_yaml(path) || !path.is_file() || !super::bytes(path).is_ok_and(is_playbook) {
         return Plays::default();
     }
-    let top = path.parent().unwrap_or(path);
+    let top = project_folder(path.parent().unwrap_or(path));
     let mut plays = read(top, &search::nearby_files(top), Some(path));
     plays.files.retain(|file| {
         file.source.text().contains("vars:")
@@ -37,6 +35,18 @@ pub(super) fn read_named(path: &Path) -> Plays {
                 .is_some_and(|play| play.files.len() > 1 || play.has_unread_sources())
     });
     plays
+}
+
+/// Returns the folder of a playbook, or a near one above it that has `ansible.cfg` or the roles.
+fn project_folder(folder: &Path) -> &Path {
+    const MAX_LEVELS: usize = 3;
+    let is_project =
+        |folder: &&Path| folder.join("ansible.cfg").is_file() || folder.join("roles").is_dir();
+    folder
+        .ancestors()
+        .take(MAX_LEVELS)
+        .find(is_project)
+        .unwrap_or(folder)
 }
 
 /// Reads the plays among these files below `top`, or just the playbook `only`.

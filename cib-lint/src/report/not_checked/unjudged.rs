@@ -255,7 +255,7 @@ pub(crate) fn operations(source: &SourceFile, translation: &Translation) -> Opti
         truncated_list(lines.iter().map(u32::to_string), MAX_NAMES)
     );
     (!lines.is_empty()).then(|| NotChecked {
-        help: Some("simulate the script with `cib-lint diff`".to_owned()),
+        help: Some("simulate these commands, as a script, with `cib-lint diff`".to_owned()),
         ..NotChecked::new(Cause::Excerpt, source.name(), message).about(Topic::Operations)
     })
 }

@@ -57,6 +57,6 @@ impl<'c> Setting<'c> {
 }
 
 /// Returns whether `value` is a placeholder for a masked or externally stored secret: `****` or `lrm://`.
-pub(crate) fn is_hidden(value: &str) -> bool {
+pub fn is_hidden(value: &str) -> bool {
     value == "lrm://" || is_masked(value)
 }

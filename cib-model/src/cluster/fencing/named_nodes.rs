@@ -142,7 +142,7 @@ fn placeholder_targets<'c>(
 
 /// Splits a list such as `$A:vm1;{{ b }}:vm2`. Returns each node, and whether it has a plug.
 fn entries(list: Setting<'_>) -> Option<Vec<(Target<'_>, bool)>> {
-    let text = list.value.as_str();
+    let text = list.value.with_placeholders();
     let mut at = match hidden_text(text) {
         _ if list.conditional => return None,
         Some(_) => HIDDEN_TEXT.len(),

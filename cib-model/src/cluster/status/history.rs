@@ -3,6 +3,7 @@
 use std::{fmt, ptr};
 
 use super::{Failure, NodeStatus, OnFail};
+use crate::cib::Attr;
 use crate::cib::{LrmOperation, LrmResource};
 use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::text::hash::HashMap;
@@ -174,4 +175,19 @@ impl<'c> Cluster<'c> {
             .copied()
             .find(|it| ptr::eq(it.operation, blocking.operation))
     }
+}
+
+/// Returns whether the status shows that the agent of a resource has worked, so that it exists whatever the tables say.
+pub fn has_run_agent(cluster: &Cluster<'_>, primitive: &ResolvedPrimitive<'_>) -> bool {
+    let nodes = cluster.node_statuses();
+    let lists = nodes
+        .iter()
+        .flat_map(|node| &node.state.lrm)
+        .flat_map(|lrm| &lrm.resources);
+    lists.flat_map(|list| &list.resources).any(|record| {
+        let [class, provider, agent] = [&record.class, &record.provider, &record.kind].map(|name| name.as_ref().map(Attr::as_str));
+        class == Some(primitive.class()) && provider == primitive.provider() && agent == primitive.agent().map(Attr::as_str)
+            // Pacemaker stops a resource successfully even without its agent.
+            && record.operations.iter().any(|result| result.task() != "stop" && result.has_succeeded())
+    })
 }

@@ -166,10 +166,17 @@ impl<'n> Task<'n> {
         self
     }
 
-    /// Adds an argument, which the `pcs_*` modules split into words.
+    /// Adds an argument, which the `pcs_*` modules split into words. They start no shell, so `;` and `&` are text.
     fn optional(&mut self, name: &str) -> &mut Self {
-        let value = self.get(name);
-        self.words.extend(value.map(|it| it.replace("\n", " ")));
+        let Some(value) = self.get(name).map(|value| value.replace("\n", " ")) else {
+            return self;
+        };
+        match words::split(&value) {
+            Ok(words) if value.text().contains([';', '&']) => {
+                self.words.extend(words.iter().map(quoted));
+            }
+            _ => self.words.push(value),
+        }
         self
     }
 

@@ -22,7 +22,7 @@ mod tasks;
 mod variable_files;
 mod variables;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
 use std::path::Path;
 
 use doubt::Doubt;
@@ -39,6 +39,9 @@ use crate::input::ansible::is_role_file;
 use crate::input::draft::SpannedText;
 use crate::input::skipped::SkippedCall;
 use crate::text::{SourceFile, Span, SyntaxError};
+
+/// The maximum number of switches whose tasks are checked. A note lists all tasks that do not run.
+const MAX_SWITCHES: usize = 12;
 
 /// What is known about a source that joins the files of a playbook or role. That source means nothing without it.
 #[derive(Debug, Default)]
@@ -63,6 +66,8 @@ pub struct Play {
     has_unlikely_tasks: bool,
     /// Whether other playbooks or variables can add to the configuration.
     is_partial: bool,
+    /// For each condition that keeps tasks from running: all tasks if it were true.
+    switched: Vec<(String, Vec<Block>)>,
     blocks: Vec<Block>,
     errors: Vec<SyntaxError>,
     skipped: Vec<SkippedCall>,
@@ -134,6 +139,21 @@ impl Play {
         }
         contents
     }
+
+    /// Returns each switch that is off, with what would run if it were on.
+    pub(in crate::input) fn switched_contents(&self) -> impl Iterator<Item = (&str, Contents)> {
+        self.switched.iter().map(|(switch, all)| {
+            let mut contents = Self {
+                is_partial: true,
+                ..Self::default()
+            }
+            .contents();
+            for block in all {
+                blocks::read(block, true, &mut contents);
+            }
+            (switch.as_str(), contents)
+        })
+    }
 }
 
 fn is_main_file(path: &Path) -> bool {
@@ -141,29 +161,34 @@ fn is_main_file(path: &Path) -> bool {
 }
 
 /// Returns `None` if the files are better checked one by one.
-fn read(
-    repository: &Repository,
+fn read<'r>(
+    repository: &'r Repository,
     path: &Path,
     inventory: &Sources<'_>,
     is_secret: fn(&str) -> bool,
 ) -> Option<(SourceFile, Play)> {
     let mut files = Files::new(repository);
     files.yaml(path).ok()?;
-    let inventory = Inventory::read(&mut files, inventory);
-    let settings = Settings::read(repository, path.parent()?);
-    let mut runner = Runner::new(files, inventory, settings, Expressions::new(is_secret));
-    if is_main_file(path) {
-        runner.run_role_alone(path.parent()?.parent()?);
-    } else {
-        runner.run_playbook(path);
-    }
+    let run = |mut files: Files<'r>, switched_on: Vec<String>| {
+        let inventory = Inventory::read(&mut files, inventory);
+        let settings = Settings::read(repository, path.parent()?);
+        let mut runner = Runner::new(files, inventory, settings, Expressions::new(is_secret));
+        runner.switched_on = switched_on;
+        if is_main_file(path) {
+            runner.run_role_alone(path.parent()?.parent()?);
+        } else {
+            runner.run_playbook(path);
+        }
+        Some(runner)
+    };
     let Runner {
-        files,
+        mut files,
         tasks,
         mut play,
         expressions,
+        switches,
         ..
-    } = runner;
+    } = run(files, Vec::new())?;
     // The role `ha_cluster` has its own reader.
     let mut names = files.parts.iter().map(|(name, _)| Path::new(name));
     if expressions.is_exhausted()
@@ -173,8 +198,36 @@ fn read(
     }
 
     play.blocks = playbook::task_blocks(&tasks, &mut play.errors, &mut play.skipped).0;
+    play.invalid_files.clone_from(&files.invalid);
+
+    // Run again for each switch. It can reveal further ones.
+    let mut seen: BTreeSet<_> = switches.values().flatten().cloned().collect();
+    let mut pending: VecDeque<_> = seen.iter().map(|switch| vec![switch.clone()]).collect();
+    while let Some(switched_on) = pending
+        .pop_front()
+        .filter(|_| play.switched.len() < MAX_SWITCHES)
+    {
+        let other = run(files, switched_on.clone())?;
+        // A command in a variable shows only now that it is for the cluster.
+        let has_run =
+            |task: &&Span| other.switches.get(task) == Some(&None) && switches[task].is_some();
+        play.idle_tasks.extend(
+            switches
+                .keys()
+                .filter(has_run)
+                .filter(|task| !play.unfollowed.contains(task)),
+        );
+        let revealed = other
+            .switches
+            .into_values()
+            .flatten()
+            .filter(|switch| seen.insert(switch.clone()));
+        pending.extend(revealed.map(|switch| [&switched_on[..], &[switch]].concat()));
+        let blocks = playbook::task_blocks(&other.tasks, &mut Vec::new(), &mut Vec::new()).0;
+        play.switched.push((switched_on.join(" and "), blocks));
+        files = other.files;
+    }
     play.files = files.parts;
-    play.invalid_files = files.invalid;
     play.definitions.sort_unstable();
     play.definitions.dedup();
     let has_tasks = !play.idle_tasks.is_empty() || play.has_unlikely_tasks || play.has_setup;

@@ -1,9 +1,9 @@
 //! Finds the pushes of a copy of the CIB that was saved before the cluster's last changes.
 
 use super::conditions::implies;
-use super::{Condition, Contents};
+use super::{Condition, Contents, Part};
 use crate::input::calls;
-use crate::input::draft::SpannedText;
+use crate::input::draft::{Mistake, SpannedText};
 use crate::input::shell::Command;
 use crate::text::{Span, SyntaxError, quote_value};
 
@@ -15,6 +15,8 @@ pub(in crate::input) struct StalePush {
     /// Whether the push ignores the version of the CIB. Otherwise, it may fail instead.
     pub(in crate::input) is_forced: bool,
     path: SpannedText,
+    /// The number of parts when the copy was saved.
+    saved: usize,
 }
 
 impl Contents {
@@ -54,6 +56,7 @@ impl Contents {
             parts: parts.collect(),
             is_forced: scope.is_some() || words.iter().any(|it| it.text() == "--config"),
             path: path.clone(),
+            saved: since,
         });
     }
 
@@ -67,10 +70,62 @@ impl Contents {
         });
         pushes
     }
+    /// Returns the commands that fail because they lack `-f`, and the push itself if it undoes another one.
+    pub(in crate::input) fn mistakes_of(&self, push: &StalePush) -> Vec<(Mistake, SyntaxError)> {
+        let mut mistakes = Vec::new();
+        for id in push
+            .parts
+            .iter()
+            .filter_map(|index| self.id_only_in_copy(*index, push.saved))
+        {
+            let copy = push.path.text();
+            let message = format!(
+                "the resource {} exists only in the copy {}: the command fails",
+                quote_value(id.text()),
+                quote_value(copy)
+            );
+            let help = format!("add {} to the command", quote_value(&format!("-f {copy}")));
+            mistakes.push((
+                Mistake::CreatedLater,
+                SyntaxError::new(id.span(), message, help),
+            ));
+        }
+        if mistakes.len() < push.parts.len() {
+            mistakes.push((Mistake::StalePush, push.error()));
+        }
+        mistakes
+    }
+
+    /// Returns the argument of a part that names a resource which was created in a copy, since the part `saved`.
+    fn id_only_in_copy(&self, index: usize, saved: usize) -> Option<&SpannedText> {
+        let arguments = |index: usize| match &self.parts[index] {
+            Part::Call(call) => &call.arguments[..],
+            _ => &[],
+        };
+        let created = |index| {
+            arguments(index)
+                .iter()
+                .map(SpannedText::text)
+                .skip_while(|word| *word != "create")
+                .nth(1)
+        };
+        if created(index).is_some() {
+            return None;
+        }
+
+        let in_copy = (saved..index)
+            .filter(|earlier| arguments(*earlier).iter().any(|word| word.text() == "-f"));
+        in_copy.filter_map(created).find_map(|id| {
+            arguments(index)
+                .iter()
+                .skip(2)
+                .find(|word| word.text() == id)
+        })
+    }
 }
 
 impl StalePush {
-    pub(in crate::input) fn error(&self) -> SyntaxError {
+    fn error(&self) -> SyntaxError {
         let effect = if self.is_forced {
             "its push undoes them"
         } else {

@@ -30,12 +30,21 @@ impl Script {
             return Some(script);
         }
 
-        let (statements, errors) = document::invocations(&text);
+        let (mut statements, mut errors) = document::invocations(&text);
+        let is_shell = is_shell(source.name(), &text, &statements);
+        if is_shell && Format::of(source) == Some(Format::Yaml) {
+            statements.clear();
+            errors = vec![SyntaxError::new(
+                text.slice(0..0).span(),
+                "a playbook cannot be applied to a configuration",
+                "copy its crm or pcs commands into a script, and pass that",
+            )];
+        }
         Some(Self {
-            is_shell: is_shell(source.name(), &text, &statements),
             text,
             statements,
             errors,
+            is_shell,
         })
     }
 

@@ -4,6 +4,7 @@ use super::{Translation, early_references, remarks, setup};
 use crate::cib::gap::Gap;
 use crate::facts;
 use crate::input::calls::Program;
+use crate::input::document::play::Play;
 use crate::input::document::{Contents, Part};
 use crate::input::draft::{Draft, DraftKind, Mistake, Repair, Repairs};
 use crate::input::skipped::Reason;
@@ -11,11 +12,38 @@ use crate::input::store::{resources_in, tree};
 use crate::input::{ansible, crmsh, embedded, pcs};
 use crate::text::hash::HashSet;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
+use crate::value::Version;
 
 /// The limit for the configurations of one file, each of which is linted separately.
 const MAX_CONFIGURATIONS: usize = 100;
 /// The number of errors at which a block can count as unreadable.
 const MIN_BLOCK_ERRORS: usize = 3;
+
+/// Only pcs 0.9 accepts `pcs cluster setup --name`, and it works only up to this release of Pacemaker.
+const LAST_WITH_PCS_0_9: Version = Version::new(1, 1, 24);
+
+/// Translates a play, with an alternative for each switch that is off. What is unreadable there is no error.
+pub(super) fn translate_play(source: &SourceFile, play: &Play) -> Translation {
+    let mut main = translate(source, vec![play.contents()]);
+    for (switch, contents) in play.switched_contents() {
+        let mut other = translate(source, vec![contents]);
+        main.secrets.append(&mut other.secrets);
+        // Only its error makes the masking of an unreadable statement cautious enough.
+        if other.unread.is_empty() && other.ignored.is_empty() {
+            main.statements.append(&mut other.statements);
+        }
+        let further = std::mem::take(&mut other.alternatives);
+        main.alternatives
+            .extend([other].into_iter().chain(further).map(|other| Translation {
+                kind: DraftKind::Example,
+                switch: Some(switch.to_owned()),
+                ..other
+            }));
+    }
+    main.statements.sort_unstable();
+    main.statements.dedup();
+    main
+}
 
 /// Translates all variants of a file. The first configuration is the main one, and has all diagnostics.
 pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Translation {
@@ -31,12 +59,20 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     let mut operations = Vec::new();
     let mut has_commands = false;
     let mut has_setup = false;
+    let mut needs_old_pcs = true;
     for mut contents in variants {
         secrets.extend(secret_values(&contents));
         drafts.extend(read(source, &mut contents, &mut notes));
         notes
             .output
             .extend(contents.play.iter().flat_map(|play| &play.definitions));
+        needs_old_pcs &= contents.setups().all(|call| {
+            call.program == Program::Pcs
+                && call
+                    .arguments
+                    .iter()
+                    .any(|word| word.text().starts_with("--name"))
+        });
         has_setup |= contents.setups().next().is_some();
         has_commands |= contents.has_calls || contents.is_structured;
         call_texts.append(&mut contents.call_texts);
@@ -51,10 +87,14 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
         notes.take_notes(draft);
     }
 
+    let implied_release = (has_setup && needs_old_pcs).then_some(LAST_WITH_PCS_0_9);
     let mut known = HashSet::default();
     let mut translations = drafts
         .into_iter()
-        .map(|(language, draft)| Translation::new(source, language, draft))
+        .map(|(language, draft)| Translation {
+            implied_release,
+            ..Translation::new(source, language, draft)
+        })
         .filter(|it| known.insert(it.source.text().to_owned()));
     let main = translations.next();
     let alternatives: Vec<_> = translations.by_ref().take(MAX_CONFIGURATIONS - 1).collect();
@@ -92,6 +132,7 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
         operations,
         has_commands,
         has_setup,
+        implied_release,
         ..notes
     }
 }
@@ -116,7 +157,7 @@ fn read(source: &SourceFile, contents: &mut Contents, notes: &mut Draft) -> Vec<
         Vec::new()
     };
     let stale = contents.take_stale_pushes();
-    let errors = stale.iter().map(|push| (Mistake::StalePush, push.error()));
+    let errors = stale.iter().flat_map(|push| contents.mistakes_of(push));
     notes.mistakes.extend(errors);
     // The cluster keeps neither examples nor what is never pushed or overwritten, but their mistakes are reported too.
     let unapplied = contents.unapplied_parts(&unpushed, &stale);
@@ -242,6 +283,7 @@ fn read_configurations(
         examples: examples.iter().map(|(_, draft)| draft).collect(),
     };
     early_references::report(source, contents, main);
+    super::clone_members::report(contents, main);
     setup::complete(source, contents, main, &rest);
     drafts
 }
@@ -289,6 +331,7 @@ fn read_parts(
         Part::Crm(_) => true,
         Part::PcsOutput(_) => false,
     };
+    let has_later_steps = contents.is_structured && matches!(parts.last(), Some(Part::Call(_)));
     let (crm, pcs): (Vec<_>, Vec<_>) = parts.into_iter().partition(is_crm);
     let mut tools = [
         (Language::Crm, crmsh::read(&crm, contents, repairs)),
@@ -308,7 +351,7 @@ fn read_parts(
     for (language, of_tool) in tools {
         for mut draft in of_tool {
             // A whole output, or any output of pcs in a terminal session, shows a real state.
-            let is_state = draft.kind == DraftKind::Dump
+            let is_state = (draft.kind == DraftKind::Dump && !has_later_steps)
                 || (!contents.is_structured && draft.commands.is_empty());
             if contents.is_guide && !is_state {
                 draft.gaps.push(Gap::Steps);

@@ -65,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
 
         let text = setting.value.as_str();
         let value = option.read(text, release);
-        if value.is_none() || value == option.read(default, release) || setting.is_hidden() {
+        if value.is_none() || value == option.read(default, release) {
             continue;
         }
 

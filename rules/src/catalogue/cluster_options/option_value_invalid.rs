@@ -77,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
         let is_read = option.read(value, cluster.version).is_some();
         let is_renamed = retired_option_value(option.name, value).is_some();
         let is_others = is_renamed || option.name == OPTION_WITH_OWN_RULE;
-        if is_read || is_others || hidden_by.is_some() || setting.is_hidden() {
+        if is_read || is_others || hidden_by.is_some() {
             continue;
         }
         let Some(default) = option.default_in(cluster.version) else {

@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         // Pacemaker reads an invalid timeout as -1, which the rules about watchdogs report.
-        if option.setting.is_hidden() || read == cib_model::cluster::OptionValue::Number(-1) {
+        if read == cib_model::cluster::OptionValue::Number(-1) {
             continue;
         }
 

@@ -5,6 +5,7 @@ use cib_model::cib::{Attr, Expression, Rule as Conditions};
 use cib_model::facts;
 use cib_model::internal::suggest_name;
 
+use crate::assumptions::lower_in_guide;
 use crate::node_names::same_host;
 use crate::prelude::*;
 use crate::shared::suggestions::SuggestionBudget;
@@ -106,7 +107,8 @@ fn check(cx: &mut Context<'_>) {
             ));
             let mut finding = match meant {
                 Some((meant, _)) => finding.did_you_mean(meant),
-                None => finding.help(format!(
+                // A guide can ask its reader to put in a name.
+                None => lower_in_guide(finding, &RULE, cluster.parsed()).help(format!(
                     "remove {unknown} if it has left the cluster, or correct the name"
                 )),
             };

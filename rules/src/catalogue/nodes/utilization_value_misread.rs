@@ -74,8 +74,7 @@ fn check(cx: &mut Context<'_>) {
             };
 
             let text = value.as_str();
-            let is_hidden = text.len() >= 4 && text.bytes().all(|byte| byte == b'*');
-            if is_hidden || (Amount::is_literal(text) && !text.contains('-')) {
+            if Amount::is_literal(text) && !text.contains('-') {
                 continue;
             }
 

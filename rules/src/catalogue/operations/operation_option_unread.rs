@@ -127,6 +127,15 @@ fn check_agent_parameter(
     };
 
     let word = pair.name.as_ref()?.as_str();
+    if word.starts_with("--") {
+        let message = format!(
+            "{} of {} has no effect: crm stores this option of pcs as a parameter",
+            quote_value(word),
+            describe_scope(held.holder)
+        );
+        let advice = "remove the option and its value, and write it in the syntax of crm, such as `group NAME MEMBERS`";
+        return Some(Finding::for_pair_name(held, pair, message).help(advice));
+    }
     let (meant, unset) = suggest_option(word).filter(|(meant, _)| *meant != word)?;
     let mut users = cluster.operations_of_all();
     let users = users

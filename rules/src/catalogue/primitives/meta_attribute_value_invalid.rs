@@ -76,10 +76,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(known) = facts::meta_attribute(meta.setting.name) else {
             continue;
         };
-        if !known.kinds.contains(&meta.kind)
-            || !known.is_read_by(cx.cluster.version)
-            || meta.setting.is_hidden()
-        {
+        if !known.kinds.contains(&meta.kind) || !known.is_read_by(cx.cluster.version) {
             continue;
         }
 

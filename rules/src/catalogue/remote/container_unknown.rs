@@ -44,7 +44,7 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (primitive, setting) in cluster.metas_in_force("container") {
         let name = setting.value.as_str();
-        if setting.is_hidden() || cluster.resource(name).is_some() || !cluster.knows_resources() {
+        if cluster.resource(name).is_some() || !cluster.knows_resources() {
             continue;
         }
 

@@ -118,7 +118,7 @@ fn check_option(
         ValueKind::Timeout => (Timeout::read(text).is_ok(), "not a time"),
         ValueKind::Address => (!text.is_empty(), "not an address"),
     };
-    if is_right || setting.is_hidden() {
+    if is_right {
         return None;
     }
 

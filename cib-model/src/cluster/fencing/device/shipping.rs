@@ -6,6 +6,7 @@ use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 use crate::cluster::platform::enterprise_linux_release;
+use crate::cluster::status::history::has_run_agent;
 use crate::facts::agent::catalogue::newest_package_of_agent;
 use crate::facts::{self, Platform};
 
@@ -22,6 +23,13 @@ pub struct MissingAgent<'c> {
 
 /// Returns the evidence that the distribution lacks the agent of a device.
 pub fn missing_agent<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+) -> Option<MissingAgent<'c>> {
+    missing_by_tables(cluster, device).filter(|_| !has_run_agent(cluster, &device.resource))
+}
+
+fn missing_by_tables<'c>(
     cluster: &Cluster<'c>,
     device: &FenceDevice<'c>,
 ) -> Option<MissingAgent<'c>> {

@@ -55,6 +55,10 @@ impl Runner<'_> {
         if context.hosts.is_empty() || context.is_unlikely {
             if concerns_cluster(&own) {
                 self.skip_task(task, context);
+            } else if runs_variable(&flat_text(&own)) {
+                self.switches
+                    .entry(task.span)
+                    .or_insert_with(|| context.switch.clone());
             }
             return;
         }
@@ -92,6 +96,7 @@ impl Runner<'_> {
                     }
                     self.add_doubts(doubts.iter().chain(&context.doubts));
                     self.play.definitions.append(&mut definitions);
+                    self.switches.insert(task.span, None);
                     self.play.idle_tasks.retain(|idle| *idle != task.span);
                     if !is_exact {
                         context.add_condition(index.to_string());
@@ -106,6 +111,9 @@ impl Runner<'_> {
     /// Records a task for the cluster that does not run, or only if a source that was not read enables it.
     fn skip_task(&mut self, task: &Node, context: &Context) {
         self.add_doubts(&context.doubts);
+        self.switches
+            .entry(task.span)
+            .or_insert_with(|| context.switch.clone());
         if !context.hosts.is_empty() {
             self.play.unfollowed.push(task.span);
             self.play.has_unlikely_tasks = true;
@@ -143,14 +151,20 @@ impl Runner<'_> {
             self.play.has_setup = true;
         }
         let command = module(task, "shell command raw").is_some();
-        let is_variable =
-            text.contains("shell {{") || text.contains("command {{") || text.contains("cmd {{");
         if module(task, "script").is_some()
-            || (command && (runs_other_script(&text) || (is_variable && !mentions_program(&text))))
+            || (command
+                && (runs_other_script(&text) || (runs_variable(&text) && !mentions_program(&text))))
         {
             self.play.unfollowed.push(task.span);
         }
     }
+}
+
+/// Returns whether the command of a task starts with a variable, and so can be any.
+fn runs_variable(text: &str) -> bool {
+    ["shell {{", "command {{", "cmd {{"]
+        .iter()
+        .any(|start| text.contains(start))
 }
 
 fn is_setup(text: &str) -> bool {

@@ -166,8 +166,8 @@ pub(super) fn is_loaded(inner: &Path) -> bool {
         && names.all(|name| is_visible(&name) && !name.contains('.'))
 }
 
-/// An inventory has the key `hosts` too, but is no list.
-fn may_be_playbook(source: &SourceFile) -> bool {
+/// Returns whether a file looks like a playbook. An inventory has the key `hosts` too, but is no list.
+pub fn may_be_playbook(source: &SourceFile) -> bool {
     let text = source.content();
     let first = text
         .lines()

@@ -19,6 +19,7 @@ use super::tasks::module;
 use super::variables::{Binding, Level, Variables};
 use crate::input::draft::SpannedText;
 use crate::input::yaml::Node;
+use crate::text::Span;
 
 pub(super) struct Runner<'r> {
     pub(super) repository: &'r Repository,
@@ -49,6 +50,10 @@ pub(super) struct Runner<'r> {
     pub(super) tasks: Vec<Rc<Node>>,
     pub(super) play: Play,
     pub(super) first_runs: FirstRuns,
+    /// The conditions that this run takes to be true.
+    pub(super) switched_on: Vec<String>,
+    /// For each task for the cluster: the condition that keeps it from running. `None` once it has run.
+    pub(super) switches: BTreeMap<Span, Option<String>>,
     /// The handlers that certainly run if a task does, each with the conditions of that task.
     pub(super) notified: BTreeMap<String, Vec<Rc<Node>>>,
 }
@@ -71,6 +76,8 @@ pub(super) struct Context {
     pub(super) doubts: BTreeSet<Rc<Doubt>>,
     /// Whether the task runs only if one of these sources overrides a variable.
     pub(super) is_unlikely: bool,
+    /// The first condition that is false, or probably so, on all hosts.
+    pub(super) switch: Option<String>,
     /// The folders in which included files are searched, last first.
     pub(super) folders: Vec<PathBuf>,
 }
@@ -129,6 +136,8 @@ impl<'r> Runner<'r> {
             tasks: Vec::new(),
             play: Play::default(),
             first_runs: FirstRuns::default(),
+            switched_on: Vec::new(),
+            switches: BTreeMap::new(),
             notified: BTreeMap::new(),
         }
     }

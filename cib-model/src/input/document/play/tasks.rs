@@ -74,7 +74,7 @@ impl Runner<'_> {
             }
             match task.entries().iter().find(|entry| is_loop(entry)) {
                 Some(list) if !context.hosts.is_empty() => self.run_loop(task, list, &context),
-                _ => self.run_task(task, context, None),
+                list => self.run_task(task, context, list),
             }
             if let Some(name) = task.get("register") {
                 let mut result = Variables::default();
@@ -249,6 +249,11 @@ impl Runner<'_> {
     /// Removes the hosts that skip a task, and records the conditions that are unknown.
     pub(super) fn apply_conditions(&self, task: &Node, context: &mut Context) {
         for condition in task.get("when").into_iter().flat_map(Node::literals) {
+            let text = condition.text().trim();
+            if context.hosts.is_empty() || self.switched_on.iter().any(|switch| switch == text) {
+                continue;
+            }
+
             let mut is_known = true;
             let mut is_unlikely = true;
             self.expressions.take_doubts();
@@ -269,6 +274,9 @@ impl Runner<'_> {
             }
 
             context.doubts.append(&mut self.expressions.take_doubts());
+            if context.hosts.is_empty() || is_unlikely {
+                context.switch.get_or_insert_with(|| text.to_owned());
+            }
             if !is_known {
                 context.is_unlikely |= is_unlikely;
                 context.add_condition(condition.text());

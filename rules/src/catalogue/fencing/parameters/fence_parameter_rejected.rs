@@ -2,6 +2,7 @@
 
 use cib_model::Version;
 use cib_model::connection::DefectKind;
+use cib_model::internal::has_run_agent;
 
 use crate::prelude::*;
 use crate::shared::connection::report_defects;
@@ -59,6 +60,31 @@ pub(crate) const TRAITS: Traits = Traits {
 fn check(cx: &mut Context<'_>) {
     report_defects(cx, DefectKind::Value);
     check_disk_separator(cx);
+    check_ipmi_version(cx);
+}
+
+fn check_ipmi_version(cx: &mut Context<'_>) {
+    // Without `lanplus`, the other two are defects of their own.
+    const OF_IPMI_2: [&str; 3] = ["lanplus", "cipher", "hexadecimal_kg"];
+
+    let cluster = cx.cluster;
+    for device in cluster.fence_devices() {
+        if device.agent() == "fence_ipmilan"
+            && cluster.first_parameter(device, &OF_IPMI_2).is_none()
+            && cluster.first_parameter(device, &["ip", "ipaddr"]).is_some()
+            && !has_run_agent(cluster, &device.resource)
+        {
+            let message = format!(
+                "the fence device {} lacks `lanplus`: it uses IPMI 1.5, which many BMCs refuse",
+                quote_value(device.id())
+            );
+            cx.report(
+                Finding::for_device(device, device.span(), message)
+                    .severity(Severity::Info)
+                    .help("set `lanplus` to `1`, unless the BMC supports only IPMI 1.5"),
+            );
+        }
+    }
 }
 
 /// `fence_scsi` splits `devices` only at commas before fence-agents 4.13.0, as these releases of Pacemaker have it.

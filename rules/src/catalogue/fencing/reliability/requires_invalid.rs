@@ -57,7 +57,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let value = setting.value.as_str();
-        if Requires::read(value).is_ok() || setting.is_hidden() {
+        if Requires::read(value).is_ok() {
             continue;
         }
 

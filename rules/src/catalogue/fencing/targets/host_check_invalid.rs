@@ -59,10 +59,6 @@ fn check(cx: &mut Context<'_>) {
         .cluster
         .fence_parameters_named(|name| name == "pcmk_host_check")
     {
-        if setting.is_hidden() {
-            continue;
-        }
-
         let text = setting.value.as_str();
         let ways = facts::host_checks();
         let is_one = ways.iter().any(|way| way.eq_ignore_ascii_case(text));

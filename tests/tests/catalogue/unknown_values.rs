@@ -1,0 +1,83 @@
+//! A variable or placeholder in the place of a correct value causes no warning and no error.
+
+use std::collections::BTreeSet;
+
+use cib_lint::{Linter, Severity};
+use cib_model::internal::{Element, ElementPair, crm_script};
+use cib_model::{SourceFile, parse};
+use cib_rules::{ALL, Example};
+use cib_tests::cases::{self, whole_document};
+use cib_tests::sample_size::{sample_or_full, sweep};
+use regex_lite::Regex;
+
+use crate::examples::linter;
+
+const UNKNOWN: [&str; 8] = [
+    "{{ hostvars[x]['ip'] | default('a b') | join(',') }}",
+    "${VALUE}",
+    "<the value>",
+    "[the right value]",
+    "(value)",
+    "***",
+    "@VALUE@",
+    "__VALUE__",
+];
+
+/// Returns an example in the syntax of crm, if that can express it.
+fn as_crm(example: &Example) -> Option<String> {
+    let sources = ["<configuration/>".to_owned(), whole_document(example.xml).0]
+        .map(|text| SourceFile::new("cib.xml", text));
+    let parsed = [parse(&sources[0]).ok()?, parse(&sources[1]).ok()?];
+    let [old, new] = parsed
+        .each_ref()
+        .map(|parsed| parsed.raw_configuration().unwrap_or_default());
+    crm_script(ElementPair::new(Element::root(&old), Element::root(&new))).ok()
+}
+
+/// Returns the rules that have a warning or error for a script that loads this text.
+fn alarms(linter: &Linter, text: &str) -> BTreeSet<&'static str> {
+    let script = format!("#!/bin/sh\ncrm configure <<EOF\n{text}\nEOF\n");
+    let report = linter.lint(&SourceFile::new("setup.sh", script));
+    let alarms = report
+        .findings()
+        .filter(|finding| finding.severity > Severity::Info);
+    alarms.map(|finding| finding.rule.id).collect()
+}
+
+#[test]
+fn unknown_value_causes_no_alarm() {
+    let assignment = Regex::new(r#" [\w-]+=("[^"\\]*"|[^\s"']+)"#).unwrap();
+    let mut placeholders = UNKNOWN.iter().cycle();
+    let (mut seen, mut failures) = (BTreeSet::new(), Vec::new());
+
+    for rule in sweep(ALL) {
+        for example in cases::good(rule).iter().take(sample_or_full(1, usize::MAX)) {
+            let Some(text) = as_crm(example).filter(|text| !text.contains("xml <")) else {
+                continue;
+            };
+            let linter = linter(ALL, example);
+            let before = alarms(&linter, &text);
+
+            for found in assignment.captures_iter(&text) {
+                // Each name gets every placeholder once, and then one in turn.
+                let name = found[0].split('=').next().unwrap().to_owned();
+                let count = if seen.insert(name) { UNKNOWN.len() } else { 1 };
+                for placeholder in placeholders.by_ref().take(count) {
+                    let mut changed = text.clone();
+                    changed.replace_range(
+                        found.get(1).unwrap().range(),
+                        &format!("\"{placeholder}\""),
+                    );
+                    for new in &alarms(&linter, &changed) - &before {
+                        failures.push(format!(
+                            "{new} for{} as {placeholder} in {}: {}",
+                            &found[0], rule.id, example.title
+                        ));
+                    }
+                }
+            }
+        }
+    }
+    assert!(seen.len() > 20, "{seen:?}");
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
