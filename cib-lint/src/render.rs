@@ -47,7 +47,7 @@ pub(crate) use closing::{not_checked_lines, summary_line};
 pub(crate) use common::summary::solved_note;
 #[cfg(feature = "html")]
 pub use compat::*;
-pub use concise::concise;
+pub use concise::{concise, concise_review};
 #[cfg(feature = "miette")]
 pub use diagnostics::diagnostics;
 #[cfg(feature = "cli")]
@@ -73,5 +73,3 @@ pub(crate) use statistics::{statistics, statistics_review};
 
 /// The pseudo rule id of `not_checked` entries, for formats that need a rule for every item.
 const NOT_CHECKED: &str = "not-checked";
-#[cfg(feature = "cli")]
-pub(crate) use concise::concise_with_causes;

@@ -79,6 +79,11 @@ pub(super) fn print(
     if prints_replacement && reviewed.comparison.is_some() {
         sentences.push(IF_CHANGED.to_owned());
     }
+    if let Some(report) = &reviewed.fencing
+        && report.gaps().next().is_some()
+    {
+        sentences.push("Not every node can be fenced yet: see above.".to_owned());
+    }
     messages.closing(&sentences);
 }
 

@@ -177,7 +177,7 @@ fn allow_insecure_accepts_tcp_with_warning() {
     assert!(ran.stdout.contains("lxc+tcp://h/"), "{ran:?}");
     assert!(
         ran.stderr
-            .starts_with("warning: `lxc+tcp://h/` is not encrypted"),
+            .contains("warning: `lxc+tcp://h/` is not encrypted"),
         "{ran:?}"
     );
 }

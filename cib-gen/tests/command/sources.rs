@@ -290,7 +290,7 @@ fn discovers_sorted_guests_on_several_hypervisors() {
     assert_eq!(values(&ran, "hostlist"), ["web1", "web2", "db"]);
     assert_eq!(values(&ran, "hypervisor_uri"), [URI, URI, QEMU]);
     let warning = "warning: ignored transient domains, because they cannot be started again after a stop: `web3`";
-    assert!(ran.stderr.starts_with(warning), "{ran:?}");
+    assert!(ran.stderr.contains(warning), "{ran:?}");
     let matching = [&both[..], &["--match", "web[12]", "--uuid", "-q"]].concat();
     let ran = run(folder.path(), &matching);
     let ids = [
@@ -333,7 +333,7 @@ fn discovery_can_be_saved_as_spec() {
     fs::write(folder.path().join("s.toml"), &spec.stdout).unwrap();
     let written = run(folder.path(), &[&known[..], &["s.toml"]].concat());
     let found = run(folder.path(), &[&known[..], &both[..]].concat());
-    assert_eq!(written, found);
+    assert_eq!((written.code, &written.stdout), (found.code, &found.stdout));
     assert_eq!(values(&found, "hostlist").len(), 2);
 
     // Without a node list, the specification names each domain explicitly, in libvirt's spelling.

@@ -7,16 +7,30 @@ use crate::common::{URI, cib_gen, refused};
 fn summarizes_a_new_configuration() {
     let ran = cib_gen(&["--uri", URI, "--pacemaker", "2.1.5", "a", "b"], "");
     let expected = "\
-changes: adds 2 fence devices (`fence-a`, `fence-b`) and 2 bans, sets `stonith-enabled=true`
-fencing: 2 of 2 nodes can be fenced
-quorum: assumes `two_node` or a quorum device; `--corosync FILE` checks that
-split: `a` survives, and fences `b`
-risk: all fencing depends on `192.168.122.1`: if it cannot be reached, no node can be fenced
-next: install cluster-glue and virsh on every node, and test the connection with `cib-gen probe` before you apply this
+changes  adds 2 fence devices (`fence-a`, `fence-b`) and 2 bans; enables fencing
+fencing  2 of 2 nodes can be fenced
+quorum   assumes `two_node` or a quorum device; `--corosync FILE` checks that
+split    `a` survives, and fences `b`
+
+note: all fencing depends on `192.168.122.1`: if it cannot be reached, no node can be fenced
+  help: distribute the nodes over several hosts, and give each a `second-level`
 note: this is a new configuration: with `--scope configuration`, `cibadmin --replace` deletes all resources and nodes of a cluster; use `--live` to add the fencing to one
+
+Before you apply this, on each node: install cluster-glue and virsh, and run `cib-gen probe` with the same guests.
 ";
-    assert_eq!(ran.stderr.replace("\n  ", " "), expected);
-    assert!(ran.stderr.lines().all(|line| line.len() <= 80));
+    assert_eq!(ran.stderr, expected);
+
+    let mut narrow = std::process::Command::new(env!("CARGO_BIN_EXE_cib-gen"));
+    let narrow = narrow
+        .args(["--new", "--uri", URI, "a", "b"])
+        .env("COLUMNS", "60")
+        .output()
+        .unwrap();
+    let widest = String::from_utf8_lossy(&narrow.stderr)
+        .lines()
+        .map(str::len)
+        .max();
+    assert!(matches!(widest, Some(50..=60)), "{narrow:?}");
     let quiet = cib_gen(
         &["--uri", URI, "--pacemaker", "2.1.5", "--quiet", "a", "b"],
         "",
@@ -30,7 +44,7 @@ fn summarizes_the_settings_that_enable_the_devices() {
     let base = cib([&options, &nodes(&["a", "b"]), "", ""]);
     let base = with_section(&base, "rsc_defaults", &meta("d", "target-role", "Stopped"));
     let ran = cib_gen(&["--base", "-", "--uri", URI, "a", "b"], &base);
-    let expected = "and 2 bans, adds 2 location constraints for `symmetric-cluster=false`, sets `target-role=Started` in 2 fence devices\n";
+    let expected = "and 2 bans; adds 2 location constraints for `symmetric-cluster=false`; sets `target-role=Started` in 2 fence devices\n";
     assert!(
         ran.stderr.replace("\n  ", " ").contains(expected),
         "{ran:?}"
@@ -60,7 +74,7 @@ fn warns_that_a_single_node_cannot_be_fenced() {
     assert_eq!(ran.code, 0);
     assert!(
         ran.stderr
-            .starts_with("warning: `a` cannot be fenced until a second node joins"),
+            .contains("warning: `a` cannot be fenced until a second node joins"),
         "{ran:?}"
     );
 }
@@ -200,7 +214,7 @@ fn names_risk_of_hypervisor_without_second_level() {
         });
         let ran = cib_gen(&["-"], &hosts.concat());
         assert_eq!(ran.code, 0, "{}", ran.stderr);
-        let risk = "risk: `a`, `b` cannot be fenced if their hypervisor fails";
+        let risk = "note: `a`, `b` cannot be fenced if their hypervisor fails";
         assert_eq!(ran.stderr.contains(risk), has_risk, "{}", ran.stderr);
     }
 }
@@ -216,7 +230,7 @@ fn risk_names_every_guest() {
     let spec = host_table("h1", "guests = ['a', 'b']") + &host_table("h2", "guests = ['c']");
     let ran = cib_gen(&["-"], &spec);
     assert!(
-        ran.stderr.contains("risk: `a`, `b`, `c` cannot be fenced"),
+        ran.stderr.contains("note: `a`, `b`, `c` cannot be fenced"),
         "{ran:?}"
     );
 }

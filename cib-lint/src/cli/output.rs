@@ -114,7 +114,7 @@ fn write_as(
     match format {
         Format::Fancy => TerminalView::new(&review.report, &review.origins, look, is_verbose)
             .write(review, sources, out),
-        Format::Concise => render::concise_with_causes(&review.report, &review.origins, out),
+        Format::Concise => render::concise_review(review, out),
         Format::Json => render::json_review(review, out),
         Format::Sarif => render::sarif_review(review, sources, out),
         Format::Github => render::github_review(review, out),

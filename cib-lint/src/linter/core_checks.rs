@@ -25,8 +25,8 @@ use super::verdict::list_rules;
 use crate::report::core_checks::{Outcome, Outcomes, Status};
 use crate::report::not_checked::unjudged::list;
 
-const QUERY: &str = "check the output of `cibadmin --query`";
-const SEE_FENCING: &str = "run `cib-lint fencing` to see why";
+const QUERY: &str = Outcome::QUERY;
+const SEE_FENCING: &str = "run `cib-lint fencing` for details";
 
 /// Returns the checks of which the user has selected a rule. A check of an upgrade selects none.
 pub(super) fn selected(linter: &Linter) -> BTreeSet<CoreCheck> {
@@ -143,9 +143,8 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
         return too_large();
     }
     if cluster.switched_on("maintenance-mode").is_some() {
-        let reason = "the devices are in order";
-        return Outcome::new(Status::NotChecked, reason)
-            .help("check again after maintenance mode, in which no node is fenced");
+        let reason = "no node is fenced in it";
+        return Outcome::new(Status::NotChecked, reason).help("check again after maintenance mode");
     }
     evidence::fencing(cluster, votes, nodes)
 }

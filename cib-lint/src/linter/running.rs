@@ -253,7 +253,11 @@ impl Linter {
                 .flatten()
                 .any(|found| found.severity() == severity)
         };
-        !self.is_brief || is_small(cluster) || (has(Severity::Warning) && has(Severity::Error))
+        if !self.is_brief || is_small(cluster) || (has(Severity::Warning) && has(Severity::Error)) {
+            return true;
+        }
+        log::debug!("limit: in a large file, this format names no causes");
+        false
     }
 
     /// Returns the input of the rules for a cluster.

@@ -5,7 +5,7 @@ use foldhash::HashMap;
 use std::io::{self, Write};
 
 use super::common::problems::with_effective_severities;
-use crate::linter::suppress::review::Origin;
+use crate::linter::suppress::review::{Origin, Review};
 use crate::report::Report;
 use crate::report::record::State;
 use crate::text::sanitize::plain;
@@ -15,12 +15,13 @@ pub fn concise(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     concise_with_causes(report, &[], out)
 }
 
-/// Like [`concise`], and adds `(follows from RULE)` to a consequence of another finding.
-pub(crate) fn concise_with_causes(
-    report: &Report,
-    origins: &[Origin],
-    out: &mut dyn Write,
-) -> io::Result<()> {
+/// Like [`concise`], and adds `(follows from RULE)` to a consequence of another finding. A cause has the severity of its
+/// worst consequence.
+pub fn concise_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
+    concise_with_causes(&review.report, &review.origins, out)
+}
+
+fn concise_with_causes(report: &Report, origins: &[Origin], out: &mut dyn Write) -> io::Result<()> {
     let report = with_effective_severities(report, origins);
     let mut rules = HashMap::default();
     let records = || origins.iter().flat_map(|origin| origin.records.iter());

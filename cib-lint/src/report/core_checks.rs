@@ -63,6 +63,9 @@ impl Outcome {
     /// The reason for a script or a section of a CIB.
     pub(crate) const EXCERPT: &str = "the file may be only a part of the configuration";
 
+    /// The help if the input lacks a part or a value.
+    pub(crate) const QUERY: &str = "pass the whole CIB, from `cibadmin --query`";
+
     pub(crate) fn new(status: Status, reason: impl Into<String>) -> Self {
         Self {
             status,
@@ -104,7 +107,7 @@ impl Outcome {
     }
 
     pub(crate) fn excerpt() -> Self {
-        Self::new(Status::NotChecked, Self::EXCERPT).help("check the output of `cibadmin --query`")
+        Self::new(Status::NotChecked, Self::EXCERPT).help(Self::QUERY)
     }
 
     pub(crate) fn unread() -> Self {

@@ -81,6 +81,18 @@ impl KnownObjects {
         self.severity(rule, owner, id).is_some()
     }
 
+    /// Returns the rules that have found a node without fencing, or a device that does not work.
+    fn fencing_gaps(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().filter_map(|(id, objects)| {
+            let is_gap = matches!(&**id, ids::NODE_WITHOUT_FENCING | ids::NO_FENCE_DEVICE)
+                || traits(cib_rules::find(id)?).effect.disputes_fencing();
+            let mut mentions = objects.values().flat_map(HashMap::values);
+            (is_gap
+                && (objects.is_empty() || mentions.any(|(severity, _)| *severity > Severity::Info)))
+            .then_some(&**id)
+        })
+    }
+
     fn severity(&self, rule: &str, owner: Option<&str>, id: &str) -> Option<(Severity, u64)> {
         let mentions = self.0.get(rule)?.get(id)?;
         match owner {
@@ -96,9 +108,7 @@ impl KnownObjects {
         record: &Record,
     ) -> Option<Vec<String>> {
         // The first fence device is an improvement, even if it covers only some nodes.
-        let needs_devices = traits(finding.rule).needs_working_devices;
-        if self.0.contains_key(ids::NO_FENCE_DEVICE)
-            && (needs_devices || finding.rule.id == ids::NODE_WITHOUT_FENCING)
+        if self.0.contains_key(ids::NO_FENCE_DEVICE) && finding.rule.id == ids::NODE_WITHOUT_FENCING
         {
             return Some(Vec::new());
         }
@@ -106,17 +116,27 @@ impl KnownObjects {
             return None;
         }
         let owner = record.subject_owns_affected.then_some(&*finding.subject.id);
-        // Weak fencing is better than none, and its severity is only an estimate until every node has a device.
-        let had_gaps = needs_devices && self.0.contains_key(ids::NODE_WITHOUT_FENCING);
-
-        let is_known = |Affected { object, degree, .. }: &Affected| match self.severity(
-            finding.rule.id,
-            owner,
-            &object.id,
-        ) {
-            Some(known) => known >= (finding.severity, *degree) || had_gaps,
-            None => had_gaps && self.contains(ids::NODE_WITHOUT_FENCING, None, &object.id),
+        // Weak fencing is better than none, and its severity is only an estimate until every device works.
+        let gaps: Vec<_> = if traits(finding.rule).needs_working_devices {
+            self.fencing_gaps().collect()
+        } else {
+            Vec::new()
         };
+        let had_gap = |id: &String| {
+            gaps.iter()
+                .any(|rule| *rule == ids::NO_FENCE_DEVICE || self.contains(rule, None, id))
+        };
+
+        let is_known =
+            |Affected {
+                 object,
+                 degree,
+                 aliases,
+                 ..
+             }: &Affected| match self.severity(finding.rule.id, owner, &object.id) {
+                Some(known) => known >= (finding.severity, *degree) || !gaps.is_empty(),
+                None => had_gap(&object.id) || aliases.iter().any(had_gap),
+            };
         let new = record
             .affected
             .iter()

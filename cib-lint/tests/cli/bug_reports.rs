@@ -100,7 +100,7 @@ fn debug_names_reached_limit() {
     let log = Sandbox::new(&[])
         .feed(&["--debug", "-"], large_cib::cib(200).as_bytes())
         .stderr;
-    assert!(log.contains("debug: limit: above 131072 bytes"), "{log}");
+    assert!(log.contains("debug: limit: in a large file"), "{log}");
 }
 
 #[test]
@@ -168,11 +168,11 @@ fn panic_names_version_and_input() {
 
 #[test]
 fn debug_says_if_offered_fixes_are_not_tried() {
-    for (nodes, is_limited) in [(32, false), (33, true)] {
+    for (nodes, is_limited) in [(4, false), (200, true)] {
         let cib = large_cib::Shape::OwnDevices.cib(nodes);
         let log = Sandbox::new(&[])
-            .feed(&["--debug", "--format", "text", "-"], cib.as_bytes())
+            .feed(&["--debug", "--format", "json", "-"], cib.as_bytes())
             .stderr;
-        assert_eq!(log.contains("only --fix tries"), is_limited, "{log}");
+        assert_eq!(log.contains("leaves out a trial"), is_limited, "{log}");
     }
 }

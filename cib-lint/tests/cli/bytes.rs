@@ -15,17 +15,13 @@ pub(crate) fn assert_library_matches_command(files: &[(&str, &[u8])]) {
     let inputs = input::read(files.collect());
     let mut config = Config::default();
     config.rules.retain(|rule| rule.area != Area::Status);
-    let report = Linter::new(config).review(&inputs.sources).report;
+    let review = Linter::new(config).review(&inputs.sources);
     let mut found = Vec::new();
     if !inputs.sources.is_empty() {
-        render::concise(&report, &mut found).unwrap();
+        render::concise_review(&review, &mut found).unwrap();
     }
 
-    // A `Report` has no causes.
-    let printed = result
-        .stdout
-        .lines()
-        .filter_map(|line| line.split(" (follows from ").next());
+    let printed = result.stdout.lines();
     assert_eq!(
         String::from_utf8(found)
             .unwrap()

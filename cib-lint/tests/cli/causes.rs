@@ -70,7 +70,7 @@ fn formats_for_programs_keep_every_finding() {
     let sandbox = healthy_with(DISABLED);
     let count = |format, text| report(&sandbox, format, &[]).matches(text).count();
     assert_eq!(count("concise", "[node-without-fencing]"), 2);
-    assert_eq!(count("concise", "warning[fence-device-stopped]"), 2);
+    assert_eq!(count("concise", "error[fence-device-stopped]"), 2);
     assert_eq!(shown(&sandbox, &["--verbose"]).len(), 4);
 }
 
@@ -185,14 +185,14 @@ fn html_gives_no_all_clear_above_outage() {
 }
 
 #[test]
-fn summary_names_warning_to_fix_first() {
+fn most_urgent_warning_comes_first() {
     let text = report(
         &healthy_with(&format!("{BAN}property maintenance-mode=true\n")),
         "text",
         &[],
     );
     assert!(
-        text.contains("\nfix first: line 9: `vip` cannot fail over"),
+        text.starts_with("warning[location-left-by-move]: `vip` cannot fail over"),
         "{text}"
     );
 }

@@ -130,7 +130,7 @@ fn hidden_finding_still_fails_its_check() {
         assert_eq!(check["result"], "failed");
         assert_eq!(
             check["reason"],
-            format!("`startup-fencing-disabled` is {reason}")
+            format!("`startup-fencing-disabled` is {reason}, but not solved")
         );
         assert_eq!(sandbox.run(&args).code, 0);
     }
@@ -141,7 +141,9 @@ fn all_clear_says_if_fencing_was_not_checked() {
     let sandbox = Sandbox::new(&[("part.xml", b"<constraints/>")]);
     let text = sandbox.run(&["--format", "text", "part.xml"]).stdout;
     assert!(
-        text.starts_with("No problems found in part.xml, but fencing was not checked.\n"),
+        text.ends_with(
+            "No errors or warnings in part.xml, but none of the four checks was made.\n"
+        ),
         "{text}"
     );
 }

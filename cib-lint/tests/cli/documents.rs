@@ -55,7 +55,7 @@ fn folder_run_checks_every_document_and_counts_the_files() {
         4,
         "{result:?}"
     );
-    let summary = "checked 6 files fully, 1 in part, and 3 not at all; in part: `./scripts/vip.sh`";
+    let summary = "checked 6 files fully; 1 in part (`./scripts/vip.sh`); could not check 3";
     assert!(result.stderr.contains(summary), "{result:?}");
     assert_eq!(result.code, 1);
     assert_eq!(sandbox.run(&["--fix", "--exit-zero", "."]).code, 0);

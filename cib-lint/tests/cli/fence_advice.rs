@@ -41,7 +41,7 @@ fn broken_device_comes_before_enabling_fencing() {
     for device in [ipmi("192.0.2.51"), ipmi("db1-ipmi"), without_address] {
         let text = lint(&device, "stonith-enabled=false");
         assert!(!text.contains(command), "{text}");
-        assert!(text.contains("fix first: line 4:"), "{text}");
+        assert!(text.starts_with("error[fence-board-shared]"), "{text}");
     }
 }
 

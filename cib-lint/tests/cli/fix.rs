@@ -36,7 +36,8 @@ fn fix_applies_safe_fixes_and_reports_what_remains() {
     assert_eq!(sandbox.read("cib.xml"), device("node1:vm1,Node2:vm2"));
     assert_eq!(
         result.other_messages(),
-        "cib-lint: fixed cib.xml:4: remove the second entry (hostlist-duplicate)\n"
+        "cib-lint: fixed cib.xml:4: remove the second entry in `f` (hostlist-duplicate)\n\
+         cib-lint: cib.xml: fixed 1 finding; --unsafe-fixes has fixes for 1 more\n"
     );
     let rules = ["hostlist-upper-case", "hypervisor-uri-alias"];
     for rule in rules {
@@ -55,7 +56,7 @@ fn applies_unsafe_fixes_on_request() {
     // One fix repairs the whole list.
     assert_eq!(
         result.other_messages().lines().count(),
-        1,
+        2,
         "{}",
         result.stderr
     );
@@ -76,10 +77,9 @@ fn rejected_fix_is_not_recommended_again() {
 </lrm_resource></lrm_resources></lrm></node_state></status></cib>"#;
     let sandbox = sandbox_with_cib(text);
     let before = sandbox.run(&["--statistics", "cib.xml"]);
-    assert!(before.stdout.contains("can be fixed"), "{before:?}");
+    assert!(before.stdout.contains("1        1  error"), "{before:?}");
     let after = sandbox.run(&["--fix", "--unsafe-fixes", "--statistics", "cib.xml"]);
     assert!(after.stderr.contains("not fixed"), "{after:?}");
-    assert!(!after.stdout.contains("can be fixed"), "{after:?}");
     let mut rows = after
         .stdout
         .lines()
@@ -137,9 +137,11 @@ fn never_applies_manual_fixes() {
     let sandbox = sandbox_with_cib(text);
     let result = sandbox.run(&["--fix", "--unsafe-fixes", "--format", "fancy", "cib.xml"]);
     assert_eq!((result.code, sandbox.read("cib.xml")), (1, text.to_owned()));
-    let offer =
-        "  fix: set `stonith-enabled` to `true`, once every node has a fence device (manual)\n";
-    assert!(result.stdout.contains(offer), "{}", result.stdout);
+    assert!(
+        !result.stdout.contains("To preview the fixes"),
+        "{}",
+        result.stdout
+    );
     assert!(
         result.stdout.contains("(manual)\n\nrun "),
         "{}",
@@ -411,27 +413,22 @@ fn refuses_to_replace_special_file() {
 }
 
 #[test]
-fn only_fancy_format_counts_fixable_findings() {
-    let hint = |hosts: &str| {
-        let sandbox = sandbox_with_cib(&device(hosts));
-        let result = sandbox.run(&["--format", "fancy", "cib.xml"]);
-        let (report, _) = result
+fn only_text_format_advises_the_fixes() {
+    let advice = |hosts: &str, rule| {
+        let result = sandbox_with_cib(&device(hosts))
+            .run(&["--format", "text", "--select", rule, "cib.xml"]);
+        result
             .stdout
-            .split_once("\nrun `cib-lint explain ")
-            .unwrap();
-        let hint = report.lines().find(|it| it.contains("can be fixed"));
-        hint.unwrap_or_default().to_owned()
+            .lines()
+            .find(|line| line.starts_with("To "))
+            .unwrap_or_default()
+            .to_owned()
     };
     assert_eq!(
-        hint("node1:vm1,node1:vm1,Node2:vm2"),
-        "1 can be fixed with --fix, 1 more with --unsafe-fixes"
+        advice("Node1:vm1", "hostlist-upper-case"),
+        "To preview the fixes, add `--diff --unsafe-fixes`."
     );
-    assert_eq!(hint("node1:vm1,node1:vm1"), "1 can be fixed with --fix");
-    assert_eq!(
-        hint("Node1:vm1"),
-        "1 can be fixed with --fix --unsafe-fixes"
-    );
-    assert_eq!(hint("node1:vm1"), "");
+    assert_eq!(advice("node1:vm1", "hostlist-upper-case"), "");
     let sandbox = sandbox_with_cib(&device("node1:vm1,node1:vm1"));
     let result = sandbox.run(&["cib.xml"]);
     assert_eq!(result.stdout.lines().count(), 4, "{}", result.stdout);

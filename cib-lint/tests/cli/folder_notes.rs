@@ -11,7 +11,14 @@ fn fragments_share_one_note() {
         let ran = sandbox.run(&["--format", format, "."]);
         let text = ran.stdout + &ran.stderr;
         assert!(text.contains("3 partial configurations"), "{text}");
-        assert_eq!(text.matches("--query").count(), 1, "{text}");
+        let notes = text
+            .lines()
+            .filter(|line| !line.contains("3 of 3 clusters"));
+        assert_eq!(
+            notes.collect::<String>().matches("--query").count(),
+            1,
+            "{text}"
+        );
         assert!(!text.contains("passed"), "{text}");
     }
 

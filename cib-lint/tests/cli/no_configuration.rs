@@ -9,7 +9,7 @@ const CIB: &str = "<cib validate-with='pacemaker-3.9' epoch='1' num_updates='0' 
     <resources>\n@\n</resources><constraints/></configuration></cib>\n";
 
 fn lint(name: &str, text: &str, more: &[&str]) -> RunResult {
-    let arguments = [&["--format", "text", name], more].concat();
+    let arguments = [&["--format", "text", "--verbose", name], more].concat();
     let mut ran = Sandbox::new(&[(name, text.as_bytes())]).run(&arguments);
     ran.stdout = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
     ran

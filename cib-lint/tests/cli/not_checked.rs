@@ -150,13 +150,13 @@ fn healthy_cib_leaves_only_quorum_unchecked() {
     let sandbox = Sandbox::new(&[("cib.xml", healthy().as_bytes())]);
     let result = sandbox.run(&["--format", "fancy", "cib.xml"]);
     let summary = "\
-No problems found in cib.xml.
-  passed       both nodes can be fenced, and `alpha1` survives a split, if corosync.conf has
-               `two_node` or a quorum device
-  passed       `fence1` and `fence2` are banned from their targets
-  passed       the connection settings of `fence1` and `fence2` are valid
-  not checked  votes and quorum: only `no-quorum-policy` was checked, and two nodes need `two_node`
-               or a quorum device; also pass corosync.conf
+fencing       passed       both nodes can be fenced; `alpha1` survives a split; assumes that
+                           corosync.conf has `two_node` or a quorum device
+self-fencing  passed       each device is banned from its target
+connections   passed       the settings of 2 devices are valid
+quorum        not checked  also pass corosync.conf
+
+No errors or warnings in cib.xml, but quorum was not checked.
 ";
     let expected = (0, summary, "");
     assert_eq!((result.code, &*result.stdout, &*result.stderr), expected);

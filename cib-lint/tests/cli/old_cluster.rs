@@ -72,7 +72,7 @@ fn legacy_cluster_reports_only_changes_after_init() {
         "{}",
         result.stdout
     );
-    let left_out = format!("\nnot shown: {found} allowed\n");
+    let left_out = format!("\nnot shown: {found} accepted\n");
     assert!(result.stdout.contains(&left_out), "{}", result.stdout);
 
     fs::write(

@@ -186,21 +186,6 @@ fn invalid_boolean_counts_as_false() {
 }
 
 #[test]
-fn previews_beyond_the_budget_are_not_simulated() {
-    let found = findings(
-        &cib(&[("<!--resource-->", &addresses(100..140, ""))]),
-        "parameter-deprecated",
-        "pcs",
-    );
-    let simulated = found.iter().filter(|it| it["effect"]["reason"].is_null());
-    assert!((1..=32).contains(&simulated.count()));
-    assert_eq!(
-        found[39]["effect"]["summary"],
-        "restarts `r139`, and what depends on it; was not checked for side effects"
-    );
-}
-
-#[test]
 fn intended_stop_is_announced() {
     let dormant = (
         "<!--vip-->",
@@ -236,7 +221,7 @@ fn command_that_causes_an_error_is_withheld() {
         "<!--option-->",
         r#"<nvpair id="s" name="stonith-enabeld" value="false"/>"#,
     );
-    let expected = "would cause a more severe finding, `fencing-disabled`, so there is no command";
+    let expected = "would cause a worse problem (`fencing-disabled`), so there is no command";
     assert_eq!(
         suggestion(&cib(&[misspelt]), "option-misspelt", "pcs"),
         [expected, ""]

@@ -53,7 +53,6 @@ COUNT  FIXABLE  SEVERITY  RULE
     1        1  warning   operation-misspelt
 
 3 warnings in a.xml
-3 can be fixed with --fix --unsafe-fixes
 ";
     assert_eq!((result.code, &*result.stdout), (1, expected));
 }

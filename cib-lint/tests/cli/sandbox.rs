@@ -79,7 +79,7 @@ impl RunResult {
     pub(crate) fn other_messages(&self) -> String {
         let is_unjudged = |line: &str| {
             line.strip_prefix("cib-lint: ")
-                .is_some_and(|it| it.contains(": not checked: ") || it.contains(" fully, "))
+                .is_some_and(|it| it.contains(": not checked: ") || it.contains(" fully"))
         };
         self.stderr
             .split_inclusive('\n')

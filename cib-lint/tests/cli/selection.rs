@@ -282,7 +282,7 @@ fn verdict_names_both_ends_of_the_upgrade() {
     ] {
         let text = verdict(known, &["--target", target]).replace("\n  ", " ");
         let start =
-            format!("No problems found in cib.xml for the upgrade from Pacemaker 2.1.5 to {end},");
+            format!("No problems found in cib.xml for the upgrade from Pacemaker 2.1.5 to {end}.");
         assert!(text.starts_with(&start), "{text}");
     }
     let upstart = r#"<resources><primitive id="web" class="upstart" type="web"/></resources>"#;
@@ -295,15 +295,15 @@ fn verdict_names_both_ends_of_the_upgrade() {
 }
 
 #[test]
-fn clean_upgrade_check_says_what_it_left_out() {
+fn upgrade_check_has_no_core_checks() {
     let sandbox = Sandbox::new(&[("cib.xml", crate::CLEAN.as_bytes())]);
     let summary = |options: &[&str]| {
         sandbox
             .run(&[options, &["--format", "fancy", "cib.xml"]].concat())
             .stdout
     };
-    assert!(summary(&["--target", "3.0"]).contains("checks only the upgrade"));
-    assert!(!summary(&[]).contains("checks only the upgrade"));
+    assert!(!summary(&["--target", "3.0"]).contains("self-fencing"));
+    assert!(summary(&[]).contains("self-fencing"));
 }
 
 #[test]

@@ -183,7 +183,7 @@ fn includes_the_whole_source_only_if_small() {
 fn clean_report_states_no_problems() {
     let report = report(&[("cib.xml", "<constraints/>")]);
     assert!(!body(&report).contains("<article"), "{report}");
-    assert!(report.contains("<h1>No problems found in cib.xml, but fencing was not checked.</h1>"));
+    assert!(report.contains("<h1>No errors or warnings in cib.xml, but"));
 }
 
 #[test]

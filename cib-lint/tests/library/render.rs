@@ -237,7 +237,9 @@ fn fancy_and_concise_positions_match() {
             let place = line.split(": ").next().unwrap();
             // Infos and repetitions have only their line.
             let line = format!("line {}", place.split(':').nth(1).unwrap());
-            let is_shown = shown.contains(&format!("[{place}]")) || shown.contains(&line);
+            let is_shown = shown.contains(&format!("[{place}]"))
+                || shown.contains(&line)
+                || shown.contains(&format!("info: {}: ", place.rsplit_once(':').unwrap().0));
             assert!(is_shown, "{place}\n{shown}");
         }
     }
@@ -336,11 +338,11 @@ fn every_format_but_concise_offers_the_fix() {
     assert_eq!(concise(&report).lines().count(), 2);
     let shown = fancy(source, &report);
     assert!(
-        shown.contains("  fix: make ␛{it} even (unsafe)\n"),
+        shown.contains("  fix: make ␛{it} even (changes the cluster's behaviour;"),
         "{shown}"
     );
     assert!(
-        shown.contains("\n1 can be fixed with --fix --unsafe-fixes\n"),
+        shown.contains("\nTo preview the fixes, add `--diff --unsafe-fixes`.\n"),
         "{shown}"
     );
 }

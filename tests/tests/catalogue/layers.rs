@@ -16,7 +16,7 @@ const LAYERS: [(&str, &str); 5] = [
     ),
     (
         "cib-model/src/drill",
-        "index scores assumptions outcome release model on_fail definitions state scheduler transition steps simulator what_if explain judgement harm simulate plan reconfigure",
+        "budget index scores assumptions outcome release model on_fail definitions state scheduler transition steps simulator what_if explain judgement harm simulate plan reconfigure",
     ),
     (
         "rules/src",

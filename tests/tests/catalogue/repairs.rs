@@ -187,11 +187,11 @@ fn advice_for_unknown_target_keeps_domain() {
         ),
         (
             "node1,node2,vm3",
-            "remove the target if `vm3` has left the cluster, or correct the name; if `vm3` is its domain, write `NODE:vm3` in `hostlist`",
+            "remove the target if `vm3` has left the cluster, or correct the name; if `vm3` is its name in libvirt, write `NODE:vm3` in `hostlist`",
         ),
         (
             "node1,node2,node3.lab",
-            "did you mean `node3`? If `node3.lab` is its domain, write `node3:node3.lab` in `hostlist`",
+            "did you mean `node3`? If `node3.lab` is its name in libvirt, write `node3:node3.lab` in `hostlist`",
         ),
         ("node1,node2,ndoe3:node3", "did you mean `node3`?"),
         (

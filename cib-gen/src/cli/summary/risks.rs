@@ -27,6 +27,12 @@ pub(super) fn print(
             Note::FencingWasOff { .. } if has_table => {}
             Note::NoMajorityWithout { .. }
                 if has_finding(ids::QUORUM_DEPENDS_ON_ONE_HYPERVISOR) => {}
+            Note::FencingBroken { reason, .. }
+                if reviewed
+                    .findings
+                    .iter()
+                    .any(|finding| reason.ends_with(&format!("({})", finding.rule)))
+                    && has_table => {}
             _ => messages.note(note, secrets),
         }
     }
@@ -102,7 +108,7 @@ fn host_risks(report: &FencingReport, plan: &Plan) -> Vec<Risk> {
         let nodes = quoted_list(&fixed);
         risks.push((
             format!("{nodes} cannot be fenced if {their} hypervisor fails"),
-            "give each hypervisor a `second-level`",
+            "in a specification, give each hypervisor a `second-level`: its BMC or outlet",
         ));
     }
     if !migrating.is_empty() {

@@ -227,7 +227,7 @@ fn linter(config: Config, args: &LintArgs, is_alone: bool) -> Linter {
     }
     let has_only =
         |formats: &[Format]| args.formats(Stream::Stdout).all(|it| formats.contains(&it));
-    if has_only(&[Format::Concise, Format::Checkstyle]) {
+    if has_only(&[Format::Concise, Format::Checkstyle]) && !(args.statistics && args.fixes.fix) {
         linter = linter.with_previews(Previews::None);
     } else if has_only(&[Format::Concise, Format::Fancy]) && !args.verbose {
         linter = linter.with_previews(Previews::Terminal);

@@ -112,6 +112,6 @@ pub(super) fn quorum(quorum: &Quorum<'_, '_>) -> Outcome {
         (2, Some(QuorumAid::Device)) => {
             format!("either node has quorum with the quorum device ({majority})")
         }
-        (nodes, _) => format!("any one of {nodes} nodes can fail; quorum needs {majority}"),
+        (nodes, _) => format!("it survives the loss of any of {nodes} nodes (needs {majority})"),
     })
 }

@@ -38,7 +38,7 @@ impl Row {
         } = &self.outcome;
         let text = match (status, reason, help) {
             (Status::NotChecked, Some(reason), Some(help)) if has_reason => {
-                format!("{help} ({reason})")
+                format!("{help}, because {reason}")
             }
             (Status::NotChecked, _, Some(help)) => help.clone(),
             _ => {
@@ -95,8 +95,11 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
         .count();
     let place = (clusters > 1).then(|| {
         let share = format!("in {} of {clusters} clusters", worst.len());
-        if worst.len() == clusters || status == Status::Passed {
+        if worst.len() == clusters {
             return share;
+        }
+        if status == Status::Passed {
+            return "wherever it applies".to_owned();
         }
         let files = worst
             .iter()

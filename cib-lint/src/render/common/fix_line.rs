@@ -18,7 +18,8 @@ pub(crate) fn fix_line(entry: &Entry<'_>) -> Option<String> {
     let has_command = entry
         .suggestion
         .is_some_and(|suggestion| suggestion.command.is_some());
-    if has_command || fix.title.split('`').skip(1).step_by(2).all(is_said) {
+    let mut names = fix.title.split('`').skip(1).step_by(2);
+    if has_command || (entry.advice().is_some() && names.all(is_said)) {
         return None;
     }
 

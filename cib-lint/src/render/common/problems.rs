@@ -81,6 +81,27 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
             }
         }
     }
+
+    // One setting can give a finding for each of several objects, of which only one is recorded as the cause.
+    let setting = |entry: &Entry<'r>| {
+        (
+            entry.file,
+            entry.finding.primary.span,
+            entry.finding.rule.id,
+        )
+    };
+    let raised = entries
+        .iter()
+        .filter(|entry| entry.severity > entry.finding.severity);
+    let raised: HashMap<_, _> = raised
+        .map(|entry| (setting(entry), entry.severity))
+        .collect();
+    for entry in &mut entries {
+        entry.severity = raised
+            .get(&setting(entry))
+            .copied()
+            .unwrap_or(entry.severity);
+    }
     entries
 }
 

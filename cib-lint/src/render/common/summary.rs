@@ -3,7 +3,7 @@
 use cib_model::text::prose_list;
 use cib_rules::Severity;
 
-use super::core_rows;
+use super::core_rows::{self, Row};
 use super::problems::Problem;
 use crate::linter::suppress::review::Review;
 use crate::report::Report;
@@ -61,8 +61,9 @@ impl Totals {
     /// Returns the result in one line, which contradicts no core check.
     pub(crate) fn verdict(&self, review: &Review) -> String {
         let place = scope(review);
+        let rows = core_rows::rows(review);
         if self.has_alarm() {
-            return self.in_place(&place);
+            return self.in_place(&place) + &checks_in_brief(&rows);
         }
         if !review.is_complete() {
             return "Incomplete check: part of the input could not be read.".to_owned();
@@ -74,7 +75,7 @@ impl Totals {
             (true, false) => "new errors or warnings",
             (false, _) => "errors or warnings",
         };
-        match caveat(review) {
+        match caveat(&rows) {
             Some(caveat) => format!("No {absent} in {place}, but {caveat}."),
             None if has_accepted => format!("No {absent} in {place}."),
             None if self.0.is_empty() => self.in_place(&place),
@@ -105,20 +106,30 @@ impl Totals {
     }
 }
 
+/// Returns the number and the names of the checks with one of these results.
+fn names_with(rows: &[Row], statuses: &[Status]) -> (usize, String) {
+    let rows = rows
+        .iter()
+        .filter(|row| statuses.contains(&row.outcome.status));
+    let names: Vec<_> = rows.map(|row| row.name).collect();
+    (names.len(), prose_list(names, "and"))
+}
+
+/// Returns what follows the number of errors and warnings: the checks that have failed, or that all are in order.
+fn checks_in_brief(rows: &[Row]) -> String {
+    match names_with(rows, &[Status::Failed]) {
+        (1.., names) => format!("; FAILED: {names}"),
+        _ if rows.is_empty() || caveat(rows).is_some() => String::new(),
+        _ => "; no core check failed".to_owned(),
+    }
+}
+
 /// Returns a clause about the core checks that have failed, or else about those that were not checked.
-fn caveat(review: &Review) -> Option<String> {
-    let rows = core_rows::rows(review);
-    let names_with = |statuses: &[Status]| {
-        let rows = rows
-            .iter()
-            .filter(|row| statuses.contains(&row.outcome.status));
-        let names: Vec<_> = rows.map(|row| row.name).collect();
-        (names.len(), prose_list(names, "and"))
-    };
+fn caveat(rows: &[Row]) -> Option<String> {
     Some(
         match (
-            names_with(&[Status::Failed]),
-            names_with(&[Status::NotChecked, Status::NotSelected]),
+            names_with(rows, &[Status::Failed]),
+            names_with(rows, &[Status::NotChecked, Status::NotSelected]),
         ) {
             ((1, name), _) => format!("the check of {name} still fails"),
             ((2.., names), _) => format!("the checks of {names} still fail"),
@@ -133,7 +144,6 @@ fn caveat(review: &Review) -> Option<String> {
 fn files(report: &Report) -> String {
     match &report.files[..] {
         [file] => plain(&file.name).into_owned(),
-        [one, other] => plain(&format!("{} and {}", one.name, other.name)).into_owned(),
         files => format!("{} files", files.len()),
     }
 }

@@ -96,10 +96,7 @@ pub(super) fn verdict(review: &Review, totals: &Totals, clusters: &[ClusterView<
         && review.is_complete()
         && clusters.iter().any(|it| it.has_outage)
     {
-        format!(
-            "No errors or warnings in {}, but a risk of outages",
-            scope(review)
-        )
+        format!("A risk of outages in {}", scope(review))
     } else {
         totals.verdict(review)
     }

@@ -40,7 +40,7 @@ fn spare_remote_node_must_be_able_to_take_over() {
     );
     for pin in ["vip -inf: r2", "vip resource-discovery=exclusive 0: r1"] {
         let pinned = cluster(&format!("\nlocation pin {pin}"), "r2", "");
-        assert_check(&pinned, 0, "gives 1 of them no other node (");
+        assert_check(&pinned, 0, "no other node for 1 service (");
     }
 }
 
@@ -58,7 +58,11 @@ fn guest_node_fails_with_its_host() {
         )
     };
     let lost = "if n1 fails, vip cannot run anywhere";
-    assert_check(&cluster("", "vm2 g2", ""), 0, "no other node (disk)");
+    assert_check(
+        &cluster("", "vm2 g2", ""),
+        0,
+        "no other node for 1 service (disk)",
+    );
     assert_check(&cluster("", "vm2 g2", "vip!"), 1, lost);
     assert_check(&cluster("target-role=Stopped", "", ""), 1, lost);
 }
@@ -149,7 +153,7 @@ fn recognizes_disconnected_drbd_secondary() {
 fn lost_connectivity_is_no_pin() {
     for (name, state, text) in [
         ("pingd", 1, "if n1 fails"),
-        ("gpu", 0, "no other node (needs)"),
+        ("gpu", 0, "no other node for 1 service (needs)"),
     ] {
         let services = format!(
             "{VIP}node 1: n1 attributes {name}=1\nlocation needs vip rule -inf: not_defined {name}\n"

@@ -61,7 +61,7 @@ fn monitoring_names_what_prevents_a_takeover() {
         (
             with_constraints(&healthy(), pin),
             0,
-            "gives 2 of them no other node",
+            "no other node for 2 services",
         ),
         (
             edited(

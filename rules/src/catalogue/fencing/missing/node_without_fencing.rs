@@ -176,7 +176,7 @@ fn finding<'c>(
         Obstacle::NoDevice => (
             format!("no fence device can fence the node {name}"),
             format!(
-                "add {name} to the targets of a device that can stop it, with its domain or plug if that has another name"
+                "add a fence device for {name}; or, if one can already stop it, add {name} to the targets, with its domain or plug"
             ),
         ),
         Obstacle::WrongTarget(device) => (
