@@ -50,7 +50,7 @@ impl<'c> Base<'c> {
             return Err(Problem::NotWhole(tag).at(Input::Base, parsed.root_tag));
         }
 
-        shape::check_structure(source, &parsed.cib)?;
+        shape::check_structure(parsed)?;
         schema::check_not_newer(parsed, pacemaker)?;
 
         let (release, origin) = known_release(&parsed.cib, pacemaker).unwrap_or_else(|| {

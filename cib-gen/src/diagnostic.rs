@@ -2,4 +2,5 @@
 
 pub(crate) mod error;
 pub(crate) mod note;
+pub(crate) mod serialize;
 pub(crate) mod text;

@@ -120,18 +120,6 @@ impl Reply {
             },
         }
     }
-
-    /// Returns the standard output if the program exited with status 0.
-    pub(crate) fn stdout_if_successful(&self) -> Option<&str> {
-        match self {
-            Self::Ended {
-                code: Some(0),
-                stdout,
-                ..
-            } => Some(stdout),
-            _ => None,
-        }
-    }
 }
 
 /// Looks up the reply for a subject.
@@ -157,7 +145,7 @@ pub fn connections(spec: &Spec) -> Vec<Question> {
 pub fn details(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Question> {
     let answers = |guest: &Guest| {
         let reply = find_reply(replies, Subject::Hypervisor(guest.hypervisor));
-        reply.is_some_and(|reply| reply.stdout_if_successful().is_some())
+        matches!(reply, Some(Reply::Ended { code: Some(0), .. }))
     };
 
     let mut questions = Vec::new();

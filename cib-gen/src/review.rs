@@ -14,6 +14,7 @@ pub use findings::LintMessage;
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
+use crate::diagnostic::serialize::JsonNote;
 use crate::emit::Format;
 use crate::generate::draft;
 use crate::generate::output::Generated;
@@ -43,10 +44,13 @@ impl Default for ReviewOptions {
 }
 
 /// A configuration, and the result of its review.
-#[derive(Debug, Clone, PartialEq, Eq)]
+///
+/// It serializes without the configuration, which can have secrets.
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
 #[non_exhaustive]
 pub struct Reviewed {
     /// The configuration. The notes of its plan include the warnings of the review.
+    #[serde(rename = "notes", serialize_with = "serialize_notes")]
     pub generated: Generated,
     /// The effect of applying the configuration to the cluster of the base.
     pub safety: Safety,
@@ -71,6 +75,13 @@ pub enum Safety {
     NeedsAttention,
     /// There is no base, or the actions of the cluster cannot be predicted.
     Unknown,
+}
+
+impl std::fmt::Display for Safety {
+    /// Writes the name that it is serialized with.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        serde::Serialize::serialize(self, f)
+    }
 }
 
 /// Generates a new configuration from a specification, or merges the specification into the base.
@@ -233,4 +244,18 @@ fn to_note(hazard: Hazard) -> Note {
         } => Note::FencedAtOnce { node },
         hazard => Note::Hazard(hazard),
     }
+}
+
+/// Serializes the notes of a result, with its secrets redacted.
+fn serialize_notes<S: serde::Serializer>(
+    generated: &Generated,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    let result = SourceFile::new("the result", generated.document.as_str());
+    let secrets = cib_model::secrets::Secrets::of([&result]);
+    serializer.collect_seq(generated.plan.notes.iter().map(|note| {
+        let mut note = JsonNote::new(note);
+        secrets.hide_in_message(&mut note.message);
+        note
+    }))
 }

@@ -358,3 +358,6 @@ impl FencingReport {
         self.nodes.iter().filter(|node| node.coverage.is_gap())
     }
 }
+
+/// The result of a split. The same type as [`Outcome`], under a name that differs from [`crate::Outcome`].
+pub type SplitResult = Outcome;

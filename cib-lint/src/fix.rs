@@ -28,10 +28,13 @@ use crate::report::effect::Effect;
 use crate::text::sanitize::plain;
 
 /// The result of fixing a text.
-#[derive(Debug, Clone)]
+///
+/// It serializes without the text, which can have secrets.
+#[derive(Debug, Clone, serde::Serialize)]
 #[non_exhaustive]
 pub struct Fixed {
     /// The fixed text, under the original name. Only the spans that the fixes name have changed.
+    #[serde(skip)]
     pub source: SourceFile,
     /// The findings that remain in the fixed text. A fix that no safety would apply is [`Safety::Manual`] here.
     pub report: Report,

@@ -69,7 +69,7 @@ pub mod system;
 mod text;
 
 pub use cib_model::SourceFile;
-pub use cib_rules::{Area, CoreCheck, Rule, Safety, Severity};
+pub use cib_rules::{Area, CoreCheck, Rule, Safety, Safety as FixSafety, Severity};
 pub use compat::*;
 pub use fix::{Attempt, FixEffect, FixError, FixRejection, Fixed};
 pub use linter::allow::Allow;

@@ -4,9 +4,6 @@ pub(crate) mod analysis;
 mod methods;
 
 #[doc(hidden)]
-#[cfg(feature = "simulation")]
-pub use crate::change::{Change, ChangeTarget as Values, Commands};
-#[doc(hidden)]
 pub use crate::cib::{
     AclPermission, AclRight, AclRole, AclSubject, AclUser, Acls, Alert, Alerts, Attr, AttributeSet,
     Bundle, CloneResource, Colocation, Condition, Configuration,
@@ -61,6 +58,9 @@ pub use crate::libvirt::{
 };
 #[doc(hidden)]
 pub use crate::secrets::{Secrets, has_secret, masked_text, password_in_uri};
+#[doc(hidden)]
+#[cfg(feature = "simulation")]
+pub use crate::simulation::change::{Change, ChangeTarget as Values, Commands};
 #[doc(hidden)]
 pub use crate::text::{
     Compression, Edit, Encoding, Language, Position, SyntaxError as Flaw, apply_edits,

@@ -10,19 +10,11 @@ pub use crate::analysis::dependencies::infrastructure::{
 pub use crate::analysis::dependencies::unordered_within_limit;
 pub use crate::analysis::timeouts::repair::TimeoutRepair;
 pub use crate::analysis::upgrade::rolling::RollingUpgrade;
-#[cfg(feature = "simulation")]
-pub use crate::change::{
-    apply::fix_edits,
-    definition::definitions,
-    difference::ElementPair,
-    element::{Element, Inexpressible},
-    patch::render_patch,
-    script::{crm_script, pcs_script},
-};
 pub use crate::cib::gap::{
     assumption, has_uncertain_devices, hides_agent_operations, hides_capacities,
     hides_node_attributes, hides_set_order, is_guide,
 };
+pub use crate::cib::query::document::{first_masked_value, has_namespace};
 pub use crate::cib::query::setting::is_hidden;
 pub use crate::cluster::arguments::{
     Argument, PREFERS_PLUG_SINCE, PREFERS_PORT_UNTIL, agent_arguments, is_passed_to_agent,
@@ -62,23 +54,6 @@ pub use crate::cluster::status::history::has_run_agent;
 pub use crate::cluster::status::promotion_scores::{PromotionScores, ScoreOwner, promotion_scores};
 pub use crate::cluster::tickets::is_held_by_other_site;
 pub use crate::corosync::quorum::heuristics_commands;
-#[cfg(feature = "simulation")]
-pub use crate::diff::{
-    failover::{FailoverCheck, lost_failover},
-    interruptions::{Interruption, interruptions},
-    manual_stops::{ManualStop, manual_stops},
-    normal_operation::{has_maintenance, without_maintenance},
-    objects::placement_summaries,
-    phases::{Phase, Prediction, predictions},
-    unmanaged::{Unmanaged, left_unmanaged},
-};
-#[cfg(feature = "simulation")]
-pub use crate::drill::{
-    budget::{Budget, has_too_many_instances},
-    judgement::{Judgement, Loss, Shortfall},
-    model::setters::attribute_setter,
-    simulator::quorum::acts_without,
-};
 pub use crate::facts::agent::catalogue::newest_package_of_agent;
 pub use crate::facts::agent::corrections::tolerates_frequent_monitors;
 pub use crate::facts::agent::suggestion::similar_fence_agents;
@@ -95,18 +70,24 @@ pub use crate::host::disk_name::DiskName;
 pub use crate::host::sbd::environment_file;
 pub use crate::input::companions::GENERATED_COROSYNC;
 #[cfg(feature = "readers")]
-pub use crate::input::translation::{
+pub use crate::input::companions::add_embedded_files;
+pub use crate::libvirt::daemon::syntax::expected_syntax;
+pub use crate::libvirt::uri::{parse_hypervisor_uri, simulating_driver};
+#[cfg(feature = "readers")]
+pub use crate::readers::other_formats::status_line;
+#[cfg(feature = "readers")]
+pub use crate::readers::paste::lacks_backslash;
+#[cfg(feature = "readers")]
+pub use crate::readers::translation::{
     Mistake, accept_commands, acts_on_cluster,
     generated::{GeneratedFiles, generated_files},
-    has_guessed_lines, lacks_backslash,
+    has_guessed_lines,
     literals::{is_editable, literal_edit},
     mistakes, operations, sets_up_cluster, switch_of, translate, unfollowed, unsupported_commands,
 };
 #[cfg(feature = "readers")]
-pub use crate::input::{
+pub use crate::readers::{
     comments::{comments_above_lines, comments_of},
-    companions::add_embedded_files,
-    detect::other_formats::status_line,
     document::format::is_program_source,
     document::play::{
         Play,
@@ -116,15 +97,40 @@ pub use crate::input::{
     script::{Unfollowed, UnfollowedReason},
     shell::prompt::has_prompt,
 };
-pub use crate::libvirt::daemon::syntax::expected_syntax;
-pub use crate::libvirt::uri::{parse_hypervisor_uri, simulating_driver};
-#[cfg(feature = "simulation")]
-pub use crate::plan::{causes::verify_causes, header::add_review};
 pub use crate::resolved::sbd::sbd_values;
 pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_secrets};
 #[cfg(feature = "readers")]
 pub use crate::secrets::hidden::hide_by_translation;
 pub use crate::secrets::hidden::{part_of, without_password};
+#[cfg(feature = "simulation")]
+pub use crate::simulation::change::{
+    apply::fix_edits,
+    definition::definitions,
+    difference::ElementPair,
+    element::{Element, Inexpressible},
+    patch::render_patch,
+    script::{crm_script, pcs_script},
+};
+#[cfg(feature = "simulation")]
+pub use crate::simulation::diff::{
+    failover::{FailoverCheck, lost_failover},
+    interruptions::{Interruption, interruptions},
+    manual_stops::{ManualStop, manual_stops},
+    normal_operation::{has_maintenance, without_maintenance},
+    objects::placement_summaries,
+    phases::{Phase, Prediction, predictions},
+    unmanaged::{Unmanaged, left_unmanaged},
+};
+#[cfg(feature = "simulation")]
+pub use crate::simulation::drill::{
+    budget::{Budget, has_too_many_instances},
+    judgement::{Judgement, Loss, Shortfall},
+    model::setters::attribute_setter,
+    simulator::quorum::acts_without,
+};
+#[cfg(feature = "simulation")]
+pub use crate::simulation::plan::{causes::verify_causes, header::add_review};
+pub use crate::text::quote::escape_unprintable;
 pub use crate::text::suggest::suggest_name;
 pub use crate::value::placeholder::{is_description, is_omission, is_unknown};
 pub use crate::xml::recovery::without_surrounding_text;

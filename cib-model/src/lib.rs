@@ -84,40 +84,25 @@
 //!
 //! The hidden module `internal` serves the other crates of this project, and may change in any release.
 
-// Without a feature, the code that only its modules call is unused.
-#![cfg_attr(
-    not(all(feature = "compression", feature = "simulation")),
-    allow(
-        dead_code,
-        unused_imports,
-        unused_variables,
-        reason = "the build with all features checks this"
-    )
-)]
-
 pub mod analysis;
-#[cfg(feature = "simulation")]
-pub mod change;
 pub mod cib;
 pub mod cluster;
 mod compat;
 pub mod connection;
 pub mod corosync;
-#[cfg(feature = "simulation")]
-pub mod diff;
-#[cfg(feature = "simulation")]
-pub mod drill;
 pub mod facts;
 pub mod host;
 pub mod input;
 #[doc(hidden)]
 pub mod internal;
 pub mod libvirt;
-#[cfg(feature = "simulation")]
-pub mod plan;
+#[cfg(feature = "readers")]
+mod readers;
 pub mod resolved;
 pub mod schema;
 pub mod secrets;
+#[cfg(feature = "simulation")]
+mod simulation;
 pub mod text;
 pub mod value;
 pub mod xml;
@@ -125,6 +110,8 @@ pub mod xml;
 pub use cib::{Cib, Parsed, parse};
 pub use cluster::Cluster;
 pub use compat::*;
+#[cfg(feature = "simulation")]
+pub use simulation::{change, diff, drill, plan};
 pub use text::{SourceFile, Span};
 pub use value::Version;
 pub use xml::XmlError;

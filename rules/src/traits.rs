@@ -17,6 +17,13 @@ pub enum CoreCheck {
     Quorum,
 }
 
+impl std::fmt::Display for CoreCheck {
+    /// Writes the name that it is serialized with.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        serde::Serialize::serialize(self, f)
+    }
+}
+
 impl CoreCheck {
     /// All checks, in the order of the reports.
     #[doc(hidden)]

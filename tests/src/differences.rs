@@ -1,11 +1,15 @@
 //! The cases in which the product is known to differ from Pacemaker, each with its reason.
 //!
-//! A comparison fails on a difference that is not listed, and on a listed case that agrees. A new fault therefore cannot
-//! hide behind an old one.
+//! A comparison fails on a difference that is not listed, and on a listed case that agrees. The folder `tests/differences/` has the
+//! text of each known difference, so a new fault cannot hide in a listed case. `UPDATE=1` records the texts.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+use std::{env, fs, thread};
 
 use crate::release::pacemaker_release;
+use crate::sample_size::sample_or_full;
+use crate::skip::announce;
 
 /// Cases that differ for one reason.
 #[derive(Debug)]
@@ -18,15 +22,15 @@ pub struct Known {
     pub cases: &'static [&'static str],
 }
 
-/// The results of one comparison: for each case, a description of the difference, if there is one.
+/// The results of one comparison: for each case, the descriptions of its differences.
 #[derive(Debug, Default)]
-pub struct Differences(BTreeMap<String, Option<String>>);
+pub struct Differences(BTreeMap<String, BTreeSet<String>>);
 
 impl Differences {
     /// Records a case that was compared. If a name repeats, the case differs if any of its results does.
     pub fn add(&mut self, case: &str, difference: Option<String>) {
         let result = self.0.entry(case.to_owned()).or_default();
-        *result = result.take().or(difference);
+        result.extend(difference);
     }
 
     /// Checks that exactly the known cases differ. Known cases that were not compared in this run are ignored.
@@ -44,13 +48,65 @@ impl Differences {
             "with Pacemaker {release}:\n{}",
             unexpected.join("\n")
         );
+        self.assert_recorded(&recording(&release));
+    }
+
+    #[track_caller]
+    fn assert_recorded(&self, path: &Path) {
+        let recorded = fs::read_to_string(path).unwrap_or_default();
+        let new = self.unrecorded(&recorded);
+        if new.is_empty() {
+            return;
+        }
+
+        if env::var_os("UPDATE").is_some() {
+            let is_compared = |line: &str| {
+                self.0
+                    .contains_key(line.split('\t').next().unwrap_or_default())
+            };
+            let mut lines = self.unrecorded("");
+            lines.extend(
+                recorded
+                    .split_inclusive('\n')
+                    .filter(|line| !is_compared(line))
+                    .map(str::to_owned),
+            );
+            lines.sort();
+            assert!(
+                fs::write(path, lines.concat()).is_ok(),
+                "cannot write {}",
+                path.display()
+            );
+        } else if recorded.is_empty() {
+            announce(
+                "the texts of the known differences",
+                &format!("{}, which `UPDATE=1` writes", path.display()),
+            );
+        } else {
+            assert_eq!(new, [""; 0], "a listed case differs in a new way");
+        }
+    }
+
+    /// Returns a line for each difference that a recording lacks.
+    fn unrecorded(&self, recorded: &str) -> Vec<String> {
+        let mut lines = Vec::new();
+        for (case, differences) in &self.0 {
+            lines.extend(differences.iter().map(|text| {
+                format!(
+                    "{case}\t{}\n",
+                    text.split_whitespace().collect::<Vec<_>>().join(" ")
+                )
+            }));
+        }
+        lines.retain(|line| !recorded.contains(line));
+        lines
     }
 
     fn unexpected(&self, known: &[Known], release: &str) -> Vec<String> {
         let known = known.iter().filter(|it| release.starts_with(it.release));
         let unexpected = self.0.iter().filter_map(|(case, difference)| {
             let listed = known.clone().find(|it| it.cases.contains(&case.as_str()));
-            match (difference, listed) {
+            match (difference.first(), listed) {
                 (Some(difference), None) => Some(format!("`{case}` differs: {difference}")),
                 (None, Some(it)) => Some(format!("`{case}` agrees, but is listed: {}", it.reason)),
                 _ => None,
@@ -60,9 +116,29 @@ impl Differences {
     }
 }
 
+/// Returns the file for the running test, whose thread has its name.
+fn recording(release: &str) -> PathBuf {
+    let test = thread::current()
+        .name()
+        .unwrap_or_default()
+        .replace("::", "-");
+    let name = format!("{test}-{release}{}.tsv", sample_or_full("", "-full"));
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("differences")
+        .join(name)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn second_fault_of_a_listed_case_is_not_recorded() {
+        let mut results = Differences::default();
+        results.add("listed", Some("old".to_owned()));
+        results.add("listed", Some("new".to_owned()));
+        assert_eq!(results.unrecorded("listed\told\n"), ["listed\tnew\n"]);
+    }
 
     #[test]
     fn unlisted_difference_and_listed_agreement_are_unexpected() {

@@ -13,7 +13,7 @@ use super::output::OutputArguments;
 use super::source::SourceArguments;
 use crate::spec::Spec;
 
-/// Configure Pacemaker fencing for cluster nodes that are libvirt virtual machines or containers
+/// Configure Pacemaker fencing for libvirt virtual machines and containers
 ///
 /// Prints a cluster configuration with fencing enabled and a fence device for each guest. A ban keeps each device off the
 /// node that it fences. In a cluster of two nodes, a delay decides which node survives a split. With --base or --live,
@@ -39,6 +39,10 @@ use crate::spec::Spec;
         cib-gen --live --format patch cluster.toml | cibadmin --patch --xml-pipe\n\
         Do not add --scope to cibadmin: it then overwrites concurrent changes, and without --live it deletes all \
         resources and nodes.\n\n\
+        A specification, such as cluster.toml:\n  \
+        [[hypervisor]]\n  \
+        uri = \"qemu+ssh://root@kvm1/system\"\n  \
+        guests = [\"node1\", \"node2\"]\n\n\
         If the specification file is named like a command, write its path: ./spec\n\n\
         Exit status: 0 success, 2 error (nothing is printed to stdout)"
 )]
@@ -211,6 +215,7 @@ pub(super) fn parse() -> Result<Arguments, clap::Error> {
     {
         words.remove(1);
         words.push("--help".into());
+        return Arguments::try_parse_from(words);
     }
     let has_nodes = words.iter().filter_map(|word| word.to_str()).any(|word| {
         ["--uri", "--hypervisor-uri", "--discover"]

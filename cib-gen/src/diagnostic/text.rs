@@ -1,23 +1,11 @@
 //! Formats untrusted text for messages: redacts secrets, escapes control characters and lists names.
 
+pub(crate) use cib_model::internal::escape_unprintable;
 use cib_model::secrets::password_in_uri;
-use cib_model::text::{comma_list, is_printable, prose_list, truncated_list};
+use cib_model::text::{comma_list, prose_list, truncated_list};
 
 /// The maximum number of names that a message lists.
 const MAX_LISTED_NAMES: usize = 12;
-
-/// Escapes unprintable characters, such as control characters and bidirectional overrides.
-pub(crate) fn escape_unprintable(text: &str) -> String {
-    let mut shown = String::with_capacity(text.len());
-    for c in text.chars() {
-        if is_printable(c) {
-            shown.push(c);
-        } else {
-            shown.extend(c.escape_unicode());
-        }
-    }
-    shown
-}
 
 /// Replaces a possible password in a URI with asterisks.
 pub(crate) fn redact_uri(uri: &str) -> String {

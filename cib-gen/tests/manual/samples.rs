@@ -8,6 +8,9 @@ use cib_tests::skip::skip_unless_required;
 use crate::pages::{assert_up_to_date, read, written_pages};
 use crate::shell::Shell;
 
+/// The pages whose lint commands show the output for a terminal.
+const SHOW_TERMINAL: [&str; 2] = ["README.md", "docs/getting-started.md"];
+
 /// Returns the page with the present output of its commands.
 fn regenerate(page: &str, shell: &mut Shell) -> String {
     let mut result = String::new();
@@ -49,6 +52,9 @@ fn samples_are_up_to_date() {
             return;
         };
         let page = read(&path);
+        if SHOW_TERMINAL.contains(&&*path) {
+            shell.imitate_terminal();
+        }
         let mut programs = [("$ python3", "python3"), ("| jq", "jq")].into_iter();
         let missing = programs.find(|(call, program)| {
             page.contains(call)
@@ -98,5 +104,37 @@ fn tutorial_fencing_tests_come_from_checklist() {
     assert!(!commands.is_empty());
     for command in commands {
         assert!(checklist.contains(command), "{command}");
+    }
+}
+
+#[test]
+fn gallery_shows_real_findings() {
+    let Some(mut shell) = Shell::new() else {
+        return;
+    };
+    let readme = read("README.md");
+    let gallery = readme
+        .split("\n## ")
+        .find(|section| section.starts_with("Mistakes that it finds"))
+        .unwrap();
+    let rows: Vec<_> = gallery
+        .lines()
+        .filter(|line| line.starts_with('|'))
+        .skip(2)
+        .collect();
+    assert!(rows.len() >= 8);
+
+    for row in rows {
+        let snippet = row.split('`').nth(1).unwrap().replace('"', "");
+        let rule = row.rsplit('`').nth(1).unwrap();
+        let file = format!("docs/examples/gallery/{rule}.crm");
+        assert!(read(&file).replace('"', "").contains(&snippet), "{row}");
+
+        let report = shell.run(&format!("cib-lint --exit-zero {file}"));
+        assert!(
+            report.contains(&format!("error[{rule}]"))
+                || report.contains(&format!("warning[{rule}]")),
+            "{report}"
+        );
     }
 }

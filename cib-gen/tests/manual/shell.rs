@@ -15,6 +15,7 @@ pub(crate) struct Shell {
     path: String,
     /// The exit status of the last command, for `echo $?`.
     status: i32,
+    imitates_terminal: bool,
 }
 
 impl Shell {
@@ -36,7 +37,13 @@ impl Shell {
             folder,
             path: format!("{}:{}", programs.display(), env::var("PATH").unwrap()),
             status: 0,
+            imitates_terminal: false,
         })
+    }
+
+    /// Gives later lints without `--format` the format that they have in a terminal.
+    pub(crate) fn imitate_terminal(&mut self) {
+        self.imitates_terminal = true;
     }
 
     pub(crate) fn write(&self, name: &str, text: &str) {
@@ -50,12 +57,28 @@ impl Shell {
             self.folder.push(folder);
             return String::new();
         }
+        // The first argument of a lint is an option or a file, and not a subcommand.
+        let first = line
+            .strip_prefix("cib-lint ")
+            .and_then(|rest| rest.split(' ').next());
+        let is_lint = first.is_some_and(|word| word.contains(['-', '.']));
+        let line = if self.imitates_terminal
+            && is_lint
+            && !line.contains("--format")
+            && !line.contains("--diff")
+        {
+            line.replacen(' ', " --format text ", 1)
+        } else {
+            line.to_owned()
+        };
+
         let output = Command::new("sh")
             .arg("-c")
             .arg(format!("exec 2>&1; (exit {}); {line}", self.status))
             .current_dir(&self.folder)
             .env_clear()
             .env("PATH", &self.path)
+            .env("COLUMNS", "100")
             .stdin(Stdio::null())
             .output()
             .unwrap();

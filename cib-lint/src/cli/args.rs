@@ -57,7 +57,6 @@ Examples:
   cib-lint report.tar.bz2           check the cluster of a support archive
   cib-lint .                        check a repository
   cib-lint ./rules                  check a file named like a command
-  cib-lint help                     explain the options in detail
   cib-lint man | man -l -           read the manual page of all commands";
 
 fn help_flag(action: ArgAction) -> Arg {

@@ -15,7 +15,7 @@ use crate::text::sanitize::plain;
 use crate::text::terminal::{Page, Style};
 
 /// Whether every node of a cluster can be fenced, according to its configuration, its related files and the findings about both.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
 #[non_exhaustive]
 pub struct FencingCheck {
     /// The answer for the whole cluster. It has failed if a node is broken, there are [`failures`](Self::failures), or a
@@ -31,8 +31,10 @@ pub struct FencingCheck {
     pub timeouts: Timeouts,
     /// What could not be read or checked.
     pub not_checked: Vec<NotChecked>,
+    #[serde(skip)]
     pub(super) probe: Option<ProbeReport>,
     /// One sentence for each of the `failures`.
+    #[serde(skip)]
     pub(crate) failure_lines: Vec<String>,
 }
 

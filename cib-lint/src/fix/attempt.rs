@@ -3,14 +3,16 @@
 use std::fmt;
 
 use cib_rules::Rule;
+use serde::{Serialize, Serializer};
 
 use crate::report::ReportedFinding;
 
 /// A fix that was tried.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Attempt {
     /// The rule that offered the fix.
+    #[serde(serialize_with = "rule_id")]
     pub rule: &'static Rule,
     /// A short description of the fix.
     pub title: String,
@@ -21,8 +23,14 @@ pub struct Attempt {
     /// The crm or pcs command for a fix that was rejected as [`FixRejection::NotLiteral`], if there is one.
     pub command: Option<String>,
     /// The line of its first edit, if that is known, and else of its finding.
+    #[serde(skip)]
     pub(crate) edited_line: u32,
+    #[serde(skip)]
     pub(super) problem: Problem,
+}
+
+fn rule_id<S: Serializer>(rule: &Rule, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(rule.id)
 }
 
 /// Identifies a finding while other parts of its text are edited.
@@ -44,7 +52,8 @@ impl Problem {
 }
 
 /// The reason why a fix was not applied.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 #[doc(alias = "Refusal")]
 pub enum FixRejection {

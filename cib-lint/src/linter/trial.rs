@@ -74,7 +74,7 @@ pub(crate) struct Trial<'t, 'c, 'e> {
 }
 
 /// The reason why edits must be neither suggested nor applied.
-pub(crate) enum Harm {
+pub(crate) enum Objection {
     /// They enable fencing, which this rule finds broken. A device could switch off the wrong machine.
     BrokenFencing(&'static Rule),
     /// A phrase such as "would leave `db` running nowhere".
@@ -153,21 +153,21 @@ impl Trial<'_, '_, '_> {
     }
 
     /// Returns the harm of edits with this [`effect`](Self::effect), which correct a finding of this severity.
-    pub(super) fn harm(&self, effect: Option<&Effect>, severity: Severity) -> Option<Harm> {
+    pub(super) fn harm(&self, effect: Option<&Effect>, severity: Severity) -> Option<Objection> {
         let harm = self.immediate_harm(effect);
         if harm.is_some() || severity == Severity::Error {
             return harm;
         }
         self.rule_with_more_findings(|new| new.severity() > severity)
-            .map(Harm::Findings)
+            .map(Objection::Findings)
     }
 
     /// Like [`harm`](Self::harm), but ignores new findings.
-    pub(crate) fn immediate_harm(&self, effect: Option<&Effect>) -> Option<Harm> {
+    pub(crate) fn immediate_harm(&self, effect: Option<&Effect>) -> Option<Objection> {
         if let Some(rule) = self.enables_broken_fencing() {
-            return Some(Harm::BrokenFencing(rule));
+            return Some(Objection::BrokenFencing(rule));
         }
-        effect?.unintended_outage.clone().map(Harm::Outage)
+        effect?.unintended_outage.clone().map(Objection::Outage)
     }
 
     /// Returns whether more resources or nodes are stopped or unmanaged afterwards, as after correcting the name in
@@ -241,7 +241,7 @@ impl Trial<'_, '_, '_> {
     }
 }
 
-impl fmt::Display for Harm {
+impl fmt::Display for Objection {
     /// Writes a phrase that can follow "this".
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -39,6 +39,13 @@ pub enum Fenceability {
     Unused,
 }
 
+impl std::fmt::Display for Fenceability {
+    /// Writes the name that it is serialized with.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        Serialize::serialize(self, f)
+    }
+}
+
 /// The verdict on the fencing of one node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]

@@ -23,6 +23,13 @@ pub enum Status {
     NotSelected,
 }
 
+impl std::fmt::Display for Status {
+    /// Writes the name that it is serialized with.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        serde::Serialize::serialize(self, f)
+    }
+}
+
 impl Status {
     pub(crate) fn label(self) -> &'static str {
         match self {

@@ -20,6 +20,13 @@ pub enum Outcome {
     Incomplete,
 }
 
+impl std::fmt::Display for Outcome {
+    /// Writes the name that it is serialized with.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        Serialize::serialize(self, f)
+    }
+}
+
 impl Outcome {
     /// Returns the exit status of the command: 0 for `Passed` and `Unknown`, 1 for `Failed`, and 2 for `Incomplete`.
     pub fn exit_status(self) -> u8 {

@@ -8,7 +8,7 @@ use cib_model::cluster::{
     NodeCondition, NodeKind, RecordedFailure, Replica, ResolvedPrimitive, UncleanReason,
 };
 use cib_model::internal::{exceeded_timeout, is_drbd_constraint};
-use cib_model::value::{DateTime, Role, Score};
+use cib_model::value::{DateTime, Score};
 use cib_model::{Cluster, Span};
 use foldhash::HashMap;
 
@@ -359,8 +359,7 @@ impl<'v> Snapshot<'v> {
     }
 
     pub(super) fn is_promoted(&self, service: &Service<'v>) -> bool {
-        self.working(service)
-            .any(|it| it.role == Role::Promoted && it.pending != Some("promote"))
+        self.working(service).any(ActiveInstance::is_promoted)
     }
 
     /// Returns the constraint with which DRBD keeps outdated replicas of a service from being promoted.

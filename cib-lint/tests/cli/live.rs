@@ -2,21 +2,29 @@
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
-use std::path::Path;
+use std::process::Command;
 
 use crate::sandbox::{RunResult, Sandbox};
 
 #[test]
+#[ignore = "offline: needs root, for a mount namespace"]
 fn live_without_cibadmin_exits_2() {
-    if Path::new("/usr/sbin/cibadmin").exists() {
-        return;
-    }
-    let result = Sandbox::new(&[]).run(&["--live"]);
-    assert_eq!(result.code, 2);
+    // cib-lint also searches /usr/sbin, so only a private mount can hide the program.
+    let script = r#"mount -t tmpfs none /usr/sbin && PATH= exec "$0" --live"#;
+    let output = Command::new("unshare")
+        .args([
+            "--mount",
+            "sh",
+            "-c",
+            script,
+            env!("CARGO_BIN_EXE_cib-lint"),
+        ])
+        .output()
+        .unwrap();
+    assert_eq!(output.status.code(), Some(2), "{output:?}");
     assert!(
-        result.stderr.contains("cannot run cibadmin"),
-        "{}",
-        result.stderr
+        String::from_utf8_lossy(&output.stderr).contains("cannot run cibadmin"),
+        "{output:?}"
     );
 }
 

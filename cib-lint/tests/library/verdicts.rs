@@ -373,7 +373,7 @@ fn other_input_is_incomplete_and_no_baseline() {
         let files = [SourceFile::new("cib.xml", text)];
         assert_eq!(
             linter.review(&files).outcome(cib_lint::Gate::default()),
-            cib_lint::Outcome::Incomplete,
+            Outcome::Incomplete,
             "{text}"
         );
         assert!(cib_lint::Baseline::read(&files, &linter).is_err(), "{text}");

@@ -242,7 +242,7 @@ pub(crate) fn write<'a, E: Element<'a>>(element: &E, tag: &str, out: &mut Writer
     out.end();
 }
 
-fn spans_of(node: Node<'_, '_>) -> ElementSpans {
+pub(crate) fn spans_of(node: Node<'_, '_>) -> ElementSpans {
     ElementSpans {
         tag: node.tag_span(),
         whole: node.span(),

@@ -1,7 +1,12 @@
 //! Iterators over the elements of a configuration, at any nesting depth.
 
 pub(crate) mod constraint_refs;
+pub(crate) mod document;
 pub(crate) mod id_refs;
+mod levels;
+mod node_states;
+mod operations;
+mod resources;
 pub(crate) mod scopes;
 pub(crate) mod setting;
 

@@ -8,9 +8,9 @@ use crate::cluster::{
     Cluster, ClusterNode, ClusterResource, ConstraintTarget, Endpoint, FenceDevice, FencingStep,
     RequestedAction, ResolvedPrimitive,
 };
-#[cfg(feature = "simulation")]
-use crate::drill::{Drill, Event, Outcome};
 use crate::facts::{ClusterOption, MetaAttribute};
+#[cfg(feature = "simulation")]
+use crate::simulation::drill::{Drill, Event, Outcome};
 
 /// # Earlier names
 impl<'c> Cluster<'c> {

@@ -5,9 +5,9 @@ use std::ops::Deref;
 
 use crate::corosync::CorosyncConf;
 use crate::input::detect::FileKind;
-#[cfg(feature = "readers")]
-use crate::input::translation::Translation;
 use crate::libvirt::{Domain, LibvirtdConf};
+#[cfg(feature = "readers")]
+use crate::readers::translation::Translation;
 use crate::text::{SourceFile, Span};
 use crate::xml::XmlError;
 

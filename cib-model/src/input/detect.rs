@@ -1,8 +1,5 @@
 //! Detects the type of an input file from its content.
 
-#[cfg(feature = "readers")]
-pub(crate) mod other_formats;
-
 use crate::corosync;
 use crate::host::HostFileKind;
 use crate::libvirt::daemon;
@@ -90,14 +87,14 @@ impl FileKind {
 /// Returns whether a text is in crm or pcs syntax. Without the readers, none is.
 pub(super) fn is_translated(source: &SourceFile) -> bool {
     #[cfg(feature = "readers")]
-    return super::translation::Translation::reads(source);
+    return crate::readers::translation::Translation::reads(source);
     #[cfg(not(feature = "readers"))]
     false
 }
 
 fn is_other_format(source: &SourceFile) -> bool {
     #[cfg(feature = "readers")]
-    return other_formats::OtherFormat::of(source).is_some();
+    return crate::readers::other_formats::OtherFormat::of(source).is_some();
     #[cfg(not(feature = "readers"))]
     root::is_page(source.content())
 }

@@ -13,6 +13,7 @@ use std::ops::{Bound, Range};
 use super::{secrets_in_any_text, tag, uri};
 use crate::facts;
 use crate::host::HostFileKind;
+use crate::text::quote::escape_unprintable;
 use crate::text::{SourceFile, is_printable};
 
 /// The replacement for a secret.
@@ -330,19 +331,6 @@ fn decode_and_escape(written: &str) -> Cow<'_, str> {
         rest = &rest[length..];
     }
     Cow::Owned(read)
-}
-
-/// Escapes unprintable characters as messages do, without decoding entities.
-fn escape_unprintable(written: &str) -> String {
-    let mut shown = String::with_capacity(written.len());
-    for c in written.chars() {
-        if is_printable(c) {
-            shown.push(c);
-        } else {
-            shown.extend(c.escape_unicode());
-        }
-    }
-    shown
 }
 
 #[cfg(test)]

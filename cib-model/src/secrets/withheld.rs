@@ -5,7 +5,8 @@
 use std::ops::Range;
 
 use super::merge_ranges;
-use crate::input::{Translation, is_introduction};
+use crate::input::Translation;
+use crate::readers::is_introduction;
 
 /// Returns the byte ranges to withhold, without surrounding whitespace. No range spans lines.
 pub(super) fn ranges(text: &str, translation: &Translation) -> Vec<Range<usize>> {

@@ -53,3 +53,16 @@ pub fn is_printable(c: char) -> bool {
 pub fn is_all_printable(text: &str) -> bool {
     text.chars().all(is_printable)
 }
+
+/// Escapes unprintable characters, such as control characters and bidirectional overrides.
+pub fn escape_unprintable(text: &str) -> String {
+    let mut shown = String::with_capacity(text.len());
+    for c in text.chars() {
+        if is_printable(c) {
+            shown.push(c);
+        } else {
+            shown.extend(c.escape_unicode());
+        }
+    }
+    shown
+}

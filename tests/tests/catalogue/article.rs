@@ -187,7 +187,7 @@ fn crm_verify_accepts_readme_example() {
         return;
     }
     let examples = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/examples");
-    for name in ["cib.xml", "wrong-target.xml"] {
+    for name in ["cib.xml", "typo.xml", "wrong-target.xml"] {
         let ran = tools::crm_verify_file(&examples.join(name)).unwrap();
         assert_eq!(ran.code, 0, "{name}: {}", ran.stderr);
     }

@@ -9,13 +9,18 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The folder of each crate or layered module, and its modules from the bottom layer to the top.
-const LAYERS: [(&str, &str); 5] = [
+const LAYERS: [(&str, &str); 7] = [
     (
         "cib-model/src",
-        "text value xml facts cib schema corosync libvirt host connection input secrets cluster analysis resolved drill diff change plan internal compat",
+        "text value xml facts cib schema corosync libvirt host connection readers input secrets cluster analysis resolved simulation internal compat",
     ),
     (
-        "cib-model/src/drill",
+        "cib-model/src/readers",
+        "draft yaml store shell paste calls corosync_setup skipped parts crmsh embedded pcs ansible other_formats document script translation comments",
+    ),
+    ("cib-model/src/simulation", "drill diff change plan"),
+    (
+        "cib-model/src/simulation/drill",
         "budget index scores assumptions outcome release model on_fail definitions state scheduler transition steps simulator what_if explain judgement harm simulate plan reconfigure",
     ),
     (
@@ -32,9 +37,13 @@ const LAYERS: [(&str, &str); 5] = [
     ),
 ];
 
-const EXCEPTIONS: [&str; 1] = [
+const EXCEPTIONS: [&str; 4] = [
     // Keeps the earlier paths of the types of `analysis`.
     "cib-model/src/cluster.rs imports compat",
+    // `FileKind`, `Companions` and `HostFiles` call the readers, and the readers return or ask them.
+    "cib-model/src/readers/script/reading.rs imports input",
+    "cib-model/src/readers/translation/generated.rs imports input",
+    "cib-model/src/readers/translation/role.rs imports input",
 ];
 
 pub(crate) fn rust_files(folder: &Path) -> Vec<PathBuf> {
@@ -54,7 +63,7 @@ pub(crate) fn rust_files(folder: &Path) -> Vec<PathBuf> {
 }
 
 /// Returns the first segment of each path that starts with `prefix`, outside comments and unit tests. `depth` is the
-/// number of `super::` that lead to the root. `crate::{A, B}` gives an empty name, which is not a layer.
+/// number of `super::` that lead to the root. `crate::{a, b}` gives both names.
 fn imports(source: &str, prefix: &str, depth: usize) -> Vec<String> {
     let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap();
     let lines = code
@@ -62,18 +71,23 @@ fn imports(source: &str, prefix: &str, depth: usize) -> Vec<String> {
         .filter(|line| !line.trim_start().starts_with("//"));
     let lines = lines.map(|line| line.replace(&"super::".repeat(depth), prefix));
     let first_segment = |path: &str| {
-        path.chars()
+        path.trim_start()
+            .chars()
             .take_while(|c| c.is_alphanumeric() || *c == '_')
             .collect()
     };
-    lines
-        .flat_map(|line| {
-            line.split(prefix)
-                .skip(1)
-                .map(first_segment)
-                .collect::<Vec<_>>()
-        })
-        .collect()
+
+    let mut names = Vec::new();
+    for path in lines.collect::<String>().split(prefix).skip(1) {
+        match path
+            .strip_prefix('{')
+            .and_then(|list| list.split_once("};"))
+        {
+            Some((list, _)) => names.extend(list.split_terminator(',').map(first_segment)),
+            None => names.push(first_segment(path)),
+        }
+    }
+    names
 }
 
 #[test]
@@ -105,11 +119,15 @@ fn modules_import_only_from_lower_layers() {
         }
     }
     upward.sort();
+    upward.dedup();
     assert_eq!(upward, EXCEPTIONS);
 }
 
 #[test]
 fn detects_all_forms_of_root_import() {
     let source = "use crate::text::Span;\nuse crate::{Cib, Span};\nuse super::super::xml;\nuse super::near;\n// crate::drill";
-    assert_eq!(imports(source, "crate::", 2), ["text", "", "xml"]);
+    assert_eq!(
+        imports(source, "crate::", 2),
+        ["text", "Cib", "Span", "xml"]
+    );
 }

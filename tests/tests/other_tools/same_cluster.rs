@@ -50,6 +50,10 @@ fn output_of_crm_and_pcs_is_no_change() {
             .take(CLUSTERS)
             .collect();
         println!("{tool}: {} clusters", shown.len());
+        assert!(
+            shown.len() >= CLUSTERS / 2,
+            "{tool} has printed too few clusters"
+        );
         for (file, text) in shown {
             let xml = SourceFile::from_bytes("cib.xml", file.bytes.clone()).unwrap();
             let text = Translation::of(&SourceFile::new("text", text)).unwrap();

@@ -25,7 +25,7 @@ use super::{Fenceability, NodeVerdict};
 
 /// The way in which something does not fence a node, from the mildest to the worst.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-enum Harm {
+enum Malfunction {
     #[default]
     None,
     /// The attempt fails. The fencer then makes the next one.
@@ -39,9 +39,9 @@ enum Harm {
 struct Fault {
     rule: &'static str,
     /// The harm in the best case. `None` for a suspicion.
-    certain: Harm,
+    certain: Malfunction,
     /// The harm in the worst case.
-    possible: Harm,
+    possible: Malfunction,
     /// Whether the rule is about data, and proves a false success.
     endangers_data: bool,
 }
@@ -49,8 +49,8 @@ struct Fault {
 impl Fault {
     fn new(cluster: &Cluster<'_>, rule: &Rule, finding: &Finding, meaning: Meaning) -> Self {
         let possible = match meaning.effect {
-            FencingEffect::FalseSuccess | FencingEffect::SbdFails => Harm::FalseSuccess,
-            _ => Harm::Failure,
+            FencingEffect::FalseSuccess | FencingEffect::SbdFails => Malfunction::FalseSuccess,
+            _ => Malfunction::Failure,
         };
 
         // The file of a libvirt daemon does not say which of several hosts it is from.
@@ -64,17 +64,18 @@ impl Fault {
             || finding.severity.unwrap_or(rule.severity) == Severity::Error;
 
         let certain = if is_suspicion {
-            Harm::None
+            Malfunction::None
         } else if proves_worst_case {
             possible
         } else {
-            Harm::Failure
+            Malfunction::Failure
         };
         Self {
             rule: rule.id,
             certain,
             possible,
-            endangers_data: certain == Harm::FalseSuccess && rule.category == Category::Safety,
+            endangers_data: certain == Malfunction::FalseSuccess
+                && rule.category == Category::Safety,
         }
     }
 }
@@ -146,10 +147,10 @@ impl<'v, 'c> Faults<'v, 'c> {
             return result;
         }
 
-        let is_certain = certain_harm(&faults) != Harm::None;
+        let is_certain = certain_harm(&faults) != Malfunction::None;
         if has_harmful_level || (is_certain && !self.may_work(fencing)) {
             result.verdict = Fenceability::Broken;
-            faults.retain(|fault| fault.certain != Harm::None);
+            faults.retain(|fault| fault.certain != Malfunction::None);
         } else if result.verdict != Fenceability::Broken {
             result.verdict = Fenceability::Disputed;
         }
@@ -169,9 +170,9 @@ impl<'v, 'c> Faults<'v, 'c> {
             reports_false_success(step, |device| {
                 let faults = self.of_device(device, fencing);
                 if faults.iter().any(|fault| fault.endangers_data) && !is_helper(device, step) {
-                    Harm::FalseSuccess
+                    Malfunction::FalseSuccess
                 } else {
-                    Harm::None
+                    Malfunction::None
                 }
             })
         })
@@ -191,7 +192,7 @@ impl<'v, 'c> Faults<'v, 'c> {
             }
 
             let is_sound = |device: &StepDevice<'_, '_>| {
-                device.is_usable() == Some(true) && harm(device) == Harm::None
+                device.is_usable() == Some(true) && harm(device) == Malfunction::None
             };
             if fencing.verdict == FencingVerdict::Covered
                 && self.of_level(step).is_empty()
@@ -211,7 +212,7 @@ impl<'v, 'c> Faults<'v, 'c> {
     /// Returns whether the node is stopped if every suspicion is wrong, and all that is unknown works.
     fn may_work(&self, fencing: &NodeFencing<'_, '_>) -> bool {
         if fencing.verdict.can_be_fenced() == Some(false)
-            || certain_harm(&self.of_node(fencing)) != Harm::None
+            || certain_harm(&self.of_node(fencing)) != Malfunction::None
         {
             return false;
         }
@@ -219,7 +220,7 @@ impl<'v, 'c> Faults<'v, 'c> {
         for step in &fencing.steps {
             let harm = |device: &StepDevice<'_, '_>| {
                 if is_helper(device, step) {
-                    return Harm::None;
+                    return Malfunction::None;
                 }
                 certain_harm(&self.of_device(device, fencing))
             };
@@ -228,16 +229,18 @@ impl<'v, 'c> Faults<'v, 'c> {
             }
 
             let may_succeed = |device: &StepDevice<'_, '_>| {
-                device.is_usable() != Some(false) && harm(device) == Harm::None
+                device.is_usable() != Some(false) && harm(device) == Malfunction::None
             };
-            if certain_harm(self.of_level(step)) == Harm::None && stops_node(step, may_succeed) {
+            if certain_harm(self.of_level(step)) == Malfunction::None
+                && stops_node(step, may_succeed)
+            {
                 return true;
             }
         }
 
         // After all devices have failed, the fencer waits for the watchdog. A script may leave a device to another file.
         let has_watchdog = self.cluster.is_fenced_by_watchdog(&fencing.node)
-            && certain_harm(self.of(&Scope::Watchdog)) == Harm::None;
+            && certain_harm(self.of(&Scope::Watchdog)) == Malfunction::None;
         has_watchdog || !self.cluster.knows_fence_devices()
     }
 
@@ -298,7 +301,7 @@ fn is_for_tests(device: &StepDevice<'_, '_>) -> bool {
     agent.is_some_and(|agent| agent.testing)
 }
 
-fn certain_harm(faults: &[Fault]) -> Harm {
+fn certain_harm(faults: &[Fault]) -> Malfunction {
     faults
         .iter()
         .map(|fault| fault.certain)
@@ -306,7 +309,7 @@ fn certain_harm(faults: &[Fault]) -> Harm {
         .unwrap_or_default()
 }
 
-fn possible_harm(faults: &[Fault]) -> Harm {
+fn possible_harm(faults: &[Fault]) -> Malfunction {
     faults
         .iter()
         .map(|fault| fault.possible)
@@ -317,7 +320,7 @@ fn possible_harm(faults: &[Fault]) -> Harm {
 /// Returns whether the fencer can end with this step although the node still runs.
 fn reports_false_success(
     step: &FencingStep<'_, '_>,
-    harm: impl Fn(&StepDevice<'_, '_>) -> Harm,
+    harm: impl Fn(&StepDevice<'_, '_>) -> Malfunction,
 ) -> bool {
     // Another device makes the step fail anyway. A single device is judged below, even if the model calls it unusable.
     if step.works() == Some(false) && step.devices.len() > 1 {
@@ -328,7 +331,7 @@ fn reports_false_success(
         // With a wrong key, a device for reservations cannot fence, but still reports success.
         let is_tried =
             device.is_usable() != Some(false) || device.device.is_some_and(uses_reservations);
-        is_tried && harm(device) == Harm::FalseSuccess
+        is_tried && harm(device) == Malfunction::FalseSuccess
     })
 }
 

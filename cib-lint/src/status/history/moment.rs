@@ -97,7 +97,7 @@ impl<'h> Moment<'h> {
             .filter(|it| it.pending != Some("start"));
         let instances = started.map(|active| {
             let instance = Instance {
-                is_promoted: active.role == Role::Promoted && active.pending != Some("promote"),
+                is_promoted: active.is_promoted(),
                 is_failed_start: active.failure.is_some_and(|it| it.task == "start"),
             };
             (place(active.resource, active.node), instance)

@@ -1,4 +1,5 @@
-//! The help for `-h`: examples first, and only the common options, so that it fits one screen.
+//! The help for `-h`: examples first, and only the common options, so that it fits one screen. `--help` leaves out only the rare
+//! ones, and `help` shows all.
 
 use std::ffi::OsString;
 
@@ -8,12 +9,27 @@ use clap::{Arg, Command, Parser};
 use super::tips;
 
 const MAX_EXAMPLES: usize = 5;
-const TEMPLATE: &str = "{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
+const TEMPLATE: &str = "{about}\n\n{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
+
+/// The options that only `help` and the man page show.
+const RARE: [&str; 7] = [
+    "agents",
+    "color",
+    "corosync-version",
+    "installed-agents",
+    "now",
+    "schema",
+    "unpack-limit",
+];
 
 /// Parses a command line. `-h` shows the options whose long names are in `common`.
 pub fn parse<P: Parser>(arguments: &[OsString], common: &[&str]) -> Result<P, clap::Error> {
     if arguments.iter().any(|word| word == "-h") {
         shorten(P::command(), common).try_get_matches_from(arguments)?;
+    }
+    if arguments.iter().any(|word| word == "--help") {
+        hide_rare_options(P::command(), &format!("{} help", P::command().get_name()))
+            .try_get_matches_from(arguments)?;
     }
     P::try_parse_from(arguments).map_err(|error| {
         misplaced_command(P::command(), arguments, &error)
@@ -46,6 +62,23 @@ fn misplaced_command(
     })
 }
 
+/// `full_help` is the command that shows all options.
+fn hide_rare_options(command: Command, full_help: &str) -> Command {
+    let after = command
+        .get_after_help()
+        .map_or_else(String::new, |text| format!("{text}\n\n"));
+    command
+        .after_help(format!("{after}`{full_help}` also shows the rare options."))
+        .mut_args(|arg| match arg.get_long() {
+            Some(name) if RARE.contains(&name) => arg.hide(true),
+            _ => arg,
+        })
+        .mut_subcommands(|inner| {
+            let full_help = format!("{full_help} {}", inner.get_name());
+            hide_rare_options(inner, &full_help)
+        })
+}
+
 fn shorten(mut command: Command, common: &[&str]) -> Command {
     let after = command
         .get_after_help()
@@ -62,7 +95,7 @@ fn shorten(mut command: Command, common: &[&str]) -> Command {
             .help_template(TEMPLATE);
     }
     command
-        .after_help("--help shows all options, and the exit status.")
+        .after_help("--help shows more options, and the exit status.")
         .mut_args(|arg| shorten_option(arg, common))
         .mut_subcommands(|inner| shorten(inner, common))
 }

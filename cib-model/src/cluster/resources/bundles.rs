@@ -2,9 +2,8 @@
 
 use std::net::Ipv4Addr;
 
-use crate::cib::{Bundle, Container};
+use crate::cib::Bundle;
 use crate::cluster::{Cluster, ClusterResource, ResourceElement};
-use crate::facts;
 
 /// The maximum number of replicas that are listed for one bundle, so that a huge `replicas` value cannot exhaust memory.
 const MAX_REPLICAS: i64 = 1_000;
@@ -81,45 +80,5 @@ fn next_address(address: Ipv4Addr) -> Ipv4Addr {
     match address.octets() {
         [a, b, c, 254 | 255] => Ipv4Addr::new(a, b, c.wrapping_add(1), 1),
         [a, b, c, d] => Ipv4Addr::new(a, b, c, d + 1),
-    }
-}
-
-impl<'a> Bundle<'a> {
-    /// Returns the bundle's `<docker>`, `<podman>` or `<rkt>` element.
-    pub fn container(&self) -> Option<&Container<'a>> {
-        let containers = [&self.docker, &self.podman, &self.rkt];
-        containers.into_iter().flatten().next()
-    }
-
-    /// Returns whether the cluster can connect to the containers, because the bundle has an IP range or a control port.
-    pub fn is_reached(&self) -> bool {
-        let network = self.network.as_ref();
-        network.is_some_and(|network| {
-            network.ip_range_start.is_some() || network.control_port.is_some()
-        })
-    }
-
-    /// Returns the Pacemaker Remote port of the containers: `control-port`, or else the default.
-    pub fn control_port(&self) -> i64 {
-        let port = self
-            .network
-            .as_ref()
-            .and_then(|network| network.control_port.as_ref());
-        let port = port.and_then(|port| port.get().ok());
-        port.unwrap_or(i64::from(facts::control_port()))
-    }
-
-    /// Returns the number of replicas that may be promoted, if `promoted-max` or `masters` is set.
-    pub fn promoted(&self) -> Option<i64> {
-        let container = self.container()?;
-        let promoted = container.promoted_max.as_ref();
-        promoted.or(container.masters.as_ref())?.get().ok()
-    }
-
-    /// Returns the number of containers: `replicas`, or else `promoted-max`, and at least one.
-    pub fn replicas(&self) -> i64 {
-        let container = self.container();
-        let replicas = container.and_then(|container| container.replicas.as_ref()?.get().ok());
-        replicas.or_else(|| self.promoted()).unwrap_or(1).max(1)
     }
 }

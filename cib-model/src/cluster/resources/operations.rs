@@ -7,7 +7,7 @@ use crate::cluster::settings::{LayeredSets, SettingsByName};
 use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::text::Span;
 use crate::text::hash::HashSet;
-use crate::value::{Boolean, Duration, Role, Scalar as _, Timeout};
+use crate::value::{Duration, Scalar as _, Timeout};
 
 /// The value of an operation option such as `timeout`, with its span.
 #[derive(Debug, Clone, Copy)]
@@ -154,37 +154,5 @@ impl<'c> Cluster<'c> {
         };
         let timeout = Timeout::read(own.text).ok().filter(|_| !own.conditional)?;
         Some((timeout, Some(own.span)))
-    }
-}
-
-impl Operation<'_> {
-    /// Returns the operation's id, or an empty string if it has none.
-    pub fn id(&self) -> &str {
-        self.id.as_ref().map_or("", Attr::as_str)
-    }
-
-    /// Returns the action name, such as `monitor`, or an empty string if it is missing.
-    pub fn action(&self) -> &str {
-        self.name.as_ref().map_or("", Attr::as_str)
-    }
-
-    /// Returns the operation's interval. As in Pacemaker, a missing or invalid interval is zero, and the operation does
-    /// not recur.
-    pub fn period(&self) -> Duration {
-        let interval = self.interval.as_ref();
-        let interval = interval.and_then(|interval| interval.get().ok());
-        interval.unwrap_or(Duration::ZERO)
-    }
-
-    /// Returns whether the operation's `enabled` attribute is false. A meta-attribute of that name has no effect
-    /// (tested with `crm_simulate`).
-    pub fn is_off(&self) -> bool {
-        let enabled = self.enabled.as_ref();
-        enabled.is_some_and(|enabled| Boolean::read(enabled.as_str()) == Ok(false))
-    }
-
-    /// Returns the operation's `role` if it is set and valid.
-    pub fn for_role(&self) -> Option<Role> {
-        self.role.as_ref()?.get().ok()
     }
 }

@@ -141,3 +141,10 @@ impl<'c> Cluster<'c> {
         }
     }
 }
+
+impl ActiveInstance<'_> {
+    /// Returns whether the instance has completed its promotion.
+    pub fn is_promoted(&self) -> bool {
+        self.role == Role::Promoted && self.pending != Some("promote")
+    }
+}

@@ -46,10 +46,10 @@ pub(crate) fn permanent_scores<'c>(cluster: &Cluster<'c>) -> PromotionScores<'c>
 
 /// Returns the primitive whose promotion score an attribute is: `db` for `master-db:1`.
 pub(crate) fn scored_resource(attribute: &str) -> Option<&str> {
-    scored_instance(attribute).map(strip_instance_number)
+    instance_in_name(attribute).map(strip_instance_number)
 }
 
-fn scored_instance(attribute: &str) -> Option<&str> {
+fn instance_in_name(attribute: &str) -> Option<&str> {
     attribute.strip_prefix("master-")
 }
 
@@ -72,7 +72,7 @@ fn select_scores<'c>(
     let mut scores = PromotionScores::new();
     let mut numbered = PromotionScores::new();
     for &(node, name, value) in attributes {
-        let Some(id) = scored_instance(name).filter(|_| !is_unknown(value)) else {
+        let Some(id) = instance_in_name(name).filter(|_| !is_unknown(value)) else {
             continue;
         };
         // Pacemaker reads `master-db=""` and `master-db=high` as 0, which allows a promotion (crm_simulate 2.1.5).

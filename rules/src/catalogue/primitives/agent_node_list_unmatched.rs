@@ -1,6 +1,6 @@
 //! `agent-node-list-unmatched`: the node list of an agent lacks cluster nodes
 
-use cib_model::cib::{Resource, Setting};
+use cib_model::cib::Resource;
 use cib_model::cluster::{ClusterNode, ResolvedPrimitive};
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::{Cluster, facts};
@@ -80,7 +80,9 @@ fn finding<'c>(
     let map = list
         .map
         .filter(|name| cluster.parameter(primitive, name).is_some());
-    let setting = known_parameter_value(cluster, primitive, map.unwrap_or(list.parameter))?;
+    let setting = cluster
+        .literal_parameter(primitive, map.unwrap_or(list.parameter))
+        .filter(|setting| !setting.value.as_str().is_empty())?;
     let text = setting.value.as_str();
     let words: Vec<_> = text.split_whitespace().collect();
     // An agent with a map searches for the name as a substring. The others split the list, and ignore case.
@@ -132,14 +134,4 @@ fn finding<'c>(
             .affects_all("node", missing.iter().map(|node| &*node.name))
             .help(help),
     )
-}
-
-fn known_parameter_value<'c>(
-    cluster: &Cluster<'c>,
-    primitive: &ResolvedPrimitive<'c>,
-    name: &str,
-) -> Option<Setting<'c>> {
-    let setting = cluster.parameter(primitive, name)?;
-    let is_known = !setting.conditional && !setting.is_hidden();
-    (is_known && !setting.value.as_str().is_empty()).then_some(setting)
 }

@@ -1,9 +1,0 @@
-//! Splits a crm text into lines and commands.
-
-pub(super) mod commands;
-pub(super) mod cursor;
-pub(super) mod keywords;
-mod lines;
-mod mixed;
-pub(super) mod prompts;
-pub(super) mod unfold;

@@ -1,0 +1,27 @@
+//! Recognizes the tasks of a playbook that call the role.
+
+use crate::readers::yaml::Node;
+
+/// Returns the arguments of a task that uses a built-in module.
+pub(super) fn module<'n>(task: &'n Node, name: &str) -> Option<&'n Node> {
+    let mut entries = task.entries().iter();
+    let entry = entries.find(|it| it.key.as_str().trim_start_matches("ansible.builtin.") == name);
+    entry.map(|it| &*it.value)
+}
+
+/// Returns whether a task or an entry of `roles` calls the role, which has different names in its packages.
+pub(super) fn calls_role(step: &Node) -> bool {
+    let include = module(step, "include_role").or_else(|| module(step, "import_role"));
+    let name = include.and_then(|it| it.get("name"));
+    // An entry of `roles` can have `name` instead of `role`. Unlike a task, it has no module.
+    let mut keys = step.entries().iter().map(|entry| entry.key.as_str());
+    let is_entry = keys.all(|key| {
+        key.starts_with("ha_cluster") || matches!(key, "name" | "vars" | "when" | "tags" | "become")
+    });
+    let name = name
+        .or_else(|| step.get("role"))
+        .or(step.get("name").filter(|_| is_entry))
+        .unwrap_or(step)
+        .as_str();
+    name.rsplit(['.', '/']).next() == Some("ha_cluster")
+}

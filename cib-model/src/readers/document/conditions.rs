@@ -1,0 +1,232 @@
+//! Finds the values that a command replaces only if it runs.
+//!
+//! A command certainly replaces the value of an earlier one if it has no condition that the earlier one lacks. Otherwise
+//! the cluster can keep the earlier value, so that configuration is checked too.
+
+use super::{Contents, Part};
+use crate::readers::calls::Call;
+use crate::readers::corosync_setup::Runs;
+use crate::readers::draft::SpannedText;
+use crate::readers::draft::values::is_listed;
+use crate::readers::shell::Jump;
+use crate::text::hash::{HashMap, HashSet};
+
+/// The subcommands that change or remove what exists.
+const REPLACING: &str = "property defaults rsc_defaults op_defaults set update meta param utilization attribute enable \
+    manage start online ready unstandby unmaintenance maintenance clear unmove unmigrate unban delete remove rm erase";
+/// The subcommands that add something. Their arguments can be words of [`REPLACING`].
+const ADDING: &str = "create add primitive order colocation location";
+
+/// Something that must be true for a command to run.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub(in crate::readers) enum Condition {
+    /// The branch that starts at this offset is taken.
+    Branch(u32),
+    /// This jump is not taken.
+    NoJump(Jump),
+    /// An expression or host, which means the same wherever it is written.
+    Named(String),
+    /// Someone runs the text at this offset, which is only printed or saved.
+    Quoted(u32),
+    /// Someone loads this copy of the CIB into the cluster.
+    Pushed(String),
+    /// The push of an older copy of the CIB does not undo the command.
+    NotOverwritten,
+}
+
+impl Contents {
+    /// Gives these conditions to the parts that have none yet.
+    pub(super) fn record_conditions(&mut self, conditions: &[Condition]) {
+        for part in &self.parts[self.conditions.len()..] {
+            if let Some(Condition::Pushed(copy)) = conditions.last() {
+                let changes = self.unpushed.entry(copy.clone()).or_default();
+                changes.push(self.conditions.len());
+                self.used_copies.remove(copy);
+            }
+            // A script saves definitions in order to load them.
+            let applies = |condition: &&Condition| {
+                matches!(part, Part::Call(_)) || !matches!(condition, Condition::Quoted(_))
+            };
+            self.conditions
+                .push(conditions.iter().filter(applies).cloned().collect());
+        }
+    }
+
+    /// Makes the earlier changes to a copy of the CIB depend on the conditions of the command that pushes it.
+    /// With a `scope`, only that section is pushed.
+    pub(super) fn record_push(&mut self, copy: &str, scope: Option<&str>, of_push: &[Condition]) {
+        let Some(changes) = self.unpushed.remove(copy) else {
+            return;
+        };
+
+        // The copy lacks what has changed in the cluster meanwhile.
+        for conditions in &mut self.conditions[changes[0]..] {
+            if !matches!(
+                conditions.last(),
+                Some(Condition::Pushed(_) | Condition::NotOverwritten)
+            ) {
+                conditions.push(Condition::NotOverwritten);
+            }
+        }
+
+        for index in changes {
+            if !self.parts[index].is_in_scope(scope) {
+                self.unpushed
+                    .entry(copy.to_owned())
+                    .or_default()
+                    .push(index);
+                continue;
+            }
+
+            let conditions = &mut self.conditions[index];
+            conditions.retain(|it| !matches!(it, Condition::Pushed(_)));
+            conditions.extend_from_slice(of_push);
+        }
+    }
+
+    /// Returns the calls that change `corosync.conf`, each with whether it runs whenever the first one does.
+    pub(in crate::readers) fn corosync_changes(&self) -> impl Iterator<Item = (&Call, Runs)> {
+        let first = self.corosync_calls.first();
+        let given = first.map_or(&[][..], |first| &first.conditions);
+        let calls = self.corosync_calls.iter();
+        let steps = calls.filter(|own| !self.is_example(own.call.span));
+        steps.map(move |own| {
+            let runs = if implies(given, &own.conditions) {
+                Runs::Certainly
+            } else {
+                Runs::Possibly
+            };
+            (&own.call, runs)
+        })
+    }
+
+    /// Returns the calls that change the configuration, each with whether it runs whenever the script does.
+    pub(in crate::readers) fn changes(&self) -> impl Iterator<Item = (&Call, Runs)> {
+        let parts = self.parts.iter().zip(&self.conditions);
+        parts.filter_map(|(part, conditions)| {
+            let Part::Call(call) = part else {
+                return None;
+            };
+
+            let is_certain = !self.is_guide && !call.is_optional && conditions.is_empty();
+            Some((
+                call,
+                if is_certain {
+                    Runs::Certainly
+                } else {
+                    Runs::Possibly
+                },
+            ))
+        })
+    }
+
+    /// Returns whether a script can configure the cluster, and yet skip the creation of a fence device.
+    pub(in crate::readers) fn may_skip_fence_device(&self) -> bool {
+        let (devices, others): (Vec<_>, Vec<_>) = self
+            .parts
+            .iter()
+            .zip(&self.conditions)
+            .partition(|(part, _)| part.creates_fence_device());
+        // A condition of all other commands, such as their host, says nothing about fencing.
+        let mut common = others
+            .first()
+            .map_or_else(Vec::new, |(_, own)| (*own).clone());
+        common.retain(|condition| others.iter().all(|(_, own)| own.contains(condition)));
+        !self.is_guide && devices.iter().any(|(_, own)| !implies(&common, own))
+    }
+
+    /// Returns, for each branch with a value that need not be replaced, the parts without the uncertain replacements.
+    pub(in crate::readers) fn without_uncertain_changes(&self) -> impl Iterator<Item = Vec<&Part>> {
+        let parts = move || self.parts.iter().zip(&self.conditions);
+        let mut branches: Vec<&[Condition]> = Vec::new();
+        let mut listed = HashSet::default();
+        // For each id and option: the conditions of the parts that have named it since the last uncertain change.
+        let mut earlier: HashMap<&str, Vec<&[Condition]>> = HashMap::default();
+        let is_relevant = parts().any(|(part, own)| !own.is_empty() && part.replaces());
+        for (part, own) in parts().filter(|_| is_relevant) {
+            let replaces = part.replaces();
+            let names = part.names();
+            for name in names.iter().filter(|_| replaces) {
+                let known = earlier.get_mut(name).into_iter();
+                let uncertain = known.flat_map(|it| it.extract_if(.., |it| !implies(it, own)));
+                branches.extend(uncertain.filter(|it| listed.insert(*it)));
+            }
+
+            // `erase` removes everything.
+            for name in names.into_iter().chain(["erase"]) {
+                let known = earlier.entry(name).or_default();
+                known.extend(Some(&own[..]).filter(|it| known.last() != Some(it)));
+            }
+        }
+
+        branches.into_iter().map(move |branch| {
+            let kept = parts().filter(|(part, own)| implies(branch, own) || !part.replaces());
+            kept.map(|(part, _)| part).collect()
+        })
+    }
+}
+
+pub(super) fn implies(given: &[Condition], others: &[Condition]) -> bool {
+    others.iter().all(|it| given.contains(it))
+}
+
+impl Part {
+    /// Returns whether a push with this `scope=` replaces what the part changes.
+    pub(super) fn is_in_scope(&self, scope: Option<&str>) -> bool {
+        scope.is_none_or(|scope| scope == "configuration" || scope == self.section())
+    }
+
+    fn texts(&self) -> impl Iterator<Item = &str> {
+        let texts = match self {
+            Self::Call(call) => &call.arguments[..],
+            Self::Crm(text) => &text.lines,
+            Self::PcsOutput(lines) => lines,
+        };
+        texts.iter().map(SpannedText::text)
+    }
+
+    /// Returns the section of the CIB that a call of pcs changes.
+    fn section(&self) -> &'static str {
+        let Self::Call(call) = self else {
+            return "configuration";
+        };
+        match call.subcommands()[..] {
+            ["property", ..] => "crm_config",
+            ["constraint", ..] => "constraints",
+            [_, "defaults", ..] => "rsc_defaults",
+            [_, "op", "defaults"] => "op_defaults",
+            ["resource" | "stonith", verb, ..] if verb != "level" => "resources",
+            _ => "configuration",
+        }
+    }
+
+    fn creates_fence_device(&self) -> bool {
+        matches!(self, Self::Call(call) if call.subcommands().starts_with(&["stonith", "create"]))
+            || self.texts().any(|text| text.contains("stonith:"))
+    }
+
+    fn replaces(&self) -> bool {
+        let replaces = |words: &[&str]| {
+            let has = |list| words.iter().any(|it| is_listed(list, it));
+            has("delete remove") || (has(REPLACING) && !has(ADDING))
+        };
+        match self {
+            Self::Call(call) => replaces(&call.subcommands()),
+            Self::Crm(_) => self
+                .texts()
+                .any(|line| replaces(&line.split_whitespace().take(2).collect::<Vec<_>>())),
+            Self::PcsOutput(_) => false,
+        }
+    }
+
+    /// Returns the words that can be ids or the names of options.
+    fn names(&self) -> Vec<&str> {
+        let words = self.texts().flat_map(str::split_whitespace);
+        let names = words.filter_map(|it| it.split('=').next());
+        let is_keyword = |word: &str| {
+            (word != "erase" && is_listed(REPLACING, word))
+                || is_listed("configure resource stonith node \\", word)
+        };
+        names.filter(|it| !is_keyword(it)).collect()
+    }
+}

@@ -1,0 +1,69 @@
+//! What `document` hands to the readers of crm and pcs.
+
+use super::calls::{Call, CallText};
+use super::draft::SpannedText;
+use crate::text::Span;
+
+/// What a reader needs to know about the file that its parts come from.
+pub(super) struct Outline<'f> {
+    /// Whether the file explains commands, so that it can show alternatives and undo its own steps.
+    pub(super) is_guide: bool,
+    /// Whether the file is a script, playbook, template or marked-up guide, rather than plain text.
+    pub(super) is_structured: bool,
+    /// The text of each call of crm or pcs, including queries.
+    pub(super) call_texts: &'f [CallText],
+}
+
+/// A part of a file that changes or shows the configuration.
+#[derive(Debug)]
+pub(super) enum Part {
+    Call(Call),
+    Crm(CrmText),
+    /// The lines of `pcs config` or a similar query.
+    PcsOutput(Vec<SpannedText>),
+}
+
+impl Part {
+    /// Returns false for a listing, which no command passes to the cluster.
+    pub(super) fn is_change(&self) -> bool {
+        match self {
+            Self::Call(_) => true,
+            Self::Crm(text) => text.trust == Trust::Input,
+            Self::PcsOutput(_) => false,
+        }
+    }
+
+    /// Returns the span of the call, or of the first line.
+    pub(super) fn span(&self) -> Span {
+        let lines = match self {
+            Self::Call(call) => return call.span,
+            Self::Crm(text) => &text.lines,
+            Self::PcsOutput(lines) => lines,
+        };
+        lines.first().map_or(Span::NONE, SpannedText::span)
+    }
+}
+
+/// Consecutive lines with crm commands or the output of `crm configure show`.
+#[derive(Debug)]
+pub(super) struct CrmText {
+    pub(super) lines: Vec<SpannedText>,
+    pub(super) trust: Trust,
+    /// Whether a terminal may have wrapped the lines.
+    pub(super) may_be_wrapped: bool,
+    /// Whether a backslash at the end shows that text was lost. Templates and guides often have one too many.
+    pub(super) may_be_truncated: bool,
+}
+
+/// How certain it is that the lines of a [`CrmText`] are meant for crm.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Trust {
+    /// A script passes them to crm.
+    Input,
+    /// The first line is a command.
+    File,
+    /// Some lines are commands, and others are not.
+    Mixed,
+    /// Most lines are prose.
+    Prose,
+}

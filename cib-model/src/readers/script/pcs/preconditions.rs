@@ -1,0 +1,270 @@
+//! Checks what the pcs reader takes for granted: that the objects exist, and that it understands every argument.
+
+use crate::readers::calls::pcs_arguments::Arguments;
+use crate::readers::draft::{Element, SpannedText};
+use crate::readers::store::Store;
+use crate::readers::store::refusal::{Outcome, USE_A_COPY, missing, refuse, unsupported};
+use crate::readers::store::tree;
+use crate::text::{Span, quote_value};
+
+/// Checks a command. Returns whether pcs fails if the command changes nothing.
+pub(super) fn check(store: &Store, call: &Arguments, words: &[&str], span: Span) -> Outcome<bool> {
+    let all = &call.words;
+    let is_tag = |id: &SpannedText| store.elements("tags").any(|it| tree::has_id(it, id.text()));
+    match *words {
+        ["resource" | "stonith", ..] => return check_resource(store, call, &words[1..], span),
+        ["constraint", "delete" | "remove", ..] => {
+            exist(store, "constraints", "constraint", &all[2..])?;
+        }
+        ["constraint", "location" | "rule", "delete" | "remove", ..] => {
+            exist(store, "constraints", "constraint", &all[3..])?;
+        }
+        ["constraint", _, "delete" | "remove", ..] => {}
+        ["constraint", "order" | "colocation", ..] if all[2..].iter().any(is_tag) => {
+            let help = "name the resources of the tag, or use `cibadmin --create`";
+            return refuse(span, "pcs does not accept a tag here", help);
+        }
+        ["constraint", ..] if !call.has("--force") => {
+            let is_cloned = |id: &&SpannedText| {
+                let parent = store.parent(id.text());
+                let outer = parent.and_then(|it| store.parent(it.effective_id()));
+                outer.or(parent).is_some_and(|it| it.tag() != "group")
+            };
+            if let Some(id) = all[2.min(all.len())..].iter().find(is_cloned) {
+                let problem = format!("{} is inside a clone or bundle", quote_value(id.text()));
+                return refuse(id.span(), &problem, "use the id of the clone or bundle");
+            }
+        }
+        ["tag", "delete" | "remove", ..] => exist(store, "tags", "tag", &all[2..])?,
+        ["tag", "update", _, ..] => exist(store, "tags", "tag", &all[2..3])?,
+        ["alert", "delete" | "remove", ..] => exist(store, "alerts", "alert", &all[2..])?,
+        ["alert", "update", _, ..] => exist(store, "alerts", "alert", &all[2..3])?,
+        ["alert", "recipient", verb, ..] if verb != "add" => return unsupported(span),
+        ["property" | "node" | "cluster", ..] => return Ok(false),
+        _ => {}
+    }
+    Ok(true)
+}
+
+/// Checks the words after `resource` or `stonith`.
+fn check_resource(store: &Store, call: &Arguments, words: &[&str], span: Span) -> Outcome<bool> {
+    let all = &call.words[1..];
+    let resources = |ids: &[SpannedText]| ids.iter().try_for_each(|id| store.find(id).map(drop));
+    match *words {
+        ["create", _, _, ..] => {
+            let after = |keyword: &str| {
+                let at = words[3..].iter().position(|it| *it == keyword);
+                call.value(&format!("--{keyword}"))
+                    .or_else(|| all.get(at? + 4))
+            };
+            check_group(
+                store,
+                after("group"),
+                after("before").or(after("after")),
+                &[],
+            )?;
+            if let Some(id) = after("bundle")
+                && tree::members(of_kind(store, id, "bundle")?)
+                    .next()
+                    .is_some()
+            {
+                return refuse(
+                    id.span(),
+                    "the bundle already has a resource",
+                    "delete that resource first",
+                );
+            }
+        }
+        ["update", _, ..] => {
+            let resource = store.find(&all[1])?;
+            if resource.tag() != "primitive" && (!tree::is_clone(resource) || words.contains(&"op"))
+            {
+                return missing("primitive", &all[1]);
+            }
+            check_role_names(resource, &all[2..])?;
+            return Ok(false);
+        }
+        ["meta" | "utilization" | "clear", _, ..] => return resources(&all[1..2]).map(|()| false),
+        ["enable" | "disable" | "manage" | "unmanage", ..] => {
+            return resources(&store.without_tags(&all[1..])).map(|()| false);
+        }
+        ["delete" | "remove", ..] => {
+            for id in &all[1..] {
+                let resource = store.find(id)?;
+                if resource.text("type") == Some("remote")
+                    || tree::has_pair(resource, "meta_attributes", "remote-node")
+                {
+                    return refuse(
+                        id.span(),
+                        "it also removes a remote or guest node",
+                        USE_A_COPY,
+                    );
+                }
+            }
+        }
+        ["op", "add" | "delete" | "remove", ..] => check_operation_change(store, call, words)?,
+        ["defaults", ..] => return check_defaults(store, "rsc_defaults", &all[1..], span),
+        ["op", "defaults", ..] => return check_defaults(store, "op_defaults", &all[2..], span),
+        ["clone" | "promotable" | "unclone", _, ..] => resources(&all[1..2])?,
+        ["group", "add", _, ..] => {
+            all[3..]
+                .iter()
+                .try_for_each(|id| of_kind(store, id, "primitive").map(drop))?;
+            check_group(
+                store,
+                all.get(2),
+                call.value("--before").or(call.value("--after")),
+                &all[3..],
+            )?;
+        }
+        ["group", "delete" | "remove", _, ..] => check_members(store, &all[2], &all[3..])?,
+        ["ungroup", _, ..] => check_members(store, &all[1], &all[2..])?,
+        ["bundle", "update", _, ..] => {
+            of_kind(store, &all[2], "bundle")?;
+        }
+        ["level", "add", _, target, ..] if target.starts_with("node%") => return unsupported(span),
+        ["level", "delete" | "remove", _, _, ..] | ["level", "clear", _, ..]
+            if store
+                .elements("fencing-topology")
+                .any(|it| it.text("target").is_none()) =>
+        {
+            return refuse(
+                span,
+                "some levels have a pattern or attribute as their target",
+                USE_A_COPY,
+            );
+        }
+        ["level", "clear", ..] => return Ok(false),
+        _ => {}
+    }
+    Ok(true)
+}
+
+/// Checks `resource op add` and `resource op remove`.
+fn check_operation_change(store: &Store, call: &Arguments, words: &[&str]) -> Outcome<()> {
+    let all = &call.words[1..];
+    match *words {
+        ["op", "add", _, name, ref options @ ..] => {
+            let role = options.iter().find_map(|it| it.strip_prefix("role="));
+            let has_level = options.iter().any(|it| it.starts_with("OCF_CHECK_LEVEL="));
+            let mut known = tree::section(of_kind(store, &all[2], "primitive")?, "operations");
+            if !call.has("--force")
+                && !has_level
+                && known.any(|it| it.text("name") == Some(name) && it.text("role") == role)
+            {
+                return refuse(
+                    all[3].span(),
+                    "the resource already has this operation",
+                    "use `pcs resource update`, or add `--force`",
+                );
+            }
+        }
+        ["op", "delete" | "remove", _, name, ref options @ ..] => {
+            // pcs requires all attributes of the operation, or none.
+            let is_match = |operation: &Element| {
+                let mut own = operation
+                    .attributes
+                    .iter()
+                    .filter(|it| !matches!(&*it.name, "id" | "name"))
+                    .map(|it| format!("{}={}", it.name, it.value.text()));
+                operation.text("name") == Some(name)
+                    && (options.is_empty() || own.all(|it| options.contains(&&*it)))
+            };
+            if !tree::section(of_kind(store, &all[2], "primitive")?, "operations").any(is_match) {
+                return missing("operation with exactly these attributes named", &all[3]);
+            }
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+fn of_kind<'e>(store: &'e Store, id: &SpannedText, tag: &str) -> Outcome<&'e Element> {
+    match store.find(id) {
+        Ok(resource) if resource.tag() == tag => Ok(resource),
+        _ => missing(tag, id),
+    }
+}
+
+/// Checks that a section has elements with these ids. The id of a rule counts if its constraint has no other rule.
+fn exist(store: &Store, section: &'static str, kind: &str, ids: &[SpannedText]) -> Outcome {
+    for id in ids {
+        let has_id = |it: &Element| it.effective_id() == id.text();
+        let has_rule = |constraint: &Element| {
+            constraint.children.len() == 1
+                && constraint
+                    .elements()
+                    .any(|it| it.tag() == "rule" && has_id(it))
+        };
+        if !store.elements(section).any(|it| has_id(it) || has_rule(it)) {
+            return missing(kind, id);
+        }
+    }
+    Ok(())
+}
+
+/// Checks the group that resources join, and the member next to which they go.
+fn check_group(
+    store: &Store,
+    group: Option<&SpannedText>,
+    neighbor: Option<&SpannedText>,
+    new: &[SpannedText],
+) -> Outcome {
+    match (group, neighbor) {
+        (Some(group), Some(neighbor)) if new.iter().all(|it| it.text() != neighbor.text()) => {
+            check_members(store, group, std::slice::from_ref(neighbor))
+        }
+        (_, Some(neighbor)) => unsupported(neighbor.span()),
+        (Some(group), None) if store.find(group).is_ok() => check_members(store, group, &[]),
+        _ => Ok(()),
+    }
+}
+
+fn check_members(store: &Store, group: &SpannedText, ids: &[SpannedText]) -> Outcome {
+    let group = of_kind(store, group, "group")?;
+    let stranger = ids
+        .iter()
+        .find(|id| tree::members(group).all(|it| it.effective_id() != id.text()));
+    stranger.map_or(Ok(()), |id| missing("group member", id))
+}
+
+/// Refuses a role that the resource spells differently: pcs treats both names as equal, and the reader does not.
+fn check_role_names(resource: &Element, words: &[SpannedText]) -> Outcome {
+    for word in words {
+        let other = match word.text() {
+            "role=Promoted" => "Master",
+            "role=Master" => "Promoted",
+            "role=Unpromoted" => "Slave",
+            "role=Slave" => "Unpromoted",
+            _ => continue,
+        };
+        if tree::section(resource, "operations").any(|it| it.text("role") == Some(other)) {
+            let problem = "the resource uses another name for this role";
+            return refuse(word.span(), problem, &format!("write `role={other}`"));
+        }
+    }
+    Ok(())
+}
+
+fn check_defaults(
+    store: &Store,
+    section: &'static str,
+    all: &[SpannedText],
+    span: Span,
+) -> Outcome<bool> {
+    let words: Vec<_> = all.iter().map(SpannedText::text).collect();
+    match words[..] {
+        ["set", "update", _, ..] => exist(store, section, "set of defaults", &all[2..3])?,
+        ["set", "delete" | "remove", ..] => exist(store, section, "set of defaults", &all[2..])?,
+        ["set", ..] => {}
+        _ if store.elements(section).count() > 1 => {
+            return refuse(
+                span,
+                "there are several sets of defaults",
+                "name the set: `defaults set update ID meta ...`",
+            );
+        }
+        _ => {}
+    }
+    Ok(false)
+}

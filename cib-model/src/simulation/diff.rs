@@ -1,0 +1,325 @@
+//! Compares two configurations, and predicts what the cluster does when the new one replaces the old one.
+//!
+//! | module | step |
+//! |---|---|
+//! | `objects` | reduces a configuration to objects with effective values, so that its form does not matter |
+//! | `changes`, `shared` | compare the objects, and detect renames; show an inherited value once |
+//! | `state`, `checksum` | separate what agents write; sum up the rest |
+//! | `effects` | runs the [drill's](crate::drill) scheduler, and links each action to the changes that cause it |
+//! | `script` | does that for each step of a script |
+//! | `outages`, `interruptions`, `unmanaged` | find the services that no longer work afterwards or between two steps, or are no longer managed |
+//! | `manual_stops` | finds the commands of a script that stop a managed resource without the cluster |
+//! | `resilience` | finds the failures that have another outcome after the change |
+//! | `normal_operation`, `phases` | repeat the comparison with the maintenance ended, and with all nodes back |
+//! | `traps` | finds changes that do more than they seem to |
+//!
+//! ```
+//! use cib_model::diff::{ActionKind, Diff, DiffOptions};
+//! use cib_model::{SourceFile, parse};
+//!
+//! let old = r#"<configuration><constraints/><nodes><node id="1" uname="a"/></nodes>
+//!   <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+//!   <resources><primitive id="web" class="systemd" type="nginx"/></resources>
+//! </configuration>"#;
+//! let new = SourceFile::new("new.xml", old.replace("nginx", "httpd"));
+//! let old = SourceFile::new("old.xml", old);
+//! let diff = Diff::new(&parse(&old)?, &parse(&new)?, &DiffOptions::default())?;
+//! assert_eq!(diff.changes[0].id, "web");
+//! assert_eq!(diff.effects?.actions[0].kind, ActionKind::Restart);
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+
+mod causes;
+pub(crate) mod changes;
+mod checksum;
+mod effects;
+pub(crate) mod failover;
+pub(crate) mod interruptions;
+pub(crate) mod manual_stops;
+pub(crate) mod normal_operation;
+pub(crate) mod objects;
+mod outages;
+pub(crate) mod phases;
+mod resilience;
+mod script;
+pub(crate) mod sections;
+mod shared;
+pub(crate) mod state;
+mod status;
+mod traps;
+pub(crate) mod unmanaged;
+mod unprinted;
+
+pub use causes::Cause;
+use causes::relations::Relations;
+pub(crate) use causes::{is_in_digest, is_placement_setting};
+pub use changes::{Change, ChangeKind, PropertyChange};
+pub use checksum::checksum;
+pub use effects::{Action, Effects, NotPredicted, Unfencing};
+pub use objects::{ObjectKind, PropertyKind};
+pub use outages::Outage;
+pub use resilience::{EventChange, Harm, Scenario};
+pub use script::apply_script;
+pub use sections::Fragment;
+use state::StateFilter;
+pub use traps::{Trap, TrapKind};
+
+use crate::cib::Parsed;
+use crate::cib::gap::assumption;
+use crate::cluster::Cluster;
+use crate::cluster::changed::changed_cluster;
+use crate::cluster::node_files::NodeFiles;
+use crate::facts::Agent;
+use crate::input::Translation;
+use crate::readers::Operation;
+use crate::simulation::drill::reconfigure::Reconfiguration;
+use crate::simulation::drill::reconfigure::checkpoint::Checkpoint;
+pub use crate::simulation::drill::steps::ActionKind;
+use crate::value::{DateTime, Version};
+
+/// The settings of a comparison.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct DiffOptions {
+    /// The Pacemaker release of the cluster. The default is the release that wrote the old configuration.
+    pub pacemaker: Option<Version>,
+    /// The time at which date rules are evaluated, in UTC. Without it, the effects of such rules are not predicted.
+    pub now: Option<DateTime>,
+    /// Agent metadata that overrides the built-in metadata. It does not affect which parameters can be reloaded.
+    pub agents: Vec<Agent>,
+    /// Whether to leave [`Diff::events`] empty. Simulating the failures takes most of the time.
+    pub skips_failures: bool,
+    /// The node on which a script runs, for commands that name none.
+    pub local_node: Option<String>,
+    /// Further values that [count as state](Change::is_state): `NAME`, `ID/NAME`, or the id of a constraint, with the
+    /// wildcards of a shell. An invalid pattern matches nothing.
+    pub ignored: Vec<String>,
+    /// What the files of the nodes add to the old and the new configuration.
+    pub(crate) node_files: [NodeFiles; 2],
+    /// Set if [`Diff::events`] needs only what the failure of a node does to services.
+    only_failover: Option<failover::FailoverCheck>,
+}
+
+impl DiffOptions {
+    /// Uses what two clusters know from the files of their nodes, such as the settings of SBD.
+    pub fn use_files_of(&mut self, old: &Cluster<'_>, new: &Cluster<'_>) {
+        self.node_files = [old.node_files.clone(), new.node_files.clone()];
+    }
+
+    /// Interprets the old configuration with these options.
+    pub(crate) fn old_cluster<'c>(&self, old: &'c Parsed<'c>) -> Cluster<'c> {
+        let mut cluster = Cluster::with_agents(old, self.pacemaker, &self.agents).at(self.now);
+        cluster.node_files = self.node_files[0].clone();
+        cluster
+    }
+
+    fn needs_failures<'c>(&self, clusters: [&'c Cluster<'c>; 2], changes: &[Change]) -> bool {
+        !self.skips_failures
+            && self
+                .only_failover
+                .is_none_or(|check| check.is_needed(clusters, changes))
+    }
+}
+
+/// The differences between two configurations, and their consequences.
+///
+/// The value of a secret parameter is replaced by `******`. To redact secrets that also occur in other values, use
+/// [`Secrets`](crate::secrets::Secrets).
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Diff {
+    /// The objects that differ: options and nodes, then resources, then constraints and the rest. State comes last.
+    pub changes: Vec<Change>,
+    /// The actions that the cluster takes when the new configuration is applied.
+    pub effects: Result<Effects, NotPredicted>,
+    /// The failures that have a better or worse outcome. Empty if the effects are not predicted.
+    pub events: Vec<EventChange>,
+    /// The changes that do more than they seem to.
+    pub traps: Vec<Trap>,
+    /// The parts that could not be compared, such as ``the parameter `passwd` of `ipmi1`, whose value is hidden``.
+    pub not_compared: Vec<String>,
+    /// The assumptions about the commands of a script.
+    pub assumptions: Vec<&'static str>,
+    /// The further consequences after a maintenance, and with all nodes back.
+    later: Vec<phases::LaterPhase>,
+}
+
+/// Returns the objects that differ between two configurations. Unlike [`Diff::new`], this predicts nothing.
+pub fn changes_between(old: &Cluster<'_>, new: &Cluster<'_>) -> Vec<Change> {
+    StateFilter::new(old, &[]).separate(changes::compare(old, new).changes)
+}
+
+/// Finds the objects that differ, and marks those that are only state.
+fn compare_objects(
+    old: &Cluster<'_>,
+    new: &Parsed<'_>,
+    options: &DiffOptions,
+) -> Result<changes::Comparison, Fragment> {
+    let new_cluster = changed_cluster(old, new, &options.agents);
+    let mut comparison = changes::compare(old, &new_cluster);
+    // A script changes state on purpose.
+    if !new.is_script {
+        comparison.changes = StateFilter::new(old, &options.ignored).separate(comparison.changes);
+    }
+    sections::check(old, &new_cluster, &comparison.changes)?;
+    Ok(comparison)
+}
+
+impl Diff {
+    /// Compares two configurations. The cluster starts from the status section of `old`, or from a cold start if it has none.
+    ///
+    /// # Errors
+    ///
+    /// [`Fragment`] if one of them is incomplete, so that its missing objects would appear as removed or added.
+    pub fn new(
+        old: &Parsed<'_>,
+        new: &Parsed<'_>,
+        options: &DiffOptions,
+    ) -> Result<Self, Fragment> {
+        Self::with_steps(old, new, None, options)
+    }
+
+    /// Like [`new`](Self::new). If `new` was parsed from a script that [`apply_script`] has applied to `old`, each
+    /// change that reaches the running cluster is a step of its own.
+    ///
+    /// # Errors
+    ///
+    /// [`Fragment`] if one of the configurations is incomplete.
+    pub fn with_steps(
+        old: &Parsed<'_>,
+        new: &Parsed<'_>,
+        script: Option<&Translation>,
+        options: &DiffOptions,
+    ) -> Result<Self, Fragment> {
+        let old_cluster = options.old_cluster(old);
+        let comparison = compare_objects(&old_cluster, new, options)?;
+        let mut diff = Self {
+            changes: comparison.changes,
+            effects: Ok(Effects::none(&old_cluster)),
+            events: Vec::new(),
+            traps: Vec::new(),
+            later: Vec::new(),
+            not_compared: comparison.not_compared,
+            assumptions: script.map(|it| it.assumptions.clone()).unwrap_or_default(),
+        };
+        let steps = script.map_or(&[][..], |it| &it.steps);
+        let operations: Vec<_> = steps
+            .iter()
+            .filter_map(|it| it.operation.as_ref())
+            .collect();
+        let has_status = !old_cluster.node_statuses().is_empty();
+        diff.add_assumptions(&old_cluster, new, &operations);
+        let has_attributes = steps.last().is_some_and(|it| it.has_attributes);
+        let is_stepwise =
+            steps.len() > 1 || !operations.is_empty() || (has_attributes && has_status);
+        if diff.changes.is_empty() && !comparison.is_reordered && !is_stepwise {
+            return Ok(diff);
+        }
+
+        let applied = sections::apply(old, new);
+        let mut applied = changed_cluster(&old_cluster, &applied, &options.agents);
+        applied.node_files = options.node_files[1].clone();
+        let at_once = Reconfiguration::start(&old_cluster, options.now)
+            .and_then(|mut it| it.apply(&applied, None).map(|()| it));
+        // The order of resources breaks ties in the scheduler. It is worth showing only if it might move something.
+        if comparison.is_reordered && at_once.as_ref().is_ok_and(Reconfiguration::has_moves) {
+            let end = diff.changes.partition_point(|change| !change.is_state);
+            diff.changes.insert(end, Change::resource_order());
+        }
+        let result = at_once.map_err(NotPredicted::from).map(|plan| {
+            let effects = Effects::new(&plan, [&old_cluster, &applied], &diff.changes);
+            (plan, effects)
+        });
+        let (end, played) = match is_stepwise
+            .then(|| script::simulate(&old_cluster, steps, &diff.changes, options))
+        {
+            Some(Ok((end, effects))) => (end, Some(Ok(effects))),
+            Some(Err(reason)) => (Checkpoint::default(), Some(Err(reason))),
+            None => Default::default(),
+        };
+        let parsed = script::parse_steps(old, steps, end.needed());
+        let clusters = script::interpret(&parsed, &old_cluster, options);
+        let result = if let Some(played) = played {
+            let needs_steps = operations
+                .iter()
+                .any(|it| !matches!(it, Operation::Cleanup(_)));
+            let at_once = result
+                .ok()
+                .map(|(_, effects)| effects)
+                .filter(|_| !needs_steps);
+            played.and_then(|effects| {
+                Ok((
+                    Reconfiguration::start(&old_cluster, options.now)?.resume(&end, &clusters)?,
+                    script::simplest(effects, at_once),
+                ))
+            })
+        } else {
+            result
+        };
+        match result {
+            Ok((reconfiguration, mut effects)) => {
+                if let Some(judgements) = outages::judge(&reconfiguration) {
+                    effects.outages =
+                        outages::find(&judgements, &applied, &diff.changes, &effects.stopped);
+                    effects.unmanaged = unmanaged::find(&judgements, &diff.changes);
+                }
+                if options.needs_failures([&old_cluster, &applied], &diff.changes) {
+                    let relations = operations
+                        .is_empty()
+                        .then(|| Relations::new([&old_cluster, &applied], &diff.changes));
+                    diff.events = resilience::compare(
+                        &reconfiguration,
+                        &old_cluster,
+                        &diff.changes,
+                        relations.as_ref(),
+                        options,
+                    );
+                }
+                diff.effects = Ok(effects);
+            }
+            Err(_) if diff.changes.is_empty() && !is_stepwise => {}
+            Err(reason) => diff.effects = Err(reason),
+        }
+        diff.traps = traps::find(
+            &old_cluster,
+            &applied,
+            &diff.changes,
+            diff.effects.as_ref().ok(),
+        );
+        if !options.skips_failures && !diff.changes.is_empty() {
+            diff.add_later_phases([&old_cluster, &applied], &operations, options);
+        }
+        Ok(diff)
+    }
+
+    fn add_assumptions(
+        &mut self,
+        cluster: &Cluster<'_>,
+        new: &Parsed<'_>,
+        operations: &[&Operation],
+    ) {
+        let old = cluster.parsed();
+        let has_status = !cluster.node_statuses().is_empty();
+        if !self.changes.is_empty()
+            && new
+                .cib
+                .scoped_rules()
+                .iter()
+                .any(|scoped| scoped.rule().date_expressions().next().is_some())
+        {
+            self.assumptions.push("what rules with dates do at other times is not checked; try those times with --now");
+        }
+        if !self.changes.is_empty() && (assumption(old).is_some() || assumption(new).is_some()) {
+            self.assumptions.push("assumed: there is no second set of options or parameters, which pcs would not print");
+        }
+        self.assumptions.extend(
+            operations
+                .iter()
+                .filter_map(|operation| script::assumption(operation, has_status)),
+        );
+        self.assumptions
+            .extend(script::quorum_assumption(cluster, operations));
+        self.assumptions.sort_unstable();
+        self.assumptions.dedup();
+    }
+}

@@ -1,0 +1,266 @@
+//! Compares both configurations again as they will be later, because a cluster in maintenance reacts to nothing, and one
+//! without its second node has no failover to lose.
+
+use std::collections::BTreeSet;
+
+use super::causes::relations::Relations;
+use super::normal_operation::{has_maintenance, lacks_nodes, with_all_nodes, without_maintenance};
+use super::{
+    ActionKind, Change, Diff, DiffOptions, Effects, EventChange, NotPredicted, outages, resilience,
+};
+use crate::cib::Parsed;
+use crate::cluster::Cluster;
+use crate::cluster::changed::changed_cluster;
+use crate::cluster::node_files::with_files_of;
+use crate::readers::Operation;
+use crate::simulation::drill::Drill;
+use crate::simulation::drill::reconfigure::Reconfiguration;
+
+/// The time at which a change has a consequence.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Phase {
+    /// As soon as it is applied.
+    Now,
+    /// When Pacemaker manages all nodes and resources again.
+    AfterMaintenance,
+    /// When, in addition, no node is offline or in standby.
+    WithAllNodes,
+}
+
+impl Phase {
+    /// Adds the time to the description of a consequence.
+    pub fn qualify(self, consequence: &str) -> String {
+        match self {
+            Self::Now => consequence.to_owned(),
+            Self::AfterMaintenance => format!("{consequence} when the maintenance ends"),
+            Self::WithAllNodes => format!("{consequence} when all nodes are back"),
+        }
+    }
+}
+
+/// The consequences that a change has in one phase, and in no earlier one.
+#[derive(Debug, Clone, Copy)]
+pub struct Prediction<'d> {
+    /// The phase.
+    pub phase: Phase,
+    /// The actions and outages. [`Phase::WithAllNodes`] has only outages.
+    pub effects: &'d Result<Effects, NotPredicted>,
+    /// The failures that have a better or worse outcome.
+    pub events: &'d [EventChange],
+}
+
+/// The stored form of a [`Prediction`].
+#[derive(Debug, Clone)]
+pub(super) struct LaterPhase {
+    phase: Phase,
+    effects: Result<Effects, NotPredicted>,
+    events: Vec<EventChange>,
+}
+
+/// Returns the prediction for the present, followed by one for each later phase that the cluster has.
+pub fn predictions(diff: &Diff) -> impl Iterator<Item = Prediction<'_>> {
+    let now = Prediction {
+        phase: Phase::Now,
+        effects: &diff.effects,
+        events: &diff.events,
+    };
+    let later = diff.later.iter().map(|later| Prediction {
+        phase: later.phase,
+        effects: &later.effects,
+        events: &later.events,
+    });
+    std::iter::once(now).chain(later)
+}
+
+impl Diff {
+    /// Adds the phases that the clusters before and after the change have. `operations` are those of a script.
+    pub(super) fn add_later_phases<'c>(
+        &mut self,
+        clusters: [&'c Cluster<'c>; 2],
+        operations: &[&Operation],
+        options: &DiffOptions,
+    ) {
+        let [old, new] = clusters;
+        let stays_in_maintenance = has_maintenance(new);
+        if stays_in_maintenance || has_maintenance(old) {
+            let copies = clusters.map(|cluster| without_maintenance(cluster.parsed()));
+            let mut later = LaterPhase::new(
+                Phase::AfterMaintenance,
+                &copies,
+                clusters,
+                &self.changes,
+                options,
+            );
+            if let Ok(effects) = &mut later.effects
+                && operations.iter().any(|operation| is_refresh(operation))
+            {
+                // After a refresh, Pacemaker assumes that the resource runs with its new parameters.
+                effects.actions.retain(|action| {
+                    !matches!(action.kind, ActionKind::Restart | ActionKind::Reload)
+                });
+            }
+
+            self.remove_known(&mut later);
+            if stays_in_maintenance {
+                self.later.push(later);
+            } else if self.effects.is_ok() {
+                // The change itself ends the maintenance. Only the failures needed an old side that reacts to them.
+                self.events.append(&mut later.events);
+            }
+        }
+
+        if lacks_nodes(old) && options.needs_failures(clusters, &self.changes) {
+            let copies = clusters.map(with_all_nodes);
+            let mut later = LaterPhase::new(
+                Phase::WithAllNodes,
+                &copies,
+                clusters,
+                &self.changes,
+                options,
+            );
+            // The actions would be those of applying the change after the nodes have returned.
+            later.effects = later.effects.map(|effects| Effects {
+                outages: effects.outages,
+                ..Effects::none(old)
+            });
+            self.remove_known(&mut later);
+            self.later.push(later);
+        }
+    }
+
+    /// Removes the consequences that an earlier phase has.
+    fn remove_known(&self, later: &mut LaterPhase) {
+        for earlier in predictions(self) {
+            let events: BTreeSet<_> = earlier
+                .events
+                .iter()
+                .map(|event| {
+                    (
+                        event.is_worse,
+                        &event.scenario,
+                        &event.resource,
+                        &event.harm,
+                    )
+                })
+                .collect();
+            later.events.retain(|event| {
+                !events.contains(&(
+                    event.is_worse,
+                    &event.scenario,
+                    &event.resource,
+                    &event.harm,
+                ))
+            });
+
+            let (Ok(known), Ok(effects)) = (earlier.effects, &mut later.effects) else {
+                continue;
+            };
+            // The target node can differ, because a node in maintenance takes no resources.
+            let actions: BTreeSet<_> = known
+                .actions
+                .iter()
+                .map(|action| (&action.resource, action.kind, &action.from))
+                .collect();
+            effects
+                .actions
+                .retain(|action| !actions.contains(&(&action.resource, action.kind, &action.from)));
+
+            let down: BTreeSet<_> = known
+                .outages
+                .iter()
+                .map(|outage| &outage.resource)
+                .collect();
+            // The requested ones stay, because they explain the outages of their dependents.
+            effects
+                .outages
+                .retain(|outage| outage.is_requested || !down.contains(&outage.resource));
+            effects.fenced.retain(|node| !known.fenced.contains(node));
+            effects
+                .unfenced
+                .retain(|node| !known.unfenced.contains(node));
+            effects
+                .pending_fencing
+                .retain(|node| !known.pending_fencing.contains(node));
+        }
+    }
+}
+
+impl LaterPhase {
+    /// Simulates the change between the `copies` of the old and the new cluster.
+    fn new(
+        phase: Phase,
+        copies: &[Parsed<'_>; 2],
+        originals: [&Cluster<'_>; 2],
+        changes: &[Change],
+        options: &DiffOptions,
+    ) -> Self {
+        let [old, new] = [0, 1].map(|side| {
+            let copy = changed_cluster(originals[side], &copies[side], &options.agents);
+            with_files_of(copy, originals[side])
+        });
+        let (effects, events) = match simulate([&old, &new], changes, options) {
+            Ok((effects, events)) => (Ok(effects), events),
+            Err(reason) => (Err(reason), Vec::new()),
+        };
+        Self {
+            phase,
+            effects,
+            events,
+        }
+    }
+}
+
+fn simulate<'c>(
+    clusters: [&'c Cluster<'c>; 2],
+    changes: &'c [Change],
+    options: &DiffOptions,
+) -> Result<(Effects, Vec<EventChange>), NotPredicted> {
+    let [old, new] = clusters;
+    let mut reconfiguration = Reconfiguration::start(old, options.now)?;
+    reconfiguration.apply(new, None)?;
+
+    let mut effects = Effects::new(&reconfiguration, clusters, changes);
+    if effects.is_from_status && !effects.actions.is_empty() {
+        let spared = spared_resources(&reconfiguration);
+        effects
+            .actions
+            .retain(|action| !spared.contains(action.resource.as_str()));
+    }
+    if let Some(judgements) = outages::judge(&reconfiguration) {
+        effects.outages = outages::find(&judgements, new, changes, &[]);
+    }
+
+    let mut events = Vec::new();
+    if options.needs_failures(clusters, changes) {
+        let relations = Relations::new(clusters, changes);
+        events = resilience::compare(&reconfiguration, old, changes, Some(&relations), options);
+    }
+    Ok((effects, events))
+}
+
+/// Returns the resources on which only the old configuration would act. For example, a ban that is added and removed in
+/// one maintenance never moves its resource, so nothing has to move back.
+fn spared_resources<'v>(reconfiguration: &Reconfiguration<'v, '_>) -> BTreeSet<&'v str> {
+    let affected = |drill: &Drill<'v, '_>| -> Option<BTreeSet<_>> {
+        Some(
+            drill
+                .plan()
+                .ok()?
+                .actions
+                .iter()
+                .map(|action| action.resource)
+                .collect(),
+        )
+    };
+    match (
+        affected(&reconfiguration.before),
+        affected(reconfiguration.latest()),
+    ) {
+        (Some(old), Some(new)) => &old - &new,
+        _ => BTreeSet::new(),
+    }
+}
+
+fn is_refresh(operation: &Operation) -> bool {
+    matches!(operation, Operation::Cleanup(cleanup) if cleanup.is_refresh)
+}

@@ -1,0 +1,388 @@
+//! Simulates what a running cluster does when its configuration is replaced.
+//!
+//! The cluster first settles with the old configuration. Its state is then carried over to the new one (`transfer`), instances whose
+//! definition has changed are marked (`definitions`, `unfencing`), and the scheduler runs until nothing is left to do (`steps`).
+
+pub(crate) mod checkpoint;
+mod nodes;
+mod sequence;
+mod transfer;
+mod unfencing;
+
+use std::collections::BTreeSet;
+
+use super::definitions::{Definitions, Difference};
+use super::model::{Clock, Model, ModelNode};
+use super::outcome::NotKnown;
+use super::plan::FencingReason;
+use super::scheduler::trace::selection::TracedResources;
+use super::state::{ClusterState, Condition, FencingCause, history};
+use super::steps::{ActionKind, PlannedAction, Steps};
+
+use super::simulator::Drill;
+use crate::cluster::{Cluster, OnFail, UncleanReason};
+use crate::readers::{Cleanup, Operation};
+use crate::text::hash::HashMap;
+use crate::value::{Boolean, DateTime, Scalar as _};
+
+/// A running cluster whose configuration is replaced, once or several times.
+pub(crate) struct Reconfiguration<'v, 'c> {
+    /// The drill of the first configuration.
+    pub(crate) before: Drill<'v, 'c>,
+    /// The drill of the latest configuration, which starts from the state after the change.
+    after: Option<Drill<'v, 'c>>,
+    /// The actions of the latest change.
+    pub(crate) actions: Vec<PlannedAction<'v>>,
+    /// The nodes that the latest change unfences, each with the device that causes it.
+    pub(crate) unfenced: Vec<(&'v str, &'v str)>,
+    /// The nodes that the latest change fences.
+    pub(crate) fenced: Vec<&'v str>,
+    /// Those of them that the operation has not asked for, each with its reason.
+    pub(crate) fencing_reasons: Vec<(&'v str, FencingReason<'v>)>,
+    /// The nodes that the old status already waits to have fenced.
+    pub(crate) due_fencing: Vec<&'v str>,
+    /// The agents that are assumed not to reload, because neither the status section nor the catalogue describes them.
+    pub(crate) unknown_agents: BTreeSet<String>,
+    /// Whether the old state comes from the status section instead of a cold start.
+    pub(crate) is_from_status: bool,
+    now: Option<DateTime>,
+    /// For each primitive and node where it runs unmanaged, the configuration whose definition it still has.
+    deferred: HashMap<(&'v str, &'v str), &'v Cluster<'c>>,
+    /// The pairs of resource and node whose recorded failures no longer count.
+    cleared: BTreeSet<(&'v str, &'v str)>,
+    /// The nodes that an earlier configuration has fenced because of the status section, or has connected to.
+    already_fenced: BTreeSet<&'v str>,
+}
+
+impl<'v, 'c> Reconfiguration<'v, 'c> {
+    /// Lets the cluster settle with its first configuration.
+    pub(crate) fn start(old: &'v Cluster<'c>, now: Option<DateTime>) -> Result<Self, NotKnown<'v>> {
+        let before = drill(old, now, None)?;
+        let model = before.model.as_ref().map_err(Clone::clone)?;
+        let state = before.initial_state().as_ref().map_err(Clone::clone)?;
+        if let Some(stray) = state.strays.first() {
+            let (id, _) = stray.name(model);
+            return Err(NotKnown::new(format!(
+                "`{id}` is an orphan or active on several nodes, and the cluster cannot stop it"
+            ))
+            .of(id));
+        }
+
+        let recorded = history::from_status(model, old)?;
+        let due_fencing: Vec<_> = recorded
+            .iter()
+            .flat_map(|it| it.to_fence.keys())
+            .map(|node| model.nodes[*node].name)
+            .collect();
+        let mut remotes = nodes::unseen_remotes(model, old, state);
+        remotes.retain(|(_, is_connected)| !is_connected || recorded.is_none());
+        let known = due_fencing
+            .iter()
+            .copied()
+            .chain(remotes.into_iter().map(|it| it.0));
+        Ok(Self {
+            already_fenced: known.collect(),
+            due_fencing,
+            is_from_status: recorded.is_some(),
+            fenced: Vec::new(),
+            fencing_reasons: Vec::new(),
+            before,
+            after: None,
+            actions: Vec::new(),
+            unfenced: Vec::new(),
+            unknown_agents: BTreeSet::new(),
+            now,
+            deferred: HashMap::default(),
+            cleared: BTreeSet::new(),
+        })
+    }
+
+    /// Returns the drill of the latest configuration.
+    pub(crate) fn latest(&self) -> &Drill<'v, 'c> {
+        self.after.as_ref().unwrap_or(&self.before)
+    }
+
+    /// Replaces the configuration with `new`, which must have the same history, and runs an operation.
+    pub(crate) fn apply(
+        &mut self,
+        new: &'v Cluster<'c>,
+        operation: Option<&Operation>,
+    ) -> Result<(), NotKnown<'v>> {
+        let previous = self.latest();
+        let mut after = drill(new, self.now, Some(self.before.cluster))?;
+        let old_model = previous.model.as_ref().map_err(Clone::clone)?;
+        let old_state = previous.initial_state().as_ref().map_err(Clone::clone)?;
+        let model = after.model.as_ref().map_err(Clone::clone)?;
+        let mut steps = Steps::default();
+        let mut state = transfer::carry_over((old_model, old_state), model, new, &mut steps);
+        nodes::end_transient_standby([previous.cluster, new], model, &mut state);
+        history::apply_changed_scores(model, [previous.cluster, new], &mut state);
+        let mut definitions = Definitions::new(previous.cluster, new);
+        if self.is_from_status {
+            history::read_lasting_failures(model, new, &mut state)?;
+            state.no_quorum = history::quorum_policy(model, new);
+        }
+        match operation {
+            Some(Operation::Cleanup(cleanup)) => self.clean_up(cleanup, new, model, &mut state)?,
+            Some(Operation::Start(_)) if state.no_quorum.is_some() => {
+                return Err(NotKnown::new(
+                    "the cluster has no quorum, and may get it when a node starts",
+                ));
+            }
+            Some(Operation::Start(names)) => nodes::start(names, new, model, &mut state)?,
+            Some(Operation::Fence(name)) => nodes::fence(name, new, model, &mut state)?,
+            Some(Operation::SetTicket) => history::apply_lost_tickets(model, new, &mut state),
+            Some(Operation::Confirm) => {
+                return Err(NotKnown::new(
+                    "confirming that a node is off is safe only if it really is",
+                ));
+            }
+            Some(Operation::Stop(_) | Operation::SetAttribute) | None => {}
+        }
+        let requested: Vec<_> = state
+            .to_fence
+            .keys()
+            .map(|it| model.nodes[*it].name)
+            .collect();
+        self.already_fenced.extend(&requested);
+
+        // A node that leaves the cluster loses its fail counts.
+        for (unit, node) in state
+            .failed
+            .iter()
+            .chain(&state.stopped)
+            .filter(|it| !state.is_online(it.1))
+        {
+            self.cleared
+                .insert((model.units[*unit].id, model.nodes[*node].name));
+        }
+
+        for bans in [&mut state.failed, &mut state.stopped] {
+            // Pacemaker forgets the failures of a primitive whose definition has changed.
+            bans.retain(|(unit, node)| {
+                let id = model.units[*unit].id;
+                let node = model.nodes[*node].name;
+                if definitions
+                    .compare(id, node)
+                    .is_ok_and(|it| it != Difference::None)
+                {
+                    self.cleared.insert((id, node));
+                }
+                !self.cleared.contains(&(id, node))
+            });
+        }
+
+        self.mark_redefined(model, &mut state, &mut definitions)?;
+        self.unfenced.clear();
+        self.fencing_reasons = self.fence_by_status(model, new, &mut state);
+        // With fencing enabled and no fence device, Pacemaker only stops orphans.
+        if !model.starts_disabled {
+            self.unfenced = unfencing::apply(model, &mut state, &mut definitions, &mut steps)?;
+            let settled = after.settle_observed(
+                model,
+                &state,
+                &TracedResources::default(),
+                &mut |from, transition| {
+                    steps.add_transition(model, from, transition);
+                },
+            );
+            state = settled?.state;
+        }
+
+        for (name, is_connected) in nodes::unseen_remotes(model, new, &state) {
+            if self.already_fenced.insert(name) && !is_connected {
+                self.fencing_reasons
+                    .push((name, FencingReason::Unclean(UncleanReason::Unseen)));
+            }
+        }
+        let unrequested = self.fencing_reasons.iter().map(|(node, _)| *node);
+        self.fenced = unrequested.chain(requested).collect();
+
+        if let Some(Operation::Stop(names)) = operation {
+            nodes::stop(names, new, model, &mut state)?;
+        }
+        after.initial_state = Ok(state).into();
+        self.after = Some(after);
+        self.actions = steps.into_actions();
+        self.unknown_agents.append(&mut definitions.unknown_agents);
+        Ok(())
+    }
+
+    /// Marks and returns the cluster nodes whose recorded state requires fencing only with the new configuration.
+    fn fence_by_status(
+        &mut self,
+        model: &Model<'v>,
+        cluster: &'v Cluster<'c>,
+        state: &mut ClusterState,
+    ) -> Vec<(&'v str, FencingReason<'v>)> {
+        let mut fenced = Vec::new();
+        let Ok(Some(recorded)) = history::from_status(model, cluster) else {
+            return fenced;
+        };
+        for (&node, &cause) in &recorded.to_fence {
+            let name = model.nodes[node].name;
+            let is_cleared = matches!(cause, FencingCause::OperationFailed { .. })
+                && self.cleared.iter().any(|(_, at)| *at == name);
+            if model.nodes[node].connection.is_none()
+                && !is_cleared
+                && self.already_fenced.insert(name)
+            {
+                state.fence(model, node, cause);
+                // The resources were blocked as long as the node could not be fenced.
+                for running in state
+                    .running
+                    .iter_mut()
+                    .flatten()
+                    .filter(|it| it.node == node)
+                {
+                    running.condition = Condition::Healthy;
+                }
+                transfer::restore_history(model, &recorded, node, state);
+                fenced.push((name, FencingReason::new(model, cause)));
+            }
+        }
+        fenced
+    }
+
+    /// Records the failures that a cleanup clears. Fails if what follows depends on the new probes.
+    fn clean_up(
+        &mut self,
+        cleanup: &Cleanup,
+        cluster: &'v Cluster<'c>,
+        model: &Model<'v>,
+        state: &mut ClusterState,
+    ) -> Result<(), NotKnown<'v>> {
+        let wanted = cleanup
+            .resource
+            .as_deref()
+            .and_then(|id| cluster.resource(id));
+        let wanted = wanted.map(|it| cluster.outermost(it).id());
+        let failures =
+            cluster.recorded_failures(self.now.unwrap_or(DateTime::from_epoch_seconds(0)));
+
+        for (index, unit) in model.units.indexed() {
+            let mut parents = std::iter::successors(Some(index), |it| model.units[*it].parent);
+            if wanted.is_some_and(|id| parents.all(|it| model.units[it].id != id)) {
+                continue;
+            }
+
+            let nodes = model.nodes.indexed();
+            for (at, node) in
+                nodes.filter(|(_, it)| cleanup.node.as_ref().is_none_or(|name| name == it.name))
+            {
+                let place = (unit.id, node.name);
+                let condition = state.running[index]
+                    .filter(|it| it.node == at)
+                    .map(|it| it.condition);
+                let mut own = failures.iter().filter(|it| (it.resource, it.node) == place);
+                if condition.is_some_and(|it| it == Condition::Blocked || it.is_failed())
+                    || own.any(|it| it.reaction == Some(OnFail::Standby) && !it.is_expired)
+                {
+                    let reason = format!(
+                        "the failure of `{}` still blocks it or its node, and a cleanup depends on what the agent finds",
+                        unit.id
+                    );
+                    return Err(NotKnown::new(reason).of(unit.id));
+                }
+
+                self.cleared.insert(place);
+                if cleanup.is_refresh && condition.is_some() {
+                    self.deferred.remove(&place);
+                    state.set_condition(index, Condition::Healthy);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Marks the instances that must restart or reload because of their definition.
+    fn mark_redefined(
+        &mut self,
+        model: &Model<'v>,
+        state: &mut ClusterState,
+        definitions: &mut Definitions<'v, 'c>,
+    ) -> Result<(), NotKnown<'v>> {
+        let old = definitions.old;
+        for (index, unit) in model.units.indexed() {
+            let Some(running) = state.running[index] else {
+                continue;
+            };
+
+            let place = (unit.id, model.nodes[running.node].name);
+            if model.starts_disabled || !state.is_managed(model, index) {
+                self.deferred.entry(place).or_insert(old);
+                continue;
+            }
+
+            definitions.old = self.deferred.remove(&place).unwrap_or(old);
+            match definitions.compare(unit.id, place.1)? {
+                Difference::Reload if running.condition == Condition::Healthy => {
+                    state.set_condition(index, Condition::Reloading);
+                }
+                Difference::None | Difference::Reload => {}
+                Difference::Restart => state.set_condition(index, Condition::Redefined),
+            }
+        }
+
+        definitions.old = old;
+        Ok(())
+    }
+
+    /// Returns whether a primitive runs on any node with the latest configuration.
+    pub(crate) fn is_running(&self, id: &str) -> bool {
+        let drill = self.latest();
+        let (Ok(model), Ok(state)) = (&drill.model, drill.initial_state()) else {
+            return false;
+        };
+        model
+            .instances_of(id)
+            .iter()
+            .any(|it| state.running[*it].is_some())
+    }
+
+    /// Returns whether resources can affect each other without a constraint between them.
+    pub(crate) fn couples_resources(&self) -> bool {
+        let models = [&self.before, self.latest()].map(|it| it.model.as_ref());
+        models.into_iter().flatten().any(|model| {
+            let has_setters =
+                !model.dynamic_locations.is_empty() || !model.dynamic_promotions.is_empty();
+            let is_special =
+                |node: &ModelNode<'_>| node.connection.is_some() || !node.capacity.is_empty();
+            has_setters || !model.health.is_empty() || model.nodes.iter().any(is_special)
+        })
+    }
+
+    /// Returns whether the scheduler moves a resource to another node.
+    pub(crate) fn has_moves(&self) -> bool {
+        let mut actions = self.actions.iter();
+        actions.any(|it| matches!(it.kind, ActionKind::Move | ActionKind::Migrate))
+    }
+}
+
+/// Creates a drill, unless a group has settings that change which of its running members restart.
+fn drill<'v, 'c>(
+    cluster: &'v Cluster<'c>,
+    now: Option<DateTime>,
+    origin: Option<&Cluster<'_>>,
+) -> Result<Drill<'v, 'c>, NotKnown<'v>> {
+    let is_off = |group, name| {
+        cluster
+            .meta_of(group, name)
+            .is_some_and(|it| Boolean::read(it.value.as_str()) == Ok(false))
+    };
+    let mut groups = cluster.resources().iter().filter(|it| it.is_group());
+    if let Some(group) = groups.find(|it| is_off(it, "ordered") || is_off(it, "collocated")) {
+        return Err(NotKnown::new(format!(
+            "the group `{}` is not ordered or not colocated, which the drill does not cover",
+            group.id()
+        ))
+        .at(group.span())
+        .of(group.id()));
+    }
+
+    Ok(Drill::with_clock(
+        cluster,
+        now.map(|now| Clock { now, zone: 0 }),
+        origin,
+    ))
+}

@@ -1,0 +1,22 @@
+//! Decides whether a remote or guest node is available.
+
+use super::{AssignState, Scheduler};
+use crate::simulation::drill::index::UnitId;
+
+impl Scheduler<'_, '_> {
+    /// Returns whether the node of a connection can run resources. Until the connection is assigned, its current state
+    /// decides.
+    pub(super) fn is_connected(&self, connection: UnitId) -> bool {
+        let mut needed = [Some(connection), self.model.units[connection].container]
+            .into_iter()
+            .flatten();
+        if self.assign_state[connection] == AssignState::Assigned {
+            return needed.all(|needed_unit| {
+                self.nodes[needed_unit].is_some()
+                    || self.assign_state[needed_unit] != AssignState::Assigned
+            });
+        }
+        needed.all(|it| self.state.running[it].is_some_and(|it| !it.condition.is_failed()))
+            && !self.is_stopped(connection)
+    }
+}
