@@ -155,3 +155,21 @@ fn export_masks_every_secret_of_a_value() {
     let (code, output) = run(&[("a.crm", &text)], &["export", "a.crm"]);
     assert!(code == 0 && !output.contains("Hunter"), "{output}");
 }
+
+#[test]
+fn roles_path_and_other_commands_hide_no_missing_fencing() {
+    let tasks = "- command: pcs cluster setup c a b\n- command: pcs resource create v IPaddr2 ip=YOUR_ADDRESS
+- command: '{{ item }}'\n  loop: [pvcreate /dev/sdb]\n- command: pcs cluster standby a\n- command: pcs cluster unstandby a\n";
+    let files = [
+        ("ansible.cfg", "[defaults]\nroles_path = ./lib/r\n"),
+        ("plays/ha.yml", "- hosts: all\n  roles: [ha]\n"),
+        ("lib/r/ha/tasks/main.yml", tasks),
+    ];
+    let output = run(&files, &["plays/ha.yml"]).1;
+    assert!(
+        output.contains("error[no-fence-device]")
+            && !output.contains("command-not-checked")
+            && !output.contains("YOUR_"),
+        "{output}"
+    );
+}

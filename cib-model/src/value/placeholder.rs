@@ -62,7 +62,7 @@ pub(crate) fn is_leftover(value: &str) -> bool {
 }
 
 /// Returns whether the user redacted a value before sharing the text: `xxxx`, `***`, `10.0.x.x`, `[REDACTED]`,
-/// `[address of the BMC]`, `(address)`, `__ADDRESS__`.
+/// `[address of the BMC]`, `(address)`, `__ADDRESS__`, `YOUR_ADDRESS`.
 pub(crate) fn is_redacted(value: &str) -> bool {
     const MIN_LENGTH: usize = 3;
     let is_run = |sign: u8| {
@@ -84,6 +84,7 @@ pub(crate) fn is_redacted(value: &str) -> bool {
                             .all(|c| c.is_alphanumeric() || " _".contains(c))
                 })
             })
+        || value.starts_with("YOUR_")
         || is_redacted_address(value)
         || value
             .trim_matches(['[', ']', '*'])
@@ -161,6 +162,7 @@ pub(crate) fn placeholder_length(text: &str) -> Option<usize> {
 
 /// Like [`placeholder_length`], but also accepts a command in backticks if `is_value` is set. Elsewhere, backticks
 /// quote names in prose.
+#[cfg(feature = "readers")]
 pub(crate) fn placeholder_or_command_length(text: &str, is_value: bool) -> Option<usize> {
     let command = || backtick_command_length(text).filter(|_| is_value);
     placeholder_length(text).or_else(command)

@@ -29,10 +29,9 @@ pub(super) fn read_named(path: &Path) -> Plays {
     let mut plays = read(top, &search::nearby_files(top), Some(path));
     plays.files.retain(|file| {
         file.source.text().contains("vars:")
-            || file
-                .play
-                .as_ref()
-                .is_some_and(|play| play.files.len() > 1 || play.has_unread_sources())
+            || file.play.as_ref().is_some_and(|play| {
+                play.files.len() > 1 || play.has_unread_sources() || !play.unfollowed.is_empty()
+            })
     });
     plays
 }

@@ -164,7 +164,9 @@ pub(crate) fn is_reset(program: Program, arguments: &[SpannedText]) -> bool {
             is_listed("start manage clear unmove unmigrate unban", verb)
         }
         (Program::Crm, ["node", verb, _, ..]) => is_listed("online ready", verb),
-        (Program::Pcs, ["node", verb, _, ..]) => is_listed("unstandby unmaintenance", verb),
+        (Program::Pcs, ["node" | "cluster", verb, _, ..]) => {
+            is_listed("unstandby unmaintenance", verb)
+        }
         _ => false,
     }
 }
@@ -177,6 +179,7 @@ pub(crate) fn is_edit(program: Program, arguments: &[SpannedText]) -> bool {
             "stop unmanage move migrate ban maintenance param meta utilization",
             verb,
         ),
+        (Program::Pcs, ["cluster", "standby", _, ..]) => true,
         (_, ["node", verb, _, ..]) => is_listed("standby maintenance attribute utilization", verb),
         _ => false,
     }

@@ -152,10 +152,19 @@ impl Runner<'_> {
             self.play.has_setup = true;
         }
         let command = module(task, "shell command raw").is_some();
-        if module(task, "script").is_some()
-            || (command
-                && (runs_other_script(&text) || (runs_variable(&text) && !mentions_program(&text))))
-        {
+        // For `{{ item }}` with a literal list, the text has all commands.
+        let has_list = entries.iter().any(|entry| {
+            is_loop(entry)
+                && !entry.value.items().is_empty()
+                && entry
+                    .value
+                    .literals()
+                    .all(|item| !item.text().starts_with("{{"))
+        });
+        let is_open = runs_variable(&text)
+            && !mentions_program(&text)
+            && !(has_list && text.contains("{{ item }}"));
+        if module(task, "script").is_some() || (command && (runs_other_script(&text) || is_open)) {
             self.play.unfollowed.push(task.span);
         }
     }

@@ -199,10 +199,15 @@ impl Runner<'_> {
             .nth(2)
             .filter(|last| !last.contains('/'))
             .unwrap_or(name.trim_start_matches("./"));
-        let folders = self
+        // Ansible's order, and then the folders from which it is often run.
+        let above = self
             .folder
             .ancestors()
             .flat_map(|folder| [folder.join("roles"), folder.to_owned()]);
+        let folders = [self.folder.join("roles")]
+            .into_iter()
+            .chain(self.settings.role_folders.clone())
+            .chain(above);
         folders.map(|folder| folder.join(name)).find(|role| {
             ["tasks", "meta", "defaults", "vars"]
                 .iter()

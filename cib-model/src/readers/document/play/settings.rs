@@ -11,6 +11,8 @@ use super::repository::Repository;
 pub(super) struct Settings {
     /// The files and folders of the default inventory.
     pub(super) inventory: Vec<PathBuf>,
+    /// The folders of `roles_path`.
+    pub(super) role_folders: Vec<PathBuf>,
     /// Set if a mapping is merged into an earlier one of the same name.
     pub(super) merges_mappings: Option<Rc<Doubt>>,
     /// Set if the variables of a role are hidden from the rest of the play.
@@ -45,16 +47,18 @@ impl Settings {
 
     fn apply(&mut self, name: &str, value: &str, folder: &Path) {
         let doubt = Some(Doubt::new(name, DoubtCause::Setting));
+        let paths = |separator| {
+            let paths = value
+                .split(separator)
+                .map(str::trim)
+                .filter(|path| !path.is_empty());
+            paths
+                .map(|path| folder.join(path.trim_start_matches("./")))
+                .collect()
+        };
         match name {
-            "inventory" => {
-                let paths = value
-                    .split(',')
-                    .map(str::trim)
-                    .filter(|path| !path.is_empty());
-                self.inventory = paths
-                    .map(|path| folder.join(path.trim_start_matches("./")))
-                    .collect();
-            }
+            "inventory" => self.inventory = paths(','),
+            "roles_path" => self.role_folders = paths(':'),
             "hash_behaviour" if value.starts_with("merge") => self.merges_mappings = doubt,
             "private_role_vars" if is_listed("1 on t true y yes", &value.to_lowercase()) => {
                 self.hides_role_variables = doubt;

@@ -104,7 +104,8 @@ pub(super) fn create(
 fn set_agent(primitive: &mut Element, agent: &SpannedText, is_device: bool) -> String {
     let span = agent.span();
     let mut set = |name, value: SpannedText| primitive.set(name, value.span(), value);
-    if is_device {
+    // pcs also finds a fence agent by its bare name.
+    if is_device || agent.text().starts_with("fence_") {
         let kind = agent.text();
         let kind = agent.slice(kind.strip_prefix("stonith:").map_or(0, |_| 8)..kind.len());
         set("class", SpannedText::replaced("stonith", span));
