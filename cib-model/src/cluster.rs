@@ -127,6 +127,7 @@ pub use status::{
     Membership, MissingTicket, NodeCondition, NodeStatus, OnFail, RecordedFailure, SlowOperation,
     UncleanReason,
 };
+#[cfg(feature = "simulation")]
 pub(crate) use status::{Migration, Replay};
 pub(crate) use status::{durations, recorded_failures, tickets};
 

@@ -31,6 +31,7 @@ pub use encoding::Encoding;
 pub use language::Language;
 pub use list::{comma_list, prose_list, truncated_list};
 pub use quote::{is_all_printable, is_printable, quote_value};
+#[cfg(feature = "simulation")]
 pub(crate) use shell::crm_word;
 pub use shell::shell_word;
 pub use source::{Position, SourceFile};

@@ -82,6 +82,7 @@ impl<'a> Document<'a> {
     }
 
     /// Parses `source` and returns its XML comments.
+    #[cfg(feature = "readers")]
     pub(crate) fn comments(source: &'a SourceFile) -> Result<Vec<Comment<'a>>, RawXmlError> {
         let text = source.text();
         let parsed = Self::parse_with(source, roxmltree::ParsingOptions::default())?;

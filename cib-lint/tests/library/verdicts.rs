@@ -379,3 +379,43 @@ fn other_input_is_incomplete_and_no_baseline() {
         assert!(cib_lint::Baseline::read(&files, &linter).is_err(), "{text}");
     }
 }
+
+#[test]
+fn verdicts_display_and_results_serialize_without_secrets() {
+    assert_eq!(Outcome::Incomplete.to_string(), "incomplete");
+    assert_eq!(cib_lint::CoreCheck::SelfFencing.to_string(), "self-fencing");
+
+    let text = "primitive f stonith:fence_apc params ip=pdu usernme=u password=Hunter22 pcmk_host_list=a\n";
+    let fixed = Linter::new(Config::default()).fix(
+        &SourceFile::new("cib.crm", text),
+        cib_lint::FixSafety::Unsafe,
+    );
+    let json = serde_json::to_string(&fixed).unwrap();
+    assert!(
+        json.contains("\"applied\"") && !json.contains("Hunter22"),
+        "{json}"
+    );
+}
+
+#[test]
+fn verified_fix_has_the_safety_of_the_command() {
+    // The correction would stop the resource.
+    let files = [SourceFile::new(
+        "cib.xml",
+        r#"<resources><primitive id="web" class="systemd" type="nginx"><meta_attributes id="m">
+<nvpair id="r" name="target_role" value="Stopped"/></meta_attributes></primitive></resources>"#,
+    )];
+    let safety = |review: &Review| {
+        let finding = review
+            .report
+            .findings()
+            .find(|finding| finding.message.contains("`target_role`"));
+        finding.unwrap().fix.as_ref().unwrap().safety
+    };
+
+    let linter = Linter::new(Config::default());
+    let mut review = linter.review(&files);
+    assert_eq!(safety(&review), cib_lint::FixSafety::Unsafe);
+    linter.verify_fixes(&mut review, &files);
+    assert_eq!(safety(&review), cib_lint::FixSafety::Manual);
+}

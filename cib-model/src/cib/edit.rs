@@ -145,6 +145,7 @@ impl<'s> Edits<'s> {
     }
 
     /// Moves an element before a sibling. Its text stays as it is.
+    #[cfg(feature = "simulation")]
     pub(crate) fn move_before(&mut self, place: ElementSpans, sibling: ElementSpans) {
         let start = sibling.whole.start();
         let mut text = self.layout.slice(place.whole).to_owned();

@@ -49,6 +49,7 @@ impl Gap {
 }
 
 /// Returns whether the input is the output of `pcs config` or a similar query.
+#[cfg(feature = "simulation")]
 pub(crate) fn is_pcs_output(parsed: &super::Parsed<'_>) -> bool {
     parsed.has_gap(Gap::NodeAttributes)
 }

@@ -2,9 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use super::Cluster;
 use super::settings::LayeredSets;
-use super::{Cluster, ResolvedPrimitive};
-use crate::cib::{AttributeSet, Resource, Rule, Setting};
+use crate::cib::{AttributeSet, Rule, Setting};
+#[cfg(feature = "simulation")]
+use crate::{cib::Resource, cluster::ResolvedPrimitive};
 
 /// A value that applies if one of its rules is satisfied, or if it has none.
 #[derive(Debug, Clone, Copy)]
@@ -41,6 +43,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns the parameters of a primitive, with those of its template, group and clone.
+    #[cfg(feature = "simulation")]
     pub(crate) fn effective_parameters(
         &self,
         resolved: &ResolvedPrimitive<'c>,

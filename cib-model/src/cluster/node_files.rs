@@ -1,6 +1,7 @@
 //! What the files of the nodes add to a CIB for a simulation: the votes, and whether SBD has a timeout.
 
 use super::Cluster;
+#[cfg(feature = "simulation")]
 use super::quorum::Quorum;
 use crate::corosync::votes::Votes;
 use crate::facts::Platform;
@@ -31,17 +32,20 @@ pub fn with_files_of<'c>(mut cluster: Cluster<'c>, other: &Cluster<'_>) -> Clust
 
 impl Cluster<'_> {
     /// Returns whether `corosync.conf` was given.
+    #[cfg(feature = "simulation")]
     pub(crate) fn knows_votes(&self) -> bool {
         self.node_files.votes.is_some()
     }
 
     /// Returns whether `wait_for_all` is in effect. `None` without `corosync.conf`.
+    #[cfg(feature = "simulation")]
     pub(crate) fn waits_for_all(&self) -> Option<bool> {
         Some(self.node_files.votes.as_ref()?.waits_for_all)
     }
 
     /// Returns whether the `online` members keep quorum without the `lost` hosts, which may be members or run the quorum
     /// device. `None` without `corosync.conf`.
+    #[cfg(feature = "simulation")]
     pub(crate) fn keeps_quorum(&self, online: &[&str], lost: &[&str]) -> Option<bool> {
         self.knows_votes()
             .then(|| Quorum::new(self, &Companions::default()).keeps_quorum(online, lost))

@@ -124,6 +124,7 @@ impl<'v, 'c> Quorum<'v, 'c> {
     }
 
     /// Returns whether `corosync.conf` has a cluster node, so that it can join.
+    #[cfg(feature = "simulation")]
     pub(crate) fn has_voter(&self, name: &str) -> bool {
         !self.voters(&[name]).is_empty()
     }
@@ -177,6 +178,7 @@ impl<'v, 'c> Quorum<'v, 'c> {
     }
 
     /// Returns whether the `online` nodes keep quorum without the `lost` hosts.
+    #[cfg(feature = "simulation")]
     pub(super) fn keeps_quorum(&self, online: &[&str], lost: &[&str]) -> bool {
         let online = self.voters(online);
         let mut lost_voters = self.voters(lost);

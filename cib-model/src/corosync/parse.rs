@@ -26,6 +26,7 @@ impl<'c> CorosyncConf<'c> {
 
     /// Parses the lines of a `corosync.conf` that is part of another file. An excerpt has no syntax errors, because
     /// the missing lines could explain them.
+    #[cfg(feature = "readers")]
     pub(crate) fn parse_lines(source: &'c SourceFile, lines: &[Span], is_excerpt: bool) -> Self {
         let lines = lines
             .iter()

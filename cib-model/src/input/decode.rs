@@ -50,7 +50,9 @@ use std::ops::Range;
 use crate::corosync;
 use crate::input::detect::{FileKind, is_translated};
 use crate::libvirt::daemon;
-use crate::text::compression::{self, UnpackError, is_archive};
+#[cfg(feature = "compression")]
+use crate::text::compression::UnpackError;
+use crate::text::compression::{self, is_archive};
 use crate::text::encoding::{is_binary, latin1};
 use crate::text::{Compression, Encoding, Position, SourceFile, limits};
 
@@ -150,6 +152,7 @@ fn encoding_advice(encoding: Encoding) -> &'static str {
 }
 
 impl SourceError {
+    #[cfg(feature = "compression")]
     fn from_unpack_error(compression: Compression, error: UnpackError) -> Self {
         match error {
             UnpackError::Damaged => Self::Damaged(compression),

@@ -85,6 +85,10 @@ impl FileKind {
 }
 
 /// Returns whether a text is in crm or pcs syntax. Without the readers, none is.
+#[cfg_attr(
+    not(feature = "readers"),
+    expect(unused_variables, reason = "only that feature reads it")
+)]
 pub(super) fn is_translated(source: &SourceFile) -> bool {
     #[cfg(feature = "readers")]
     return crate::readers::translation::Translation::reads(source);

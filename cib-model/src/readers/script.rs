@@ -18,6 +18,10 @@ mod operations;
 mod pcs;
 mod programs;
 mod reading;
+#[cfg_attr(
+    not(feature = "simulation"),
+    expect(dead_code, reason = "only that feature reads it")
+)]
 mod steps;
 #[cfg_attr(
     not(feature = "simulation"),
@@ -34,9 +38,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use conditions::InitialJumps;
 use files::Files;
 pub(super) use moves::Locate;
+#[cfg(feature = "simulation")]
 pub(crate) use moves::Places;
 use reading::Script;
-pub(crate) use steps::{Cleanup, MAX_STEPS, Operation, Step};
+pub(crate) use steps::Step;
+#[cfg(feature = "simulation")]
+pub(crate) use steps::{Cleanup, MAX_STEPS, Operation};
 pub use unfollowed::{Unfollowed, UnfollowedReason};
 
 use super::calls::{CallText, Program};

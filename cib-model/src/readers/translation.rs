@@ -82,6 +82,10 @@ pub struct Translation {
     role: Option<Box<role::RoleVariables>>,
     /// The steps of an applied script, and what they assume about the tools.
     pub(crate) steps: Vec<script::Step>,
+    #[cfg_attr(
+        not(feature = "simulation"),
+        expect(dead_code, reason = "only that feature reads it")
+    )]
     pub(crate) assumptions: Vec<&'static str>,
     unfollowed: Vec<script::Unfollowed>,
 }

@@ -4,6 +4,7 @@
 mod streams;
 
 use std::fmt;
+#[cfg(feature = "compression")]
 use std::io::{BufReader, ErrorKind, Read};
 
 #[cfg(feature = "compression")]
@@ -13,7 +14,9 @@ use flate2::bufread::GzDecoder;
 #[cfg(feature = "compression")]
 use streams::{MultiStreamReader, ZstdDecoder};
 
+#[cfg(feature = "compression")]
 use crate::text::encoding::is_binary;
+#[cfg(feature = "compression")]
 use crate::text::limits;
 
 /// A supported compression format.
@@ -32,6 +35,7 @@ pub enum Compression {
 
 /// The reason why compressed data cannot be decompressed into a text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[cfg(feature = "compression")]
 pub(crate) enum UnpackError {
     /// The data is truncated or corrupt.
     Damaged,
@@ -44,6 +48,7 @@ pub(crate) enum UnpackError {
 }
 
 /// The number of bytes that are inspected to decide whether the rest is worth decompressing.
+#[cfg(feature = "compression")]
 const PROBE_SIZE: usize = 4096;
 
 impl Compression {

@@ -19,6 +19,7 @@ pub fn shell_word(text: &str) -> String {
 
 /// Quotes a text, if necessary, as one word of a crm definition. crmsh splits definitions with Python's `shlex.split`.
 /// For example, `a "b"` becomes `"a \"b\""`.
+#[cfg(feature = "simulation")]
 pub(crate) fn crm_word(text: &str) -> String {
     if is_plain(text) {
         text.to_owned()

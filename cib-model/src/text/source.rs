@@ -20,6 +20,10 @@ pub struct SourceFile {
     /// The ranges that must not be shown, computed on first use.
     hidden: OnceLock<HiddenRanges>,
     /// Whether the text has crm or pcs syntax. Finding that out means reading all of it.
+    #[cfg_attr(
+        not(feature = "readers"),
+        expect(dead_code, reason = "only that feature reads it")
+    )]
     pub(crate) is_translated: OnceLock<bool>,
 }
 

@@ -49,6 +49,7 @@ impl Span {
     }
 
     /// Returns the smallest span that covers both spans.
+    #[cfg(feature = "readers")]
     pub(crate) fn union(self, other: Self) -> Self {
         match (self.is_none(), other.is_none()) {
             (true, _) => other,

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::cib::{Attr, Condition};
 use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::facts;
+#[cfg(feature = "simulation")]
 use crate::facts::replication::states;
 use crate::text::hash::HashSet;
 use crate::text::suggest::suggest;
@@ -101,6 +102,7 @@ impl<'c> Cluster<'c> {
 
     /// Returns whether the agent of a promotable clone sets this attribute to report the state of its replication, such
     /// as `readable` or `ID-status`. No configuration determines such a value.
+    #[cfg(feature = "simulation")]
     pub(crate) fn is_replication_attribute(&self, name: &str) -> bool {
         let is_permanent = || {
             let mut nodes = self.nodes().unwrap_or_default().iter();

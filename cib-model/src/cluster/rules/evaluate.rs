@@ -41,6 +41,10 @@ pub(crate) enum AttributeValue<'e> {
 
 /// The first condition whose result is unknown, if the result of the rule depends on it.
 #[derive(Debug, Clone, Copy)]
+#[cfg_attr(
+    not(feature = "simulation"),
+    expect(dead_code, reason = "only that feature reads it")
+)]
 pub(crate) enum Undecided<'r> {
     /// The value of this node attribute is unknown.
     Attribute(&'r str),

@@ -40,11 +40,13 @@ pub fn promotion_scores<'c>(cluster: &Cluster<'c>) -> PromotionScores<'c> {
 }
 
 /// Returns the promotion scores that remain when a node leaves the cluster.
+#[cfg(feature = "simulation")]
 pub(crate) fn permanent_scores<'c>(cluster: &Cluster<'c>) -> PromotionScores<'c> {
     select_scores(cluster, &permanent_attributes(cluster))
 }
 
 /// Returns the primitive whose promotion score an attribute is: `db` for `master-db:1`.
+#[cfg(feature = "simulation")]
 pub(crate) fn scored_resource(attribute: &str) -> Option<&str> {
     instance_in_name(attribute).map(strip_instance_number)
 }
