@@ -4,8 +4,6 @@
 PATH=$PATH:${CARGO_HOME:-${HOME:-/root}/.cargo}/bin
 # A missing tool fails a test instead of skipping it.
 export CIB_REQUIRE_REAL_TOOLS=1
-# A plain `cargo test` takes only a sample of the longest lists of cases.
-export CIB_SWEEPS=1
 # CI builds only once.
 if [[ ${CI:-} ]]; then export CARGO_INCREMENTAL=0; fi
 # The corpus is not part of the repository: see CONTRIBUTING.md. Without it, its tests report NOT CHECKED.

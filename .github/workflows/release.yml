@@ -11,6 +11,9 @@ concurrency:
   group: release-${{ github.ref }}
   cancel-in-progress: false
 
+env:
+  RUSTUP_TOOLCHAIN: 1.95.0
+
 jobs:
   build:
     name: Build for ${{ matrix.processor }}
@@ -25,6 +28,7 @@ jobs:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
+      - run: rustup toolchain install --profile minimal "$RUSTUP_TOOLCHAIN"
       - name: Check that the tag has the version of the crates
         run: |
           package=$(cargo pkgid --package cib-lint)

@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 /// The environment variable that requests the full comparisons if set to `1`.
 pub const FULL: &str = "CIB_FULL";
 
-/// The environment variable that makes each [`sweep`] complete if set to `1`, as it is in `.ci/run`.
+/// The environment variable that makes each [`sweep`] complete if set to `1`, as it is in `.ci/full sweeps`.
 pub const SWEEPS: &str = "CIB_SWEEPS";
 
 /// The environment variable with the seed for random documents. The same seed gives the same documents.

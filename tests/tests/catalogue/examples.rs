@@ -257,7 +257,10 @@ fn counts_by_rule(report: &Report) -> BTreeMap<&'static str, usize> {
 #[test]
 fn fixes_resolve_their_finding_and_add_none() {
     let mut count = 0;
-    for rule in sweep(ALL) {
+    let (core, others): (Vec<_>, Vec<_>) = ALL
+        .iter()
+        .partition(|rule| cib_rules::internal::traits(rule).core_check.is_some());
+    for rule in core.into_iter().chain(sweep(others)) {
         for (turn, example) in cases::bad(rule).iter().enumerate() {
             let title = format!("{}: {}", rule.id, example.title);
             for ExampleSources { sources, .. } in
