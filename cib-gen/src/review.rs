@@ -229,7 +229,9 @@ fn is_refused(hazard: &Hazard, spec: &Spec) -> bool {
         .iter()
         .any(|hypervisor| hypervisor.parameter(AGENT_DELAY).is_some());
     match hazard.kind {
+        // Either kind of delay says that the user has chosen the survivor.
         HazardKind::SurvivorChanges => !(spec.states_delay() || states_agent_delay),
+        // It takes both kinds for the user's own delays to cancel each other out.
         HazardKind::FenceRace => !(spec.states_delay() && states_agent_delay),
         kind => kind.is_harm(),
     }

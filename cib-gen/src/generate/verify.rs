@@ -1,7 +1,7 @@
 //! Checks that the result can fence every guest, with the verdict that cib-lint uses.
 
 use cib_model::cib::Attr;
-use cib_model::cluster::{ClusterNode, FenceDevice, LocationScore, PlacementScore};
+use cib_model::cluster::{ClusterNode, FenceDevice, PlacementScore};
 use cib_model::input::Companions;
 use cib_model::internal::missing_agent;
 use cib_model::value::Score;
@@ -147,9 +147,8 @@ fn no_allowed_node_error(
     base: &Cluster<'_>,
 ) -> Error {
     let mut reasons = placements.iter().flat_map(|placement| &placement.reasons);
-    let forbids = |reason: &&LocationScore<'_>| reason.score < Some(Score::ZERO);
-    let forbids = reasons.find(|reason| reason.score.is_some() && forbids(reason));
-    let id = forbids.and_then(|reason| Some(reason.location.id.as_ref()?.as_str()));
+    let ban = reasons.find(|reason| reason.score.is_some_and(|score| score < Score::ZERO));
+    let id = ban.and_then(|reason| Some(reason.location.id.as_ref()?.as_str()));
     let span = match id {
         Some(id) => {
             let mut own = base.cib.locations().filter_map(|own| own.id.as_ref());

@@ -1,18 +1,18 @@
-//! Generates the reference of all options from `--help`, and checks the options that the other pages use.
+//! Generates the reference of all options from `help`, and checks the options that the other pages use.
 
 use std::fmt::Write as _;
 
 use crate::pages::{assert_up_to_date, read, written_pages};
 use crate::shell::Shell;
 
-/// Each program, with the argument that prints its complete help.
-const PROGRAMS: [(&str, &str); 2] = [("cib-lint", "help"), ("cib-gen", "--help")];
+/// `help` prints the complete help of both.
+const PROGRAMS: [&str; 2] = ["cib-lint", "cib-gen"];
 
 /// Returns each command and subcommand with its help.
 fn help_texts(shell: &mut Shell) -> Vec<(String, String)> {
     let mut texts = Vec::new();
-    for (program, argument) in PROGRAMS {
-        let help = shell.run(&format!("{program} {argument}"));
+    for program in PROGRAMS {
+        let help = shell.run(&format!("{program} help"));
         texts.push((program.to_owned(), help.clone()));
         let (_, list) = help.split_once("\nCommands:\n").unwrap();
         let lines = list.lines().take_while(|line| !line.is_empty());
@@ -21,7 +21,7 @@ fn help_texts(shell: &mut Shell) -> Vec<(String, String)> {
         let names = lines.filter_map(|line| line.split_whitespace().next());
         for name in names.filter(|name| *name != "help") {
             let command = format!("{program} {name}");
-            let help = shell.run(&format!("{command} --help"));
+            let help = shell.run(&format!("{program} help {name}"));
             texts.push((command, help));
         }
     }
@@ -102,7 +102,8 @@ fn options_page_is_up_to_date() {
     let texts = help_texts(&mut shell);
     let shared = shared_options(&texts);
     let mut page =
-        "# Options\n\nThis page is generated from `cib-lint help` and `--help`.\n\n".to_owned();
+        "# Options\n\nThis page is generated from `cib-lint help` and `cib-gen help`.\n\n"
+            .to_owned();
     for (command, _) in &texts {
         writeln!(page, "- [{command}](#{})", command.replace(' ', "-")).unwrap();
     }

@@ -66,7 +66,12 @@ fn apply(
         .iter()
         .map(|it| it.args.baseline.as_deref().map(canonical_path) == own)
         .collect();
-    let wanted = |file: usize| checked.scopes.get(file).is_some_and(|scope| uses[*scope]);
+    let wanted = |file: usize| {
+        checked
+            .scope_of_file
+            .get(file)
+            .is_some_and(|scope| uses[*scope])
+    };
     // Settings files come last in the report, and have no origin.
     let sources = checked
         .sources

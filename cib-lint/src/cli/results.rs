@@ -16,7 +16,7 @@ pub(super) struct LintResults {
     /// The source of each file of the report.
     pub(super) sources: Vec<SourceFile>,
     /// The index of the scope of each file of the report.
-    pub(super) scopes: Vec<usize>,
+    pub(super) scope_of_file: Vec<usize>,
     /// The files that were linted together.
     jobs: Vec<Range<usize>>,
     plays: Vec<SplitPlay>,
@@ -28,7 +28,7 @@ impl LintResults {
         // The proposals of a play refer to its joined text.
         self.swap_plays();
         let preview = |files: &Range<usize>| {
-            let linter = &scopes[self.scopes[files.start]].linter;
+            let linter = &scopes[self.scope_of_file[files.start]].linter;
             let split = self.plays.iter().find(|split| split.owner == files.start);
             let sources = &self.sources[files.clone()];
             linter.previews(
@@ -50,7 +50,7 @@ impl LintResults {
     /// Tries the fixes that the report offers, and calls those manual that `--fix` would reject.
     pub(super) fn verify_fixes(&mut self, scopes: &[SettingsScope]) {
         let refusals = parallel::map(&self.jobs, "clusters verified", |job| {
-            let linter = &scopes[self.scopes[job.start]].linter;
+            let linter = &scopes[self.scope_of_file[job.start]].linter;
             let cluster = &self.sources[job.clone()];
             let refusals = job.clone().filter_map(|file| {
                 Some((
@@ -113,15 +113,17 @@ pub(super) fn lint_all(
         if !job.files.is_empty() {
             checked.jobs.push(first..first + job.files.len());
         }
-        checked.scopes.extend(job.files.iter().map(|_| job.scope));
+        checked
+            .scope_of_file
+            .extend(job.files.iter().map(|_| job.scope));
         checked.sources.extend(job.files);
     }
 
     checked.plays = checked.review.split_plays(plays, &mut checked.sources);
     for play in &checked.plays {
-        let scope = checked.scopes[play.owner];
+        let scope = checked.scope_of_file[play.owner];
         checked
-            .scopes
+            .scope_of_file
             .extend(std::iter::repeat_n(scope, play.added_files));
     }
 
@@ -133,7 +135,7 @@ pub(super) fn lint_all(
         checked.review.report_unused(&scope.linter, settings);
         if checked.review.report.files.len() > checked.sources.len() {
             checked.sources.push(settings.with_text(settings.text()));
-            checked.scopes.push(at);
+            checked.scope_of_file.push(at);
         }
     }
     checked

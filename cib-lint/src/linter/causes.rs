@@ -23,14 +23,16 @@ type Found<'f> = &'f Diagnostic;
 /// The cause of each consequence. There are no cycles.
 type Causes = HashMap<FindingId, FindingId>;
 
-/// Records the cause of each finding that has one. `found` has the findings of each rule. Returns the work of the trials.
-pub(super) fn link_causes(original: Original<'_, '_>, found: &mut [Diagnostics]) -> usize {
-    let mut budget = original.linter.budget(original.cluster, 0).half();
-    let causes = Trials { original, found }.causes(&mut budget);
+/// Records the cause of each finding that has one. `found` has the findings of each rule.
+pub(super) fn link_causes(
+    original: Original<'_, '_>,
+    found: &mut [Diagnostics],
+    budget: &mut Budget,
+) {
+    let causes = Trials { original, found }.causes(budget);
     for consequence in found.iter_mut().flatten() {
         consequence.record.cause = causes.get(&consequence.record.id).copied();
     }
-    budget.take_spent()
 }
 
 /// A document and its findings.
@@ -67,8 +69,8 @@ impl<'f> Trials<'f, '_> {
                 record(&mut links, cause, &resolved);
             } else if !resolved.is_empty() && budget.pay_trials(causes.len()) {
                 for cause in causes {
-                    let own = self.resolved_by(&[cause], &resolved).unwrap_or_default();
-                    record(&mut links, cause, &own);
+                    let consequences = self.resolved_by(&[cause], &resolved).unwrap_or_default();
+                    record(&mut links, cause, &consequences);
                 }
             }
         }
@@ -112,6 +114,7 @@ impl<'f> Trials<'f, '_> {
         let is_resolved =
             |it: &Found<'_>| !remaining.contains(&it.problem()) && !moved.contains(it.rule().id);
         let resolved: Vec<_> = candidates.iter().copied().filter(is_resolved).collect();
+        // The checks below keep a milder finding from hiding others. A danger to data must be corrected first anyway.
         if resolved.is_empty() || endangers_data(causes[0]) {
             return Some(resolved);
         }

@@ -3,7 +3,7 @@
 //! The verdicts and core checks describe the present, so a later mistake changes none of them.
 
 use cib_model::Span;
-use cib_model::internal::{Periods, periods};
+use cib_model::internal::{Budget, Periods, periods};
 use cib_model::value::DateTime;
 use cib_rules::internal::{FencingEffect, Impact, Meaning, Skip, ids, traits};
 use cib_rules::{Category, Rule, Severity};
@@ -15,8 +15,12 @@ use super::diagnostic::Diagnostic;
 use super::trial::Original;
 use crate::report::record::FindingId;
 
-/// The maximum number of different periods in which the core rules run, including the present.
-const MAX_STATES: usize = 16;
+/// The number of a variant of the configuration. Periods in which the same rules hold, such as all weekends, share one.
+type Variant = usize;
+
+const PRESENT: Variant = 0;
+/// The maximum number of variants for which the core rules run, including the present one.
+const MAX_VARIANTS: usize = 16;
 
 /// Identifies a finding in all periods.
 type Key = (&'static str, String, Span);
@@ -24,20 +28,27 @@ type Key = (&'static str, String, Span);
 impl Original<'_, '_> {
     /// Adds the findings of later periods to `found`, which has those of each enabled rule. Returns the reason if some
     /// periods were left out.
-    pub(super) fn add_periods(self, found: &mut [Diagnostics]) -> Option<(&'static Rule, Skip)> {
+    pub(super) fn add_periods(
+        self,
+        found: &mut [Diagnostics],
+        budget: &mut Budget,
+    ) -> Option<(&'static Rule, Skip)> {
         let Periods {
             mut starts,
             mut is_partial,
         } = periods(self.cluster);
-        if let Some(at) = starts.iter().position(|(_, state)| *state == MAX_STATES) {
+        if let Some(at) = starts
+            .iter()
+            .position(|(_, variant)| *variant == MAX_VARIANTS)
+        {
             starts.truncate(at);
             is_partial = true;
         }
 
         if !starts.is_empty() {
-            let states = self.add_later_findings(&starts, found);
+            let variants = self.add_later_findings(&starts, found, budget);
             for finding in found.iter_mut().flatten().filter(|found| is_alarm(found)) {
-                let own = states.get(&key(finding));
+                let own = variants.get(&key(finding));
                 if let Some(period) = own.and_then(|own| describe_period(&starts, own)) {
                     let message = &mut finding.finding.message;
                     *message = format!("{message} ({period})");
@@ -58,29 +69,29 @@ impl Original<'_, '_> {
         Some((rule, skip))
     }
 
-    /// Checks each different period once, and adds the findings that are new. Returns the numbers of the periods in which
-    /// each finding applies; the present has the number 0.
+    /// Checks each variant once, and adds the findings that are new. Returns the variants in which each finding applies.
     fn add_later_findings(
         self,
-        starts: &[(DateTime, usize)],
+        starts: &[(DateTime, Variant)],
         found: &mut [Diagnostics],
-    ) -> HashMap<Key, HashSet<usize>> {
+        budget: &mut Budget,
+    ) -> HashMap<Key, HashSet<Variant>> {
         let alarms = found.iter().flatten().filter(|found| is_alarm(found));
         let mut reported: HashSet<_> = alarms.map(key).collect();
-        let mut states: HashMap<Key, HashSet<usize>> = HashMap::default();
+        let mut variants: HashMap<Key, HashSet<Variant>> = HashMap::default();
         let mut checked = HashSet::default();
-        for &(time, state) in starts {
-            if !checked.insert(state) {
+        for &(time, variant) in starts {
+            if !checked.insert(variant) {
                 continue;
             }
 
-            let by_rule = self.core_findings_at(time);
+            let by_rule = self.core_findings_at(time, budget);
             let mut new = HashSet::default();
             for finding in by_rule.iter().flatten() {
-                states.entry(key(finding)).or_default().insert(state);
+                variants.entry(key(finding)).or_default().insert(variant);
                 // A planned maintenance is no mistake.
                 let is_mistake = finding.rule().category != Category::State;
-                if reported.insert(key(finding)) && state > 0 && is_mistake {
+                if reported.insert(key(finding)) && variant != PRESENT && is_mistake {
                     new.insert(finding.record.id);
                 }
             }
@@ -92,12 +103,12 @@ impl Original<'_, '_> {
                 all.extend(own.map(|found| postponed(found, &new)));
             }
         }
-        states
+        variants
     }
 
     /// Returns the warnings and errors of each enabled rule at a time, with their causes. Only the rules about a core check
     /// or the maintenance mode run.
-    fn core_findings_at(self, time: DateTime) -> Vec<Diagnostics> {
+    fn core_findings_at(self, time: DateTime, budget: &mut Budget) -> Vec<Diagnostics> {
         let config = &self.linter.config;
         let cluster = config
             .cluster(self.cluster.parsed(), &self.related.companions)
@@ -120,7 +131,7 @@ impl Original<'_, '_> {
             let own = findings.extract_if(.., |found| found.rule().id == rule.id);
             by_rule.push(own.collect());
         }
-        link_causes(then, &mut by_rule);
+        link_causes(then, &mut by_rule, budget);
         by_rule
     }
 }
@@ -156,16 +167,16 @@ fn postponed(mut found: Diagnostic, reported: &HashSet<FindingId>) -> Diagnostic
 }
 
 /// Describes the first period in which a finding applies. `None` if it always does.
-fn describe_period(starts: &[(DateTime, usize)], states: &HashSet<usize>) -> Option<String> {
-    let applies = |(_, state): &&(DateTime, usize)| states.contains(state);
+fn describe_period(starts: &[(DateTime, Variant)], variants: &HashSet<Variant>) -> Option<String> {
+    let applies = |(_, variant): &&(DateTime, Variant)| variants.contains(variant);
     let mut remaining = starts.iter();
-    let (from, state) = remaining.find(applies)?;
+    let (from, variant) = remaining.find(applies)?;
     let until = remaining.find(|start| !applies(start));
     let again = remaining.find(applies);
 
-    let period = match (state, until) {
-        (0, None) => return None,
-        (0, Some((until, _))) => format!("until {until}"),
+    let period = match (*variant, until) {
+        (PRESENT, None) => return None,
+        (PRESENT, Some((until, _))) => format!("until {until}"),
         (_, None) => format!("from {from}"),
         (_, Some((until, _))) => format!("from {from} until {until}"),
     };

@@ -75,13 +75,15 @@ impl Linter {
             cluster: &cluster,
             related,
         };
+        let mut budget = self.budget(&cluster, 0).half();
         if options.links_causes && self.needs_causes(&cluster, &by_rule) {
-            info.work += link_causes(original, &mut by_rule);
+            link_causes(original, &mut by_rule, &mut budget);
         }
         original.reveal(&mut by_rule, &ignored);
 
         // The present is checked even if there are too many later periods, so this skip decides no core check.
-        let skipped_periods = original.add_periods(&mut by_rule);
+        let skipped_periods = original.add_periods(&mut by_rule, &mut budget);
+        info.work += budget.take_spent();
         info.add_skips(file, skipped_periods.as_slice());
 
         // Keep the suggested changes for the previews.
@@ -89,6 +91,7 @@ impl Linter {
             add_proposals(&mut by_rule, options.document);
         }
 
+        // Up to here, the steps rely on `by_rule` having the order of the selected rules. Now further lists follow.
         if options.answers_core_checks {
             by_rule.push(ignored);
             self.answer_core_checks(&cluster, related, &mut by_rule, &skips, info);

@@ -135,6 +135,10 @@ impl KnownObjects {
                  ..
              }: &Affected| match self.severity(finding.rule.id, owner, &object.id) {
                 Some(known) => known >= (finding.severity, *degree) || !gaps.is_empty(),
+                // A race can take both nodes down, which is worse than a missing device.
+                None if matches!(finding.rule.id, ids::FENCE_RACE | ids::FENCE_DELAYS_EQUAL) => {
+                    false
+                }
                 None => had_gap(&object.id) || aliases.iter().any(had_gap),
             };
         let new = record

@@ -146,10 +146,10 @@ pub(crate) fn impact_on(
     let is_in_verdicts =
         check == CoreCheck::Fencing && meaning.effect.disputes_fencing() && breaks_no_node;
     // A false success in any level has broken its node. So here, no node uses that device.
-    let endangers_data = meaning.impact == Impact::Fails
+    let fails_despite_fallback = meaning.impact == Impact::Fails
         && rule.category == Category::Safety
         && meaning.effect != FencingEffect::FalseSuccess;
-    if is_in_verdicts && !endangers_data {
+    if is_in_verdicts && !fails_despite_fallback {
         return Impact::Warns;
     }
     meaning.impact

@@ -18,7 +18,7 @@ fn commands_mentioned_in_rules_exist() {
             .first()
             .filter(|word| word.chars().all(|c| c.is_ascii_lowercase()));
         let program = Invocation::new(env!("CARGO_BIN_EXE_cib-lint"));
-        let ran = program.args(command).arg("--help").run().unwrap();
+        let ran = program.arg("help").args(command).run().unwrap();
         assert_eq!(ran.code, 0, "{call}: {ran:?}");
         let mut flags = words.iter().filter(|word| word.starts_with("--"));
         assert!(flags.all(|flag| ran.stdout.contains(flag)), "{call}");

@@ -173,7 +173,7 @@ fn html_gives_no_all_clear_above_outage() {
     let sandbox = healthy_with(BAN);
     for (selected, verdict) in [
         ("location-left-by-move", "Services are at risk"),
-        ("xml-syntax", "but a risk of outages"),
+        ("xml-syntax", "A risk of outages"),
     ] {
         let page = report(&sandbox, "html", &["--select", selected]);
         assert!(page.contains(verdict), "{page}");

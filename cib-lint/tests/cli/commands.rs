@@ -191,9 +191,8 @@ fn help_subcommand_prints_the_details() {
             .stdout
             .contains("A time without an offset is in UTC.")
     );
-    assert_eq!(
-        sandbox.run(&["help", "explain"]).stdout,
-        sandbox.run(&["explain", "--help"]).stdout
-    );
+    let shows_rare_option =
+        |arguments: &[&str]| sandbox.run(arguments).stdout.contains("--unpack-limit");
+    assert!(shows_rare_option(&["help", "drill"]) && !shows_rare_option(&["drill", "--help"]));
     assert_eq!(sandbox.run(&["./help"]).code, 1);
 }

@@ -41,7 +41,10 @@ fn broken_device_comes_before_enabling_fencing() {
     for device in [ipmi("192.0.2.51"), ipmi("db1-ipmi"), without_address] {
         let text = lint(&device, "stonith-enabled=false");
         assert!(!text.contains(command), "{text}");
-        assert!(text.starts_with("error[fence-board-shared]"), "{text}");
+        assert!(
+            text.split("cib.crm:").nth(1).unwrap().starts_with("4:"),
+            "{text}"
+        );
     }
 }
 

@@ -143,7 +143,7 @@ fn never_applies_manual_fixes() {
         result.stdout
     );
     assert!(
-        result.stdout.contains("(manual)\n\nrun "),
+        result.stdout.contains("\nTo learn more, run "),
         "{}",
         result.stdout
     );

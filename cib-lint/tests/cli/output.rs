@@ -21,7 +21,7 @@ fn several_files_have_one_summary() {
     assert_eq!(
         result
             .stdout
-            .matches("No problems found in 2 files")
+            .matches("No errors or warnings in 2 files")
             .count(),
         1
     );

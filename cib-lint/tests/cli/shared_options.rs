@@ -58,7 +58,7 @@ fn short_help_fits_a_screen_and_starts_with_examples() {
     ] {
         let help = Sandbox::new(&[]).run(&[command, "-h"]).stdout;
         assert!(
-            help.starts_with("Examples:") && help.lines().count() <= 40,
+            help.lines().nth(2) == Some("Examples:") && help.lines().count() <= 40,
             "{help}"
         );
     }

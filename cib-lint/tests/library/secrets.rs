@@ -47,7 +47,7 @@ const OUTPUT_ARGUMENTS: [&[&str]; 18] = [
 ];
 
 /// The number of pairs in each nvset. All sets together cover every secret name.
-const PAIRS_PER_SET: usize = 3;
+const PAIRS_PER_SET: usize = 4;
 
 /// Returns a CIB with pairs in every kind of nvset, covering every secret name. `pair` receives an id and a name.
 fn config_with_pairs(pair: &dyn Fn(&str, &str) -> String) -> String {

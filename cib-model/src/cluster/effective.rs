@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 
 use super::Cluster;
 use super::settings::LayeredSets;
+#[cfg(feature = "simulation")]
+use crate::cib::Resource;
 use crate::cib::{AttributeSet, Rule, Setting};
 #[cfg(feature = "simulation")]
-use crate::{cib::Resource, cluster::ResolvedPrimitive};
+use crate::cluster::ResolvedPrimitive;
 
 /// A value that applies if one of its rules is satisfied, or if it has none.
 #[derive(Debug, Clone, Copy)]

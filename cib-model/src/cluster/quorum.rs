@@ -27,7 +27,9 @@ pub struct Quorum<'v, 'c> {
     voter_of: HashMap<Cow<'v, str>, usize>,
     /// The voters that the CIB lacks.
     absent: Vec<usize>,
+    /// The members before a failure, if the absent voters are down.
     without_absent: Membership,
+    /// The same if they run. An answer is known only if it holds for both.
     with_absent: Membership,
 }
 

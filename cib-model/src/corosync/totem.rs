@@ -33,6 +33,11 @@ impl CorosyncConf<'_> {
 
     /// Returns the timeout `name` as a number. Zero counts as unset.
     pub fn timeout(&self, name: &str) -> Option<u64> {
+        self.positive_number(name)
+    }
+
+    /// Returns a setting for which zero counts as unset, such as `quorum.expected_votes`.
+    pub fn positive_number(&self, name: &str) -> Option<u64> {
         self.number(name).filter(|number| *number > 0)
     }
 

@@ -190,7 +190,9 @@ impl<'c> CorosyncConf<'c> {
             voters,
             device,
             device_host: host.map(str::to_owned),
-            stated: self.timeout("quorum.expected_votes").unwrap_or_default(),
+            stated: self
+                .positive_number("quorum.expected_votes")
+                .unwrap_or_default(),
             two_node: self.is_two_node(),
             tie_breaker: breaks_ties.then(|| self.tie_breaker()),
             shrinks: self.is_on("quorum.last_man_standing") && !has_weights,

@@ -190,16 +190,18 @@ impl<'a> LibvirtUri<'a> {
         };
 
         let (driver, written_transport) = parse_scheme(text, colon)?;
-        let rest = colon + 1;
-        let (authority, rest) = parse_authority(text, rest)?;
-        let query = find(text, rest, &['?', '#']);
-        let path = part(text, rest..query);
-        let end = if text[query..].starts_with('?') {
-            find(text, query + 1, &['#'])
+        let (authority, path_start) = parse_authority(text, colon + 1)?;
+        let path_end = find(text, path_start, &['?', '#']);
+        let path = part(text, path_start..path_end);
+
+        // Only a fragment can follow `end`.
+        let end = if text[path_end..].starts_with('?') {
+            find(text, path_end + 1, &['#'])
         } else {
-            query
+            path_end
         };
-        let parameters = query::parse_parameters(text, (query + 1).min(end)..end);
+        let parameters = query::parse_parameters(text, (path_end + 1).min(end)..end);
+
         let (user, authority) = parse_user(text, authority)?;
         check_brackets(text, &authority, end)?;
         let (host, port) = parse_host_and_port(text, authority)?;

@@ -135,7 +135,7 @@ fn reports_rule_and_verdict_of_each_case() {
 fn blames_host_list_if_id_address_and_ban_agree() {
     for list in ["db2", "db1-ipmi"] {
         let report = lint(&format!(
-            "fence_ipmilan id=ipmi-db1 ip=db1-ipmi list={list} ban=db1"
+            "fence_ipmilan id=ipmi-db1 ip=db1-ipmi lanplus=1 list={list} ban=db1"
         ));
         let mut findings = report
             .findings()

@@ -25,6 +25,7 @@ const UNKNOWN: [&str; 8] = [
 
 /// Returns an example in the syntax of crm, if that can express it.
 fn as_crm(example: &Example) -> Option<String> {
+    parse(&SourceFile::new("cib.xml", example.xml)).ok()?;
     let sources = ["<configuration/>".to_owned(), whole_document(example.xml).0]
         .map(|text| SourceFile::new("cib.xml", text));
     let parsed = [parse(&sources[0]).ok()?, parse(&sources[1]).ok()?];

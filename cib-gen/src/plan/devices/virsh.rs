@@ -49,7 +49,8 @@ fn wanted_options(hypervisor: &Hypervisor, current: Option<&str>) -> Option<Stri
     match current {
         // Keep the user's options. Those that cib-gen wrote may select the wrong driver.
         Some(own) if !ssh_options::are_generated(own) => {
-            own.contains("EXPECT").then(|| ssh_options::upgrade(own))
+            let sets_prompt = own.contains("EXPECT");
+            sets_prompt.then(|| ssh_options::upgrade(own))
         }
         _ => Some(ssh_options::generate(None)),
     }

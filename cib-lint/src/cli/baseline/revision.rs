@@ -116,7 +116,7 @@ fn lint(
         .sources
         .iter()
         .position(|current| sources.iter().any(|old| old.name() == current.name()));
-    let scope = &scopes[current.map_or(0, |file| checked.scopes[file])];
+    let scope = &scopes[current.map_or(0, |file| checked.scope_of_file[file])];
     scope
         .linter
         .without_previews()

@@ -71,7 +71,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     results.verify_fixes(&scopes);
 
     // Each file is judged by the gate of its own settings.
-    let gate_of = |file: usize| gate(&scopes[results.scopes[file]].args);
+    let gate_of = |file: usize| gate(&scopes[results.scope_of_file[file]].args);
     let status = results.review.outcome_by_file(gate_of).exit_status();
     let strict_failure = describe_strict_failure(&results.review, gate_of);
 

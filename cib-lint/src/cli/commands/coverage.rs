@@ -58,7 +58,7 @@ impl Coverage {
             let mut ignored = scope.args.ignore.iter().chain(&scope.args.never);
             ignored.any(|it| matches!(it, RuleSelector::Rule(rule) if rule.covers(reading::COMMAND_NOT_CHECKED)))
         };
-        let files = checked.sources.iter().zip(&checked.scopes);
+        let files = checked.sources.iter().zip(&checked.scope_of_file);
         let ignoring: HashSet<_> = files
             .filter(|(_, scope)| is_ignored(&scopes[**scope]))
             .map(|(source, _)| source.name())

@@ -219,6 +219,7 @@ impl<'v, 'c> Faults<'v, 'c> {
 
         for step in &fencing.steps {
             let harm = |device: &StepDevice<'_, '_>| {
+                // In the best case, the real device of the level stops the node, whatever its helper reports.
                 if is_helper(device, step) {
                     return Malfunction::None;
                 }

@@ -80,6 +80,7 @@ impl ScopeIndex {
 
         for machine in switched_machines(cluster, device) {
             // A finding about `vm1:node1` stands for all reversed pairs, whose plugs the fencer accepts as targets.
+            // It is reversed if only the plug is a node, that node has no entry of its own, and the two are not one host.
             let is_reversed = cluster.node(machine.node).is_none()
                 && machine.plug().is_some_and(|plug| {
                     cluster.node(plug.name).is_some()

@@ -8,7 +8,7 @@ use clap::{Arg, Command, Parser};
 
 use super::tips;
 
-const MAX_EXAMPLES: usize = 5;
+const MAX_EXAMPLES: usize = 4;
 const TEMPLATE: &str = "{about}\n\n{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
 
 /// The options that only `help` and the man page show.

@@ -183,7 +183,8 @@ fn task_that_needs_an_override_is_no_pass_and_no_alarm() {
         ".",
     );
     assert!(
-        !is_disabled(&ran)
+        ran.code == 0
+            && ran.stdout.contains("becomes true)")
             && ran.stdout.contains("cannot follow")
             && ran.stdout.contains("(encrypted)"),
         "{ran:?}"

@@ -28,6 +28,7 @@ pub(super) fn report(contents: &Contents, draft: &mut Draft) {
             && creation.start() < id.span().start()
             && let Some(call) = contents.calls().find(|call| call.span.contains(id.span()))
             && call.program == Program::Pcs
+            && call.subcommands().first() == Some(&"constraint")
             && !call
                 .arguments
                 .iter()

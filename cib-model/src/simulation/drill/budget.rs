@@ -3,7 +3,7 @@
 //! The unit is one node score for one primitive. The rules have their share first. The rest goes to the causes of findings, then
 //! to their commands, and last to their fixes.
 
-use crate::Cluster;
+use crate::cluster::Cluster;
 use crate::value::{Integer, Scalar as _};
 
 /// The work of one report, which takes about a second.

@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         let (Some(entry), Some(expected)) = (
             conf.value("quorum.expected_votes"),
-            conf.timeout("quorum.expected_votes"),
+            conf.positive_number("quorum.expected_votes"),
         ) else {
             continue;
         };

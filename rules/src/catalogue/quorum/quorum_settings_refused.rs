@@ -95,7 +95,7 @@ fn check_device_votes<'a, 'c>(
     conf: &'a CorosyncConf<'c>,
 ) -> Option<(&'a Entry<'c>, String, &'static str)> {
     let device = conf.quorum_device()?;
-    let expected = conf.timeout("quorum.expected_votes");
+    let expected = conf.positive_number("quorum.expected_votes");
     match (expected, device.votes()) {
         (Some(_), None) => {
             let message = "`expected_votes` needs the `votes` of the quorum device: corosync \

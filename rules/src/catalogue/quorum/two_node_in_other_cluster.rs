@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         };
 
         let listed = conf.members().len() as u64;
-        let expected = conf.timeout("quorum.expected_votes").unwrap_or(0);
+        let expected = conf.positive_number("quorum.expected_votes").unwrap_or(0);
         let count = if listed > 0 { listed } else { expected };
         let finding = match count {
             0 | 2 => continue,

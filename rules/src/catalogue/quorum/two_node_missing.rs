@@ -97,7 +97,7 @@ fn check(cx: &mut Context<'_>) {
 
         let expected = conf.value("quorum.expected_votes");
         let votes = conf
-            .timeout("quorum.expected_votes")
+            .positive_number("quorum.expected_votes")
             .or_else(|| conf.node_votes());
         let count = conf.members().len();
         let is_two = votes == Some(2) && matches!(count, 0 | 2);

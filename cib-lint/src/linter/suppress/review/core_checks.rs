@@ -66,14 +66,15 @@ impl Review {
         {
             let outcomes = origin.core.iter().flat_map(|outcomes| &outcomes.0);
             for (check, outcome) in CoreCheck::ALL.into_iter().zip(outcomes) {
-                let mut records = findings.get(&file).cloned().unwrap_or_default();
+                let all = findings.get(&file).map_or(&[][..], Vec::as_slice);
+                let mut records = all.to_vec();
                 records.retain(|record| record.meaning.concerns(check));
                 let outcome = match outcome.status {
                     Status::NotSelected => outcome.clone(),
                     Status::Passed | Status::NotApplicable if incomplete.contains(&file) => {
-                        with_findings(Outcome::unread(), check, &records)
+                        with_findings(Outcome::unread(), check, all)
                     }
-                    _ => with_findings(outcome.clone(), check, &records),
+                    _ => with_findings(outcome.clone(), check, all),
                 };
                 results.push(CoreResult {
                     file,
@@ -127,7 +128,7 @@ impl Review {
     }
 }
 
-/// Combines the outcome that a check has without findings with the worst of those about it.
+/// Combines the outcome that a check has without findings with the worst of the cluster's findings about it.
 fn with_findings(mut outcome: Outcome, check: CoreCheck, records: &[&Record]) -> Outcome {
     let impact = records
         .iter()
@@ -140,6 +141,7 @@ fn with_findings(mut outcome: Outcome, check: CoreCheck, records: &[&Record]) ->
         (Some(Impact::Fails), _) => {
             // A mild finding, such as a misspelt parameter, can be the cause to correct.
             let causes: HashSet<_> = worst.iter().filter_map(|record| record.cause).collect();
+            // It can belong to another check.
             worst.extend(records.iter().filter(|record| causes.contains(&record.id)));
             let reason = outcome.reason.filter(|_| outcome.status == Status::Failed);
             failed(worst, reason)

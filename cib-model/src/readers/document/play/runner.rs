@@ -58,6 +58,7 @@ pub(super) struct Runner<'r> {
     clusters: Vec<(Vec<String>, String)>,
     /// The tasks for the cluster, with their variables filled in.
     pub(super) tasks: Vec<Rc<Node>>,
+    /// The result for the whole playbook.
     pub(super) play: Play,
     pub(super) first_runs: FirstRuns,
     /// The conditions that this run takes to be true.

@@ -126,6 +126,7 @@ fn failing_fencing<'c>(
 
     let failed_checks = Cell::new(0);
     let has_given_up = || failed_checks.get() > MAX_FAILED_CHECKS;
+    // The closure ends the search by returning true. Here it only limits the work, if many devices match every node.
     let fencing = cx
         .cluster
         .unfenceable_unless(node, cx.companions, |device| {
