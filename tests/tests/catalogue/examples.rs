@@ -257,7 +257,7 @@ fn counts_by_rule(report: &Report) -> BTreeMap<&'static str, usize> {
 #[test]
 fn fixes_resolve_their_finding_and_add_none() {
     let mut count = 0;
-    let (core, others): (Vec<_>, Vec<_>) = ALL
+    let (core, others): (Vec<&&Rule>, Vec<_>) = ALL
         .iter()
         .partition(|rule| cib_rules::internal::traits(rule).core_check.is_some());
     for rule in core.into_iter().chain(sweep(others)) {

@@ -23,6 +23,42 @@ const UNKNOWN: [&str; 8] = [
     "__VALUE__",
 ];
 
+/// The rules that report another, known value, with the unusual setting that excuses it in an example. If that is unknown, they
+/// assume the usual.
+const EXCUSES: [(&str, &str); 11] = [
+    (
+        "fence-agent-for-testing sbd-not-running unique-parameter-shared watchdog-timeout-with-sbd-disk",
+        " target-role=Stopped",
+    ),
+    (
+        "fencing-not-awaited no-quorum-ignored startup-fencing-disabled storage-used-before-fencing",
+        " stonith-enabled=false",
+    ),
+    ("healthy-node-fenced", " enabled=false"),
+    ("shared-disk-not-fenced", " options=ro"),
+    ("fencing-level-heuristic-late", " pcmk_off_action=diag"),
+    (
+        "fence-board-shared fence-plug-shared",
+        " hostlist=node1,node2",
+    ),
+    ("fence-domain-of-another-node", " pcmk_host_list=node1"),
+    ("fence-timeout-too-short", " stonith-timeout=300s"),
+    // A name is set twice, with the same value.
+    (
+        "fence-parameter-repeated value-hidden-by-set",
+        " pcmk_host_list=\"node1 node2\"",
+    ),
+    ("value-hidden-by-set", " ip=192.0.2.1"),
+    // This is only a part of `ssh_options`, whose quoting the replacement breaks.
+    ("fence-parameter-rejected", " PS1="),
+];
+
+fn is_excuse(assignment: &str, rule: &str) -> bool {
+    EXCUSES.iter().any(|(rules, start)| {
+        assignment.starts_with(start) && rules.split(' ').any(|listed| listed == rule)
+    })
+}
+
 /// Returns an example in the syntax of crm, if that can express it.
 fn as_crm(example: &Example) -> Option<String> {
     parse(&SourceFile::new("cib.xml", example.xml)).ok()?;
@@ -69,7 +105,8 @@ fn unknown_value_causes_no_alarm() {
                         found.get(1).unwrap().range(),
                         &format!("\"{placeholder}\""),
                     );
-                    for new in &alarms(&linter, &changed) - &before {
+                    let new = &alarms(&linter, &changed) - &before;
+                    for new in new.into_iter().filter(|new| !is_excuse(&found[0], new)) {
                         failures.push(format!(
                             "{new} for{} as {placeholder} in {}: {}",
                             &found[0], rule.id, example.title

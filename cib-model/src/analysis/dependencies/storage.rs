@@ -74,6 +74,10 @@ pub fn sources_mounted_twice<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<MountedTwi
         let differ = |name| matches!(values(name), [one, other] if one != other);
         let is_twice = name == other
             && differ("directory")
+            && !values("directory")
+                .into_iter()
+                .flatten()
+                .any(crate::cib::query::setting::is_hidden)
             && !differ("options")
             && cluster.share_allowed_node(first.0, second.0);
         is_twice.then_some(MountedTwice {

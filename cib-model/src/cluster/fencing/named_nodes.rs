@@ -8,7 +8,9 @@ use crate::cib::{Cib, Parsed, Setting};
 use crate::cluster::{Cluster, ClusterNode, NodeKind, host_name};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
-use crate::value::placeholder::{HIDDEN_TEXT, hidden_text, is_unknown, placeholder_length};
+use crate::value::placeholder::{
+    HIDDEN_TEXT, description_length, hidden_text, is_unknown, placeholder_length,
+};
 
 /// Returns the nodes whose fencing is checked: those that the document lists, or else those that it names if there are
 /// at least two cluster nodes among them.
@@ -191,7 +193,9 @@ fn end_of_word(text: &str, mut at: usize, separators: &str) -> usize {
         .next()
         .filter(|c| !separators.contains(*c))
     {
-        at += placeholder_length(&text[at..]).unwrap_or(next.len_utf8());
+        at += placeholder_length(&text[at..])
+            .or_else(|| description_length(&text[at..]))
+            .unwrap_or(next.len_utf8());
     }
     at
 }

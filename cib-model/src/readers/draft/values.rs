@@ -92,7 +92,7 @@ pub(crate) fn open_word_note(span: Span) -> SyntaxError {
 /// Returns the value for an XML attribute. Attributes have no marker for unknown values, so a placeholder only loses
 /// its span.
 pub(crate) fn attribute_value(written: &SpannedText) -> SpannedText {
-    if is_unknown(written.text()) {
+    if is_unknown(written.text()) || is_redacted(written.text()) {
         SpannedText::synthetic(written.text())
     } else {
         written.clone()

@@ -78,14 +78,15 @@ fn check(cx: &mut Context<'_>) {
 
         let set = former.and_then(|former| cluster.option(former.name));
         let value = pair.value.as_ref().map_or("", Attr::as_str);
-        if former.is_some_and(|former| is_in_effect(cluster, former, value)) {
+        let is_unknown =
+            cib_model::internal::is_hidden(value) || set.is_some_and(|set| set.is_hidden());
+        if former.is_some_and(|former| is_unknown || is_in_effect(cluster, former, value)) {
             continue;
         }
 
         let effect = match former {
             Some(former) => {
                 let current = match set {
-                    Some(set) if set.is_hidden() => "as it is".to_owned(),
                     Some(set) => quote_value(set.value.as_str()),
                     None => quote_value(former.default_in(cluster.version).unwrap_or_default()),
                 };

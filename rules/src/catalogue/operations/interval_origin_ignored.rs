@@ -62,12 +62,16 @@ fn check(cx: &mut Context<'_>) {
         let delay = cluster.operation_value(operation, "start-delay");
         // The schema already rejects `interval-origin` and `start-delay` together as attributes.
         let is_attribute = operation.interval_origin.is_some();
+        let has_unreadable_interval = operation
+            .interval
+            .as_ref()
+            .is_some_and(|interval| interval.get().is_err());
         let (why, help) = if Date::read(origin.text).is_err() {
             (
                 "it is not a valid date",
                 "write a date such as `2026-01-31T02:00:00Z`",
             )
-        } else if operation.period() == Duration::ZERO {
+        } else if operation.period() == Duration::ZERO && !has_unreadable_interval {
             (
                 "the operation does not recur",
                 "remove `interval-origin`, or set an `interval`",

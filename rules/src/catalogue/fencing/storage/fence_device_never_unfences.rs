@@ -64,6 +64,15 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
 
+    let is_open = |name| {
+        cluster
+            .metas_in_force(name)
+            .any(|(_, setting)| setting.is_hidden())
+    };
+    if is_open("provides") || is_open("requires") {
+        return;
+    }
+
     let shuts_out = cluster.fence_devices().iter().filter(|device| {
         let is_storage = device.known.is_some_and(|agent| agent.storage);
         is_storage && device.resource.known_agent().is_some_and(Agent::unfences)
