@@ -4,6 +4,7 @@ use cib_gen::{ClusterContext, Encryption, Problem, Spec, generate};
 use cib_model::cluster::NodeKind;
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::corpus;
+use cib_tests::sample_size::sweep;
 
 use crate::bases::forced;
 
@@ -14,7 +15,7 @@ fn merge_into_real_configurations_is_idempotent() {
         return;
     };
     let mut merged = 0;
-    for file in &files {
+    for file in sweep(&files) {
         let name = file.path.display().to_string();
         let Ok(source) = SourceFile::from_bytes(name.as_str(), file.bytes.clone()) else {
             continue;

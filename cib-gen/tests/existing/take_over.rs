@@ -11,6 +11,7 @@ use cib_gen::{Agent, ClusterContext, Encryption, Hypervisor, Note, Problem, Spec
 use cib_lint::fencing::FencingCheck;
 use cib_model::text::{Edit, apply_edits};
 use cib_model::{Cluster, SourceFile, parse};
+use cib_tests::sample_size::sweep;
 use cib_tests::{cases, corpus};
 
 use crate::bases::{
@@ -183,7 +184,7 @@ fn keeps_machines_and_survivor_in_corpus() {
     let Some(files) = corpus::files("taking over real CIBs").unwrap() else {
         return;
     };
-    let documents = files.iter().map(|file| {
+    let documents = sweep(&files).map(|file| {
         (
             file.path.display().to_string(),
             String::from_utf8_lossy(&file.bytes).into_owned(),

@@ -14,7 +14,7 @@ mod specs;
 
 use std::thread;
 
-use cib_tests::sample_size::sample_or_full;
+use cib_tests::sample_size::{sample_or_full, sweep_size};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use documents::Documents;
@@ -35,7 +35,7 @@ fn real_tools_accept_random_merges() {
     if !require("merges of chance with the real tools", &tools) {
         return;
     }
-    let cases = sample_or_full(200, 1000);
+    let cases = sweep_size(sample_or_full(200, 1000));
     let work = |seed| {
         let config = Config {
             // Use a fixed seed, unless `PROPTEST_RNG_SEED` sets another.

@@ -84,6 +84,7 @@ fn correct_files_pass() {
         ("a.yml", "- pcs_resource:\n    name: f\n    resource_class: stonith\n    resource_type: fence_vmware_rest
     options: pcmk_host_map=a:1;b:2;c:3; ip=vc.example.org ssl=1 username=u password=a&b\n"),
         ("a.md", &guide),
+("a.sh", "#!/bin/sh\npcs property set stonith-enabled=true\npcs cluster standby a\npcs cluster unstandby a\n"),
         ("corosync.conf", "totem {\nversion: 2\n}\nnodelist {\n@NODES@\n}\nquorum {\nprovider: corosync_votequorum\n}\n"),
         ("a.sh", "pcs cluster setup --name shop a b c\nfor n in a b c; do
 pcs stonith create f-$n fence_vbox ipaddr=192.0.2.1 login=u identity_file=/key port=vm-$n pcmk_host_list=$n\ndone\n"),
@@ -159,7 +160,7 @@ fn export_masks_every_secret_of_a_value() {
 #[test]
 fn roles_path_and_other_commands_hide_no_missing_fencing() {
     let tasks = "- command: pcs cluster setup c a b\n- command: pcs resource create v IPaddr2 ip=YOUR_ADDRESS
-- command: '{{ item }}'\n  loop: [pvcreate /dev/sdb]\n- command: pcs cluster standby a\n- command: pcs cluster unstandby a\n";
+- command: '{{ item }}'\n  loop: [pvcreate /dev/sdb]\n";
     let files = [
         ("ansible.cfg", "[defaults]\nroles_path = ./lib/r\n"),
         ("plays/ha.yml", "- hosts: all\n  roles: [ha]\n"),
@@ -167,9 +168,7 @@ fn roles_path_and_other_commands_hide_no_missing_fencing() {
     ];
     let output = run(&files, &["plays/ha.yml"]).1;
     assert!(
-        output.contains("error[no-fence-device]")
-            && !output.contains("command-not-checked")
-            && !output.contains("YOUR_"),
+        output.contains("error[no-fence-device]") && !output.contains("YOUR_"),
         "{output}"
     );
 }

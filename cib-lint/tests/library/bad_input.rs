@@ -210,11 +210,11 @@ fn truncated_real_cibs_never_panic() {
         .iter()
         .filter_map(|file| std::str::from_utf8(&file.bytes).ok())
         .collect();
-    for text in &texts {
+    for text in sweep(&texts) {
         lint_and_render(text);
     }
     let ten = texts.iter().step_by(texts.len().div_ceil(10).max(1));
-    for text in ten {
+    for text in sweep(ten) {
         for end in (0..text.len())
             .step_by(sample_or_full(700, 100))
             .filter(|end| text.is_char_boundary(*end))

@@ -399,17 +399,17 @@ fn verdicts_display_and_results_serialize_without_secrets() {
 
 #[test]
 fn verified_fix_has_the_safety_of_the_command() {
-    // The correction would stop the resource.
+    // The fix of this info would restart the resource.
     let files = [SourceFile::new(
         "cib.xml",
-        r#"<resources><primitive id="web" class="systemd" type="nginx"><meta_attributes id="m">
-<nvpair id="r" name="target_role" value="Stopped"/></meta_attributes></primitive></resources>"#,
+        r#"<resources><primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="p">
+<nvpair id="i" name="ip" value="192.0.2.1"/><nvpair id="n" name="netmask" value="24"/></instance_attributes></primitive></resources>"#,
     )];
     let safety = |review: &Review| {
         let finding = review
             .report
             .findings()
-            .find(|finding| finding.message.contains("`target_role`"));
+            .find(|finding| finding.message.contains("`netmask`"));
         finding.unwrap().fix.as_ref().unwrap().safety
     };
 

@@ -31,6 +31,7 @@ const PARTNER_CHANGES: &[&str] = &[
     "fencing-level-replaced",
     "needed-resource-elsewhere",
     "node-releases-mixed",
+    "score-attribute-without-score",
     "shared-disk-not-fenced",
     "start-before-needed-resource",
 ];
