@@ -11,6 +11,7 @@ use cib_model::value::DateTime;
 use super::{Hazard, HazardKind};
 use crate::compare::build::Comparison;
 use crate::compare::fencing::is_unfenceable;
+use crate::fencing::FencingReport;
 use crate::status::pending_fencing;
 
 /// Returns a hazard for each node that must be fenced in one phase. The clusters are in the state of that phase.
@@ -29,13 +30,6 @@ pub(super) fn find(
             reasons.insert(node.clone(), reason.to_owned());
         }
     }
-    let is_impossible = |node: &str| {
-        comparison
-            .fencing
-            .as_ref()
-            .is_some_and(|(_, report)| is_unfenceable(node, report, old))
-    };
-
     // The prediction leaves out fencing that is already due, as after a failed stop. A new or corrected device lets
     // it succeed.
     let due = pending_fencing(new, now);
@@ -44,9 +38,15 @@ pub(super) fn find(
     } else {
         pending_fencing(old, now)
     };
+    let was_due = |node: &str| due_before.iter().any(|(known, _)| known == node);
+    let is_impossible = |node: &str| {
+        comparison.fencing.as_ref().is_some_and(|(_, report)| {
+            let may_succeed = was_due(node) && has_unreliable_device(node, report);
+            is_unfenceable(node, report, old) && !may_succeed
+        })
+    };
     for (node, reason) in due {
-        let was_due = due_before.iter().any(|(known, _)| *known == node);
-        if !was_due || (changes_fencing_of(comparison, &node) && !is_impossible(&node)) {
+        if !was_due(&node) || (changes_fencing_of(comparison, &node) && !is_impossible(&node)) {
             reasons.entry(node).or_insert(reason);
         }
     }
@@ -92,6 +92,15 @@ pub(super) fn find(
         hazards.push(hazard);
     }
     hazards
+}
+
+/// Returns whether a node counts as unfenceable although one of its devices can reset it, as an agent that uses SSH can.
+fn has_unreliable_device(name: &str, report: &FencingReport) -> bool {
+    report.nodes.iter().any(|node| {
+        node.name == name
+            && node.coverage.is_gap()
+            && node.ways.iter().any(|way| way.works != Some(false))
+    })
 }
 
 /// Returns the advice for a lost node.

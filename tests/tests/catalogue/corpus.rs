@@ -12,7 +12,7 @@ use cib_model::{Cib, SourceFile, Version, parse};
 use cib_tests::corpus::{self, CorpusFile};
 
 /// The files in which the verification holds a fix back, because it predicts an outage or a worse finding.
-const WITH_REFUSED_FIXES: [&str; 9] = [
+const WITH_REFUSED_FIXES: [&str; 10] = [
     // The cluster has no quorum at present, so removing `no-quorum-policy=ignore` would stop its services.
     "bug-5025-2.xml",
     "bug-5025-3.xml",
@@ -25,6 +25,8 @@ const WITH_REFUSED_FIXES: [&str; 9] = [
     "remote-recover-all.xml",
     "remote-recover-no-resources.xml",
     "remote-recovery.xml",
+    // The same, once the maintenance of the lost node ends.
+    "shutdown-maintenance-node.xml",
 ];
 
 fn files(what: &str) -> Vec<(SourceFile, CorpusFile)> {

@@ -83,6 +83,19 @@ fn repaired_device_announces_pending_fencing() {
 }
 
 #[test]
+fn unreliable_device_can_complete_a_pending_fencing() {
+    let cib = xml(&[
+        (
+            "fence_ipmilan params ip=192.0.2.2 username=fence password=Kq81zzp lanplus=1 pcmk_host_list=n2",
+            "external/ssh params hostlist=n2",
+        ),
+        ("location ban2 f2 -inf: n2\n", ""),
+    ]);
+    let (_, messages) = fix(&without_n2(&cib), &["--select=fence-device-without-ban"]);
+    assert!(messages.contains("`n2` is fenced"), "{messages}");
+}
+
+#[test]
 fn advice_corrects_what_exists_instead_of_adding() {
     for (mistake, advice) in [
         (
