@@ -17,7 +17,7 @@ impl NodeState<'_> {
     }
 
     /// Returns whether the node is in the cluster and its controller has not gone, or `None` if that is not recorded.
-    /// Unlike [`Cluster::membership`], this also covers remote nodes, and nodes that wait to be fenced.
+    /// Unlike [`crate::Cluster::membership`], this also covers remote nodes, and nodes that wait to be fenced.
     pub fn is_online(&self) -> Option<bool> {
         Some(self.is_in_cluster()? && self.is_controller_online() != Some(false))
     }
