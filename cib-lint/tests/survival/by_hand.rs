@@ -98,7 +98,7 @@ fn change_locations(help: &Help<'_>, cluster: &mut Cluster) {
 
 fn change_devices(help: &Help<'_>, cluster: &mut Cluster, healthy: &Cluster) {
     let adds_device = help.says("add a fence device for every node")
-        || help.says("to the targets of")
+        || help.says("add a fence device for `")
         || help.says("use a device for");
     if adds_device {
         cluster.devices.clone_from(&healthy.devices);
