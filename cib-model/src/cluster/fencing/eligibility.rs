@@ -132,8 +132,18 @@ impl<'c> Cluster<'c> {
                 .meta(&device.resource, "target-role")
                 .is_some_and(|role| role.is_hidden());
 
+        // The fencer refuses this device without a watchdog timeout, which a fragment may leave to another file.
+        let has_open_timeout = device.agent() == "fence_watchdog"
+            && !self.knows_options()
+            && !self.sets_watchdog_timeout();
+
         let allowed = self.usable_by_target_and_others(device, node);
-        let works = all([(!has_open_role).then_some(!is_stopped), is_target, reaches]);
+        let works = all([
+            (!has_open_role).then_some(!is_stopped),
+            (!has_open_timeout).then_some(true),
+            is_target,
+            reaches,
+        ]);
         Eligibility {
             is_watchdog: false,
             can_fence,

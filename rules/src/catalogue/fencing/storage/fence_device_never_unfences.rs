@@ -60,7 +60,8 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if cluster.fencing_enabled() != Some(true) || cluster.unfences_nodes() {
+    // A fragment with a fence device is assumed to belong to a cluster that fences.
+    if cluster.fencing_enabled() == Some(false) || cluster.unfences_nodes() {
         return;
     }
 
