@@ -280,11 +280,7 @@ impl Spec {
         // A machine listed with two drivers has one second level, so skip duplicate notes.
         notes.retain(|note| !self.notes.contains(note));
         self.notes.extend(notes);
-        let mut earlier = self.hypervisors.iter();
-        let same = earlier.position(|other| same_hypervisor(&other.uri, &hypervisor.uri));
-        self.index
-            .connections
-            .push(same.unwrap_or(self.hypervisors.len()));
+        self.index.add_connection(&hypervisor.uri);
         self.hypervisors.push(hypervisor);
         Ok(self.hypervisors.len() - 1)
     }

@@ -3,12 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Guest;
+use super::hypervisor::uri::connection_key;
 
 /// The positions of the guests in a specification. Node names are in lower case.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct GuestIndex {
     /// For each hypervisor, the first one with an equivalent URI.
     pub(super) connections: Vec<usize>,
+    /// The first hypervisor with each [`connection_key`].
+    by_connection_key: BTreeMap<String, usize>,
     by_node: BTreeMap<String, Vec<usize>>,
     /// The nodes of each connection.
     placed: BTreeSet<(usize, String)>,
@@ -16,6 +19,13 @@ pub(crate) struct GuestIndex {
 }
 
 impl GuestIndex {
+    /// Records the URI of the next hypervisor.
+    pub(super) fn add_connection(&mut self, uri: &str) {
+        let first = self.by_connection_key.entry(connection_key(uri));
+        self.connections
+            .push(*first.or_insert(self.connections.len()));
+    }
+
     pub(super) fn insert(&mut self, position: usize, guest: &Guest) {
         let (connection, node) = self.key(guest);
         self.by_domain
@@ -28,6 +38,7 @@ impl GuestIndex {
     pub(super) fn rebuild(&mut self, guests: &[Guest]) {
         *self = Self {
             connections: std::mem::take(&mut self.connections),
+            by_connection_key: std::mem::take(&mut self.by_connection_key),
             ..Self::default()
         };
         for (position, guest) in guests.iter().enumerate() {

@@ -48,12 +48,6 @@ impl Affected {
             ..object.into()
         }
     }
-
-    /// Adds the hypervisor of a node as an alias.
-    pub(crate) fn on_host(mut self, host: &str) -> Self {
-        self.aliases.push(host.to_owned());
-        self
-    }
 }
 
 impl Finding {

@@ -18,8 +18,10 @@ impl Spec {
                 return Err(Problem::HypervisorTwice(hypervisor.host().to_owned()));
             }
 
-            let same = uri::same_hypervisor(&other.uri, &hypervisor.uri);
-            if same_agent && !same && hypervisor.shares_daemon_with(other) {
+            if same_agent
+                && hypervisor.shares_daemon_with(other)
+                && !uri::same_hypervisor(&other.uri, &hypervisor.uri)
+            {
                 return Err(Problem::SameDaemon {
                     first: other.host().to_owned(),
                     second: hypervisor.host().to_owned(),

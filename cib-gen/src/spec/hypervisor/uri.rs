@@ -83,16 +83,20 @@ pub(in crate::spec) fn check(
     Ok(notes)
 }
 
-/// Whether two URIs lead to the same domains, regardless of user and transport.
-pub(crate) fn same_hypervisor(one: &str, other: &str) -> bool {
-    let read = |text| {
-        let uri = parse_hypervisor_uri(text).ok()?;
-        let host = uri.host.map(|host| host.text.to_ascii_lowercase());
-        let port = uri.port.map(|port| port.text.to_owned());
-        let path = uri.path.text.trim_end_matches('/').to_owned();
-        Some((uri.driver.text.to_owned(), host, port, path))
+/// Returns a text that two URIs share if they lead to the same domains, regardless of user and transport.
+pub(in crate::spec) fn connection_key(text: &str) -> String {
+    let Ok(uri) = parse_hypervisor_uri(text) else {
+        return text.to_owned();
     };
-    one == other || read(one).is_some_and(|one| Some(one) == read(other))
+    let host = uri.host.map(|host| host.text.to_ascii_lowercase());
+    let port = uri.port.map(|port| port.text);
+    let path = uri.path.text.trim_end_matches('/');
+    format!("{} {host:?} {port:?} {path}", uri.driver.text)
+}
+
+/// Whether two URIs lead to the same domains.
+pub(crate) fn same_hypervisor(one: &str, other: &str) -> bool {
+    connection_key(one) == connection_key(other)
 }
 
 fn check_driver(uri: &LibvirtUri<'_>) -> Result<(), UriRejection> {

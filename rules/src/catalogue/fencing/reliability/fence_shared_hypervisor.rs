@@ -4,7 +4,7 @@ use cib_model::Cluster;
 use cib_model::cluster::{Hypervisor, NoQuorumPolicy};
 use cib_model::corosync::EvenSplit;
 use cib_model::facts::Through;
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
@@ -105,10 +105,16 @@ fn check(cx: &mut Context<'_>) {
     let blocking = hosts
         .iter()
         .position(|host| knows_hosts && blocks_failover(cx, host));
+    // A guest that migrates depends on several hosts, and gets one entry with all of them.
     let mut affected = Vec::new();
+    let mut indexes = HashMap::default();
     for host in &hosts {
         for node in &host.dependents {
-            affected.push(Affected::fencing_of(cluster, &node.name).on_host(host.host));
+            let index = *indexes.entry(&*node.name).or_insert_with(|| {
+                affected.push(Affected::fencing_of(cluster, &node.name));
+                affected.len() - 1
+            });
+            affected[index].aliases.push(host.host.to_owned());
         }
     }
 
