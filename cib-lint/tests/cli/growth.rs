@@ -195,7 +195,10 @@ fn output_formats_are_not_quadratic() {
         ),
     ] {
         let [few, many] = count_at_both_sizes(&arguments, few, |size| shape.cib(size));
-        let wrong = superlinear_functions(&format!("{arguments:?}"), &few, &many);
+        let mut wrong = superlinear_functions(&format!("{arguments:?}"), &few, &many);
+        // A preview runs the scheduler, which scores each resource on each node, within the budget of the report. Its
+        // callers and the total are still checked.
+        wrong.retain(|line| !line.contains("::drill::scheduler::"));
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
 }
