@@ -7,8 +7,8 @@ use cib_lint::compare::{CompareError, DiffReport};
 use cib_lint::fencing::FencingReport;
 use cib_lint::hazards::{ChangeReview, Hazard, HazardKind};
 use cib_lint::{Config, Linter};
-use cib_model::SourceFile;
 use cib_model::value::DateTime;
+use cib_model::{SourceFile, Version};
 pub use findings::LintMessage;
 
 use crate::base::context::ClusterContext;
@@ -97,7 +97,7 @@ pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, 
         .read(|base, _| Ok(base.is_some_and(|base| !base.cluster.node_statuses().is_empty())))?;
     let generated = draft(spec, context, None)?;
     if is_running {
-        let reviewed = review(generated, spec, context, None)?;
+        let reviewed = review(generated, spec, context, None, None)?;
         return Ok(refuse_harm(reviewed)?.generated);
     }
 
@@ -116,13 +116,23 @@ pub fn generate_reviewed(
     context: &ClusterContext<'_>,
     options: ReviewOptions,
 ) -> Result<Reviewed, Error> {
+    generate_for_running_votes(spec, context, None, options)
+}
+
+/// Like [`generate_reviewed`], with the output of `corosync-quorumtool -s` for a running cluster.
+pub(crate) fn generate_for_running_votes(
+    spec: &Spec,
+    context: &ClusterContext<'_>,
+    running_votes: Option<&SourceFile>,
+    options: ReviewOptions,
+) -> Result<Reviewed, Error> {
     let mut generated = draft(spec, context, options.now)?;
     if !options.format.replaces_configuration() {
         let notes = &mut generated.plan.notes;
         notes.retain(|note| !matches!(note, Note::ActionPending { .. }));
     }
 
-    let mut reviewed = review(generated, spec, context, options.now)?;
+    let mut reviewed = review(generated, spec, context, running_votes, options.now)?;
     if let Some(Note::ActionPending { action, resource }) =
         reviewed.generated.plan.pending_action().cloned()
     {
@@ -148,11 +158,18 @@ fn review(
     mut generated: Generated,
     spec: &Spec,
     context: &ClusterContext<'_>,
+    running_votes: Option<&SourceFile>,
     now: Option<DateTime>,
 ) -> Result<Reviewed, Error> {
+    let related: Vec<_> = context
+        .corosync
+        .into_iter()
+        .chain(running_votes)
+        .cloned()
+        .collect();
     let (hazards, comparison) = match context.base {
         Some(base) if !generated.edits.is_empty() => {
-            match review_merge(base, &generated, context, now) {
+            match review_merge(base, &related, &generated, context.pacemaker, now) {
                 Ok(review) => (review.hazards, Some(review.comparison)),
                 Err(error) => (vec![Hazard::unpredicted(&error)], None),
             }
@@ -160,8 +177,7 @@ fn review(
         _ => (Vec::new(), None),
     };
 
-    let findings =
-        findings::relevant_findings(&generated, context.corosync, comparison.as_ref(), now)?;
+    let findings = findings::relevant_findings(&generated, &related, comparison.as_ref(), now)?;
     let harms: Vec<_> = hazards
         .iter()
         .filter(|hazard| is_refused(hazard, spec))
@@ -169,7 +185,7 @@ fn review(
         .collect();
     let overridden = (!harms.is_empty()).then_some(Problem::Harmful(harms));
 
-    let fencing = fencing::fencing_report(&generated, context.corosync, now);
+    let fencing = fencing::fencing_report(&generated, &related, now);
     let broken = fencing
         .as_ref()
         .map(|report| fencing::note_broken_guests(report, spec))
@@ -204,20 +220,17 @@ fn review(
 /// Compares the base with the result. The printed document differs from it only if no state can be lost.
 fn review_merge(
     base: &SourceFile,
+    related: &[SourceFile],
     generated: &Generated,
-    context: &ClusterContext<'_>,
+    pacemaker: Option<Version>,
     now: Option<DateTime>,
 ) -> Result<ChangeReview, CompareError> {
     let mut config = Config::default();
-    config.pacemaker = context.pacemaker;
+    config.pacemaker = pacemaker;
     config.now = now;
     config.rules.retain(|rule| findings::is_about_fencing(rule));
 
-    let old: Vec<_> = [base]
-        .into_iter()
-        .chain(context.corosync)
-        .cloned()
-        .collect();
+    let old: Vec<_> = [base].into_iter().chain(related).cloned().collect();
     let new = SourceFile::new("the result", generated.configuration.as_str());
     ChangeReview::new(&old, &[new], &Linter::new(config))
 }

@@ -27,7 +27,7 @@ use clap::CommandFactory as _;
 use clap::error::ErrorKind;
 // For cib-gen.
 #[doc(hidden)]
-pub use input::this_node::local_corosync_conf;
+pub use input::live_corosync::{LiveCorosync, local_corosync_conf};
 
 use crate::compare::CompareError;
 use crate::linter::project::LoadError;

@@ -183,7 +183,7 @@ impl ChangeReview {
             let comparison = Comparison::new(old, new, diff, linter);
 
             let clusters = [old.project.cluster, new.project.cluster];
-            let mut hazards = next_failure::find(&comparison);
+            let mut hazards = next_failure::find(&comparison, clusters[0]);
             for prediction in predictions(&comparison.diff) {
                 let find =
                     |clusters: [&Cluster<'_>; 2]| in_phase(&comparison, prediction, clusters, now);

@@ -11,6 +11,8 @@ pub mod cibadmin;
 #[cfg(feature = "cli")]
 pub(crate) mod cibsecret;
 #[cfg(feature = "cli")]
+pub(crate) mod corosync;
+#[cfg(feature = "cli")]
 pub mod crash;
 #[cfg(feature = "live")]
 pub mod crm_resource;

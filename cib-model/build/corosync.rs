@@ -10,6 +10,7 @@ use super::{read_table, variant_name, version_code};
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Corosync {
+    needs_restart: Vec<String>,
     section: Vec<Section>,
 }
 
@@ -43,8 +44,14 @@ struct Key {
 }
 
 pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
+    let table: Corosync = read_table("corosync.toml")?;
+    writeln!(
+        code,
+        "static COROSYNC_NEEDS_RESTART: &[&str] = &{:?};",
+        table.needs_restart
+    )?;
     writeln!(code, "static COROSYNC_SECTIONS: &[CorosyncSection] = &[")?;
-    for section in read_table::<Corosync>("corosync.toml")?.section {
+    for section in table.section {
         let mut keys = String::new();
         for key in section.keys {
             write!(

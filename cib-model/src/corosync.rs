@@ -15,7 +15,9 @@ mod nodes;
 mod parse;
 pub(crate) mod quorum;
 mod release;
+pub(crate) mod running;
 mod totem;
+pub(crate) mod unloaded;
 pub(crate) mod votes;
 
 use std::collections::HashMap;

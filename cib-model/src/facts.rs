@@ -15,7 +15,7 @@ pub(crate) mod agent;
 #[cfg(feature = "readers")]
 pub(crate) mod command_forms;
 mod connections;
-mod corosync;
+pub(crate) mod corosync;
 mod dependencies;
 mod drbd;
 pub(crate) mod fence_parameters;

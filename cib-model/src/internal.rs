@@ -24,6 +24,9 @@ pub use crate::cluster::changed::changed_cluster;
 pub use crate::cluster::clock::{Periods, periods};
 pub use crate::cluster::durations::exceeded_timeout;
 pub use crate::cluster::fencing::coverage::depends_on_itself;
+pub use crate::cluster::fencing::expired_bans::{
+    ExpiredBan, describe_lingering_bans, expired_bans, lingering_bans,
+};
 pub use crate::cluster::fencing::is_connection_parameter;
 pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node, fencing_nodes};
 pub use crate::cluster::fencing::race::{FenceRace, RaceTarget, lacks_priorities};
@@ -33,7 +36,7 @@ pub use crate::cluster::machines::{
     PlugSource, SwitchedMachine, has_one_machine, switched_machines,
 };
 pub use crate::cluster::management::{Management, ManagementSwitch, management};
-pub use crate::cluster::node_files::{with_files_of, with_votes};
+pub use crate::cluster::node_files::{with_files_of, with_votes, with_votes_of};
 pub use crate::cluster::nodes::corosync::link_address;
 pub use crate::cluster::platform::set_corosync_release;
 #[cfg(feature = "readers")]
@@ -42,7 +45,9 @@ pub use crate::cluster::plug_conflict::{
     CONFLICTING_NAMES, PlugConflict, PlugReading, assumes_current_glib, plug_conflict,
 };
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
-pub use crate::cluster::quorum::{Quorum, QuorumAid};
+pub use crate::cluster::quorum::{
+    Quorum, QuorumAid, cannot_join, is_in_membership, voting_members,
+};
 pub use crate::cluster::recorded_failures::ignored_failures;
 pub use crate::cluster::release::{ReleaseOrigin, known_release, release_of};
 pub use crate::cluster::replication::{broken_replication, doubtful_drbd_score};
@@ -54,11 +59,14 @@ pub use crate::cluster::status::history::has_run_agent;
 pub use crate::cluster::status::promotion_scores::{PromotionScores, ScoreOwner, promotion_scores};
 pub use crate::cluster::tickets::is_held_by_other_site;
 pub use crate::corosync::quorum::heuristics_commands;
+pub use crate::corosync::running::{DeviceState, RunningMember, RunningVotes};
+pub use crate::corosync::unloaded::Unloaded;
 pub use crate::facts::agent::catalogue::newest_package_of_agent;
 pub use crate::facts::agent::corrections::tolerates_frequent_monitors;
 pub use crate::facts::agent::suggestion::similar_fence_agents;
 #[cfg(feature = "readers")]
 pub use crate::facts::command_forms::ToolReleases;
+pub use crate::facts::corosync::corosync_needs_restart;
 pub use crate::facts::fence_parameters::{
     later_release_of_fence_parameter, node_parameter, plug_names,
 };
@@ -71,6 +79,7 @@ pub use crate::host::sbd::environment_file;
 pub use crate::input::companions::GENERATED_COROSYNC;
 #[cfg(feature = "readers")]
 pub use crate::input::companions::add_embedded_files;
+pub use crate::input::host_files::running_votes;
 pub use crate::libvirt::daemon::syntax::expected_syntax;
 pub use crate::libvirt::uri::{parse_hypervisor_uri, simulating_driver};
 #[cfg(feature = "readers")]

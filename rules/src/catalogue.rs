@@ -514,6 +514,7 @@ mod primitives {
 }
 
 mod quorum {
+    pub(super) mod corosync_not_reloaded;
     pub(super) mod expected_votes_differ;
     pub(super) mod fence_delay_with_quorum_device;
     pub(super) mod heuristics_command_fails;
@@ -528,6 +529,7 @@ mod quorum {
     pub(super) mod no_quorum_not_frozen_with_dlm;
     pub(super) mod no_quorum_policy_invalid;
     pub(super) mod qdevice_algorithm_unsuitable;
+    pub(super) mod qdevice_not_voting;
     pub(super) mod qdevice_setting_refused;
     pub(super) mod qdevice_votes_mismatch;
     pub(super) mod qdevice_without_model;

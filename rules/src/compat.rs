@@ -106,6 +106,7 @@ impl From<Finding> for finding::Finding {
             meaning: None,
             is_suspicion: None,
             safety_of_changes: None,
+            corosync_edit: finding::CorosyncEdit::default(),
             plural: None,
             message: finding.message,
             primary: finding.primary,

@@ -157,6 +157,7 @@ impl<'c> Context<'c> {
         for finding in &mut self.findings {
             finding.derive_fix(&commands);
             finding.name_fixed_resource(self.cluster);
+            finding.complete_corosync_edit(self.companions, self.hosts);
         }
         std::mem::take(&mut self.findings)
     }

@@ -9,9 +9,11 @@
 //! assert_eq!(finding.subject.to_string(), "primitive[vip]");
 //! ```
 
+mod activation;
 mod affected;
 mod remedy;
 
+pub(crate) use activation::{Activation, CorosyncEdit};
 pub use affected::Affected;
 pub(crate) use remedy::{describe_replacement, describe_setting};
 
@@ -65,6 +67,7 @@ pub struct Finding {
     pub(crate) is_suspicion: Option<bool>,
     /// The safety of the fix that the changes become. `None` if they are a decision, which has only a command.
     pub(crate) safety_of_changes: Option<Safety>,
+    pub(crate) corosync_edit: CorosyncEdit,
 }
 
 /// A source location with an optional annotation.
@@ -109,6 +112,7 @@ impl Finding {
             meaning: None,
             is_suspicion: None,
             safety_of_changes: None,
+            corosync_edit: CorosyncEdit::default(),
         }
     }
 

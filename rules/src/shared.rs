@@ -1,5 +1,6 @@
 //! Code that several rules use, with one file for each subject.
 
+pub(crate) mod absent_nodes;
 pub(crate) mod agents;
 pub(crate) mod capacity;
 pub(crate) mod clone_support;

@@ -1,6 +1,7 @@
 //! The optional inputs that describe the existing cluster.
 
 use cib_model::corosync::CorosyncConf;
+use cib_model::internal::with_votes_of;
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Version};
 
@@ -59,8 +60,14 @@ impl<'s> ClusterContext<'s> {
         let parsed = self.base.map(read_base).transpose()?;
         let texts = self.base.zip(parsed.as_ref());
         let base = texts.map(|(source, parsed)| Base::new(source, parsed, self.pacemaker));
-        let base = base.transpose()?;
+        let mut base = base.transpose()?;
         let corosync = self.corosync.map(read_corosync).transpose()?;
+        if let Some(conf) = &corosync {
+            base = base.map(|base| Base {
+                cluster: with_votes_of(base.cluster, conf),
+                ..base
+            });
+        }
         make(base.as_ref(), corosync.as_ref())
     }
 }

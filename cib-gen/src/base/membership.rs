@@ -3,6 +3,7 @@
 use cib_model::cluster::{ClusterNode, NodeKind};
 use cib_model::corosync::CorosyncConf;
 use cib_model::input::FileKind;
+use cib_model::internal::voting_members;
 use cib_model::{Cluster, SourceFile, Span};
 
 use crate::diagnostic::error::{Error, Input, Problem};
@@ -45,9 +46,15 @@ impl<'k, 'c> Membership<'k, 'c> {
         Self { cluster, corosync }
     }
 
+    /// Returns the cluster nodes of the base, without the leftover entries that `corosync.conf` lacks.
+    fn listed_voters(&self) -> Option<Vec<&'k ClusterNode<'c>>> {
+        let cluster = self.cluster?;
+        cluster.members().and(voting_members(cluster))
+    }
+
     /// Returns the number of cluster members, if known.
     pub(crate) fn count(&self) -> Option<usize> {
-        let listed = self.cluster.and_then(Cluster::members);
+        let listed = self.listed_voters();
         let counted = || self.corosync.map(|conf| conf.members().len());
         let count = listed.map(|members| members.len()).or_else(counted);
         count.filter(|count| *count > 0)
@@ -62,7 +69,7 @@ impl<'k, 'c> Membership<'k, 'c> {
 
     /// Returns the names of the members, if all are known.
     pub(crate) fn members(&self) -> Option<Vec<String>> {
-        let listed = self.cluster.and_then(Cluster::members);
+        let listed = self.listed_voters();
         let listed =
             listed.map(|members| members.iter().map(|node| node.name.to_string()).collect());
         listed.or_else(|| self.nodelist())

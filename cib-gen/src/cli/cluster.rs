@@ -2,7 +2,8 @@
 
 use std::ffi::OsString;
 
-use cib_lint::cli::local_corosync_conf;
+use cib_lint::NotChecked;
+use cib_lint::cli::LiveCorosync;
 use cib_lint::system::{cibadmin, crash};
 use cib_model::{SourceFile, Version};
 use clap::Args;
@@ -18,7 +19,7 @@ pub(super) struct ClusterArguments {
     /// Read the existing configuration from this file; - is stdin
     #[arg(long, value_name = "FILE", conflicts_with = "live")]
     pub(super) base: Option<OsString>,
-    /// Read the existing configuration from the running cluster (cibadmin --query), and this node's corosync.conf
+    /// Read the existing configuration from the running cluster (cibadmin --query), and the votes from this node's corosync
     #[arg(long)]
     live: bool,
     /// Read node names and quorum settings from this corosync.conf
@@ -30,6 +31,10 @@ pub(super) struct ClusterArguments {
 pub(super) struct ClusterFiles {
     base: Option<SourceFile>,
     corosync: Option<SourceFile>,
+    /// The output of `corosync-quorumtool -s`.
+    pub(super) running_votes: Option<SourceFile>,
+    /// What is assumed about the votes, because corosync could not be asked.
+    pub(super) note: Option<NotChecked>,
 }
 
 impl ClusterArguments {
@@ -53,16 +58,23 @@ impl ClusterArguments {
             file(&self.base)?
         };
         let mut corosync = file(&self.corosync)?;
-        if self.live && corosync.is_none() {
-            corosync = base.as_ref().and_then(local_corosync_conf);
-        }
+        let live = match &base {
+            Some(base) if self.live => LiveCorosync::read(base, corosync.as_ref()),
+            _ => LiveCorosync::default(),
+        };
+        corosync = corosync.or(live.conf);
 
         for (source, role) in [(&base, "the existing CIB"), (&corosync, "corosync.conf")] {
             if let Some(source) = source {
                 log::debug!("{}: read as {role}", source.name());
             }
         }
-        Ok(ClusterFiles { base, corosync })
+        Ok(ClusterFiles {
+            base,
+            corosync,
+            running_votes: live.running,
+            note: live.note,
+        })
     }
 }
 

@@ -35,13 +35,14 @@ pub(super) fn print(
     arguments: &GenerateArguments,
     reviewed: &Reviewed,
     context: &ClusterContext<'_>,
+    knows_votes: bool,
     secrets: &Secrets<'_>,
     messages: &mut Messages,
 ) {
     let mut lines = if arguments.quiet {
         Vec::new()
     } else {
-        table(reviewed, context)
+        table(reviewed, context, knows_votes)
     };
     let has_table = !lines.is_empty();
     if let Some(comparison) = &reviewed.comparison
@@ -88,7 +89,7 @@ pub(super) fn print(
 }
 
 /// Returns the changes and their result. It is empty if nothing changes, because a note already reports that.
-fn table(reviewed: &Reviewed, context: &ClusterContext<'_>) -> Vec<Line> {
+fn table(reviewed: &Reviewed, context: &ClusterContext<'_>, knows_votes: bool) -> Vec<Line> {
     let generated = &reviewed.generated;
     let plan = &generated.plan;
     if context.base.is_some() && generated.edits.is_empty() {
@@ -98,7 +99,7 @@ fn table(reviewed: &Reviewed, context: &ClusterContext<'_>) -> Vec<Line> {
     let mut lines = vec![("changes", describe_changes(plan, context.base))];
     if let Some(report) = &reviewed.fencing {
         lines.push(("fencing", report.summary()));
-        if context.corosync.is_none() && assumes_two_node(reviewed) {
+        if !knows_votes && assumes_two_node(reviewed) {
             lines.push((
                 "quorum",
                 "assumes `two_node` or a quorum device; `--corosync FILE` checks that".to_owned(),

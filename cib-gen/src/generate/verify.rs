@@ -3,7 +3,7 @@
 use cib_model::cib::Attr;
 use cib_model::cluster::{ClusterNode, FenceDevice, PlacementScore};
 use cib_model::input::Companions;
-use cib_model::internal::missing_agent;
+use cib_model::internal::{lingering_bans, missing_agent};
 use cib_model::value::Score;
 use cib_model::{Cluster, Span};
 
@@ -65,6 +65,19 @@ fn check_guests(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result
         );
         let help = "use an agent from the fence-agents package, such as `agent = \"fence_virsh\"`"
             .to_owned();
+        return Err(Problem::Unfenceable { node, reason, help }.at(Input::Base, Span::NONE));
+    }
+
+    if let Some(device) = failing.and_then(|failing| failing.device)
+        && let Some((_, ban)) = lingering_bans(result, device)
+            .into_iter()
+            .find(|(banned, _)| !banned.is_named(&node))
+    {
+        let reason = format!(
+            "the fencer of another node may still obey an expired ban of `{}`",
+            device.id()
+        );
+        let help = ban.removal();
         return Err(Problem::Unfenceable { node, reason, help }.at(Input::Base, Span::NONE));
     }
 

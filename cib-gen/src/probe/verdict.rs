@@ -200,6 +200,7 @@ impl<'p> PlannedChecks<'p> {
             verdict.state = Some(machine.state.clone());
             verdict.unknown = machine.is_persistent.is_none().then(|| {
                 let reason = match purpose.device.guest_agent() {
+                    _ if machine.lacks_virsh => "`virsh` is not installed on this node",
                     Some(Agent::Virsh) => "`virsh` on this node cannot reach libvirt",
                     _ => "only libvirt on the hypervisor knows this",
                 };

@@ -1,7 +1,8 @@
 //! Gets the verdict of `cib-lint fencing` on the result.
 
 use cib_lint::fencing::FencingReport;
-use cib_model::input::Companions;
+use cib_model::input::{Companions, HostFiles};
+use cib_model::internal::with_votes;
 use cib_model::text::apply_edits;
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile, parse};
@@ -32,20 +33,24 @@ pub(super) fn note_broken_guests(report: &FencingReport, spec: &Spec) -> Vec<Not
 /// Returns what `cib-lint fencing` shows for the result once its nodes have joined.
 pub(super) fn fencing_report(
     generated: &Generated,
-    corosync: Option<&SourceFile>,
+    related: &[SourceFile],
     now: Option<DateTime>,
 ) -> Option<FencingReport> {
-    let companions = Companions::read(corosync.map_or(&[], std::slice::from_ref));
+    let companions = Companions::read(related);
+    let hosts = HostFiles::read(related);
+    let report = |cluster: Cluster<'_>| {
+        let cluster = with_votes(cluster, &companions).with_hosts(&hosts);
+        FencingReport::for_display(&cluster, &companions)
+    };
     let source = SourceFile::new("the result", generated.document.as_str());
     let parsed = parse(&source).ok()?;
     let cluster = Cluster::new(&parsed, Some(generated.plan.version)).at(now);
     if cluster.nodes().is_some() {
-        return FencingReport::for_display(&cluster, &companions);
+        return report(cluster);
     }
     let source = source.with_text(with_guests_as_nodes(&cluster, &generated.plan)?);
     let parsed = parse(&source).ok()?;
-    let cluster = Cluster::new(&parsed, Some(generated.plan.version)).at(now);
-    FencingReport::for_display(&cluster, &companions)
+    report(Cluster::new(&parsed, Some(generated.plan.version)).at(now))
 }
 
 /// Returns the text of a cluster that lists no nodes, with the guests as its nodes.

@@ -32,21 +32,24 @@ pub struct LintMessage {
     pub help: Option<String>,
 }
 
-/// Whether a merge can cause the findings of a rule outside its own devices.
+/// Whether a merge can cause the findings of a rule outside its own devices, or they can explain a refusal.
 pub(super) fn is_about_fencing(rule: &Rule) -> bool {
-    matches!(rule.area, Area::Fencing | Area::Quorum)
+    matches!(rule.area, Area::Fencing | Area::Quorum) || traits(rule).explains_lost_quorum
 }
 
 /// Lints the result. Returns the errors and warnings that are new, or concern planned devices, conflicting settings,
 /// a fence race or quorum, and all findings about the nodes in `corosync.conf`. Fails if a planned device has an error.
 pub(super) fn relevant_findings(
     generated: &Generated,
-    corosync: Option<&SourceFile>,
+    related: &[SourceFile],
     comparison: Option<&DiffReport>,
     now: Option<DateTime>,
 ) -> Result<Vec<LintMessage>, Error> {
     let result = SourceFile::new("the result", generated.document.as_str());
-    let sources: Vec<_> = [result].into_iter().chain(corosync.cloned()).collect();
+    let sources: Vec<_> = [result]
+        .into_iter()
+        .chain(related.iter().cloned())
+        .collect();
     let linter = linter(Some(generated.plan.version), now);
     let report = linter.lint_cluster(&sources);
     let devices = &generated.plan.devices;
@@ -78,6 +81,7 @@ pub(super) fn relevant_findings(
 
         finding.rule.area == Area::Quorum
             || traits.defeats_other_devices
+            || finding.rule.id == ids::RULE_EXPIRED
             || ((is_new || is_ours(finding)) && !repeats_note(finding, &generated.plan.notes))
     };
 

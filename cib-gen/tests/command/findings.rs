@@ -109,7 +109,7 @@ fn reports_quorum_findings_with_location() {
         beside(&conf(""), &plain),
         "warning: `a` cannot be fenced, because the other nodes lose quorum with it (two-node-missing)\n\
          warning: `b` cannot be fenced, because the other nodes lose quorum with it (two-node-missing)\n\
-         warning: `two_node` is not set: when one of the two nodes is lost, the other has no quorum (two-node-missing)\n --> <stdin>:14:1\n  help: set `two_node: 1` in the section `quorum`\n"
+         warning: `two_node` is not set: when one of the two nodes is lost, the other has no quorum (two-node-missing)\n --> <stdin>:14:1\n  help: set `two_node: 1` in the section `quorum`; then copy corosync.conf to all nodes, and run `corosync-cfgtool -R`\n"
     );
     let told = beside(&two_node, &ignoring);
     assert!(

@@ -240,3 +240,67 @@ fn devices_inherit_no_harmful_on_fail() {
         }
     }
 }
+
+#[test]
+fn leftover_node_is_neither_fenced_nor_counted() {
+    let nodes = ["a", "b"].map(|name| format!("node {{\nname: {name}\nring0_addr: {name}\n}}\n"));
+    let conf = SourceFile::new(
+        "corosync.conf",
+        format!(
+            "nodelist {{\n{}}}\nquorum {{\nprovider: corosync_votequorum\ntwo_node: 1\n}}\n",
+            nodes.concat()
+        ),
+    );
+    let leftover = healthy(&off()).replace("</nodes>", r#"<node id="9" uname="old"/></nodes>"#);
+    let base = SourceFile::new("base", leftover);
+    let context = ClusterContext {
+        corosync: Some(&conf),
+        ..ClusterContext::of(&base)
+    };
+
+    for guests in [PAIR, &["a", "b", "old"]] {
+        let mut options = ReviewOptions::default();
+        options.force = true;
+        let result = generate_reviewed(&spec(guests), &context, options).unwrap();
+        let help = result.overridden.unwrap().help().unwrap();
+        assert!(
+            help.starts_with("remove the node with `crm_node --force --remove old`"),
+            "{help}"
+        );
+        assert!(result.generated.document.contains("pcmk_delay_base"));
+        assert!(result.fencing.unwrap().split.is_some());
+    }
+
+    // The same remedy applies if the node has a device that `--prune` would remove.
+    let base = SourceFile::new("base", merged(base.text(), &["a", "b", "old"]).document);
+    let context = ClusterContext {
+        base: Some(&base),
+        ..context
+    };
+    let error = generate_reviewed(&spec(PAIR).pruning(), &context, ReviewOptions::default());
+    assert!(
+        error
+            .unwrap_err()
+            .problem
+            .help()
+            .unwrap()
+            .starts_with("remove the node with")
+    );
+}
+
+#[test]
+fn refuses_self_fencing_of_a_partition_without_quorum() {
+    let text = format!("no-quorum-policy = 'fence'\n{}", spec(PAIR).to_toml());
+    let idle = without_b(&running(&off(), WEB, ""), "down", "");
+    let base = idle.replace(r#"have-quorum="1""#, r#"have-quorum="0""#);
+    assert_ne!(base, idle);
+
+    let problem = reviewed(&parsed_spec(&text), &base).unwrap_err().problem;
+    assert!(problem.to_string().contains("lost quorum"), "{problem}");
+    assert!(
+        problem
+            .help()
+            .unwrap()
+            .starts_with("start the missing nodes first")
+    );
+}

@@ -7,6 +7,7 @@ mod exclude;
 pub(super) mod fencing_history;
 mod folder;
 mod found;
+pub(super) mod live_corosync;
 pub(super) mod logs;
 mod named;
 mod node_folders;

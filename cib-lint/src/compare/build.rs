@@ -53,6 +53,8 @@ pub(crate) struct Comparison {
     /// The old and the new fencing, if both are known.
     pub(crate) fencing: Option<(FencingReport, FencingReport)>,
     pub(crate) quorum: Option<QuorumChange>,
+    /// The help of the findings that explain a loss of quorum in the new configuration.
+    pub(crate) advice_for_votes: Option<String>,
 }
 
 impl Comparison {
@@ -62,6 +64,7 @@ impl Comparison {
             mut better,
             fencing,
             quorum,
+            advice_for_votes,
         } = regressions::find(old, new, &diff, linter);
         worse.splice(
             ..0,
@@ -153,6 +156,7 @@ impl Comparison {
             diff,
             fencing,
             quorum,
+            advice_for_votes,
         }
     }
 }

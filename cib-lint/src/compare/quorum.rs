@@ -29,7 +29,8 @@ impl QuorumChange {
             return Some(Self::Unknown);
         }
 
-        let members: Vec<_> = running.members()?.iter().map(|node| &*node.name).collect();
+        let mut members: Vec<_> = running.members()?.iter().map(|node| &*node.name).collect();
+        members.retain(|name| !new.cannot_join(name));
         let statuses = running.node_statuses();
         let (online, offline): (Vec<&str>, Vec<_>) = members.iter().partition(|name| {
             statuses.is_empty()

@@ -5,8 +5,9 @@ use std::iter::successors;
 
 use cib_model::cluster::ClusterResource;
 use cib_model::diff::{ChangeKind, Diff, DiffOptions, Fragment};
+use cib_model::host::HostFileKind;
 use cib_model::input::FileKind;
-use cib_model::internal::{Quorum, changed_cluster};
+use cib_model::internal::{Quorum, changed_cluster, with_votes};
 use cib_model::{Cluster, SourceFile};
 use cib_rules::internal::traits;
 use cib_rules::{Area, Severity};
@@ -56,10 +57,17 @@ impl<'s, 'p> Side<'s, 'p> {
         // `!` follows the name of an archive, or of a folder in git.
         let name = self.project.source.name();
         let folder = name.trim_end_matches(|c| c != '!' && !std::path::is_separator(c));
-        let files = self.related.iter().map(|file| {
-            let path = file.name().strip_prefix(folder).unwrap_or(file.name());
-            (path, *file)
-        });
+        // The running votes are a state, and no part of a configuration.
+        let is_state =
+            |file: &SourceFile| HostFileKind::of(file) == Some(HostFileKind::RunningVotes);
+        let files = self
+            .related
+            .iter()
+            .filter(|file| !is_state(file))
+            .map(|file| {
+                let path = file.name().strip_prefix(folder).unwrap_or(file.name());
+                (path, *file)
+            });
         files.collect()
     }
 
@@ -90,9 +98,13 @@ impl<'s, 'p> Side<'s, 'p> {
     }
 
     /// Returns the votes. A side without related files has those of the other.
-    fn quorum(&self, other: &Side<'_, '_>) -> Quorum<'s, 'p> {
+    fn quorum(&self, other: &Side<'s, '_>) -> Quorum<'s, 'p> {
         if self.related.is_empty() {
-            Quorum::new(self.project.cluster, other.project.companions)
+            Quorum::with_files_of(
+                self.project.cluster,
+                other.project.cluster,
+                other.project.companions,
+            )
         } else {
             Quorum::new(self.project.cluster, self.project.companions)
         }
@@ -117,6 +129,7 @@ impl<'s, 'p> Side<'s, 'p> {
         let cluster = changed_cluster(old, self.project.cluster.parsed(), &linter.config().agents)
             .with_platform(linter.config().current_platform)
             .with_hosts(hosts);
+        let cluster = with_votes(cluster, companions);
 
         let fencing = cluster.nodes().and_then(|_| {
             let found = FencingFindings::new(&cluster, companions, hosts, linter.config());
@@ -139,6 +152,7 @@ pub(super) struct Regressions {
     /// The old and the new fencing, if both are known.
     pub(super) fencing: Option<(FencingReport, FencingReport)>,
     pub(super) quorum: Option<QuorumChange>,
+    pub(super) advice_for_votes: Option<String>,
 }
 
 /// Returns what gets worse and what gets better.
@@ -240,7 +254,23 @@ pub(super) fn find(
         better,
         fencing: old_fencing.zip(new_fencing),
         quorum,
+        advice_for_votes: advice_for_votes(&new_findings),
     }
+}
+
+/// Joins the help of the findings that can explain why the survivors of a failure lack quorum.
+fn advice_for_votes(review: &Review) -> Option<String> {
+    let mut helps = Vec::new();
+    for finding in review.report.findings() {
+        if traits(finding.rule).explains_lost_quorum
+            && finding.severity > Severity::Info
+            && let Some(help) = finding.help.as_deref()
+            && !helps.contains(&help)
+        {
+            helps.push(help);
+        }
+    }
+    (!helps.is_empty()).then(|| helps.join("; also "))
 }
 
 /// Returns the ids of the resources that are removed or down afterwards, with the groups and clones of the latter.

@@ -12,7 +12,7 @@ use cib_model::cluster::{
 };
 use cib_model::facts::Through;
 use cib_model::input::Companions;
-use cib_model::internal::{Quorum, QuorumAid, fencing_members, fencing_nodes};
+use cib_model::internal::{Quorum, QuorumAid, fencing_nodes, voting_members};
 use cib_model::secrets::password_in_uri;
 use cib_model::value::Duration;
 use cib_model::{Cluster, SourceFile, Version};
@@ -516,7 +516,7 @@ fn unused_devices(cluster: &Cluster<'_>, nodes: &[FencedNode]) -> Vec<IdleDevice
 /// Analyzes one split of the cluster into two halves; for two nodes, it is the only one. With an odd number of nodes,
 /// the larger half has quorum, so there is nothing to report unless quorum is ignored.
 fn split(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> Option<Split> {
-    let members = fencing_members(cluster)?;
+    let members = voting_members(cluster)?;
     let is_even = members.len().is_multiple_of(2);
     if cluster.fencing_enabled() == Some(false) || !(is_even || quorum.is_ignored()) {
         return None;

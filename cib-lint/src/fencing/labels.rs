@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use cib_rules::internal::ids;
+
 use super::{
     Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
     Outcome, Split, Tie, Way,
@@ -148,6 +150,16 @@ impl FencedNode {
         let weakness = |kind| self.weaknesses.iter().find(|it| it.kind == kind);
         if let Some(reason) = weakness(VERDICT) {
             return &reason.text;
+        }
+        // The constraints seem to allow the device on another node, so the usual reason would puzzle the reader.
+        let expired = format!("({})", ids::RULE_EXPIRED);
+        if self.coverage == Coverage::OnlyByItself
+            && let Some(ban) = self
+                .weaknesses
+                .iter()
+                .find(|it| it.text.ends_with(&expired))
+        {
+            return &ban.text;
         }
 
         match self.coverage {
@@ -347,7 +359,7 @@ impl Split {
                 format!("only the partition that {chosen} keeps quorum, {then}")
             }
             Outcome::Nobody if self.tie == Some(Tie::Neither) => {
-                "corosync.conf gives quorum to neither partition: neither fences the other".to_owned()
+                "corosync gives quorum to neither partition: neither fences the other".to_owned()
             }
             Outcome::Nobody => format!("neither {one} nor {two} can fence the other"),
             Outcome::Undecided if first.quorum.is_none() && !is_pair => {

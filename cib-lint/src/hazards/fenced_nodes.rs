@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 
 use cib_model::Cluster;
 use cib_model::cluster::NodeStatus;
-use cib_model::internal::{Phase, Prediction};
+use cib_model::internal::{Phase, Prediction, cannot_join};
 use cib_model::text::{quote_value, shell_word};
 use cib_model::value::DateTime;
+use cib_rules::internal::absent_node_advice;
 
 use super::{Hazard, HazardKind};
 use crate::compare::build::Comparison;
@@ -62,9 +63,16 @@ pub(super) fn find(
         let online = statuses.iter().find(|status| {
             status.name.eq_ignore_ascii_case(&node) && status.state.is_online() == Some(true)
         });
-        let mut hazard = if is_impossible(&node) {
+        // The machine of a node that has left the cluster is usually gone, so a device for it would fail.
+        let obstacle = if is_impossible(&node) {
+            Some("no device can fence it")
+        } else {
+            cannot_join(old, &node)
+                .then_some("it is not in corosync.conf, and its machine may be gone")
+        };
+        let mut hazard = if let Some(obstacle) = obstacle {
             HazardKind::FencingImpossible.with_message(format!(
-                "{}, because {reason}, but no device can fence it: Pacemaker then starts no service",
+                "{}, because {reason}, but {obstacle}: Pacemaker then starts no service",
                 when(format!("the node {name} must be fenced"))
             ))
         } else {
@@ -80,13 +88,7 @@ pub(super) fn find(
 
         hazard.help = Some(match online {
             Some(status) => end_reason_for_fencing(status, old),
-            None if hazard.kind == HazardKind::FencingImpossible => {
-                format!(
-                    "add a fence device for {name}, or {}",
-                    start_or_remove(&node)
-                )
-            }
-            None => start_or_remove(&node),
+            None => absent_node_advice(old, &node),
         });
         hazard.node = Some(node);
         hazards.push(hazard);
@@ -103,20 +105,18 @@ fn has_unreliable_device(name: &str, report: &FencingReport) -> bool {
     })
 }
 
-/// Returns the advice for a lost node.
-pub(super) fn start_or_remove(node: &str) -> String {
-    format!(
-        "start the cluster on {} first; only if the node is gone for good, remove it from corosync.conf, run `crm_node --force --remove {}`, and then apply the change as a patch",
-        quote_value(node),
-        shell_word(node)
-    )
+/// Returns the advice for a cluster that has no quorum now.
+pub(super) fn advice_without_quorum(cluster: &Cluster<'_>) -> Option<String> {
+    let has_quorum = cluster.cib.have_quorum.as_ref()?.get().ok()?;
+    (!has_quorum).then(|| "start the missing nodes first: the cluster has no quorum".to_owned())
 }
 
 /// Returns the advice for an online node that waits to be fenced.
 fn end_reason_for_fencing<'c>(status: &NodeStatus<'c>, cluster: &Cluster<'c>) -> String {
     if cluster.fencing_request(status).is_none() {
-        return "first repair and clean up the failure, which `cib-lint status` explains"
-            .to_owned();
+        return advice_without_quorum(cluster).unwrap_or_else(|| {
+            "first repair and clean up the failure, which `cib-lint status` explains".to_owned()
+        });
     }
     let lifetime = match cluster.transient_attribute(status, "terminate") {
         Some(_) => "reboot",

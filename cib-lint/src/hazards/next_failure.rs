@@ -1,10 +1,10 @@
 //! Finds the hazards that show only when a node fails, or the cluster splits.
 
-use cib_model::internal::{lost_failover, predictions};
+use cib_model::Cluster;
+use cib_model::internal::{cannot_join, lost_failover, predictions};
 use cib_model::text::{quote_value, truncated_list};
-use cib_rules::internal::ids;
+use cib_rules::internal::{absent_node_advice, ids};
 
-use super::fenced_nodes::start_or_remove;
 use super::{Hazard, HazardKind, MAX_NAMES, RACE_RULES};
 use crate::compare::build::Comparison;
 use crate::compare::machines::changed_machines;
@@ -12,8 +12,18 @@ use crate::compare::quorum::QuorumChange;
 use crate::fencing::{FencingReport, Outcome};
 
 /// Returns the hazards to fencing, quorum and failover.
-pub(super) fn find(comparison: &Comparison) -> Vec<Hazard> {
+pub(super) fn find(comparison: &Comparison, old: &Cluster<'_>) -> Vec<Hazard> {
     let mut hazards = weaker_fencing(comparison);
+    // A node that cannot join needs no device, but its entry must go first.
+    let mut gaps = comparison.fencing.iter().flat_map(|(_, new)| new.gaps());
+    if let Some(leftover) = gaps.find(|node| cannot_join(old, &node.name))
+        && let Some(lost) = hazards
+            .iter_mut()
+            .find(|it| it.kind == HazardKind::FencingLost)
+    {
+        lost.help = Some(absent_node_advice(old, &leftover.name));
+    }
+
     if let Some(change) = &comparison.quorum {
         let kind = match change {
             QuorumChange::Lost { .. } => HazardKind::QuorumLost,
@@ -21,7 +31,10 @@ pub(super) fn find(comparison: &Comparison) -> Vec<Hazard> {
         };
         let mut hazard = kind.with_message(change.to_string());
         if let QuorumChange::Lost { offline, .. } = change {
-            hazard.help = offline.first().map(|node| start_or_remove(node));
+            hazard.help = match offline.first() {
+                Some(node) => Some(absent_node_advice(old, node)),
+                None => comparison.advice_for_votes.clone(),
+            };
         }
         hazards.push(hazard);
 

@@ -7,8 +7,9 @@ use cib_model::diff::{Action, ActionKind, Effects};
 use cib_model::internal::Phase;
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::DateTime;
+use cib_rules::internal::absent_node_advice;
 
-use super::fenced_nodes::start_or_remove;
+use super::fenced_nodes::advice_without_quorum;
 use super::{Hazard, HazardKind, MAX_NAMES};
 
 /// Returns the services that stop or move. Fence devices are no services.
@@ -103,15 +104,9 @@ pub(super) fn find(
             (None, None) => String::new(),
         };
         let names = truncated_list(services.into_iter().map(quote_value), MAX_NAMES);
-        let lacks_quorum = old
-            .cib
-            .have_quorum
-            .as_ref()
-            .is_some_and(|flag| flag.get() == Ok(false));
         let help = match lost {
-            Some(instance) => Some(start_or_remove(instance.node)),
-            None => lacks_quorum
-                .then(|| "start the missing nodes first: the cluster has no quorum".to_owned()),
+            Some(instance) => Some(absent_node_advice(old, instance.node)),
+            None => advice_without_quorum(old),
         };
         hazards.push(Hazard {
             help,

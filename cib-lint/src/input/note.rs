@@ -52,6 +52,11 @@ impl Note {
         }
     }
 
+    #[cfg(feature = "cli")]
+    pub(crate) fn is_assumption(&self) -> bool {
+        self.entry().is_some_and(|it| it.cause == Cause::Assumed)
+    }
+
     pub(crate) fn is_unread(&self) -> bool {
         self.entry().is_some_and(|it| it.cause.is_unread())
     }

@@ -280,6 +280,22 @@ fn quorum(cluster: &Cluster<'_>, companions: &Companions<'_>, votes: &Quorum<'_,
         )
         .help(QUERY);
     }
+    let nodes_with = |answer| -> BTreeSet<_> {
+        let failures = votes.single_failures();
+        let matching = failures.filter(|(_, may_act)| *may_act == answer);
+        matching.map(|(name, _)| name.to_owned()).collect()
+    };
+    // The running corosync can show this without its file.
+    let essential = nodes_with(Some(false));
+    if !essential.is_empty() && !votes.is_assumed() {
+        let reason = format!("quorum depends on {}", list(&essential));
+        return Outcome::new(Status::Failed, reason).help("correct the votes in corosync.conf");
+    }
+
+    if companions.corosync.is_empty() && !votes.is_assumed() {
+        return Outcome::new(Status::NotChecked, "only the running votes were checked")
+            .help("also pass corosync.conf");
+    }
     if companions.corosync.is_empty() {
         let is_pair = fencing_members(cluster).is_some_and(|members| members.len() == 2);
         let reason = if is_pair && !cluster.is_before_corosync_2() {
@@ -301,16 +317,6 @@ fn quorum(cluster: &Cluster<'_>, companions: &Companions<'_>, votes: &Quorum<'_,
             .help("run `corosync-quorumtool` on a node");
     }
 
-    let nodes_with = |answer| -> BTreeSet<_> {
-        let failures = votes.single_failures();
-        let matching = failures.filter(|(_, may_act)| *may_act == answer);
-        matching.map(|(name, _)| name.to_owned()).collect()
-    };
-    let essential = nodes_with(Some(false));
-    if !essential.is_empty() {
-        let reason = format!("quorum depends on {}", list(&essential));
-        return Outcome::new(Status::Failed, reason).help("correct the votes in corosync.conf");
-    }
     if !nodes_with(None).is_empty() {
         let absent = list(&votes.absent_nodes().map(str::to_owned).collect());
         let reason = format!("quorum after a failure depends on {absent}, which the CIB lacks");

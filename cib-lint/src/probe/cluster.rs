@@ -6,6 +6,7 @@ use std::sync::Arc;
 use cib_model::Cluster;
 use cib_model::cluster::{ClusterNode, FenceDevice, FencingStep, NodeKind, StepDevice, WATCHDOG};
 use cib_model::facts::Through;
+use cib_model::internal::{ExpiredBan, lingering_bans};
 use cib_model::text::quote_value;
 
 use super::check::{Check, HostCheck};
@@ -131,7 +132,10 @@ impl<'v, 'c> Probe<'v, 'c> {
             Err(obstacle) => return known(obstacle),
         };
         let is_own = node.is_named(&self.this_node.name);
-        if !is_own && self.cluster.may_use(device, self.this_node) == Some(false) {
+        // After a ban has expired, only the fencer knows whether it has the device.
+        let is_banned = self.cluster.may_use(device, self.this_node) == Some(false)
+            && self.lingering_ban(device).is_none();
+        if !is_own && is_banned {
             return Plan::Known(Finding::Elsewhere);
         }
 
@@ -300,6 +304,9 @@ impl<'v, 'c> Probe<'v, 'c> {
         }
 
         let message = "the fencer of this node has not registered the device";
+        if let Some(ban) = entry.device.and_then(|device| self.lingering_ban(device)) {
+            return Err(Obstacle::failure(message, ban.removal()));
+        }
         match entry
             .device
             .and_then(|device| self.cluster.may_use(device, self.this_node))
@@ -311,6 +318,13 @@ impl<'v, 'c> Probe<'v, 'c> {
             // A rule may keep it away from this node.
             _ => Err(Obstacle::not_checked(message)),
         }
+    }
+
+    /// Returns the expired ban because of which this node may lack a device.
+    fn lingering_ban(&self, device: &FenceDevice<'c>) -> Option<ExpiredBan<'c>> {
+        let mut bans = lingering_bans(self.cluster, device).into_iter();
+        let (_, ban) = bans.find(|(node, _)| node.is_named(&self.this_node.name))?;
+        Some(ban)
     }
 
     /// Returns whether the node is a member now, which proves that its machine runs.

@@ -2,7 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::cluster::{Connection, FenceDevice, StepDevice};
-use cib_model::internal::{PlugDefect, PlugReading, plug_conflict, plug_defect};
+use cib_model::internal::{PlugDefect, PlugReading, lingering_bans, plug_conflict, plug_defect};
 use cib_model::text::{prose_list, quote_value};
 
 use super::obstacle::Obstacle;
@@ -33,7 +33,16 @@ pub(super) fn usable_device<'v, 'c>(
             "the device reports success without stopping the node",
             SEE_FINDINGS,
         )),
-        Some(_) if entry.is_usable() == Some(false) => failure("no other node may run the device"),
+        Some(device) if entry.is_usable() == Some(false) => {
+            let bans = lingering_bans(cluster, device);
+            match bans.iter().find(|(banned, _)| !banned.is_named(node)) {
+                Some((_, ban)) => Err(Obstacle::failure(
+                    "the other nodes may lack the device because of an expired ban",
+                    ban.removal(),
+                )),
+                None => failure("no other node may run the device"),
+            }
+        }
         Some(device) => match plug_conflict(cluster, device, node) {
             Some(conflict) if conflict.reading == PlugReading::UsesEither => {
                 let message = "the agent gets both `port` and `plug`, and may use either";

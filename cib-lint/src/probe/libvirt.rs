@@ -64,13 +64,17 @@ pub(super) fn examine_virsh(examination: &mut Examination<'_>) -> Result<Machine
     let is_missing = info
         .as_ref()
         .is_some_and(|it| it.contains(DOMAIN_IS_MISSING));
+    let unconfirmed = |power, state| Machine {
+        lacks_virsh: matches!(info, Some(Reply::NotRun(_))),
+        ..Machine::new(power, state)
+    };
     let mut domain = info.as_ref().and_then(read_dominfo);
     if domain.is_none() && matches!(info, Some(Reply::Ended { .. })) {
         domain = find_with_other_driver(examination);
     }
     match (power, domain) {
         (Power::On, Some(domain)) if domain.power == Power::On => Ok(domain),
-        (Power::On, _) => Ok(Machine::new(Power::On, "running")),
+        (Power::On, _) => Ok(unconfirmed(Power::On, "running")),
         (_, Some(domain)) if domain.power == Power::On => Err(Obstacle::false_success(
             format!(
                 "`fence_virsh` reports the domain {} as off, but libvirt reports it as {}: fencing would succeed without stopping it",
@@ -86,7 +90,7 @@ pub(super) fn examine_virsh(examination: &mut Examination<'_>) -> Result<Machine
         )),
         (_, Some(domain)) => Ok(domain),
         (_, None) if is_missing => Ok(Machine::new(Power::Missing, "not defined")),
-        (_, None) => Ok(Machine::new(Power::Off, "shut off")),
+        (_, None) => Ok(unconfirmed(Power::Off, "shut off")),
     }
 }
 
@@ -252,6 +256,7 @@ fn read_dominfo(reply: &Reply) -> Option<Machine> {
     Some(Machine {
         uuid: field("UUID").map(str::to_owned),
         is_persistent,
+        lacks_virsh: false,
         is_saved: field("Managed save") == Some("yes"),
         ..Machine::new(power, state)
     })

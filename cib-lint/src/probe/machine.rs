@@ -23,6 +23,8 @@ pub struct Machine {
     pub uuid: Option<String>,
     /// Whether libvirt keeps the domain after a stop, if that is known.
     pub is_persistent: Option<bool>,
+    /// Whether details are missing because `virsh` is not installed on this node.
+    pub lacks_virsh: bool,
     /// Whether libvirt reports a managed save image, which the next start of the domain resumes.
     pub(super) is_saved: bool,
 }
@@ -48,6 +50,7 @@ impl Machine {
             state: state.to_owned(),
             uuid: None,
             is_persistent: None,
+            lacks_virsh: false,
             is_saved: false,
         }
     }

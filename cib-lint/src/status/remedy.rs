@@ -6,8 +6,9 @@ use cib_model::change::{Action, Change, ChangeTarget, Commands};
 use cib_model::cib::{Attr, ElementSpans, Location, Setting};
 use cib_model::cluster::{FailureBan, MissingTicket, NodeKind, SlowOperation};
 use cib_model::facts::left_by;
-use cib_model::internal::is_drbd_constraint;
+use cib_model::internal::{cannot_join, is_drbd_constraint, is_in_membership};
 use cib_model::text::{Edit, Language, quote_value, shell_word};
+use cib_rules::internal::{absent_node_advice, confirmation_advice};
 
 use super::fencing::{DeviceFault, Outlook};
 use super::snapshot::{Service, Snapshot};
@@ -250,7 +251,10 @@ impl<'v> Remedies<'_, 'v> {
     pub(super) fn fence(&self, name: &str, outlook: &Outlook<'_>) -> Option<Remedy> {
         let cluster = self.snapshot.cluster;
         cluster.node(name).filter(|it| it.kind != NodeKind::Guest)?;
-        let confirm = self.commands.action(Action::ConfirmFenced, name);
+        if cannot_join(cluster, name) {
+            return Some(Remedy::advice(absent_node_advice(cluster, name)));
+        }
+
         let quoted = quote_value(name);
         let executor = outlook.failed.first().and_then(|it| it.executor.as_deref());
         let advice = match (&outlook.fault, executor) {
@@ -259,11 +263,15 @@ impl<'v> Remedies<'_, 'v> {
                 return Some(Remedy::advice(advice));
             }
             (Some(DeviceFault::Missing | DeviceFault::Disabled(_)), _) => {
-                let advice = format!("switch {quoted} off by hand, and only then run");
-                let effect = format!(
-                    "Pacemaker then recovers the resources of {quoted}; if it is still on, that can corrupt data"
-                );
-                return Some(Remedy::with_effect(advice, confirm, effect));
+                let is_lost = cluster
+                    .node(name)
+                    .is_some_and(|it| it.kind == NodeKind::Member)
+                    && !is_in_membership(cluster, name);
+                return Some(Remedy::advice(if is_lost {
+                    absent_node_advice(cluster, name)
+                } else {
+                    confirmation_advice(name)
+                }));
             }
             (_, Some(node)) => format!(
                 "read the messages of `pacemaker-fenced` in the system log of {}, fix the cause, then run",
@@ -279,7 +287,8 @@ impl<'v> Remedies<'_, 'v> {
             ),
         };
         let effect = format!(
-            "this reboots {quoted}; if that is impossible, switch it off by hand, and only then run `{confirm}`"
+            "this reboots {quoted}; if that is impossible, {}",
+            confirmation_advice(name)
         );
         let fence = self.commands.action(Action::Fence, name);
         Some(Remedy::with_effect(advice, fence, effect))

@@ -4,9 +4,13 @@ mod disabled;
 
 use cib_model::cib::{Attr, Location};
 use cib_model::cluster::NodeKind;
-use cib_model::internal::{Shortfall, broken_replication, doubtful_drbd_score, ignored_failures};
+use cib_model::internal::{
+    Shortfall, broken_replication, cannot_join, describe_lingering_bans, doubtful_drbd_score,
+    ignored_failures,
+};
 use cib_model::text::quote_value;
 use cib_model::value::Role;
+use cib_rules::internal::absent_node_advice;
 use foldhash::HashSet;
 
 use super::availability::Availability;
@@ -55,7 +59,21 @@ impl Risks {
         let available = Availability::new(investigator);
         risks.unavailable_nodes = available.unavailable;
         risks.messages.extend(available.message());
+        for node in snapshot.cluster.members().unwrap_or_default() {
+            if cannot_join(snapshot.cluster, &node.name) && !forecast.fences(&node.name) {
+                risks.messages.push(format!(
+                    "{} is not in corosync.conf, and cannot join: {}",
+                    quote_value(&node.name),
+                    absent_node_advice(snapshot.cluster, &node.name)
+                ));
+            }
+        }
         let blocking = risks.add_fencing(snapshot, forecast, verdicts);
+        for device in snapshot.cluster.fence_devices() {
+            risks
+                .messages
+                .extend(describe_lingering_bans(snapshot.cluster, device));
+        }
         risks.add_leftover_moves(snapshot);
         if available.members.len() < 2 || snapshot.cluster.lacks_fencing() {
             let services = snapshot.services.iter().enumerate();

@@ -200,6 +200,13 @@ impl Cluster {
         });
     }
 
+    /// Returns the bans of fence devices that have ended at a time.
+    pub(crate) fn expired_bans(&self, time: &str) -> impl Iterator<Item = &Location> {
+        self.locations.iter().filter(move |location| {
+            location.score == BAN && location.resource != SERVICE && location.period.has_ended(time)
+        })
+    }
+
     /// Returns whether a date rule can have another result in the future.
     pub(crate) fn changes_later(&self) -> bool {
         let of_options = self.options.iter().map(|option| option.period);

@@ -226,16 +226,17 @@ fn prevent_race(cluster: &mut Cluster, random: &mut Random) {
     }
 }
 
-/// Adds a date rule that has expired, or that leaves enough nodes for a device.
+/// Adds an option that has expired, or a ban that has not, and leaves enough nodes for its device.
 fn add_harmless_rule(cluster: &mut Cluster, random: &mut Random) {
     let device = random.pick(&cluster.devices).clone();
     let node = *random.pick(&cluster.nodes_except(device.machine.as_slice()));
     match random.below(5) {
-        0 => cluster.set_option("stonith-enabled", "false", Period::Expired),
-        1 => cluster.set_option("no-quorum-policy", "ignore", Period::Expired),
         2 | 3 if cluster.size() > 2 => {
-            cluster.locate(&device.id, node, BAN, *random.pick(&Period::DATED));
+            let mut periods = Period::DATED.to_vec();
+            periods.retain(|period| period.changes_later());
+            cluster.locate(&device.id, node, BAN, *random.pick(&periods));
         }
-        _ => cluster.locate(&device.id, node, BAN, Period::Expired),
+        1 | 3 => cluster.set_option("no-quorum-policy", "ignore", Period::Expired),
+        _ => cluster.set_option("stonith-enabled", "false", Period::Expired),
     }
 }

@@ -88,6 +88,9 @@ impl Grading<'_> {
 
         // A warning about something else does not tell the user of the problem.
         let is_core = |finding: &Value| CORE_AREAS.contains(&text(&finding["area"]));
+        let has_expired_ban = self.cluster.expired_bans(NOW).next().is_some();
+        let is_reported = lint.alarms().any(|alarm| alarm["rule"] == "rule-expired");
+        assert_eq!(is_reported, has_expired_ban, "{:#?}", self.cluster);
         let is_alarm = lint.code == 1 && (expected != Expected::Bad || lint.alarms().any(is_core));
         let mut checks = lint.list("core_checks").iter();
         let is_undecided = checks.any(|check| check["result"] == "not-checked");

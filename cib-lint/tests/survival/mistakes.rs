@@ -43,6 +43,8 @@ pub(crate) enum BadDevice {
     /// The device is banned from the other nodes instead of its target.
     BanOnWrongNodes,
     BanExpired,
+    /// A ban from a node that needs the device has expired, as after `crm_resource --move --lifetime`.
+    MoveExpired,
     PrefersTarget,
     OptInForgotten,
     HostListsMissing,
@@ -59,7 +61,7 @@ pub(crate) enum Race {
 
 impl Mistake {
     /// Every kind. Those that can have a date rule are listed twice, to make them more frequent.
-    pub(crate) const ALL: [Self; 30] = [
+    pub(crate) const ALL: [Self; 31] = [
         Self::Votes(Votes::TwoNodeMissing),
         Self::Votes(Votes::TwoNodeInLargerCluster),
         Self::Votes(Votes::TieBreakerForTwoNodes),
@@ -81,6 +83,7 @@ impl Mistake {
         Self::Device(BadDevice::BannedFromOthers),
         Self::Device(BadDevice::BanOnWrongNodes),
         Self::Device(BadDevice::BanExpired),
+        Self::Device(BadDevice::MoveExpired),
         Self::Device(BadDevice::PrefersTarget),
         Self::Device(BadDevice::OptInForgotten),
         Self::Device(BadDevice::HostListsMissing),
@@ -264,6 +267,9 @@ impl BadDevice {
             Self::BanExpired if can_be_banned => {
                 remove_locations(cluster, id);
                 cluster.locate(id, victim, BAN, Period::Expired);
+            }
+            Self::MoveExpired if !others.is_empty() => {
+                cluster.locate(id, others[0], BAN, Period::Expired);
             }
             Self::PrefersTarget if can_be_banned => {
                 remove_locations(cluster, id);

@@ -34,6 +34,15 @@ impl Period {
         !matches!(self, Self::Always | Self::Expired)
     }
 
+    /// Returns whether a rule with this period can never be true again at [`NOW`] or [`LATER`].
+    pub(crate) fn has_ended(self, time: &str) -> bool {
+        match self {
+            Self::Expired => true,
+            Self::UntilTomorrow | Self::ThisHour => time == LATER,
+            _ => false,
+        }
+    }
+
     /// Returns the `date_expression` with this id, or `None` if the period needs no rule.
     pub(crate) fn expression(self, id: &str) -> Option<String> {
         let range = |attributes| format!(r#"<date_expression id="{id}" {attributes}/>"#);

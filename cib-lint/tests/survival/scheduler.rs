@@ -32,6 +32,8 @@ pub(crate) struct Transition {
     started: Vec<String>,
     /// The score for each resource and node. An opt-in cluster has none without a constraint.
     scores: BTreeMap<(String, String), i32>,
+    /// The devices that a node may lack in spite of its score, because its fencer still obeys an expired ban.
+    unregistered: Vec<(String, Node)>,
 }
 
 impl Transition {
@@ -60,7 +62,7 @@ impl Transition {
 
     /// Returns whether the fencer of a node can use a device.
     pub(crate) fn allows(&self, device: &str, node: Node) -> bool {
-        self.score(device, node) >= 0
+        self.score(device, node) >= 0 && !self.unregistered.contains(&(device.to_owned(), node))
     }
 }
 
@@ -84,7 +86,18 @@ pub(crate) fn schedule(cluster: &Cluster, time: &str, state: State<'_>) -> Trans
         .run()
         .unwrap();
     assert_eq!(ran.code, 0, "{ran:?}");
-    parse(&ran.stdout)
+    let mut transition = parse(&ran.stdout);
+
+    // The node gets the device back only if it starts there, which is certain only if it can run nowhere else.
+    for ban in cluster.expired_bans(time) {
+        let mut others = cluster.nodes_except(&[ban.node]).into_iter();
+        if others.any(|node| transition.score(&ban.resource, node) >= 0) {
+            transition
+                .unregistered
+                .push((ban.resource.clone(), ban.node));
+        }
+    }
+    transition
 }
 
 fn status(cluster: &Cluster, state: State<'_>) -> String {

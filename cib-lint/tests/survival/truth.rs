@@ -177,7 +177,7 @@ fn is_tied_to_target(cluster: &Cluster, scores: &Transition, device: &Device) ->
         Some(&[only]) => Some(only),
         _ => device.machine,
     };
-    let Some(target) = target.filter(|target| scores.allows(&device.id, *target)) else {
+    let Some(target) = target.filter(|target| scores.score(&device.id, *target) >= 0) else {
         return false;
     };
 

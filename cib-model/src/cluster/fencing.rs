@@ -5,6 +5,7 @@ pub(crate) mod coverage;
 pub(super) mod device;
 mod eligibility;
 mod executors;
+pub(crate) mod expired_bans;
 mod index;
 pub(super) mod libvirt;
 pub(super) mod logic;

@@ -52,10 +52,11 @@ pub enum VolumeAccess<'c> {
 
 /// # The files of the nodes
 impl<'c> Cluster<'c> {
-    /// Adds what the files of the nodes specify about watchdog fencing and about the disks of guests.
+    /// Adds what the files of the nodes specify about watchdog fencing, the running votes and the disks of guests.
     #[must_use]
     pub fn with_hosts(mut self, hosts: &HostFiles<'_>) -> Self {
         self.node_files.lacks_sbd_timeout = hosts.sbd.iter().any(|it| it.lacks_timeout_variable());
+        self.node_files.running_votes = hosts.running_votes.as_deref().cloned();
         for guest in &hosts.guests {
             let entries = guest
                 .names

@@ -3,6 +3,8 @@
 use super::Cluster;
 #[cfg(feature = "simulation")]
 use super::quorum::Quorum;
+use crate::corosync::CorosyncConf;
+use crate::corosync::running::RunningVotes;
 use crate::corosync::votes::Votes;
 use crate::facts::Platform;
 use crate::input::Companions;
@@ -12,15 +14,32 @@ use crate::input::Companions;
 pub(crate) struct NodeFiles {
     /// Whether a node's SBD settings give Pacemaker no watchdog timeout.
     pub(super) lacks_sbd_timeout: bool,
-    pub(super) votes: Option<Votes>,
+    /// The votes of each different `corosync.conf`.
+    pub(super) votes: Vec<Votes>,
+    pub(super) running_votes: Option<RunningVotes>,
     /// The platform that the user has stated.
     pub(super) platform: Option<&'static Platform>,
 }
 
-/// Adds the votes of `corosync.conf`.
+/// Adds the votes of each `corosync.conf`.
 pub fn with_votes<'c>(mut cluster: Cluster<'c>, companions: &Companions<'_>) -> Cluster<'c> {
-    cluster.node_files.votes = companions.corosync.iter().find_map(|conf| conf.votes());
+    cluster.node_files.votes = distinct_votes(companions);
     cluster
+}
+
+/// Adds the votes of one `corosync.conf`.
+pub fn with_votes_of<'c>(mut cluster: Cluster<'c>, conf: &CorosyncConf<'_>) -> Cluster<'c> {
+    cluster.node_files.votes = Vec::from_iter(conf.votes());
+    cluster
+}
+
+/// Returns the votes of the copies of `corosync.conf`, each once, and independent of the order of the files.
+pub(super) fn distinct_votes(companions: &Companions<'_>) -> Vec<Votes> {
+    let confs = companions.corosync.iter();
+    let mut votes: Vec<_> = confs.filter_map(|conf| conf.votes()).collect();
+    votes.sort();
+    votes.dedup();
+    votes
 }
 
 /// Gives a cluster the facts that another one has from the files of its nodes, and its time.
@@ -31,16 +50,17 @@ pub fn with_files_of<'c>(mut cluster: Cluster<'c>, other: &Cluster<'_>) -> Clust
 }
 
 impl Cluster<'_> {
-    /// Returns whether `corosync.conf` was given.
+    /// Returns whether `corosync.conf` was given, or corosync was asked.
     #[cfg(feature = "simulation")]
     pub(crate) fn knows_votes(&self) -> bool {
-        self.node_files.votes.is_some()
+        !self.node_files.votes.is_empty() || self.node_files.running_votes.is_some()
     }
 
     /// Returns whether `wait_for_all` is in effect. `None` without `corosync.conf`.
     #[cfg(feature = "simulation")]
     pub(crate) fn waits_for_all(&self) -> Option<bool> {
-        Some(self.node_files.votes.as_ref()?.waits_for_all)
+        let votes = self.node_files.votes.iter();
+        votes.map(|votes| votes.waits_for_all).max()
     }
 
     /// Returns whether the `online` members keep quorum without the `lost` hosts, which may be members or run the quorum

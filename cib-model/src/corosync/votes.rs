@@ -1,9 +1,10 @@
 //! Counts the votes of a partition, as `calculate_quorum` and `are_we_quorate` in corosync's `exec/votequorum.c` do.
 
+use super::running::{DeviceState, Flag, RunningMember, RunningVotes};
 use super::{CorosyncConf, EvenSplit, Member};
 
 /// The votes of a cluster, independent of the text of `corosync.conf`.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Votes {
     /// The nodes of the `nodelist`. Empty if there is none, as with multicast.
     pub(crate) voters: Vec<Voter>,
@@ -22,17 +23,19 @@ pub(crate) struct Votes {
 }
 
 /// A node with its votes.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Voter {
     pub(crate) name: String,
     pub(crate) id: Option<u64>,
-    votes: u64,
+    pub(super) votes: u64,
     /// Whether the quorum device runs on this node, and fails with it.
     hosts_device: bool,
+    /// Whether this node is known not to get the vote of the quorum device.
+    lacks_device: bool,
 }
 
 /// The value of `auto_tie_breaker_node`.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum TieBreaker {
     Lowest,
     Highest,
@@ -48,6 +51,8 @@ pub(crate) struct Membership {
     pub(crate) expected_votes: u64,
     /// The index of the voter that wins a tie.
     tie_breaker: Option<usize>,
+    /// The number of these nodes that do not get the vote of the quorum device.
+    without_device: usize,
 }
 
 /// Whether the quorum device votes for a partition.
@@ -65,6 +70,7 @@ impl Voter {
             id,
             votes: 1,
             hosts_device: false,
+            lacks_device: false,
         }
     }
 }
@@ -94,6 +100,40 @@ impl Votes {
         }
     }
 
+    /// Returns the votes as a running corosync counts them. A voter that is offline is assumed to come back.
+    pub(crate) fn as_running(&self, running: &RunningVotes) -> Self {
+        let mut votes = self.clone();
+        votes.device = running.device_votes;
+        votes.two_node = running.has(Flag::TwoNode);
+        votes.shrinks &= running.has(Flag::LastManStanding);
+        votes.waits_for_all = running.has(Flag::WaitForAll);
+        let tie_breaker = votes.tie_breaker.take().unwrap_or(TieBreaker::Lowest);
+        votes.tie_breaker = running.has(Flag::TieBreaker).then_some(tie_breaker);
+
+        for member in &running.members {
+            let at = votes.index_of(member).unwrap_or_else(|| {
+                votes.voters.push(Voter::new(&member.name, Some(member.id)));
+                votes.voters.len() - 1
+            });
+            votes.voters[at].votes = member.votes;
+            votes.voters[at].lacks_device =
+                running.has_device() && member.device != DeviceState::Voting;
+        }
+
+        let listed = votes.sum(0..votes.voters.len());
+        if running.expected_votes > listed.saturating_add(votes.device) {
+            votes.stated = running.expected_votes;
+        }
+        votes
+    }
+
+    /// Finds an online node by its id, or else by its name.
+    pub(super) fn index_of(&self, member: &RunningMember) -> Option<usize> {
+        let mut voters = self.voters.iter();
+        let by_id = voters.clone().position(|voter| voter.id == Some(member.id));
+        by_id.or_else(|| voters.position(|voter| voter.name.eq_ignore_ascii_case(&member.name)))
+    }
+
     /// Returns the membership of the voters with these indexes.
     pub(crate) fn membership(&self, online: &[usize]) -> Membership {
         let votes = self.sum(online.iter().copied());
@@ -113,6 +153,7 @@ impl Votes {
             votes,
             expected_votes,
             tie_breaker: online.iter().copied().find(is_winner),
+            without_device: self.count_without_device(online),
         }
     }
 
@@ -129,7 +170,9 @@ impl Votes {
         }
 
         let mut votes = before.votes.saturating_sub(self.sum(lost.iter().copied()));
-        if device == DeviceVote::Given && !lost.iter().any(|at| self.voters[*at].hosts_device) {
+        let all_have_device = before.without_device == self.count_without_device(lost)
+            && !lost.iter().any(|at| self.voters[*at].hosts_device);
+        if device == DeviceVote::Given && all_have_device {
             votes = votes.saturating_add(self.device);
         }
 
@@ -147,6 +190,11 @@ impl Votes {
         // Half is rounded down: 1 of 3 votes wins a tie, unless so many nodes have left that they may have quorum.
         let has_tie_breaker = before.tie_breaker.is_some_and(|at| !lost.contains(&at));
         has_tie_breaker && votes == half && (lost.len() as u64) < needed
+    }
+
+    fn count_without_device(&self, indexes: &[usize]) -> usize {
+        let voters = indexes.iter().map(|at| &self.voters[*at]);
+        voters.filter(|voter| voter.lacks_device).count()
     }
 
     fn sum(&self, indexes: impl Iterator<Item = usize>) -> u64 {

@@ -1,6 +1,6 @@
 //! The valid sections and keys of `corosync.conf`.
 
-use super::COROSYNC_SECTIONS;
+use super::{COROSYNC_NEEDS_RESTART, COROSYNC_SECTIONS};
 use crate::value::Version;
 
 /// A section of corosync.conf.
@@ -120,4 +120,10 @@ pub fn corosync_section(path: &str) -> Option<&'static CorosyncSection> {
 /// Returns all sections of `corosync.conf` that any release reads.
 pub fn corosync_sections() -> &'static [CorosyncSection] {
     COROSYNC_SECTIONS
+}
+
+/// Returns whether corosync reads a setting such as `totem.transport` only when it starts.
+pub fn corosync_needs_restart(setting: &str) -> bool {
+    let section = setting.split('.').next().unwrap_or_default();
+    COROSYNC_NEEDS_RESTART.contains(&setting) || COROSYNC_NEEDS_RESTART.contains(&section)
 }

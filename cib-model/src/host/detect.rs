@@ -22,6 +22,8 @@ pub enum HostFileKind {
     Unit,
     /// The output of `systemctl list-unit-files`, `status` or `is-enabled`.
     UnitStates,
+    /// The output of `corosync-quorumtool -s`, if the file has the name of that program.
+    RunningVotes,
 }
 
 /// The starts of lines that show a CIB, or crm or pcs syntax. A text that has both is read as the cluster's configuration.
@@ -72,6 +74,8 @@ impl HostFileKind {
         let starts = |starts: &[&str]| starts.iter().any(|it| first.text.starts_with(it));
         let kind = if starts(&["==Dumping header", "Header version", "Timeout (watchdog)"]) {
             Self::SbdDump
+        } else if first.text == "Quorum information" && name.contains("corosync-quorumtool") {
+            Self::RunningVotes
         } else if is_sbd_config(source, first) {
             Self::SbdConfig
         } else if unit::recognises(source, first) {

@@ -5,6 +5,7 @@ use std::ops::Deref;
 
 use super::companions::{FileId, InFile};
 use super::detect::FileKind;
+use crate::corosync::running::RunningVotes;
 use crate::host::{
     DrbdConf, HostFileKind, LvmConf, LvmSetting, Mount, SbdConfig, SbdHeader, Statement, UnitFile,
     UnitSetting, UnitState, UnitTimeout, template_of,
@@ -40,6 +41,12 @@ pub struct HostFiles<'c> {
     /// The templates with conditions, loops or placeholders for statements, which are not read.
     pub templates: Vec<FileId>,
     pub(crate) guests: Vec<GuestDisks>,
+    pub(crate) running_votes: Option<OnHost<'c, RunningVotes>>,
+}
+
+/// Returns the votes of the running corosync, if it was asked.
+pub fn running_votes<'h, 'c>(hosts: &'h HostFiles<'c>) -> Option<&'h OnHost<'c, RunningVotes>> {
+    hosts.running_votes.as_ref()
 }
 
 /// A parsed value, together with the file and the host that it came from. Dereferences to the value.
@@ -105,6 +112,7 @@ impl<'c> HostFiles<'c> {
         malformed: Vec::new(),
         templates: Vec::new(),
         guests: Vec::new(),
+        running_votes: None,
     };
 
     /// Parses the host files among `sources`, and skips all other files.
@@ -175,6 +183,17 @@ impl<'c> HostFiles<'c> {
             HostFileKind::UnitStates => self
                 .unit_states
                 .extend(origin.with_each(UnitState::parse_all(source))),
+            HostFileKind::RunningVotes => {
+                let running = RunningVotes::parse(source).ok_or_else(|| {
+                    let help = "save the whole output of `corosync-quorumtool -s`";
+                    SyntaxError::new(
+                        Span::new(0, 0),
+                        "the votes or the members are missing",
+                        help,
+                    )
+                })?;
+                self.running_votes = Some(origin.with(running));
+            }
         }
         Ok(())
     }
@@ -211,7 +230,8 @@ impl<'c> HostFiles<'c> {
         let has_sbd = !self.sbd.is_empty() || !self.sbd_headers.is_empty();
         let has_storage = !self.drbd.is_empty() || !self.mounts.is_empty() || !self.lvm.is_empty();
         let has_units = !self.units.is_empty() || !self.unit_states.is_empty();
-        !has_sbd && !has_storage && !has_units && self.malformed.is_empty()
+        let has_votes = self.running_votes.is_some();
+        !has_sbd && !has_storage && !has_units && !has_votes && self.malformed.is_empty()
     }
 
     /// Iterates over the copies of a unit, one for each host. An instance without files of its own is its template.

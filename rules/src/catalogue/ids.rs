@@ -2,7 +2,7 @@
 
 #![expect(missing_docs, reason = "each constant has the name of its rule")]
 
-use super::{cluster_options, fencing, location, primitives, quorum, schema, status};
+use super::{cluster_options, fencing, location, primitives, quorum, rules, schema, status};
 
 pub const FENCE_DELAYS_EQUAL: &str = fencing::timing::fence_delays_equal::RULE.id;
 pub const FENCE_RACE: &str = fencing::timing::fence_race::RULE.id;
@@ -22,6 +22,7 @@ pub const PARAMETER_UNKNOWN: &str = primitives::parameter_unknown::RULE.id;
 pub const QUORUM_DEPENDS_ON_ONE_HYPERVISOR: &str =
     quorum::quorum_depends_on_one_hypervisor::RULE.id;
 pub const RESOURCE_FAILED: &str = status::resource_failed::RULE.id;
+pub const RULE_EXPIRED: &str = rules::rule_expired::RULE.id;
 pub const SCHEMA_MISSING: &str = schema::schema_missing::RULE.id;
 pub const SCHEMA_UNKNOWN: &str = schema::schema_unknown::RULE.id;
 pub const SERVICE_WITHOUT_FAILOVER: &str = location::service_without_failover::RULE.id;

@@ -4,7 +4,7 @@ use cib_model::cluster::{Endpoint, NoQuorumPolicy};
 use cib_model::corosync::{CorosyncConf, Entry, Member};
 use cib_model::facts::{CorosyncValue, FenceAgent, Through};
 use cib_model::input::{FileId, InFile};
-use cib_model::internal::{FenceRace, Quorum, heuristics_commands, link_address};
+use cib_model::internal::{FenceRace, Quorum, heuristics_commands, link_address, running_votes};
 use cib_model::text::{prose_list, quote_value};
 use cib_model::{Cluster, Span};
 
@@ -56,7 +56,9 @@ pub(crate) fn has_quorum_device(cx: &Context<'_>) -> bool {
     let respects_quorum = policy.is_none_or(|(policy, _)| policy != NoQuorumPolicy::Ignore);
     let corosync_confs = corosync_confs(cx);
     let mut devices = corosync_confs.iter().map(|conf| conf.quorum_device());
-    respects_quorum && devices.any(|device| device.is_some())
+    let votes =
+        running_votes(cx.hosts).is_none_or(|running| running.without_device().next().is_none());
+    respects_quorum && votes && devices.any(|device| device.is_some())
 }
 
 /// Returns whether a node must reset itself when it loses quorum, which `two_node` prevents. With a shared SBD disk, the

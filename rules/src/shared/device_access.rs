@@ -4,6 +4,7 @@ use cib_model::Cluster;
 use cib_model::change::Change;
 use cib_model::cib::Location;
 use cib_model::cluster::{ClusterNode, FenceDevice};
+use cib_model::internal::{ExpiredBan, lingering_bans};
 use cib_model::text::prose_list;
 use cib_model::value::Score;
 
@@ -19,6 +20,8 @@ pub(crate) struct Exclusions<'c> {
     removable: Vec<&'c str>,
     /// The bans that also apply to other resources, or to the target of the device.
     shared: Vec<&'c str>,
+    /// The bans that have expired, but that the fencer still obeys.
+    expired: Vec<ExpiredBan<'c>>,
     /// In an opt-in cluster, the nodes on which no constraint allows the device.
     not_allowed: Vec<String>,
 }
@@ -44,8 +47,16 @@ impl<'c> Exclusions<'c> {
             device: device.id(),
             removable: Vec::new(),
             shared: Vec::new(),
+            expired: Vec::new(),
             not_allowed: Vec::new(),
         };
+        for (node, ban) in lingering_bans(cluster, device) {
+            if !is_target(node) {
+                exclusions.expired.push(ban);
+            }
+        }
+        exclusions.expired.dedup_by_key(|ban| ban.rule.place.tag);
+
         for (node, may_use) in nodes {
             if is_target(node) || may_use != Some(false) {
                 continue;
@@ -97,7 +108,7 @@ impl<'c> Exclusions<'c> {
 
     fn steps(&self) -> Vec<String> {
         let device = quote_value(self.device);
-        let mut steps = Vec::new();
+        let mut steps: Vec<_> = self.expired.iter().map(ExpiredBan::removal).collect();
         if !self.removable.is_empty() {
             steps.push(format!("remove {}", constraints(&self.removable)));
         }
@@ -114,9 +125,10 @@ impl<'c> Exclusions<'c> {
         steps
     }
 
-    /// Returns the changes that follow the [`help`](Self::help). There are none if the user has to rewrite a constraint.
+    /// Returns the changes that follow the [`help`](Self::help). There are none if the user has to rewrite a constraint,
+    /// or if `rule-expired` has the change.
     pub(crate) fn changes(&self) -> Vec<Change> {
-        if !self.shared.is_empty() {
+        if !self.shared.is_empty() || !self.expired.is_empty() {
             return Vec::new();
         }
         let mut changes = Vec::new();

@@ -4,7 +4,7 @@ use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Setting;
 use cib_model::cluster::{NoQuorumPolicy, ResolvedPrimitive};
-use cib_model::internal::fencing_members;
+use cib_model::internal::voting_members;
 
 use crate::context::Context;
 use crate::shared::single_node::has_one_vote;
@@ -29,7 +29,7 @@ pub(crate) fn quorum_risk<'c>(cx: &Context<'c>) -> Option<(QuorumRisk, Setting<'
     let cluster = cx.cluster;
     let (policy, setting) = cluster.no_quorum_policy_at(cx.now)?;
     let is_unfenced = cluster.fencing_enabled() == Some(false);
-    let members = fencing_members(cluster).map_or(0, |members| members.len());
+    let members = voting_members(cluster).map_or(0, |members| members.len());
     let risk = match policy {
         NoQuorumPolicy::Ignore if !is_unfenced && members > 2 => {
             QuorumRisk::IgnoredInLargerCluster { members }

@@ -7,15 +7,24 @@ use crate::context::Context;
 use crate::shared::corosync::{ConfFile, relies_on_watchdog};
 
 /// Returns the step that lets one of two nodes keep quorum, with the delay that it makes necessary.
-pub(crate) fn two_node_advice(cx: &Context<'_>) -> &'static str {
+pub(crate) fn two_node_advice(cluster: &Cluster<'_>) -> &'static str {
     // With `two_node`, both nodes keep quorum in a split, so neither watchdog resets its node.
-    if relies_on_watchdog(cx.cluster) {
+    if relies_on_watchdog(cluster) {
         // Corosync waits 30 seconds for the device, which the watchdog must outlast.
         "add a quorum device, with `SBD_WATCHDOG_TIMEOUT=35`, `stonith-watchdog-timeout=70` and `stonith-timeout=84` or more"
-    } else if lacks_delay(cx.cluster) {
+    } else if lacks_delay(cluster) {
         "set `two_node: 1` in the section `quorum`, and a fencing delay"
     } else {
         "set `two_node: 1` in the section `quorum`"
+    }
+}
+
+/// Returns the setting that [`two_node_advice`] changes.
+pub(crate) fn two_node_setting(cluster: &Cluster<'_>) -> &'static str {
+    if relies_on_watchdog(cluster) {
+        "quorum.device"
+    } else {
+        "quorum.two_node"
     }
 }
 
@@ -25,7 +34,7 @@ pub(crate) fn two_node_suffix(cx: &Context<'_>, conf: &ConfFile<'_>, nodes: usiz
     if nodes != 2 || conf.is_on("quorum.two_node") || conf.is_on("quorum.auto_tie_breaker") {
         return String::new();
     }
-    format!(", and {}", two_node_advice(cx))
+    format!(", and {}", two_node_advice(cx.cluster))
 }
 
 /// Returns the help for a setting that does not fit the number of listed nodes. If it fits that of the CIB, the entries that

@@ -294,7 +294,7 @@ fn advice_about_quorum_works() {
     let without = [("<!--option-->", &*ignore), ("two_node: 1", "# here")];
     assert_advice_works(
         &without,
-        "also set `two_node: 1`",
+        "first set `two_node: 1`",
         &[(&ignore, ""), ("# here", "two_node: 1")],
     );
     assert_advice_works(
@@ -309,5 +309,54 @@ fn advice_about_quorum_works() {
         ],
         "remove `quorum_votes`, and set `two_node: 1`",
         &[("quorum_votes: 2", ""), ("# here", "two_node: 1")],
+    );
+}
+
+#[test]
+fn advice_for_corosync_conf_puts_the_edit_into_effect() {
+    const RELOAD: &str = "to all nodes, and run `corosync-cfgtool -R`";
+    const RESTART: &str = "to all nodes, and restart the whole cluster, which stops all services";
+    const DAEMON: &str = "`corosync-cfgtool -R`; a quorum device also needs `corosync-qdevice`";
+
+    let two_votes = QUORUM_DEVICE.replace("votes: 1", "votes: 2");
+    for (mistake, steps) in [
+        (("two_node: 1", ""), RELOAD),
+        (("two_node: 1", "two_nodes: 1"), RELOAD),
+        (("two_node: 1", "auto_tie_breaker: 1"), RESTART),
+        (("two_node: 1", "two_node: 1\n wait_for_all: 0"), RESTART),
+        (("two_node: 1", "two_node: 1\n wait_for_al: 0"), RESTART),
+        (("version: 2", "version: 2\n transport: tcp"), RESTART),
+        (("two_node: 1", &two_votes), DAEMON),
+    ] {
+        let report = lint(&[mistake]);
+        let alarms = report.findings().filter(|it| it.severity > Severity::Info);
+        let helps: Vec<_> = alarms.filter_map(|it| it.help.as_deref()).collect();
+        assert!(!helps.is_empty(), "{mistake:?}");
+        assert!(helps.iter().all(|help| help.contains(steps)), "{helps:?}");
+    }
+}
+
+#[test]
+fn leftover_node_gets_no_device_and_no_vote() {
+    let leftover = ("</nodes>", r#"<node id="3" uname="old"/></nodes>"#);
+    let report = lint(&[leftover]);
+    for finding in report.findings().filter(|it| it.subject.id == "old") {
+        let help = finding.help.as_deref().unwrap();
+        assert!(
+            help.starts_with("remove the node with `crm_node --force --remove old`"),
+            "{help}"
+        );
+    }
+    assert!(
+        report
+            .findings()
+            .all(|it| it.rule.id != "fence-delay-in-larger-cluster")
+    );
+
+    let delay = r#"<nvpair id="a-delay" name="pcmk_delay_base" value="10s"/>"#;
+    assert!(
+        lint(&[leftover, (delay, "")])
+            .findings()
+            .any(|it| it.rule.id == "fence-race")
     );
 }

@@ -11,7 +11,7 @@ use crate::cli::message::{Failure, Messages, input_secrets, use_color};
 use crate::cli::{new_configuration, summary};
 use crate::emit::emit;
 use crate::generate::output::Generated;
-use crate::review::{ReviewOptions, generate_reviewed};
+use crate::review::{ReviewOptions, generate_for_running_votes};
 
 /// Returns the configuration or its diff, for stdout. Notes and the summary go to stderr.
 pub(in crate::cli) fn run(
@@ -32,8 +32,9 @@ pub(in crate::cli) fn run(
         format: arguments.output.format,
         ..ReviewOptions::default()
     };
-    let reviewed = generate_reviewed(&spec, &context, options)
-        .map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
+    let reviewed =
+        generate_for_running_votes(&spec, &context, files.running_votes.as_ref(), options)
+            .map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
     if context.base.is_none() && !arguments.new {
         new_configuration::check(arguments.output.format, messages)?;
     }
@@ -50,7 +51,18 @@ pub(in crate::cli) fn run(
             text.map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
         arguments.output.write_or_return(text, context.base)?
     };
-    summary::print(arguments, &reviewed, &context, &secrets, messages);
+    if let Some(note) = &files.note {
+        messages.remark(&note.to_string());
+    }
+    let knows_votes = context.corosync.is_some() || files.running_votes.is_some();
+    summary::print(
+        arguments,
+        &reviewed,
+        &context,
+        knows_votes,
+        &secrets,
+        messages,
+    );
     Ok(output)
 }
 

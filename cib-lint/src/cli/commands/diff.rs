@@ -39,6 +39,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     }
 
     let not_checked = [old.not_checked(), new.not_checked()].concat();
+    report::print_assumptions(&not_checked);
     let [old, new] = [old, new].map(Inputs::into_files);
     let path = scope::settings_path(&args.settings, &new);
     let [old, new] =

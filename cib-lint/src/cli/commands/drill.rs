@@ -105,6 +105,7 @@ pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
     }
 
     report::run_with_settings(&args.cluster, |project, not_checked, scope| {
+        report::print_assumptions(&not_checked);
         let cluster = project.cluster;
         let now = args.cluster.settings.now;
         let has_json = args

@@ -68,6 +68,13 @@ pub(super) fn load<T>(
     })?
 }
 
+/// Prints what was assumed about the input, for a report that has no place for it.
+pub(super) fn print_assumptions(of_input: &[NotChecked]) {
+    for entry in of_input.iter().filter(|it| it.cause == Cause::Assumed) {
+        output::print_message(entry);
+    }
+}
+
 /// Returns the exit status of a report, and prints the text that could not be read, which never passes.
 pub(super) fn exit_status(has_problem: bool, not_checked: &[NotChecked]) -> u8 {
     output::print_messages(&lines::unread_lines(not_checked));

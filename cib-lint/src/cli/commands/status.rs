@@ -141,6 +141,7 @@ fn diagnose(
             };
             report.quote_logs(project.cluster, options.now, read_logs);
             output::print_messages(&report.not_checked);
+            report::print_assumptions(&not_checked);
             report.not_checked.extend(not_checked);
             Ok(report)
         })?

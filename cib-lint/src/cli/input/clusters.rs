@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
+use cib_model::SourceFile;
 use cib_model::cluster::FencingHistory;
 use cib_model::host::HostFileKind;
 use cib_model::input::FileKind;
@@ -109,12 +110,14 @@ fn read_paths(
     if live {
         let cib = Input::Live.read_named();
         // Named files replace those of this machine: the user may check them before installing them.
-        let node = cib
-            .as_ref()
-            .ok()
-            .filter(|_| paths.is_empty())
-            .map(|it| this_node::read(&it.source))
-            .unwrap_or_default();
+        let node = match &cib {
+            Ok(cib) if paths.is_empty() => this_node::read(&cib.source),
+            Ok(cib) if !parts.iter().any(InputItem::has_cib) => {
+                let named = parts.iter().find_map(InputItem::corosync_conf);
+                this_node::read_votes(&cib.source, named)
+            }
+            _ => this_node::NodeFiles::default(),
+        };
         parts.push(InputItem::from_result(&Input::Live.name(), cib));
         parts.extend(node.files.into_iter().map(InputItem::File));
         parts.extend(node.notes.into_iter().map(InputItem::Note));
@@ -384,7 +387,8 @@ impl Inputs {
         const MAX_SKIPPED: usize = 3;
         let all = self.notes.iter().filter(|it| it.is_skipped()).count();
         let mut skipped = 0;
-        for note in &self.notes {
+        // Each command states its assumptions beside its result.
+        for note in self.notes.iter().filter(|note| !note.is_assumption()) {
             skipped += usize::from(note.is_skipped());
             if !note.is_skipped() || skipped < MAX_SKIPPED || all == MAX_SKIPPED {
                 output::print_message(note);
@@ -470,6 +474,16 @@ impl InputItem {
             | Self::PlayPath(_)
             | Self::Note(_) => false,
         }
+    }
+
+    fn corosync_conf(&self) -> Option<&SourceFile> {
+        let files = match self {
+            Self::File(file) => std::slice::from_ref(file),
+            Self::Folder(files) => files,
+            _ => return None,
+        };
+        let mut sources = files.iter().map(|file| &file.source);
+        sources.find(|source| FileKind::of(source) == Some(FileKind::Corosync))
     }
 
     fn from_result(name: &str, read: Result<InputFile, InputError>) -> Self {

@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, io};
 
-use cib_model::corosync::CorosyncConf;
 use cib_model::host::{SbdConfig, is_same_host};
 use cib_model::{Cluster, SourceFile, parse};
 
+use super::live_corosync::LiveCorosync;
 use super::{Input, InputFile};
 use crate::input::{self, Note, host};
 use crate::system::{identity, process};
@@ -50,37 +50,37 @@ pub(super) fn read(cib: &SourceFile) -> NodeFiles {
     if identity::has_other_cib() {
         return NodeFiles::default();
     }
-    read_below(Path::new("/"), cib, &|program, arguments| {
-        let answer = process::run(program, arguments, TIMEOUT)?.ok_or(io::ErrorKind::TimedOut)?;
-        if answer.status.success() {
-            Ok(answer.stdout)
-        } else {
-            Err(io::Error::other("the command failed; run cib-lint as root"))
-        }
-    })
+    read_below(
+        Path::new("/"),
+        cib,
+        read_votes(cib, None),
+        &|program, arguments| {
+            let answer =
+                process::run(program, arguments, TIMEOUT)?.ok_or(io::ErrorKind::TimedOut)?;
+            if answer.status.success() {
+                Ok(answer.stdout)
+            } else {
+                Err(io::Error::other("the command failed; run cib-lint as root"))
+            }
+        },
+    )
 }
 
-/// Returns this machine's `corosync.conf`, if it is readable, and belongs to the running cluster with this CIB.
-pub fn local_corosync_conf(cib: &SourceFile) -> Option<SourceFile> {
-    if identity::has_other_cib() {
-        return None;
-    }
-    let mut node = NodeFiles::default();
-    node.add_corosync_conf(Path::new("/"), &Cluster::new(&parse(cib).ok()?, None));
-    Some(node.files.pop()?.source)
+/// Reads only the votes, for a user who has named files of the cluster. `named` is the `corosync.conf` among them.
+pub(super) fn read_votes(cib: &SourceFile, named: Option<&SourceFile>) -> NodeFiles {
+    NodeFiles::from(LiveCorosync::read(cib, named))
 }
 
 /// A function that runs a program and returns its output.
 type Run<'r> = &'r dyn Fn(&str, &[&str]) -> io::Result<Vec<u8>>;
 
-fn read_below(root: &Path, cib: &SourceFile, run: Run<'_>) -> NodeFiles {
-    let mut node = NodeFiles::default();
+/// Adds the host files to those of corosync, which `node` has.
+fn read_below(root: &Path, cib: &SourceFile, mut node: NodeFiles, run: Run<'_>) -> NodeFiles {
     let Ok(parsed) = parse(cib) else {
         return node;
     };
 
     let cluster = Cluster::new(&parsed, None);
-    node.add_corosync_conf(root, &cluster);
     let host = fs::read_to_string(root.join("proc/sys/kernel/hostname")).unwrap_or_default();
     if node.files.is_empty()
         && !cluster
@@ -169,18 +169,26 @@ fn paths(root: &Path, cluster: &Cluster<'_>) -> Vec<PathBuf> {
     paths
 }
 
-impl NodeFiles {
-    /// Adds `corosync.conf` as the first file, if it has the name of this cluster.
-    fn add_corosync_conf(&mut self, root: &Path, cluster: &Cluster<'_>) {
-        // The package installs an example, and corosync can run with a file in another place.
-        self.add_file(&root.join("etc/corosync/corosync.conf"));
-        let name = cluster.option("cluster-name").map(|it| it.value.as_str());
-        self.files.retain(|file| {
-            let conf = CorosyncConf::parse(&file.source);
-            name.is_some() && conf.value("totem.cluster_name").map(|it| it.value) == name
-        });
+impl From<LiveCorosync> for NodeFiles {
+    fn from(live: LiveCorosync) -> Self {
+        let sources = live.conf.into_iter().chain(live.running);
+        Self {
+            files: sources.map(live_file).collect(),
+            notes: Vec::from_iter(live.note.map(Note::NotChecked)),
+        }
     }
+}
 
+fn live_file(source: SourceFile) -> InputFile {
+    InputFile {
+        play: None,
+        input: Input::Live,
+        source,
+        origin: PathBuf::from("."),
+    }
+}
+
+impl NodeFiles {
     fn add_file(&mut self, path: &Path) {
         // A masked unit is a link to `/dev/null`.
         if path.is_file() {
@@ -197,14 +205,7 @@ impl NodeFiles {
         let bytes = bytes.map_err(|error| format!("{}: {error}", plain(name)));
         match bytes.and_then(|bytes| input::decode(name, bytes).map_err(|error| error.to_string()))
         {
-            Ok(source) if host::kind(&source).is_some() || name.ends_with("corosync.conf") => {
-                self.files.push(InputFile {
-                    play: None,
-                    input: Input::Live,
-                    source,
-                    origin: PathBuf::from("."),
-                });
-            }
+            Ok(source) if host::kind(&source).is_some() => self.files.push(live_file(source)),
             Ok(_) => {}
             Err(reason) => self
                 .notes
@@ -237,7 +238,12 @@ mod tests {
             fs::write(path, text).unwrap();
         }
 
-        let node = read_below(root.path(), &SourceFile::new("<live>", CIB), run);
+        let node = read_below(
+            root.path(),
+            &SourceFile::new("<live>", CIB),
+            NodeFiles::default(),
+            run,
+        );
         let names = node.files.iter().map(|file| {
             file.source
                 .name()

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, OnOwnTarget, SplitOutcome, TargetCondition};
-use cib_model::internal::{Quorum, QuorumAid};
+use cib_model::internal::{Quorum, QuorumAid, voting_members};
 use cib_model::text::quote_value;
 
 use super::NodeSummary;
@@ -51,7 +51,7 @@ fn describe_condition(condition: TargetCondition) -> &'static str {
 
 /// Says which node of a pair survives a split. A fence race has a finding instead.
 fn describe_survivor(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> Option<String> {
-    let nodes = cluster.two_members()?;
+    let nodes: [_; 2] = voting_members(cluster)?.try_into().ok()?;
     let split = quorum.split(&nodes[..1])?;
     let is_random = |delay: (_, _)| delay.0 != delay.1;
     let mut delays = split.halves.iter().filter_map(|half| half.delay);
@@ -105,7 +105,7 @@ pub(super) fn connections(cluster: &Cluster<'_>, devices: &[&FenceDevice<'_>]) -
 pub(super) fn quorum(quorum: &Quorum<'_, '_>) -> Outcome {
     let votes = quorum.expected_votes();
     let majority = format!("{} of {votes} votes", votes / 2 + 1);
-    Outcome::passed(match (quorum.voting_nodes(), quorum.aid()) {
+    let mut outcome = Outcome::passed(match (quorum.voting_nodes(), quorum.aid()) {
         (1, _) => "the only node has quorum".to_owned(),
         _ if quorum.is_ignored() => "the other nodes ignore a loss of quorum".to_owned(),
         (2, Some(QuorumAid::TwoNode)) => "either node has quorum alone (`two_node`)".to_owned(),
@@ -113,5 +113,15 @@ pub(super) fn quorum(quorum: &Quorum<'_, '_>) -> Outcome {
             format!("either node has quorum with the quorum device ({majority})")
         }
         (nodes, _) => format!("it survives the loss of any of {nodes} nodes (needs {majority})"),
-    })
+    });
+
+    // Corosync shows the votes of each member, but these two settings only of its own node.
+    let is_local_setting = matches!(
+        quorum.aid(),
+        Some(QuorumAid::TwoNode | QuorumAid::TieBreaker)
+    );
+    if quorum.is_from_running_node() && is_local_setting {
+        outcome.reason = Some("assumes that the other nodes have loaded the same".to_owned());
+    }
+    outcome
 }

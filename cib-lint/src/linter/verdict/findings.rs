@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use cib_model::Cluster;
 use cib_model::cluster::{FencingVerdict, NodeFencing};
 use cib_model::input::{Companions, HostFiles};
-use cib_model::internal::fencing_nodes;
+use cib_model::internal::{describe_lingering_bans, fencing_nodes};
 use cib_model::schema::ValidationReport;
 use cib_rules::finding::Finding;
-use cib_rules::internal::{CoreCheck, Impact, Meaning, meaning, traits};
+use cib_rules::internal::{CoreCheck, Impact, Meaning, ids, meaning, traits};
 use cib_rules::{Area, Category, Context, Rule, Severity};
 
 use super::NodeVerdict;
@@ -74,7 +74,15 @@ impl FencingFindings {
 
         let breaks_no_node = judge.proves_fallbacks(&verdicts);
         let mut failures = Vec::new();
-        let mut messages: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        let mut messages: BTreeMap<_, Vec<String>> = BTreeMap::new();
+        // `rule-expired` is about constraints, so its findings name no device.
+        for device in cluster.fence_devices() {
+            for mut message in describe_lingering_bans(cluster, device) {
+                secrets.hide_in_message(&mut message);
+                let known = messages.entry(Scope::device(device.id())).or_default();
+                known.push(format!("{message} ({})", ids::RULE_EXPIRED));
+            }
+        }
         for (rule, mut finding, meaning) in found {
             let scopes = judge.faults.scopes(rule, &finding, meaning);
             let mut objects: BTreeSet<_> = scopes.into_iter().map(whole_object).collect();

@@ -1,6 +1,7 @@
 //! The states of the cluster and its nodes: lost quorum, pending fencing, and the services on a lost node.
 
 use cib_model::cluster::{ActiveInstance, ClusterNode, NodeCondition, NodeKind};
+use cib_model::internal::cannot_join;
 use cib_model::text::quote_value;
 use cib_model::value::Role;
 
@@ -30,6 +31,7 @@ impl<'v> Investigator<'_, 'v> {
                     )
             })
             .map(|(node, _)| &*node.name)
+            .filter(|name| !cannot_join(self.snapshot.cluster, name))
             .collect();
         let consequence = "without quorum, Pacemaker starts no resource";
         let check = "check the network and the votes with `corosync-quorumtool -s`";

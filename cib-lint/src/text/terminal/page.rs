@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use super::{Style, pad, visible_width, wrap_words};
+use super::{Style, pad, visible_width, words_and_code, wrap_unbroken};
 
 /// The text of a report for a terminal. The caller sanitizes what it adds.
 pub(crate) struct Page {
@@ -39,10 +39,16 @@ impl Page {
         self.item(&pad(label, column), column, text, style);
     }
 
-    /// Adds a wrapped text. Its first line follows `prefix`, and the others are indented.
+    /// Adds a wrapped text. Its first line follows `prefix`, and the others are indented. A command in backticks
+    /// stays on one line, so that it can be pasted.
     pub(crate) fn item(&mut self, prefix: &str, indent: usize, text: &str, style: Style) {
         let width = self.width.saturating_sub(visible_width(prefix).max(indent));
-        self.lines(prefix, indent, &wrap_words(text, width), style);
+        self.lines(
+            prefix,
+            indent,
+            &wrap_unbroken(words_and_code(text), width),
+            style,
+        );
     }
 
     /// Adds an [`item`](Self::item) that the caller has wrapped.

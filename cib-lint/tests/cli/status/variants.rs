@@ -70,9 +70,17 @@ fn node_without_fence_device_needs_confirmation() {
         "value=\"pg1 pg2\"",
         "value=\"pg1\"",
     );
-    assert_eq!(
-        report(&cib, &[])["problems"][0]["step"]["commands"],
-        json!(["stonith_admin --confirm pg2"])
+    // A wrong confirmation corrupts data, so it is never a command to paste.
+    let step = &report(&cib, &[])["problems"][0]["step"];
+    assert_eq!(step["commands"], json!([]));
+    let advice = step["advice"].as_str().unwrap();
+    assert!(
+        advice.starts_with("start the cluster on `pg2` first"),
+        "{advice}"
+    );
+    assert!(
+        advice.contains("is off, and only then run `stonith_admin --confirm pg2`"),
+        "{advice}"
     );
 }
 

@@ -257,7 +257,7 @@ fn corosync_conf_determines_quorum_after_split() {
     fs::write(folder.path().join("cib.xml"), fully_fenced_cib()).unwrap();
     for (quorum, expected_code, shown_text) in [
         ("two_node: 1", 0, "n1 and n2 fence each other"),
-        ("", 1, "corosync.conf gives quorum to neither partition"),
+        ("", 1, "corosync gives quorum to neither partition"),
         (
             "auto_tie_breaker: 1",
             1,

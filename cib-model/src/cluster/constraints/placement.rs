@@ -389,7 +389,7 @@ fn read_score(score: Option<&crate::cib::Attr<'_, Score>>) -> Option<Score> {
 }
 
 /// Returns whether a rule applies only to the `Promoted` or `Stopped` role.
-fn is_for_another_role(rule: &Rule<'_>) -> bool {
+pub(in crate::cluster) fn is_for_another_role(rule: &Rule<'_>) -> bool {
     let only_as = rule
         .role
         .as_ref()

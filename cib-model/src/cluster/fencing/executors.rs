@@ -1,12 +1,14 @@
 //! Determines which nodes can execute a fence device.
 //!
 //! A node's fencer registers a device unless the device's location score on that node is negative. The device need not
-//! be started there, and colocations do not count (`daemons/fenced/fenced_cib.c`; tested with a live fencer).
+//! be started there, and colocations do not count (`daemons/fenced/fenced_cib.c`; tested with a live fencer). A ban that
+//! has expired can still count: see [`lingering_bans`].
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use super::FenceDevice;
+use super::expired_bans::lingering_bans;
 use super::logic::any;
 use super::named_nodes::fencing_nodes;
 use crate::cluster::constraints::allowed_nodes::NodeSet;
@@ -217,7 +219,7 @@ impl<'c> Cluster<'c> {
 
         // Evaluate each node that a constraint names. A rule can match any node.
         let named = self.node_indexes_named_by(&constraints);
-        let by_node: BTreeMap<_, _> = match named {
+        let mut by_node: BTreeMap<_, _> = match named {
             Some(named) => named
                 .iter()
                 .filter(|index| self.is_member(**index))
@@ -228,6 +230,10 @@ impl<'c> Cluster<'c> {
                 .map(|index| (*index, is_allowed(*index)))
                 .collect(),
         };
+
+        for (node, _) in lingering_bans(self, device) {
+            by_node.extend(self.member_index(node).map(|index| (index, Some(false))));
+        }
 
         // All other nodes have the same score, so one represents them.
         let representative = members.iter().find(|index| !by_node.contains_key(index));

@@ -14,7 +14,7 @@ pub(in crate::cluster) fn any(values: impl IntoIterator<Item = Option<bool>>) ->
 }
 
 /// Returns false if any value is false, otherwise `None` if any is unknown.
-pub(super) fn all(values: impl IntoIterator<Item = Option<bool>>) -> Option<bool> {
+pub(in crate::cluster) fn all(values: impl IntoIterator<Item = Option<bool>>) -> Option<bool> {
     let not = |value: Option<bool>| value.map(|value| !value);
     not(any(values.into_iter().map(not)))
 }

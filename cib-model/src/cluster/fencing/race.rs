@@ -1,8 +1,7 @@
 //! Decides whether the two nodes of a cluster fence each other at the same moment in a split.
 
 use super::StepDevice;
-use super::named_nodes::fencing_members;
-use crate::cluster::quorum::Quorum;
+use crate::cluster::quorum::{Quorum, voting_members};
 use crate::cluster::{Cluster, ClusterNode};
 use crate::value::{Duration, Scalar as _, Score};
 
@@ -85,7 +84,7 @@ impl<'c> Cluster<'c> {
         if !is_enabled || delay.is_some_and(|delay| delay.is_hidden()) || has_priority_delay(self) {
             return None;
         }
-        fencing_members(self)?.try_into().ok()
+        voting_members(self)?.try_into().ok()
     }
 }
 

@@ -3,9 +3,8 @@
 use super::attempt::stopping_steps;
 use super::executors::MemberSubset;
 use super::logic::{all, any};
-use super::named_nodes::fencing_members;
 use super::race::has_priority_delay;
-use crate::cluster::quorum::Quorum;
+use crate::cluster::quorum::{Quorum, voting_members};
 use crate::cluster::{Cluster, ClusterNode};
 use crate::input::Companions;
 use crate::text::hash::HashSet;
@@ -156,7 +155,7 @@ impl<'v, 'c> Quorum<'v, 'c> {
             .iter()
             .map(|own| own.name.to_ascii_lowercase())
             .collect();
-        let (first, second): (Vec<_>, Vec<_>) = fencing_members(self.cluster)?
+        let (first, second): (Vec<_>, Vec<_>) = voting_members(self.cluster)?
             .into_iter()
             .partition(|node| names.contains(&node.name.to_ascii_lowercase()));
         if first.is_empty() || second.is_empty() {

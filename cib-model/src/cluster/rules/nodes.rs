@@ -56,6 +56,17 @@ impl<'c> Cluster<'c> {
             // A service that runs only in office hours is not misplaced at night. Only an expired rule decides.
             AttributeScope::All => self.now.filter(|now| self.span_of_rule(rule).until < *now),
         };
+        self.evaluate_rule_at(rule, node, attributes, now)
+    }
+
+    /// Like [`Cluster::evaluate_rule`], at this time. Without one, each date expression is unknown.
+    pub(in crate::cluster) fn evaluate_rule_at(
+        &self,
+        rule: &Rule<'_>,
+        node: &ClusterNode<'_>,
+        attributes: AttributeScope,
+        now: Option<DateTime>,
+    ) -> Option<bool> {
         let clock = now.map(|now| (now, 0));
         let lookup = |name: &str| self.attribute_value(name, node, attributes);
         self.evaluate(

@@ -67,7 +67,7 @@ fn remove_leftover_nodes(cib: &mut Cib<'_>, cluster: &Cluster<'_>) {
                 .uname
                 .as_ref()
                 .and_then(|name| cluster.node(name.as_str()));
-            node.is_none_or(|node| node.kind != NodeKind::Member || quorum.has_voter(&node.name))
+            node.is_none_or(|node| !quorum.cannot_join(&node.name))
         });
     }
 }

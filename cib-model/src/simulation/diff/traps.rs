@@ -3,6 +3,7 @@
 use super::causes::is_in_digest;
 use super::{ActionKind, Change, ChangeKind, Effects, ObjectKind};
 use crate::cluster::management::{Management, ManagementSwitch, management};
+use crate::cluster::quorum::cannot_join;
 use crate::cluster::{Cluster, ResolvedPrimitive};
 
 /// The kind of a [`Trap`].
@@ -120,13 +121,18 @@ fn of_fenced_node(node: &str, reason: &str, new: &Cluster<'_>, changes: &[Change
             })
         })
         .or_else(|| find(&|_| true))?;
+    let help = if cannot_join(new, node) {
+        format!("first remove `{node}`, which is not in corosync.conf")
+    } else if primitive(new, node).is_some() {
+        format!("first start `pacemaker_remote` on `{node}`, and clean up its connection")
+    } else {
+        format!("first start the cluster on `{node}` if it is offline, and clean up its failures")
+    };
     Some(Trap {
         kind: TrapKind::NodeFenced,
         change,
         message: format!("Pacemaker fences `{node}`: {reason}"),
-        help: format!(
-            "first start the cluster on `{node}` if it is offline, and clean up its failures"
-        ),
+        help,
     })
 }
 

@@ -20,7 +20,7 @@ use super::state::{ClusterState, Condition, FencingCause, history};
 use super::steps::{ActionKind, PlannedAction, Steps};
 
 use super::simulator::Drill;
-use crate::cluster::{Cluster, OnFail, UncleanReason};
+use crate::cluster::{Cluster, NoQuorumPolicy, OnFail, UncleanReason};
 use crate::readers::{Cleanup, Operation};
 use crate::text::hash::HashMap;
 use crate::value::{Boolean, DateTime, Scalar as _};
@@ -120,7 +120,8 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         let mut definitions = Definitions::new(previous.cluster, new);
         if self.is_from_status {
             history::read_lasting_failures(model, new, &mut state)?;
-            state.no_quorum = history::quorum_policy(model, new);
+            state.no_quorum =
+                history::quorum_policy_after_change(model, [self.before.cluster, new]);
         }
         match operation {
             Some(Operation::Cleanup(cleanup)) => self.clean_up(cleanup, new, model, &mut state)?,
@@ -216,7 +217,12 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         state: &mut ClusterState,
     ) -> Vec<(&'v str, FencingReason<'v>)> {
         let mut fenced = Vec::new();
-        let Ok(Some(recorded)) = history::from_status(model, cluster) else {
+        // If all online nodes are fenced, `from_status` would take the cluster to be down already.
+        let recorded = match state.no_quorum {
+            Some(NoQuorumPolicy::Fence) => history::read(model, cluster, state.no_quorum),
+            _ => history::from_status(model, cluster),
+        };
+        let Ok(Some(recorded)) = recorded else {
             return fenced;
         };
         for (&node, &cause) in &recorded.to_fence {

@@ -84,6 +84,7 @@ fn check(cx: &mut Context<'_>) {
                 Finding::new(Subject::new("node", node), need.span, message)
                     .in_file(need.file)
                     .help(help)
+                    .without_activation()
             }
             (Consumer::CorosyncFile(key), _) => {
                 let message = format!(

@@ -82,7 +82,16 @@ fn check(cx: &mut Context<'_>) {
     let expected = shared_settings(first);
     for conf in others {
         if let Some(finding) = first_difference(first, &expected, conf) {
-            cx.report(finding);
+            let found = shared_settings(conf);
+            let mut settings = Vec::new();
+            for key @ (name, _) in expected.keys().chain(found.keys()) {
+                let [one, other] = [&expected, &found].map(|all| all.get(key).map(|it| it.value));
+                // A reload adds and removes nodes, which also shifts the entries of the others.
+                if one != other && !name.starts_with("nodelist") {
+                    settings.push(name.as_str());
+                }
+            }
+            cx.report(finding.edits_corosync(&settings));
         }
     }
 }
@@ -164,5 +173,5 @@ fn difference_finding(conf: &ConfFile<'_>, entry: &Entry<'_>, message: String) -
     };
     Finding::new(Subject::new("file", ""), span, message)
         .in_file(conf.file)
-        .help("copy the correct file to all nodes")
+        .help("decide which file is right")
 }

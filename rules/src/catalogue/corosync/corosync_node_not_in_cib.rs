@@ -2,7 +2,7 @@
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
-use crate::shared::quorum_advice::two_node_suffix;
+use crate::shared::quorum_advice::{two_node_setting, two_node_suffix};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-not-in-cib",
@@ -96,6 +96,7 @@ fn check(cx: &mut Context<'_>) {
                     .means(CoreCheck::Fencing, FencingEffect::NodeUnfenced)
                     .suspected()
                     .help(help)
+                    .edits_corosync(&["nodelist.node.name"])
                     .related_in(
                         cib_model::input::FileId::Cib,
                         node.span,
@@ -109,6 +110,9 @@ fn check(cx: &mut Context<'_>) {
                 finding = finding.help(format!(
                     "start the cluster on that node, or write the name that it has in the CIB; if the node was removed, remove its entry{two_node}"
                 ));
+                if !two_node.is_empty() {
+                    finding = finding.edits_corosync(&[two_node_setting(cluster)]);
+                }
             }
             cx.report(finding);
         }

@@ -125,17 +125,21 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
         .keys
         .iter()
         .map(|key| key.name.trim_end_matches('*'));
-    let (help, severity) = match (suggest(entry.key, names), expected_section(conf, entry)) {
-        (Some(meant), _) => (
-            format!("did you mean {}?", quote_value(meant)),
-            Severity::Warning,
+    let (help, meant) = match (suggest(entry.key, names), expected_section(conf, entry)) {
+        (Some(key), _) => (
+            format!("did you mean {}?", quote_value(key)),
+            Some(format!("{}.{key}", section.path)),
         ),
         (None, Some(home)) => (
             format!("move the line to the section {}", quote_value(home)),
-            Severity::Warning,
+            Some(format!("{home}.{}", entry.key)),
         ),
-        // Perhaps another program uses it.
-        (None, None) => (format!("remove {}", quote_value(entry.key)), Severity::Info),
+        (None, None) => (format!("remove {}", quote_value(entry.key)), None),
+    };
+    // Perhaps another program uses the key.
+    let severity = match meant {
+        Some(_) => Severity::Warning,
+        None => Severity::Info,
     };
     let place = match section.path {
         "" => "outside of all sections".to_owned(),
@@ -148,6 +152,7 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
     Some(
         Finding::for_corosync_key(conf, entry, message)
             .help(help)
+            .edits_corosync(meant.as_deref().as_slice())
             .severity(severity),
     )
 }

@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
             "the transport {} supports only one link and no encryption",
             quote_value(entry.value)
         );
-        let help = "set `transport: knet` while the cluster is stopped";
+        let help = "set `transport: knet`";
         cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
     }
 }

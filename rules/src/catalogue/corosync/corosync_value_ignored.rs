@@ -112,6 +112,6 @@ fn comment_after_name(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding>
         quote_value(name.trim_end()),
         quote_value(&path)
     );
-    let help = "stop the cluster, then put the comment on its own line on all nodes: that changes the name";
+    let help = "put the comment on its own line, which changes the name";
     Some(Finding::for_corosync_value(conf, entry, message).help(help))
 }

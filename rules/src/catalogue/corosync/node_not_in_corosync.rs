@@ -1,8 +1,11 @@
 //! `node-not-in-corosync`: a node that is only in the CIB
 
+use cib_model::cluster::ClusterNode;
 use cib_model::corosync::Member;
+use cib_model::internal::is_in_membership;
 
 use crate::prelude::*;
+use crate::shared::absent_nodes::leftover_node_advice;
 use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
@@ -15,8 +18,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "The node cannot join, but Pacemaker still expects it: it shows the node as offline, the \
           node needs a fence device, and it may be fenced when the whole cluster starts. The \
           usual cause is a node that was removed from corosync.conf, but not from Pacemaker.",
-    remedy: "Remove the node from Pacemaker (`crm_node --remove NAME`), or add it to the \
-          `nodelist` on all nodes.",
+    remedy: "Remove the node from Pacemaker (`crm_node --force --remove NAME`), or add it to the \
+          `nodelist` on all nodes, and run `corosync-cfgtool -R`.",
     references: &[references::COROSYNC_CONF, references::CLUSTER_OPTIONS],
     bad: &[Example::with_files(
         "`node2` is missing in corosync.conf",
@@ -68,43 +71,52 @@ fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cx.cluster.members() else {
         return;
     };
-    let Some(conf) = corosync_confs(cx).first().copied() else {
-        return;
-    };
-
-    let members = conf.members();
-    let names: Option<Vec<_>> = members.iter().map(Member::name).collect();
-    let Some(names) = names.filter(|names| !names.is_empty()) else {
-        return;
-    };
+    let confs = corosync_confs(cx);
+    let lists: Vec<_> = confs.iter().map(|conf| (conf, conf.members())).collect();
 
     for node in nodes {
-        if names.iter().any(|name| node.is_named(name.value)) {
+        let Some((conf, _)) = lists
+            .iter()
+            .find(|(_, members)| is_missing(cx, members, node))
+        else {
             continue;
-        }
-        // Another rule reports a different name for the same host.
-        if names.iter().any(|name| node.is_namesake(name.value)) {
-            continue;
-        }
-        if is_listed_under_other_name(cx, &members, &node.name) {
-            continue;
-        }
+        };
 
-        let message = format!(
-            "the node {} is in the CIB, but not in corosync.conf: it cannot join",
-            quote_value(&node.name)
-        );
-        let mut finding = Finding::new(
-            Subject::new("node", node.name.as_ref()),
-            node.span,
-            message,
-        )
-        .help("remove the node with `crm_node --remove`, or add it to the `nodelist` on all nodes");
+        let name = quote_value(&node.name);
+        let message =
+            format!("the node {name} is in the CIB, but not in corosync.conf: it cannot join");
+        // A node that is online, or that another copy has, is still a member.
+        let is_member = is_in_membership(cx.cluster, &node.name)
+            || lists
+                .iter()
+                .any(|(_, members)| !members.is_empty() && !is_missing(cx, members, node));
+        let help = if is_member {
+            format!("add {name} to `nodelist`")
+        } else {
+            let removal = leftover_node_advice(cx.cluster, &node.name);
+            format!("{removal}; if it should be a member, add it to `nodelist` instead")
+        };
+        let mut finding =
+            Finding::new(Subject::new("node", node.name.as_ref()), node.span, message)
+                .help(help)
+                .edits_corosync(&["nodelist"]);
         if let Some(list) = conf.section("nodelist") {
             finding = finding.related_in(conf.file, list.span, "the node is missing here");
         }
         cx.report(finding);
     }
+}
+
+/// Returns whether a `nodelist` names all its nodes, but not this one.
+fn is_missing(cx: &Context<'_>, members: &[Member<'_, '_>], node: &ClusterNode<'_>) -> bool {
+    let names: Option<Vec<_>> = members.iter().map(Member::name).collect();
+    let Some(names) = names.filter(|names| !names.is_empty()) else {
+        return false;
+    };
+    // Another rule reports a different name for the same host.
+    let is_listed = |name: &str| node.is_named(name) || node.is_namesake(name);
+    !names.iter().any(|name| is_listed(name.value))
+        && !is_listed_under_other_name(cx, members, &node.name)
 }
 
 /// Returns whether corosync lists this node's id under an unknown or duplicate name, which another rule reports.

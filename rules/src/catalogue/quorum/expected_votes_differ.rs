@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
-use crate::shared::quorum_advice::two_node_suffix;
+use crate::shared::quorum_advice::{two_node_setting, two_node_suffix};
 
 pub(crate) const RULE: Rule = Rule {
     id: "expected-votes-differ",
@@ -100,11 +100,13 @@ fn check(cx: &mut Context<'_>) {
             Some(_) => String::new(),
             None => two_node_suffix(cx, conf, conf.members().len()),
         };
-        let mut finding = finding.help(if two_node.is_empty() {
-            "remove `expected_votes`: corosync counts the nodes".to_owned()
+        let mut finding = if two_node.is_empty() {
+            finding.help("remove `expected_votes`: corosync counts the nodes")
         } else {
-            format!("remove `expected_votes`{two_node}")
-        });
+            finding
+                .help(format!("remove `expected_votes`{two_node}"))
+                .edits_corosync(&[two_node_setting(cx.cluster)])
+        };
         if let Some(list) = conf.section("nodelist") {
             finding = finding.related(list.span, "the nodes that corosync counts");
         }

@@ -1,6 +1,7 @@
 //! `no-quorum-ignored`: a cluster that continues without quorum
 
 use cib_model::corosync::EvenSplit;
+use cib_model::internal::running_votes;
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
@@ -67,6 +68,9 @@ fn check(cx: &mut Context<'_>) {
     let (advice, change) = replace_ignore(cx.cluster);
     // Without `two_node` or a tie breaker there is no fix: a pair would stop everything when a node fails.
     cx.report(match two_node {
+        _ if has_uncertain_votes(cx) => finding.help(format!(
+            "first resolve the other findings about corosync, which may have other votes than its file; then {advice}"
+        )),
         Some((file, place)) => finding
             .help(format!(
                 "{advice}: with `two_node`, one of two nodes keeps quorum"
@@ -78,13 +82,30 @@ fn check(cx: &mut Context<'_>) {
                 "{advice}: corosync already decides which partition keeps quorum"
             ))
             .fix_by(change),
-        None if corosync_confs(cx).is_empty() => finding.help(format!(
-            "{advice}; if the cluster has two nodes, also set `two_node: 1` in corosync.conf; pass that file to get a fix"
-        )),
-        None => finding.help(format!(
-            "{advice}; if the cluster has two nodes, also set `two_node: 1` in corosync.conf"
-        )),
+        None => {
+            let hint = match corosync_confs(cx)[..] {
+                [] => " (pass corosync.conf to get a fix)",
+                _ => "",
+            };
+            finding
+                .help(format!("{advice}{hint}; if the cluster has two nodes, first set `two_node: 1`"))
+                .edits_corosync(&["quorum.two_node"])
+        }
     });
+}
+
+/// Returns whether the copies of `corosync.conf` and the running corosync disagree about who keeps quorum.
+fn has_uncertain_votes(cx: &Context<'_>) -> bool {
+    let confs = corosync_confs(cx);
+    let mut splits: Vec<_> = confs.iter().filter_map(|conf| conf.even_split()).collect();
+    splits.dedup();
+    splits.len() > 1
+        || running_votes(cx.hosts).is_some_and(|running| {
+            confs.iter().any(|conf| {
+                !running.unloaded(conf).is_empty()
+                    || (conf.quorum_device().is_some() && running.without_device().next().is_some())
+            })
+        })
 }
 
 /// Returns whether `corosync.conf` has a quorum device or `auto_tie_breaker`, neither of which works with `two_node`.

@@ -62,6 +62,9 @@ fn check(cx: &mut Context<'_>) {
         )
     };
     let mut finding = Finding::for_option(&setting, message).help(help);
+    if !cluster.is_before_corosync_2() {
+        finding = finding.edits_corosync(&["quorum.two_node"]);
+    }
     // Two nodes need `two_node` first: without it, everything stops when a node fails.
     let is_larger = cluster.members().is_some_and(|members| members.len() > 2);
     if is_larger && !cluster.is_before_corosync_2() {

@@ -118,7 +118,8 @@ fn check(cx: &mut Context<'_>) {
         cx.report(match arbiter {
             Some((file, span)) => finding(&host, guests, Some("the quorum device"))
                 .related_in(file, span, "the host of the quorum device")
-                .help("run `corosync-qnetd` on a host that runs no cluster node"),
+                .help("run `corosync-qnetd` on a host that runs no cluster node")
+                .edits_corosync(&["quorum.device.net.host"]),
             None => finding(&host, guests, None).help(
                 "distribute the nodes over three hosts, or evenly over two with a quorum device on a third",
             ),

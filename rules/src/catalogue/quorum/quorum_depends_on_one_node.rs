@@ -5,7 +5,7 @@ use cib_model::corosync::Member;
 
 use crate::prelude::*;
 use crate::shared::corosync::{ConfFile, corosync_confs};
-use crate::shared::quorum_advice::two_node_advice;
+use crate::shared::quorum_advice::{two_node_advice, two_node_setting};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-depends-on-one-node",
@@ -119,12 +119,17 @@ fn check_node_votes(
         member.votes(),
         conf.counted_votes()?
     );
-    let help = if members.len() == 2 && conf.quorum_device().is_none() {
-        format!("remove `quorum_votes`, and {}", two_node_advice(cx))
+    let finding = Finding::for_corosync_node(conf, member, entry.value_span, message);
+    Some(if members.len() == 2 && conf.quorum_device().is_none() {
+        finding
+            .help(format!(
+                "remove `quorum_votes`, and {}",
+                two_node_advice(cx.cluster)
+            ))
+            .edits_corosync(&[two_node_setting(cx.cluster)])
     } else {
-        "remove `quorum_votes`: every node then has one vote".to_owned()
-    };
-    Some(Finding::for_corosync_node(conf, member, entry.value_span, message).help(help))
+        finding.help("remove `quorum_votes`: every node then has one vote")
+    })
 }
 
 /// Returns a finding if `auto_tie_breaker` makes the node essential. `two-node-missing` reports two nodes with neither
@@ -141,6 +146,14 @@ fn check_auto_tie_breaker(
         "`auto_tie_breaker` gives quorum only to {}: if this node fails, the other one stops all resources",
         quote_value(member.label())
     );
-    let help = format!("remove `auto_tie_breaker`, and {}", two_node_advice(cx));
-    Some(Finding::for_corosync_value(conf, entry, message).help(help))
+    let node_setting = match conf.value("quorum.auto_tie_breaker_node") {
+        Some(_) => ", and remove `auto_tie_breaker_node`",
+        None => "",
+    };
+    let help = format!(
+        "remove `auto_tie_breaker`{node_setting}, and {}",
+        two_node_advice(cx.cluster)
+    );
+    let finding = Finding::for_corosync_value(conf, entry, message).help(help);
+    Some(finding.edits_corosync(&["quorum.auto_tie_breaker", two_node_setting(cx.cluster)]))
 }

@@ -51,6 +51,8 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
 
+const REMOVE_TWO_NODE: &str = "remove `two_node`";
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         // Most of these settings conflict with a quorum device, and `quorum-settings-refused` reports that.
@@ -60,7 +62,12 @@ fn check(cx: &mut Context<'_>) {
         }
         for (key, message, help) in ignored_settings(cx, conf) {
             if let Some(entry) = conf.value(&format!("quorum.{key}")) {
-                cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
+                // The other remedies change `auto_tie_breaker` or `last_man_standing`, which a reload does not.
+                let finding = Finding::for_corosync_value(conf, entry, message).help(help);
+                cx.report(match help {
+                    REMOVE_TWO_NODE => finding,
+                    _ => finding.edits_corosync(&["quorum.auto_tie_breaker"]),
+                });
             }
         }
     }
@@ -94,7 +101,7 @@ fn ignored_settings(
         let help = if conf.members().len() == 2 && !relies_on_watchdog(cx.cluster) {
             "remove `auto_tie_breaker`"
         } else {
-            "remove `two_node`"
+            REMOVE_TWO_NODE
         };
         found.push((
             "two_node",

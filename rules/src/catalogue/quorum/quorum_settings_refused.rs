@@ -74,7 +74,8 @@ fn check(cx: &mut Context<'_>) {
                 cx.report(
                     Finding::for_corosync_value(conf, entry, message)
                         .related(device.model.value_span, "the quorum device")
-                        .help(format!("remove `{key}` on all nodes")),
+                        .help(format!("remove `{key}`"))
+                        .edits_corosync(&[&path, "quorum.device"]),
                 );
             }
 

@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
                 Finding::for_corosync_value(conf, entry, message)
             }
         };
-        let help = "remove `two_node` on all nodes";
+        let help = "remove `two_node`";
         cx.report(finding.help(unless_entries_are_stale(cx, conf, |nodes| nodes == 2, help)));
     }
 }

@@ -1,10 +1,11 @@
 //! `two-node-missing`: a two-node cluster does not set `two_node`
 
 use cib_model::cluster::NoQuorumPolicy;
+use cib_model::internal::running_votes;
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
-use crate::shared::quorum_advice::two_node_advice;
+use crate::shared::quorum_advice::{two_node_advice, two_node_setting};
 
 pub(crate) const RULE: Rule = Rule {
     id: "two-node-missing",
@@ -17,8 +18,8 @@ pub(crate) const RULE: Rule = Rule {
           with the default `no-quorum-policy`, stops all resources: the cluster is less available \
           than a single node. With `two_node: 1` one vote is enough, and fencing decides which \
           node continues.",
-    remedy: "Set `two_node: 1` in the section `quorum` on all nodes, with fencing that works. A \
-          quorum device is even better. The old openais stack has neither, and needs \
+    remedy: "Set `two_node: 1` in the section `quorum` on all nodes, with fencing that works, and run \
+          `corosync-cfgtool -R`. A quorum device is even better. The old openais stack has neither, and needs \
           `no-quorum-policy=ignore`.",
     references: &[references::VOTEQUORUM],
     bad: &[
@@ -81,6 +82,9 @@ quorum {
 
 pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
+const MESSAGE: &str =
+    "`two_node` is not set: when one of the two nodes is lost, the other has no quorum";
+
 fn check(cx: &mut Context<'_>) {
     let ignored = match cx.cluster.no_quorum_policy_at(cx.now) {
         Some((NoQuorumPolicy::Ignore, setting)) => Some(setting),
@@ -88,6 +92,7 @@ fn check(cx: &mut Context<'_>) {
     };
     if ignored.is_none() {
         cx.report_if(on_openais(cx));
+        cx.report_if(in_running_corosync(cx));
     }
 
     for conf in corosync_confs(cx) {
@@ -111,9 +116,7 @@ fn check(cx: &mut Context<'_>) {
                 "`two_node` is not set: a single node has no quorum, and continues only because \
                  of `no-quorum-policy=ignore`"
             }
-            None => {
-                "`two_node` is not set: when one of the two nodes is lost, the other has no quorum"
-            }
+            None => MESSAGE,
         };
         let finding = match conf.value("quorum.two_node").or(expected) {
             Some(entry) => Finding::for_corosync_value(conf, entry, message),
@@ -121,7 +124,7 @@ fn check(cx: &mut Context<'_>) {
                 Finding::for_corosync_setting(conf.file, "quorum.two_node", quorum.span, message)
             }
         };
-        let mut finding = finding.help(two_node_advice(cx));
+        let mut finding = advise(cx, finding);
         if let Some(setting) = &ignored {
             let span = setting.value.span();
             finding = finding.related_in(
@@ -132,6 +135,23 @@ fn check(cx: &mut Context<'_>) {
         }
         cx.report(finding);
     }
+}
+
+fn advise(cx: &Context<'_>, finding: Finding) -> Finding {
+    finding
+        .help(two_node_advice(cx.cluster))
+        .edits_corosync(&[two_node_setting(cx.cluster)])
+}
+
+/// Returns a finding for a running pair whose file is unknown. `corosync-not-reloaded` compares it with a known one.
+fn in_running_corosync(cx: &Context<'_>) -> Option<Finding> {
+    let running = running_votes(cx.hosts)?;
+    if !running.is_pair_without_aid() || !corosync_confs(cx).is_empty() {
+        return None;
+    }
+    let finding =
+        Finding::for_corosync_setting(running.file, "quorum.two_node", running.span, MESSAGE);
+    Some(advise(cx, finding))
 }
 
 /// Returns a finding for two nodes on the openais stack, where Pacemaker counts the votes itself.

@@ -107,9 +107,13 @@ fn check(cx: &mut Context<'_>) {
 
         // With `auto_tie_breaker`, a pair does not survive the failure of the node that wins the tie.
         let mut finding = finding.help(match (conf.members().len(), two_node) {
-            (2, Some(_)) => format!("remove `two_node`, and {}", two_node_advice(cx)),
-            (2, None) => two_node_advice(cx).to_owned(),
+            (2, Some(_)) => format!("remove `two_node`, and {}", two_node_advice(cx.cluster)),
+            (2, None) => two_node_advice(cx.cluster).to_owned(),
             _ => "use a quorum device, or set `auto_tie_breaker: 1`".to_owned(),
+        });
+        finding = finding.edits_corosync(match conf.members().len() {
+            2 => &["quorum.device"],
+            _ => &["quorum.device", "quorum.auto_tie_breaker"],
         });
         if let Some(setting) = cluster.option("fencing-watchdog-timeout") {
             finding = finding.related_in(

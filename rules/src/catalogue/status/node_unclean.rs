@@ -4,6 +4,7 @@ use cib_model::Span;
 use cib_model::cluster::{Membership, UncleanReason};
 
 use crate::prelude::*;
+use crate::shared::absent_nodes::absent_node_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-unclean",
@@ -59,28 +60,27 @@ fn check(cx: &mut Context<'_>) {
         };
         let name = status.state.uname.as_ref();
         let place = name.map_or(status.state.place.tag, cib_model::cib::Attr::span);
-        report(cx, status.name, place, describe_reason(lost));
+        report(cx, status.name, place, lost);
     }
 
     if cluster.fencing_enabled() == Some(true) && cluster.fences_unseen() {
         for node in cluster.unseen_members() {
-            report(
-                cx,
-                &node.name,
-                node.span,
-                describe_reason(UncleanReason::Unseen),
-            );
+            report(cx, &node.name, node.span, UncleanReason::Unseen);
         }
     }
 }
 
-fn report(cx: &mut Context<'_>, name: &str, place: Span, words: &str) {
+fn report(cx: &mut Context<'_>, name: &str, place: Span, reason: UncleanReason) {
+    let words = describe_reason(reason);
     let message = format!("the node {} must be fenced: {words}", quote_value(name));
-    cx.report(
-        Finding::new(Subject::new("node_state", name), place, message).help(
-            "find out why it was not fenced: until then, its resources do not start on other nodes",
-        ),
-    );
+    let help = match reason {
+        UncleanReason::Unseen | UncleanReason::Gone => absent_node_advice(cx.cluster, name),
+        _ => {
+            "find out why it was not fenced: until then, its resources do not start on other nodes"
+                .to_owned()
+        }
+    };
+    cx.report(Finding::new(Subject::new("node_state", name), place, message).help(help));
 }
 
 fn describe_reason(lost: UncleanReason) -> &'static str {

@@ -98,7 +98,7 @@ fn safe_way(hazard: &Hazard) -> &str {
     }
     match hazard.kind {
         HazardKind::QuorumLost => {
-            "keep `no-quorum-policy` until corosync.conf gives the survivors quorum, as `two_node: 1` does for a pair; `cib-lint` checks that file"
+            "keep `no-quorum-policy` until corosync gives the survivors quorum; `cib-lint --live` checks the votes"
         }
         HazardKind::FencingLost => {
             "keep a device for the node that another node can run, usually by listing it in the specification, or remove the node from the cluster first"

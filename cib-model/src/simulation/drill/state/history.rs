@@ -10,7 +10,9 @@ mod running;
 mod unfencing;
 
 pub(in crate::simulation::drill) use instances::free_instance;
-pub(in crate::simulation::drill) use nodes::{check_no_node_joins, quorum_policy};
+pub(in crate::simulation::drill) use nodes::{
+    check_no_node_joins, quorum_policy, quorum_policy_after_change,
+};
 pub(in crate::simulation::drill) use promotion::{apply_changed_scores, apply_changed_targets};
 pub(in crate::simulation::drill) use running::read_lasting_failures;
 

@@ -1,6 +1,7 @@
 //! `no-fence-device`: fencing is enabled, but there is no fence device
 
 use cib_model::change::Change;
+use cib_model::internal::voting_members;
 
 use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
@@ -83,7 +84,11 @@ fn check(cx: &mut Context<'_>) {
     });
     // The command is for a BMC, which a cluster with SBD does not need.
     if !cluster.has_watchdog()
-        && let Some(node) = cluster.members().unwrap_or_default().first()
+        && let Some(node) = cluster
+            .members()
+            .and(voting_members(cluster))
+            .unwrap_or_default()
+            .first()
     {
         finding = finding.change(Change::FenceDevice {
             node: node.name.to_string(),

@@ -8,10 +8,13 @@ use cib_model::cib::Attr;
 use cib_model::cluster::{
     ClusterNode, Connection, FenceDevice, FencingVerdict, NodeFencing, NodeKind, StepDevice, Target,
 };
-use cib_model::internal::{fencing_nodes, has_one_machine, missing_agent};
+use cib_model::internal::{
+    cannot_join, fencing_nodes, has_one_machine, lingering_bans, missing_agent,
+};
 use cib_model::value::{Id, Score};
 
 use crate::prelude::*;
+use crate::shared::absent_nodes::leftover_node_advice;
 use crate::shared::device_access::Exclusions;
 use crate::shared::suggestions::SuggestionBudget;
 
@@ -199,6 +202,13 @@ fn finding<'c>(
         ),
     };
 
+    // A device for a node that cannot join would only hide the leftover entry.
+    let help = if cannot_join(cx.cluster, &node.name) {
+        leftover_node_advice(cx.cluster, &node.name)
+    } else {
+        help
+    };
+
     let message = format!("{problem}: if the node fails, its resources are not recovered");
     let mut finding = Finding::new(Subject::new("node", node.name.as_ref()), node.span, message)
         .plural("nodes cannot be fenced: if one fails, its resources are not recovered")
@@ -282,7 +292,9 @@ fn describe_self_fencing<'c>(
         None => format!("allow {id} on a node other than {name}"),
     };
     // If the device is for this node alone, its constraints may be right and its host list wrong.
-    let help = if device.is_some_and(|device| is_shared(cluster, device)) {
+    let is_certain =
+        |device| is_shared(cluster, device) || !lingering_bans(cluster, device).is_empty();
+    let help = if device.is_some_and(is_certain) {
         steps
     } else {
         format!("check that {id} switches {name}; if so, ban {id} from {name}, and {steps}")

@@ -85,6 +85,7 @@ fn check(cx: &mut Context<'_>) {
     );
     cx.report(
         Finding::for_option(&setting, message)
-            .help("add a quorum device or a fence device, unless corosync.conf has a quorum device or `auto_tie_breaker`"),
+            .help("add a quorum device or a fence device, unless corosync.conf has a quorum device or `auto_tie_breaker`")
+            .edits_corosync(&["quorum.device"]),
     );
 }

@@ -1,6 +1,7 @@
 //! `fence-delay-in-larger-cluster`: a fence device has a delay in a cluster of more than two nodes
 
 use cib_model::cluster::NoQuorumPolicy;
+use cib_model::internal::voting_members;
 
 use crate::prelude::*;
 
@@ -58,7 +59,8 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let count = cluster.members().map_or(0, |members| members.len());
+    let voters = cluster.members().and(voting_members(cluster));
+    let count = voters.map_or(0, |voters| voters.len());
     // If the cluster ignores quorum, any two partitions can fence each other.
     let ignores = cluster
         .no_quorum_policy()

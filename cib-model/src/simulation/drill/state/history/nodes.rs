@@ -11,16 +11,38 @@ pub(in crate::simulation::drill) fn quorum_policy(
     model: &Model<'_>,
     cluster: &Cluster<'_>,
 ) -> Option<NoQuorumPolicy> {
+    policy_without_quorum(model, cluster, records_lost_quorum(cluster))
+}
+
+/// Like [`quorum_policy`], after the configuration `old` was replaced by `new`.
+///
+/// `no-quorum-policy=fence` acts only on a partition that once had quorum. The controller tells that only to the
+/// scheduler, so a saved CIB lacks it. It is assumed, unless the old policy would already have fenced the nodes.
+pub(in crate::simulation::drill) fn quorum_policy_after_change(
+    model: &Model<'_>,
+    [old, new]: [&Cluster<'_>; 2],
+) -> Option<NoQuorumPolicy> {
+    let old_policy = old.no_quorum_policy_at(model.now);
+    let was_armed = matches!(old_policy, Some((NoQuorumPolicy::Fence, _)))
+        && old.fencing_enabled() != Some(false);
+    policy_without_quorum(model, new, records_lost_quorum(new) || !was_armed)
+}
+
+fn records_lost_quorum(cluster: &Cluster<'_>) -> bool {
+    let panic = cluster.cib.no_quorum_panic.as_ref();
+    panic.is_some_and(|it| it.get() == Ok(true))
+}
+
+fn policy_without_quorum(
+    model: &Model<'_>,
+    cluster: &Cluster<'_>,
+    had_quorum: bool,
+) -> Option<NoQuorumPolicy> {
     cluster
         .cib
         .have_quorum
         .as_ref()
         .filter(|it| it.get() != Ok(true))?;
-    let had_quorum = cluster
-        .cib
-        .no_quorum_panic
-        .as_ref()
-        .is_some_and(|it| it.get() == Ok(true));
     match cluster
         .no_quorum_policy_at(model.now)
         .map(|(policy, _)| policy)

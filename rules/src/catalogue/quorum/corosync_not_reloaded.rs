@@ -1,0 +1,181 @@
+//! `corosync-not-reloaded`: the running corosync has other votes than `corosync.conf`
+
+use cib_model::internal::{RunningVotes, Unloaded, running_votes};
+use cib_model::text::prose_list;
+
+use crate::finding::Activation;
+use crate::prelude::*;
+use crate::shared::corosync::{ConfFile, corosync_confs};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "corosync-not-reloaded",
+    area: Area::Quorum,
+    category: Category::Availability,
+    severity: Severity::Warning,
+    since: "0.1.0",
+    summary: "The running corosync has other votes than corosync.conf",
+    why: "Corosync does not notice when its file changes. Until it loads the file, the old votes \
+          decide whether the survivors of a failure may fence; after its next start, the new ones \
+          do. The rule needs `--live`, and the verdicts use the worse of the two.",
+    remedy: "Make the file correct and equal on all nodes, and run `corosync-cfgtool -R`. \
+          `auto_tie_breaker`, `last_man_standing` and `wait_for_all` change only when the whole \
+          cluster restarts.",
+    references: &[references::VOTEQUORUM, references::COROSYNC_CONF],
+    bad: &[Example::with_files(
+        "`two_node` is only in the file",
+        "",
+        &[
+            (
+                "corosync.conf",
+                "quorum {
+  provider: corosync_votequorum
+  expected_votes: 2
+  two_node: «1»
+}
+",
+            ),
+            (
+                "corosync-quorumtool.txt",
+                "Quorum information
+------------------
+Expected votes:   2
+Highest expected: 2
+Flags:            Quorate
+    Nodeid      Votes Name
+         1          1 node1 (local)
+         2          1 node2
+",
+            ),
+        ],
+    )],
+    good: &[Example::with_files(
+        "Corosync has loaded `two_node`",
+        "",
+        &[
+            (
+                "corosync.conf",
+                "quorum {
+  provider: corosync_votequorum
+  expected_votes: 2
+  two_node: 1
+}
+",
+            ),
+            (
+                "corosync-quorumtool.txt",
+                "Quorum information
+------------------
+Expected votes:   2
+Highest expected: 2
+Flags:            2Node Quorate WaitForAll
+    Nodeid      Votes Name
+         1          1 node1 (local)
+         2          1 node2
+",
+            ),
+        ],
+    )],
+    check,
+};
+
+pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
+
+fn check(cx: &mut Context<'_>) {
+    let Some(running) = running_votes(cx.hosts) else {
+        return;
+    };
+
+    for conf in corosync_confs(cx) {
+        let differences = running.unloaded(conf);
+        let (Some(first), Some(quorum)) = (differences.first(), conf.section("quorum")) else {
+            continue;
+        };
+
+        let phrases = differences.iter().map(|found| describe(found, running));
+        let message = format!(
+            "the running corosync has not loaded corosync.conf: {}",
+            phrases.collect::<Vec<_>>().join("; ")
+        );
+        let entry = conf.value(setting(first));
+        let span = entry.map_or(quorum.span, |entry| entry.value_span);
+
+        cx.report(
+            Finding::for_corosync_setting(conf.file, "quorum", span, message)
+                .related_in(running.file, running.span, "the running votes")
+                .help(help(conf, running, &differences))
+                .without_activation(),
+        );
+    }
+}
+
+fn setting(difference: &Unloaded<'_>) -> &'static str {
+    match difference {
+        Unloaded::Switch { setting, .. } => setting,
+        Unloaded::ExpectedVotes(_) => "quorum.expected_votes",
+        // The daemon of a removed device exits by itself.
+        Unloaded::Device | Unloaded::Node(_) | Unloaded::NodeVotes { .. } => "quorum",
+    }
+}
+
+fn describe(difference: &Unloaded<'_>, running: &RunningVotes) -> String {
+    match *difference {
+        Unloaded::Switch {
+            setting,
+            is_on_in_file,
+        } => {
+            let key = setting.trim_start_matches("quorum.");
+            let (written, loaded) = if is_on_in_file {
+                ("on", "off")
+            } else {
+                ("off", "on")
+            };
+            format!("`{key}` is {written} in the file, but {loaded} in corosync")
+        }
+        Unloaded::ExpectedVotes(written) => format!(
+            "the expected votes are {written} in the file, but {} in corosync",
+            running.expected_votes
+        ),
+        Unloaded::Device => "the file lacks the quorum device that corosync has".to_owned(),
+        Unloaded::Node(node) => format!("the file lacks the online node {}", quote_value(node)),
+        Unloaded::NodeVotes {
+            node,
+            running,
+            written,
+        } => format!(
+            "the votes of {} are {written} in the file, but {running} in corosync",
+            quote_value(node)
+        ),
+    }
+}
+
+/// Returns the steps that load the file, after what the user must do so that they stop no service.
+fn help(conf: &ConfFile<'_>, running: &RunningVotes, differences: &[Unloaded<'_>]) -> String {
+    // Another rule says how to correct these votes, and how to load them.
+    let essential = conf.essential_members().unwrap_or_default();
+    if conf.members().len() > 1 && !essential.is_empty() {
+        return "correct the votes in the file before corosync loads it: with them, the failure of one node costs the quorum".to_owned();
+    }
+
+    let mut removed = Vec::new();
+    for difference in differences {
+        if let Unloaded::Node(node) = difference {
+            removed.push(quote_value(node));
+        }
+    }
+    let first = if !removed.is_empty() {
+        &format!(
+            "first stop the cluster on {}, or add what is missing to `nodelist`: a reload would cut off a running node",
+            prose_list(removed, "and")
+        )
+    } else if running.has_quorum_with(conf) {
+        "check that the unloaded settings in corosync.conf are right"
+    } else {
+        "first start the missing nodes: with the votes of the file, the others have no quorum"
+    };
+
+    let mut settings: Vec<_> = differences.iter().map(setting).collect();
+    if conf.quorum_device().is_some() && !running.has_device() {
+        settings.push("quorum.device");
+    }
+    Activation::of(&settings).complete(first)
+}
