@@ -5,9 +5,11 @@
 
 #![expect(
     clippy::unwrap_used,
+    clippy::panic,
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
+mod advice;
 mod drill;
 mod four_guests;
 mod history;
@@ -20,3 +22,4 @@ mod states;
 mod two_guests;
 pub(crate) mod user;
 mod verdicts;
+mod votes;

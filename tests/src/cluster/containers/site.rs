@@ -28,6 +28,7 @@ pub struct Site {
     hypervisors: Vec<Vec<String>>,
     remote_node: Option<String>,
     token: Duration,
+    quorum: Option<String>,
 }
 
 impl Site {
@@ -38,6 +39,7 @@ impl Site {
             hypervisors: hypervisors.iter().map(owned).collect(),
             remote_node: None,
             token: Duration::from_secs(1),
+            quorum: None,
         }
     }
 
@@ -45,6 +47,13 @@ impl Site {
     #[must_use]
     pub fn with_token(self, token: Duration) -> Self {
         Self { token, ..self }
+    }
+
+    /// Replaces the default settings in the section `quorum` of `corosync.conf`.
+    #[must_use]
+    pub fn with_quorum(mut self, settings: &str) -> Self {
+        self.quorum = Some(settings.to_owned());
+        self
     }
 
     /// Makes one of the nodes a remote node, which joins once the test configures its connection.
@@ -107,8 +116,9 @@ impl Site {
                 "  node {{\n    ring0_addr: {address}\n    name: {node}\n    nodeid: {id}\n  }}\n"
             );
         }
-        let quorum = match self.members().count() {
-            2 => "two_node: 1",
+        let quorum = match (&self.quorum, self.members().count()) {
+            (Some(settings), _) => settings,
+            (None, 2) => "two_node: 1",
             _ => "auto_tie_breaker: 1\n  auto_tie_breaker_node: highest",
         };
         COROSYNC_CONF

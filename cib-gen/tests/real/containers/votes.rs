@@ -1,0 +1,251 @@
+//! Breaks the votes of live clusters that have fencing, and follows the advice of `cib-lint --live`.
+
+use std::path::Path;
+
+use cib_tests::cluster::{Containers, Site};
+use serde_json::Value;
+
+use super::advice::{
+    DEVICE, assert_fails_over, copy_conf, edit_conf, follow, run, run_on, start, start_qdevice,
+    start_qnetd, wait_for_service, with_quorum, without_node,
+};
+use super::refusals::{SPEC, apply, spec_with};
+use super::user::{require_cib_lint, shell, wait_for};
+use crate::common::CIB_GEN;
+
+/// The rules about the test site itself: plain TCP, one hypervisor, and a service without a monitor.
+const LINT: &str = "--live --format json --ignore hypervisor-uri-unencrypted,fence-shared-hypervisor,resource-without-monitor";
+
+/// A cluster with fencing, and the program that checks it.
+struct Lab {
+    cluster: Containers,
+    cib_lint: String,
+}
+
+impl Lab {
+    fn start(nodes: &[&str], quorum: &str, spec: &str) -> Option<Self> {
+        let cib_lint = require_cib_lint()?.display().to_string();
+        let cluster = start(Site::new(&[nodes]).with_quorum(quorum))?;
+        apply(&cluster, spec);
+        wait_for_service(&cluster, "b");
+        Some(Self { cluster, cib_lint })
+    }
+
+    fn pair(quorum: &str) -> Option<Self> {
+        Self::start(&["a", "b"], quorum, SPEC)
+    }
+
+    /// Returns the rule and the help of each warning and error that has no other cause.
+    fn alarms(&self) -> Vec<[String; 2]> {
+        let ran = shell(&self.cluster, "a", &format!("{} {LINT}", self.cib_lint), "");
+        let report: Value = serde_json::from_str(&ran.stdout).unwrap();
+        let findings = report["findings"].as_array().unwrap().iter();
+        findings
+            .filter(|finding| finding["severity"] != "info" && finding["cause"].is_null())
+            .map(|finding| ["rule", "help"].map(|key| finding[key].as_str().unwrap().to_owned()))
+            .collect()
+    }
+
+    /// Follows the advice of the one finding, which must have this rule, and then crashes a node.
+    #[track_caller]
+    fn assert_advice_works(&self, rule: &str, gone: Option<&str>) {
+        let alarms = self.alarms();
+        let [[found, help]] = &alarms[..] else {
+            panic!("expected only {rule}: {alarms:?}");
+        };
+        assert_eq!(found, rule);
+        follow(&self.cluster, help, gone);
+        wait_for_service(&self.cluster, "b");
+        assert_eq!(self.alarms(), [[""; 2]; 0], "after: {help}");
+        assert_fails_over(&self.cluster);
+    }
+
+    /// Changes `corosync.conf` on all nodes, and reloads it.
+    fn reconfigure(&self, edit: impl FnOnce(String) -> String) {
+        edit_conf(&self.cluster, edit);
+        copy_conf(&self.cluster);
+        run(&self.cluster, "corosync-cfgtool -R; sleep 2");
+    }
+
+    /// Asserts that both commands, run through `prefix`, neither warn nor refuse. Returns what they print on stderr.
+    #[track_caller]
+    fn assert_quiet(&self, prefix: &str) -> String {
+        // Another user may not be allowed into the folder of the build.
+        let [cib_lint, cib_gen] = [&*self.cib_lint, CIB_GEN].map(|program| {
+            let name = Path::new(program).file_name().unwrap().display();
+            run(&self.cluster, &format!("cp {program} /run/{name}"));
+            format!("{prefix} /run/{name}")
+        });
+        let lint = LINT.replace("json", "concise");
+        let script = format!(
+            "cd /; {cib_lint} {lint} >&2; {cib_lint} fencing --live >&2; {cib_gen} --live --allow-insecure - >/dev/null"
+        );
+        let changed = format!("monitor-interval = '90s'\n{SPEC}");
+        let text = run_on(&self.cluster, "a", &script, &changed);
+        assert!(
+            !text.contains("corosync-not-reloaded") && !text.contains("qdevice-not-voting"),
+            "{text}"
+        );
+        text
+    }
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn missing_two_node_is_set_and_loaded() {
+    let Some(lab) = Lab::pair("") else { return };
+    lab.assert_advice_works("two-node-missing", None);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn two_node_only_in_the_file_is_loaded() {
+    let Some(lab) = Lab::pair("") else { return };
+    edit_conf(&lab.cluster, |conf| with_quorum(&conf, "two_node: 1"));
+    lab.assert_advice_works("corosync-not-reloaded", None);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn expected_votes_of_a_removed_device_are_corrected() {
+    let Some(lab) = Lab::pair("expected_votes: 3") else {
+        return;
+    };
+    lab.assert_advice_works("expected-votes-differ", None);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn weighted_node_of_a_pair_gets_one_vote() {
+    let Some(lab) = Lab::pair("") else { return };
+    lab.reconfigure(|conf| conf.replace("nodeid: 2\n", "nodeid: 2\nquorum_votes: 2\n"));
+    lab.assert_advice_works("quorum-depends-on-one-node", None);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn tie_breaker_of_a_pair_is_replaced_with_a_restart() {
+    let Some(lab) = Lab::pair("auto_tie_breaker: 1\nauto_tie_breaker_node: highest") else {
+        return;
+    };
+    lab.assert_advice_works("quorum-depends-on-one-node", None);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn stale_entry_is_removed_from_the_nodelist() {
+    let Some(lab) = Lab::pair("") else { return };
+    let entry = "node {\nring0_addr: 10.77.0.19\nname: old\nnodeid: 9\n}\n}\nquorum {";
+    lab.reconfigure(|conf| conf.replace("}\nquorum {", entry));
+    lab.assert_advice_works("corosync-node-not-in-cib", Some("old"));
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn node_removed_only_from_the_file_is_unloaded() {
+    let Some(lab) = Lab::start(&["a", "b", "c"], "", SPEC) else {
+        return;
+    };
+    lab.cluster.stop_pacemaker("c").unwrap();
+    lab.cluster.virsh("destroy", "c").unwrap();
+    wait_for(&lab.cluster, "`c` has left", |cluster| {
+        run(cluster, "crm_node --list").contains("c lost")
+    });
+    run(&lab.cluster, "crm_node --force --remove c");
+    edit_conf(&lab.cluster, |conf| {
+        with_quorum(&without_node(&conf, "c"), "two_node: 1")
+    });
+    apply(&lab.cluster, SPEC);
+    lab.assert_advice_works("corosync-not-reloaded", None);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn two_node_is_removed_from_three_nodes() {
+    let Some(lab) = Lab::start(&["a", "b", "c"], "two_node: 1", &spec_with("c")) else {
+        return;
+    };
+    lab.assert_advice_works("two-node-in-other-cluster", None);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn quorum_device_is_started_on_the_survivor() {
+    let Some(lab) = Lab::pair(DEVICE) else { return };
+    start_qnetd(&lab.cluster);
+    start_qdevice(&lab.cluster, &["b"]);
+    lab.assert_advice_works("qdevice-not-voting", None);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn quorum_device_only_in_the_file_is_loaded_and_started() {
+    let Some(lab) = Lab::pair("two_node: 1") else {
+        return;
+    };
+    start_qnetd(&lab.cluster);
+    edit_conf(&lab.cluster, |conf| with_quorum(&conf, DEVICE));
+    lab.assert_advice_works("corosync-not-reloaded", None);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn expired_ban_of_a_shared_device_is_removed() {
+    let spec = format!("layout = 'hypervisor'\n{SPEC}");
+    let Some(lab) = Lab::start(&["a", "b"], "two_node: 1", &spec) else {
+        return;
+    };
+    let stickiness =
+        "crm_resource --resource fence-10.77.0.1 --meta --set-parameter resource-stickiness";
+    run(
+        &lab.cluster,
+        &format!(
+            "{stickiness} --parameter-value 100
+            crm_resource --ban --resource fence-10.77.0.1 --node a --lifetime PT10S; sleep 12"
+        ),
+    );
+    assert!(!run(&lab.cluster, "stonith_admin --list-registered").contains("fence-10.77.0.1"));
+    let probe = shell(
+        &lab.cluster,
+        "a",
+        &format!("{} fencing --live --probe", lab.cib_lint),
+        "",
+    );
+    assert!(
+        probe.stdout.contains("`crm_resource --clear --expired`"),
+        "{probe:?}"
+    );
+    lab.assert_advice_works("rule-expired", None);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn healthy_votes_cause_no_warning_or_refusal() {
+    let Some(lab) = Lab::pair("two_node: 1") else {
+        return;
+    };
+    assert!(!lab.assert_quiet("").contains("assumed"));
+    let text = lab.assert_quiet("setpriv --reuid=65534 --regid=65534 --groups=haclient");
+    assert!(
+        text.contains("assumed: the running corosync has loaded"),
+        "{text}"
+    );
+    run(&lab.cluster, "cibadmin --query >/run/saved.xml");
+    lab.assert_quiet("CIB_file=/run/saved.xml");
+
+    start_qnetd(&lab.cluster);
+    lab.reconfigure(|conf| with_quorum(&conf, DEVICE));
+    start_qdevice(&lab.cluster, &["a", "b"]);
+    lab.assert_quiet("");
+
+    lab.cluster.stop_pacemaker("b").unwrap();
+    lab.cluster.virsh("destroy", "b").unwrap();
+    wait_for(&lab.cluster, "`b` has left", |cluster| {
+        run(cluster, "crm_node --list").contains("b lost")
+    });
+    wait_for_service(&lab.cluster, "a");
+    lab.assert_quiet("");
+
+    lab.reconfigure(|conf| with_quorum(&conf, "two_node: 1"));
+    lab.assert_quiet("");
+}
