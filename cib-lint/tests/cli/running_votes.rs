@@ -54,7 +54,11 @@ fn run_live(sandbox: &Sandbox, args: &[&str], variables: &[(&str, &str)]) -> Run
     } else {
         &["corosync.conf"]
     };
-    let mut command = sandbox.command(&[args, &["--live"], files].concat());
+    run_with_tools(sandbox, &[args, &["--live"], files].concat(), variables)
+}
+
+fn run_with_tools(sandbox: &Sandbox, args: &[&str], variables: &[(&str, &str)]) -> RunResult {
+    let mut command = sandbox.command(args);
     let path = format!("{}:/bin:/usr/bin", sandbox.0.path().display());
     command.env("PATH", path).envs(variables.iter().copied());
     command.output().unwrap().into()
@@ -97,6 +101,17 @@ fn device_counts_only_where_it_votes() {
         output.contains("n1    CANNOT BE FENCED") && output.contains("n2    can be fenced"),
         "{output}"
     );
+}
+
+#[test]
+fn node_that_corosync_does_not_expect_has_no_vote() {
+    for (expected, words) in [(1, "n2    can be fenced"), (2, "n2    CANNOT BE FENCED")] {
+        let sandbox = node("", &votes(expected, "", "1 1 n1 (local)"));
+        // Without a named file, that of this machine would be read.
+        sandbox.write("sbd", "SBD_DEVICE=/dev/disk/by-id/sbd\n");
+        let output = run_with_tools(&sandbox, &["fencing", "--live", "sbd"], &[]).stdout;
+        assert!(output.contains(words), "{output}");
+    }
 }
 
 #[test]
@@ -153,7 +168,12 @@ fn worst_copy_decides_in_any_order() {
 fn undoing_an_unloaded_edit_needs_no_restart() {
     let help = |flags| {
         let sandbox = node("auto_tie_breaker: 1", &votes(2, flags, PAIR));
-        run_live(&sandbox, &["--format", "json", "--select", "quorum"], &[]).stdout
+        run_live(
+            &sandbox,
+            &["--format", "json", "--select", "area:quorum"],
+            &[],
+        )
+        .stdout
     };
     assert!(help("Quorate AutoTieBreaker").contains("restart the whole cluster"));
     assert!(!help("2Node Quorate WaitForAll").contains("restart the whole cluster"));

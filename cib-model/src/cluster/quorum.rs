@@ -11,6 +11,7 @@ use super::fencing::logic::{all, any};
 use super::fencing::named_nodes::fencing_members;
 use super::node_files::distinct_votes;
 use super::{Cluster, ClusterNode, NoQuorumPolicy, NodeKind};
+use crate::corosync::running::RunningVotes;
 use crate::corosync::votes::Votes;
 use crate::input::Companions;
 
@@ -69,8 +70,7 @@ impl<'v, 'c> Quorum<'v, 'c> {
                 .map(|tally| tally.votes.as_running(running))
                 .collect();
             if loaded.is_empty() {
-                let implied = Tally::new(&nodes, Cow::Owned(Votes::plain(false)));
-                loaded.push(implied.votes.as_running(running));
+                loaded.push(votes_without_file(&nodes, running));
             }
             for votes in loaded {
                 if tallies.iter().all(|tally| *tally.votes != votes) {
@@ -236,6 +236,16 @@ pub fn is_in_membership(cluster: &Cluster<'_>, name: &str) -> bool {
     cluster.node_statuses().iter().any(|status| {
         status.name.eq_ignore_ascii_case(name) && status.state.is_in_cluster() == Some(true)
     })
+}
+
+/// Returns the votes of a running corosync. Only if it expects more than are online, the other nodes of the CIB vote.
+fn votes_without_file(nodes: &CibNodes<'_>, running: &RunningVotes) -> Votes {
+    let online = Votes::plain(false).as_running(running);
+    if online.stated == 0 {
+        return online;
+    }
+    let implied = Tally::new(nodes, Cow::Owned(Votes::plain(false)));
+    implied.votes.as_running(running)
 }
 
 /// Returns whether Pacemaker counts the votes itself, without `two_node`.
