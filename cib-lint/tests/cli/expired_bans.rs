@@ -54,6 +54,7 @@ fn command_fits_the_id_of_the_ban() {
 #[test]
 fn fix_removes_the_ban() {
     let sandbox = Sandbox::new(&[("cib.xml", cib("moved", "n2").as_bytes())]);
+    assert_eq!(sandbox.run(&["fencing", "cib.xml"]).code, 1);
     sandbox.run(&[
         "--fix",
         "--unsafe-fixes",

@@ -31,8 +31,14 @@ fn scores(text: &str, moment: &str) -> BTreeMap<String, String> {
         .stdin(text)
         .run()
         .unwrap();
-    let lines = ran.stdout.lines();
-    let scores = lines.filter_map(|line| line.split_once(": db allocation score on "));
+    let named = text
+        .split_once(r#" rsc=""#)
+        .and_then(|(_, rest)| rest.split('"').next());
+    let marker = format!(": {} allocation score on ", named.unwrap_or("db"));
+    let scores = ran
+        .stdout
+        .lines()
+        .filter_map(|line| line.split_once(&marker));
     let scores: BTreeMap<_, _> = scores
         .filter_map(|(_, rest)| rest.split_once(": "))
         .map(|(node, score)| (node.to_owned(), score.to_owned()))
@@ -121,13 +127,16 @@ fn expired_rule_is_no_longer_true() {
         return;
     }
     for (title, text) in bad_examples("rule-expired") {
+        // Each rule besides the expired one applies to one other node, at any time.
+        let lasting = text.matches("<rule ").count() - 1;
+        let matching = |moment: &str| count_matching_nodes(&text, moment).0;
         let before = ["2025-12-31T12:00:00", "2026-01-15T12:00:00"];
         assert!(
-            before.iter().any(|moment| matches_any_node(&text, moment)),
+            before.iter().any(|moment| matching(moment) > lasting),
             "{title}"
         );
         for after in ["2026-07-01T00:00:00", "2030-01-01T12:00:00"] {
-            assert!(!matches_any_node(&text, after), "{title}: {after}");
+            assert_eq!(matching(after), lasting, "{title}: {after}");
         }
     }
 }
