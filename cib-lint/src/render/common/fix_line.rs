@@ -8,18 +8,10 @@ use crate::report::hints::{FIX, UNSAFE_FIXES};
 /// Returns the title of the fix, and how to apply it. `None` if the finding has said all that the title does.
 pub(crate) fn fix_line(entry: &Entry<'_>) -> Option<String> {
     let fix = entry.finding.fix.as_ref()?;
-    let said = format!(
-        "{} {}",
-        entry.finding.message,
-        entry.advice().unwrap_or_default()
-    );
-    let is_said =
-        |name: &str| said.contains(&format!("`{name}`")) || said.contains(&format!("\"{name}\""));
     let has_command = entry
         .suggestion
         .is_some_and(|suggestion| suggestion.command.is_some());
-    let mut names = fix.title.split('`').skip(1).step_by(2);
-    if has_command || (entry.advice().is_some() && names.all(is_said)) {
+    if has_command || says_all_names(entry, &fix.title) {
         return None;
     }
 
@@ -30,4 +22,18 @@ pub(crate) fn fix_line(entry: &Entry<'_>) -> Option<String> {
         Safety::Manual => format!("your decision; --{FIX} does not apply this"),
     };
     Some(format!("{} ({how})", fix.title))
+}
+
+/// Returns whether a finding has advice, and quotes each name of this title there or in its message.
+fn says_all_names(entry: &Entry<'_>, title: &str) -> bool {
+    let Some(advice) = entry.advice() else {
+        return false;
+    };
+    let texts = [&*entry.finding.message, advice];
+    title.split('`').skip(1).step_by(2).all(|name| {
+        ["`", "\""].into_iter().any(|quote| {
+            let quoted = [quote, name, quote].concat();
+            texts.iter().any(|text| text.contains(&quoted))
+        })
+    })
 }
