@@ -51,7 +51,7 @@ use serde::Serialize;
 pub use table::scores::scores_table;
 pub use table::{event_table, table};
 
-use crate::linter::verdict::NodeVerdict;
+use crate::linter::core_checks::verdict::NodeVerdict;
 
 /// The simulated reaction of a cluster to each failure.
 ///

@@ -22,7 +22,7 @@ use offers::Refusals;
 use rounds::{Outcome, Rounds};
 
 use crate::linter::Linter;
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::report::Report;
 use crate::report::effect::Effect;
 use crate::text::sanitize::plain;

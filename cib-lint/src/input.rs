@@ -41,7 +41,7 @@ pub struct Inputs {
     pub sources: Vec<SourceFile>,
     /// One sentence for each file that could not be read, and for each choice made in an archive.
     pub notes: Vec<String>,
-    /// The files that were not checked. Add them to [`Review::not_checked`](crate::linter::suppress::review::Review::not_checked).
+    /// The files that were not checked. Add them to [`Review::not_checked`](crate::linter::review::Review::not_checked).
     pub not_checked: Vec<NotChecked>,
 }
 

@@ -73,13 +73,14 @@ pub use cib_rules::{Area, CoreCheck, Rule, Safety, Safety as FixSafety, Severity
 pub use compat::*;
 pub use fix::{Attempt, FixEffect, FixError, FixRejection, Fixed};
 pub use linter::allow::Allow;
+pub use linter::core_checks::CoreResult;
+pub use linter::core_checks::verdict::{Fenceability, NodeVerdict};
 pub use linter::project::{LoadError, Project};
+pub use linter::review::{Allowed, Gate, Review};
 pub use linter::selector::{RuleSelector, UnknownChoice};
 pub use linter::suppress::baseline::{Baseline, BaselineError, InvalidBaseline};
-pub use linter::suppress::review::{Allowed, CoreResult, Gate, Review};
-pub use linter::verdict::{Fenceability, NodeVerdict};
 pub use linter::{Config, Linter};
-pub use report::core_checks::{Outcome as CoreOutcome, Status as CoreStatus};
+pub use report::core_outcome::{CoreOutcome, Status as CoreStatus};
 pub use report::not_checked::{Cause, NotChecked};
 pub use report::outcome::Outcome;
 pub use report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix};

@@ -9,6 +9,8 @@
 //! | `checks` | a team's own checks |
 //! | `trial` | applies edits to a copy, and defines what counts as harm |
 //! | `causes`, `revealed` | the findings that follow from others, and those that a broken device hides |
+//! | `core_checks` | gives each node its verdict, and answers the four core checks |
+//! | `review` | the result, and whether it passes |
 //! | `preview` | judges each suggestion |
 //! | `allow`, `suppress` | define allows; apply them and baselines |
 
@@ -24,7 +26,7 @@ mod clusters;
 mod commands;
 pub(crate) mod config;
 mod continuation;
-mod core_checks;
+pub(crate) mod core_checks;
 pub(crate) mod diagnostic;
 mod document;
 mod loading;
@@ -34,6 +36,7 @@ pub(crate) mod project;
 mod read_errors;
 mod related;
 mod revealed;
+pub(crate) mod review;
 mod role;
 mod run_options;
 mod running;
@@ -44,7 +47,6 @@ mod survey;
 pub(crate) mod threads;
 mod translated;
 pub(crate) mod trial;
-pub(crate) mod verdict;
 
 use cib_model::internal::Budget;
 #[cfg(feature = "cli")]
@@ -55,8 +57,8 @@ use cib_rules::{Rule, Severity};
 pub use config::Config;
 use diagnostic::Diagnostic;
 use preview::Previews;
+use review::Review;
 use run_options::RunOptions;
-use suppress::review::Review;
 use threads::Processors;
 
 use crate::report::Report;

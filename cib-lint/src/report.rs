@@ -1,6 +1,6 @@
 //! The lint report: findings with their lines and columns.
 
-pub(crate) mod core_checks;
+pub(crate) mod core_outcome;
 pub(crate) mod effect;
 mod fix;
 #[cfg(feature = "html")]

@@ -12,8 +12,8 @@ use super::input::{self, Inputs};
 use super::output;
 use super::results::LintResults;
 use super::settings::scope::SettingsScope;
+use crate::linter::review::Review;
 use crate::linter::suppress::baseline::{Baseline, InvalidBaseline};
-use crate::linter::suppress::review::Review;
 use crate::system::git;
 use crate::text::sanitize::plain;
 

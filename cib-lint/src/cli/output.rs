@@ -12,7 +12,7 @@ use cib_model::SourceFile;
 
 use super::args::{Color, Format, LintArgs};
 pub(super) use super::stream::Stream;
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::render::{self, HtmlOptions, TerminalOptions, TerminalView};
 use crate::system::atomic_write::{self, WriteError};
 use crate::system::terminal;

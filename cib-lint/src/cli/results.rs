@@ -6,7 +6,7 @@ use cib_model::SourceFile;
 
 use crate::cli::parallel;
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
-use crate::linter::suppress::review::{Review, SplitPlay};
+use crate::linter::review::{Review, SplitPlay};
 use crate::system::crash;
 
 /// The findings of all clusters.

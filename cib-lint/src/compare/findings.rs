@@ -3,7 +3,7 @@
 use cib_rules::Category;
 use foldhash::HashMap;
 
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::report::ReportedFinding;
 use crate::report::objects::{KnownObjects, affected, has_arbitrary_id, with_open_objects};
 use crate::report::record::Record;

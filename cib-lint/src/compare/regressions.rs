@@ -21,9 +21,9 @@ use super::harms::{self, consequence};
 use super::quorum::QuorumChange;
 use crate::fencing::{Coverage, FencedNode, FencingReport, ListDetail};
 use crate::linter::Linter;
+use crate::linter::core_checks::verdict::FencingFindings;
 use crate::linter::project::Project;
-use crate::linter::suppress::review::Review;
-use crate::linter::verdict::FencingFindings;
+use crate::linter::review::Review;
 use crate::report::ReportedFinding;
 
 /// One of the two configurations.

@@ -23,9 +23,9 @@ use super::{
     Assumed, DrillReport, EventKind, PlacedInstance, PlayedEvent, Service, UnknownEvent, query,
 };
 use crate::linter::Config;
+use crate::linter::core_checks::verdict::FencingFindings;
 use crate::linter::project::Project;
 use crate::linter::threads;
-use crate::linter::verdict::FencingFindings;
 
 /// The work budget for simulating events, which takes a few seconds. See [`event_cost`].
 const MAX_WORK: usize = 50_000_000;

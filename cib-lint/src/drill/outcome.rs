@@ -5,7 +5,7 @@ pub(super) mod harms;
 
 use super::effect::{Effect, Kind, Place, Severity};
 use super::{DrillReport, NotFenced, PlayedEvent, Reaction};
-use crate::linter::verdict::{Fenceability, NodeVerdict};
+use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 
 /// The effects of an event. Events with equal outcomes share a row.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]

@@ -5,7 +5,7 @@ use cib_model::{SourceFile, Span, facts};
 use cib_rules::{Example, Rule};
 
 use super::syntax::Rewritten;
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::linter::{Config, Linter};
 use crate::report::{FileReport, Location};
 

@@ -27,8 +27,8 @@ use super::{
     Outcome, Split, Tie, Way, Weakness,
 };
 use crate::linter::Config;
+use crate::linter::core_checks::verdict::{Fenceability, FencingFindings, NodeVerdict, list_rules};
 use crate::linter::project::Project;
-use crate::linter::verdict::{Fenceability, FencingFindings, NodeVerdict, list_rules};
 
 /// Returns the fencing report for each file of a cluster, in order. An entry is `None` if the file is not a CIB, cannot
 /// be parsed, or neither lists nor names its nodes. For other settings, use [`Project::load_each`].

@@ -6,8 +6,8 @@ use cib_model::SourceFile;
 
 use super::{FencingReport, ListDetail, Timeouts, json, table_with_timeouts};
 use crate::linter::Config;
+use crate::linter::core_checks::verdict::{Fenceability, FencingFindings, NodeVerdict};
 use crate::linter::project::{LoadError, Project};
-use crate::linter::verdict::{Fenceability, FencingFindings, NodeVerdict};
 use crate::probe::report::{Outcome as ProbeOutcome, ProbeReport};
 use crate::report::not_checked::{Cause, NotChecked, unjudged};
 use crate::report::outcome::Outcome;

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use super::{FencingCheck, FencingReport, Tally, Timeouts};
-use crate::linter::verdict::NodeVerdict;
+use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::probe::report::ProbeReport;
 use crate::report::not_checked::NotChecked;
 use crate::report::outcome::Outcome;

@@ -6,7 +6,7 @@ use cib_rules::{Fix, Safety, Severity};
 use foldhash::HashMap;
 
 use super::attempt::{Attempt, Problem};
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::linter::trial::Original;
 use crate::report::ReportedFinding;
 use crate::report::suggestion::Document;

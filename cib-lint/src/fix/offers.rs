@@ -8,7 +8,7 @@ use super::attempt::{Attempt, FixRejection, Problem};
 use super::related_files;
 use super::rounds::Rounds;
 use crate::linter::Linter;
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 
 impl Linter {
     /// Tries the fixes of a [review](Self::review) of these sources on a copy, as the command does before it shows them.

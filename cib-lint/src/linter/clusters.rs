@@ -7,14 +7,15 @@ use cib_model::input::{FileId, FileKind};
 use cib_model::internal::Play;
 use cib_model::secrets::Secrets;
 
+use super::Linter;
 use super::diagnostic::Diagnostic;
 use super::document::placeholder_cib;
 use super::related::RelatedFiles;
+use super::review::{Origin, Review};
 use super::run_options::RunOptions;
-use super::suppress::review::{Origin, Review};
+use super::running::Found;
 use super::survey::CibInfo;
-use super::{Diagnostics, Linter};
-use crate::report::core_checks::Outcomes;
+use crate::report::core_outcome::CoreOutcomes;
 use crate::report::not_checked::{syntax, unjudged};
 use crate::report::record::State;
 use crate::report::{FileReport, ReportedFinding};
@@ -44,7 +45,7 @@ impl Linter {
             let mut info = CibInfo::default();
             let findings = self.lint_source(source, related, options, &mut info);
             if options.answers_core_checks {
-                info.core.get_or_insert_with(Outcomes::unread);
+                info.core.get_or_insert_with(CoreOutcomes::unread);
             }
 
             add_findings(findings, cib, sources, &secrets, &mut review);
@@ -99,7 +100,7 @@ impl Linter {
 
 /// Adds the findings of one cluster to the report of each file, and their records to its origin.
 fn add_findings(
-    found: Vec<Diagnostics>,
+    found: Found,
     cib: Option<usize>,
     sources: &[SourceFile],
     secrets: &Secrets<'_>,
@@ -112,16 +113,14 @@ fn add_findings(
 
     let files = &mut review.report.files;
     if let Some(cib) = cib {
-        files[cib]
-            .findings
-            .reserve(found.iter().map(Vec::len).sum());
+        files[cib].findings.reserve(found.len());
     }
 
     let mut records: BTreeMap<usize, Vec<_>> = BTreeMap::new();
     for Diagnostic {
         mut finding,
         mut record,
-    } in found.into_iter().flatten()
+    } in found.into_iter()
     {
         let Some(file) = index_of(finding.primary.file) else {
             continue;

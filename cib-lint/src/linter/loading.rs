@@ -16,6 +16,7 @@ use super::document::{is_placeholder, placeholder_cib};
 use super::read_errors::{foreign_document, map_to_original, syntax_finding};
 use super::related::RelatedFiles;
 use super::run_options::RunOptions;
+use super::running::Found;
 use super::selector::is_own_id;
 use super::survey::CibInfo;
 use super::{Config, Diagnostics, Linter, threads};
@@ -26,26 +27,30 @@ use crate::report::suggestion::Document;
 struct UnknownRoot(Span);
 
 impl Linter {
-    /// Returns the findings for a source and its related files, in several lists. All other results go to `info`.
+    /// Returns the findings for a source and its related files. All other results go to `info`.
     pub(super) fn lint_source(
         &self,
         source: &SourceFile,
         related: &RelatedFiles<'_>,
         mut options: RunOptions,
         info: &mut CibInfo,
-    ) -> Vec<Diagnostics> {
+    ) -> Found {
         // An empty CIB stands in if the user names only related files, such as `corosync.conf`.
         if is_placeholder(source) {
             options.document = Document::Placeholder;
         } else if let Some(translation) = translate(source, related.play) {
-            return vec![self.lint_translated(source, &translation, related, options, info)];
+            return self
+                .lint_translated(source, &translation, related, options, info)
+                .into();
         }
 
         let threads = self.threads(source);
         let xml = match read_xml(source, threads) {
             Ok(xml) => xml,
             Err(recovery) => {
-                return vec![self.lint_malformed(source, &recovery, None, related, options, info)];
+                return self
+                    .lint_malformed(source, &recovery, None, related, options, info)
+                    .into();
             }
         };
 
@@ -54,7 +59,8 @@ impl Linter {
             // Another element may still wrap a CIB.
             Err(UnknownRoot(tag)) => {
                 let recovery = XmlRecovery::of(source);
-                vec![self.lint_malformed(source, &recovery, Some(tag), related, options, info)]
+                self.lint_malformed(source, &recovery, Some(tag), related, options, info)
+                    .into()
             }
         }
     }
@@ -66,7 +72,7 @@ impl Linter {
         threads: usize,
         options: RunOptions,
         info: &mut CibInfo,
-    ) -> Result<Vec<Diagnostics>, UnknownRoot> {
+    ) -> Result<Found, UnknownRoot> {
         // Schema validation needs only the text, and only the rules need its result, so it can run in parallel with
         // parsing.
         let Config {
@@ -151,10 +157,10 @@ impl Linter {
     ) -> Diagnostics {
         let validation = ValidationReport::new(parsed, self.config.schema, self.config.pacemaker);
         let is_written = |span| original_span(span).is_some();
-        let by_rule = self.run_rules(parsed, || &validation, related, options, info, &is_written);
+        let found = self.run_rules(parsed, || &validation, related, options, info, &is_written);
 
         let mut findings = Vec::new();
-        for Diagnostic { finding, record } in by_rule.into_iter().flatten() {
+        for Diagnostic { finding, record } in found.into_iter() {
             // A finding about what the text only implies is dropped, unless it comes from a team's own check.
             let fallback = is_own_id(record.rule.id).then(|| Span::new(0, 0));
             if let Some(finding) = map_to_original(finding, |span| original_span(span).or(fallback))
@@ -171,13 +177,13 @@ impl Linter {
             return Vec::new();
         }
 
-        let by_rule = self.lint_source(
+        let found = self.lint_source(
             &placeholder_cib(),
             related,
             RunOptions::ONLY_FINDINGS,
             &mut CibInfo::default(),
         );
-        by_rule.into_iter().flatten().collect()
+        found.into_iter().collect()
     }
 }
 

@@ -20,7 +20,7 @@ use previewer::Previewer;
 use super::document::with_document;
 use super::project::cibs;
 use super::related::RelatedFiles;
-use super::suppress::review::Review;
+use super::review::Review;
 use super::{Diagnostics, Linter};
 use crate::report::effect::Effect;
 use crate::report::record::{FindingId, Record, State};

@@ -27,9 +27,44 @@ use crate::report::record::State;
 /// The rules that gave up, each with its reason.
 type Skips = Vec<(&'static Rule, Skip)>;
 
+/// The findings about one cluster.
+#[derive(Default)]
+pub(super) struct Found {
+    /// One list for each selected rule, in their order.
+    by_rule: Vec<Diagnostics>,
+    /// The findings of the core rules that are not selected.
+    ignored: Diagnostics,
+    /// The findings that no rule of the catalogue computes, such as those of a team's own checks.
+    other: Diagnostics,
+}
+
+impl Found {
+    pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Diagnostic> {
+        let lists = self.by_rule.iter_mut();
+        lists.chain([&mut self.ignored, &mut self.other]).flatten()
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.by_rule.iter().map(Vec::len).sum::<usize>() + self.ignored.len() + self.other.len()
+    }
+
+    pub(super) fn into_iter(self) -> impl Iterator<Item = Diagnostic> {
+        let lists = self.by_rule.into_iter();
+        lists.chain([self.ignored, self.other]).flatten()
+    }
+}
+
+impl From<Diagnostics> for Found {
+    fn from(other: Diagnostics) -> Self {
+        Self {
+            other,
+            ..Self::default()
+        }
+    }
+}
+
 impl Linter {
-    /// Runs the rules on a parsed CIB and its related files. Returns one list of findings for each rule, followed by
-    /// those from other sources, such as a team's own checks.
+    /// Runs the rules on a parsed CIB and its related files.
     ///
     /// `validate` waits for the schema validation, which may run on another thread. `is_written` tells whether the user's
     /// text has a span of the CIB: crm text, for example, only implies the ids of operations.
@@ -41,7 +76,7 @@ impl Linter {
         options: RunOptions,
         info: &mut CibInfo,
         is_written: &dyn Fn(Span) -> bool,
-    ) -> Vec<Diagnostics> {
+    ) -> Found {
         // Interpret the CIB as Pacemaker does.
         let file = parsed.source.name();
         let cluster = self
@@ -57,7 +92,8 @@ impl Linter {
         let context = self.context(&cluster, validate(), related);
         let (mut by_rule, mut skips) = self.run_selected_rules(&context, options);
         info.add_skips(file, &skips);
-        self.excuse_shipped_agents(&cluster, &mut by_rule, info);
+        self.config
+            .excuse_shipped_agents(&cluster, &mut by_rule, info);
 
         // The core checks need their rules even if the user ignores them. So does a rule that assumes working devices.
         let rules = &self.config.rules;
@@ -66,7 +102,8 @@ impl Linter {
             || rules.iter().any(|rule| traits(rule).needs_working_devices)
         {
             ignored = self.run_ignored_core_rules(context.fork(), &mut skips);
-            self.excuse_shipped_agents(&cluster, std::slice::from_mut(&mut ignored), info);
+            self.config
+                .excuse_shipped_agents(&cluster, std::slice::from_mut(&mut ignored), info);
         }
 
         // Correct the mistakes in a copy, to see which findings they cause, and which they hide.
@@ -91,21 +128,25 @@ impl Linter {
             add_proposals(&mut by_rule, options.document);
         }
 
-        // Up to here, the steps rely on `by_rule` having the order of the selected rules. Now further lists follow.
+        let mut found = Found {
+            by_rule,
+            ..Found::default()
+        };
         if options.answers_core_checks {
-            by_rule.push(ignored);
-            self.answer_core_checks(&cluster, related, &mut by_rule, &skips, info);
+            found.ignored = ignored;
+            self.answer_core_checks(&cluster, related, &mut found, &skips, info);
         }
 
-        // Add the findings that no rule of the catalogue computes.
-        by_rule.push(self.malformed_related_files(related));
-        by_rule.push(self.run_own_checks(rules, &cluster, related, is_written, info));
+        found.other = self.malformed_related_files(related);
+        found
+            .other
+            .extend(self.run_own_checks(rules, &cluster, related, is_written, info));
 
         // An allow for a resource also accepts the findings about its operations.
         if !self.config.allows.is_empty() {
-            add_owners(&cluster, by_rule.iter_mut().flatten());
+            add_owners(&cluster, found.iter_mut());
         }
-        by_rule
+        found
     }
 
     fn run_selected_rules(
@@ -139,11 +180,11 @@ impl Linter {
         &self,
         cluster: &Cluster<'_>,
         related: &RelatedFiles<'_>,
-        by_rule: &mut [Diagnostics],
+        found: &mut Found,
         skips: &Skips,
         info: &mut CibInfo,
     ) {
-        let nodes = NodeSummary::new(cluster, &related.companions, by_rule);
+        let nodes = NodeSummary::new(cluster, &related.companions, found);
         if self.is_enabled(ids::NODE_WITHOUT_FENCING) {
             let file = cluster.parsed().source.name();
             info.unjudged
@@ -284,7 +325,7 @@ impl Linter {
 }
 
 /// Runs one rule. Returns its findings, and the reasons why it gave up.
-fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostics, Skips) {
+pub(super) fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostics, Skips) {
     (rule.check)(context);
     let mut found = Vec::new();
     for mut finding in context.take_findings() {

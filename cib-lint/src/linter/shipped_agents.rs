@@ -7,10 +7,10 @@ use cib_rules::internal::traits;
 
 use super::diagnostic::Diagnostic;
 use super::survey::CibInfo;
-use super::{Config, Diagnostics, Linter};
+use super::{Config, Diagnostics};
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 
-impl Linter {
+impl Config {
     /// Drops the findings that rely on the built-in metadata of a shipped agent, and records that it was not checked.
     pub(super) fn excuse_shipped_agents(
         &self,
@@ -19,7 +19,7 @@ impl Linter {
         info: &mut CibInfo,
     ) {
         for primitive in cluster.primitives() {
-            let Some(shipped) = self.config.shipped_agent(primitive) else {
+            let Some(shipped) = self.shipped_agent(primitive) else {
                 continue;
             };
 
@@ -45,11 +45,9 @@ impl Linter {
             }
         }
     }
-}
 
-impl Config {
     /// Returns the name of a primitive's agent if the repository brings it along, but not its metadata.
-    pub(super) fn shipped_agent(&self, primitive: &ResolvedPrimitive<'_>) -> Option<&String> {
+    fn shipped_agent(&self, primitive: &ResolvedPrimitive<'_>) -> Option<&String> {
         self.shipped_agents.iter().find(|shipped| {
             let agent = primitive.agent_name();
             agent.rsplit([':', '/']).next() == Some(shipped)

@@ -1,4 +1,4 @@
 //! Separates accepted and known findings from new ones.
 
+mod allows;
 pub(crate) mod baseline;
-pub(crate) mod review;

@@ -12,9 +12,9 @@ use cib_rules::{Area, Rule};
 use foldhash::HashSet;
 
 use super::document::is_placeholder;
-use super::suppress::review::Review;
+use super::review::Review;
 use super::{Config, Linter};
-use crate::report::core_checks::Outcomes;
+use crate::report::core_outcome::CoreOutcomes;
 use crate::report::identity::Identity;
 use crate::report::not_checked::{Cause, NotChecked, Topic, syntax, unjudged};
 use crate::report::profile_hint::profile_hint;
@@ -33,7 +33,7 @@ pub(super) struct CibInfo {
     pub(super) upgrade: Option<String>,
     pub(super) rolling_upgrade: Option<RollingUpgrade>,
     /// The results of the core checks, apart from the findings. `None` if they are not wanted.
-    pub(super) core: Option<Outcomes>,
+    pub(super) core: Option<CoreOutcomes>,
     /// The areas in which the cluster has something, and no rule gave up.
     pub(super) areas: Vec<Area>,
     /// The part of the budget that trials have used.

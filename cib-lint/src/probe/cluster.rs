@@ -16,7 +16,7 @@ use super::levels::{self, Attempt, Finding, Level};
 use super::machine::Machine;
 use super::obstacle::{Obstacle, ObstacleKind};
 use super::report::{ProbeReport, ProbedNode};
-use crate::linter::verdict::NodeVerdict;
+use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::system::cibsecret::{self, SecretError};
 use crate::system::{fencer, identity};
 

@@ -5,7 +5,7 @@ use cib_model::text::quote_value;
 use foldhash::HashMap;
 
 use super::report::{Outcome, ProbeReport};
-use crate::linter::verdict::{Fenceability, NodeVerdict, list_rules};
+use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict, list_rules};
 
 /// Gives each node the same answer in both. An answer of a device refutes no finding: a wrong machine is on too.
 pub(super) fn reconcile(report: &mut ProbeReport, verdicts: &mut [NodeVerdict]) {

@@ -6,7 +6,7 @@ use cib_rules::Severity;
 
 use super::NOT_CHECKED;
 use super::common::problems::with_effective_severities;
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::report::Report;
 use crate::report::not_checked::NotChecked;
 use crate::text::xml;

@@ -6,8 +6,8 @@ use super::common::core_rows::{self, Row};
 use super::common::fragments::Fragments;
 use super::common::problems::problems;
 use super::common::summary::Totals;
-use crate::linter::suppress::review::Review;
-use crate::report::core_checks::{Outcome, Status};
+use crate::linter::review::Review;
+use crate::report::core_outcome::{CoreOutcome, Status};
 use crate::report::not_checked::lines::{self, Note};
 use crate::report::not_checked::{Cause, Topic};
 use crate::text::phrases::count;
@@ -33,7 +33,7 @@ pub(crate) fn not_checked_lines(review: &Review) -> Vec<String> {
     // Input that was not read has its own messages.
     results.retain(|result| {
         result.outcome.status == Status::NotChecked
-            && result.outcome != Outcome::unread()
+            && result.outcome != CoreOutcome::unread()
             && !fragments.cover_result(result)
     });
     let rows = core_rows::rows_of(review, &results);
@@ -115,7 +115,7 @@ fn replaces(row: &Row, note: &Note<'_>) -> bool {
         return row.name == Words::of(CoreCheck::Fencing).id;
     }
     match row.outcome.reason.as_deref() {
-        Some(Outcome::EXCERPT) => entry.topic == Topic::Remainder,
+        Some(CoreOutcome::EXCERPT) => entry.topic == Topic::Remainder,
         Some(reason) => entry.skip_reason.as_deref() == Some(reason),
         None => false,
     }

@@ -7,7 +7,7 @@ use cib_model::SourceFile;
 use super::html::{HtmlOptions, html_review};
 use crate::drill::DrillReport;
 use crate::fencing::FencingReport;
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::status::StatusReport;
 
 /// Defines functions that pass their arguments to `html_review`, as the options of the same names.

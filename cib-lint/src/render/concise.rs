@@ -5,7 +5,7 @@ use foldhash::HashMap;
 use std::io::{self, Write};
 
 use super::common::problems::with_effective_severities;
-use crate::linter::suppress::review::{Origin, Review};
+use crate::linter::review::{Origin, Review};
 use crate::report::Report;
 use crate::report::record::State;
 use crate::text::sanitize::plain;

@@ -10,7 +10,7 @@ use cib_rules::Severity;
 use super::NOT_CHECKED;
 use super::common::fragments;
 use super::common::problems::{Problem, by_urgency, problems};
-use crate::linter::suppress::review::{Origin, Review};
+use crate::linter::review::{Origin, Review};
 use crate::report::Report;
 use crate::text::sanitize::plain;
 

@@ -13,7 +13,7 @@ use super::NOT_CHECKED;
 use super::common::fingerprint::SubjectFingerprints;
 use super::common::fragments;
 use super::common::problems::problems;
-use crate::linter::suppress::review::{Origin, Review};
+use crate::linter::review::{Origin, Review};
 use crate::report::Report;
 use crate::report::not_checked::NotChecked;
 

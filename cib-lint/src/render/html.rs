@@ -21,7 +21,7 @@ use super::common::summary::Totals;
 use crate::drill::DrillReport;
 use crate::explain;
 use crate::fencing::{FencingReport, Timeouts};
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::show::Overview;
 use crate::status::{self, StatusReport};
 use crate::text::html::inline_markup;

@@ -12,8 +12,9 @@ use cib_rules::Subject;
 use serde::{Serialize, Serializer};
 
 use super::common::problems::entries;
-use crate::linter::suppress::review::{CoreResult, Origin, Review};
-use crate::report::core_checks::Words;
+use crate::linter::core_checks::CoreResult;
+use crate::linter::review::{Origin, Review};
+use crate::report::core_outcome::Words;
 use crate::report::effect::Effect;
 use crate::report::identity::Identity;
 use crate::report::not_checked::NotChecked;

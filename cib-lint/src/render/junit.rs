@@ -10,7 +10,7 @@ use xmlwriter::XmlWriter;
 
 use super::NOT_CHECKED;
 use super::common::problems::with_effective_severities;
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::report::not_checked::NotChecked;
 use crate::report::{FileReport, Report, ReportedFinding};
 use crate::text::xml;

@@ -6,7 +6,7 @@ use super::common::fragments::Fragments;
 use super::common::problems::{Problem, by_urgency, problems};
 use super::common::summary::Totals;
 use super::common::{core_rows, fleet};
-use crate::linter::suppress::review::{Allowed, Review};
+use crate::linter::review::{Allowed, Review};
 use crate::report::Report;
 use crate::text::markdown::inline;
 

@@ -19,8 +19,8 @@ use serde::Serialize;
 
 use super::common::fingerprint::Fingerprints;
 use super::common::problems::{Problem, causes};
+use crate::linter::review::{Origin, Review};
 use crate::linter::selector::is_own_id;
-use crate::linter::suppress::review::{Origin, Review};
 use crate::report::{FileReport, Location, Report};
 use crate::text::markdown;
 use crate::text::sanitize::TOOL;

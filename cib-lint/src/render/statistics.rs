@@ -8,7 +8,7 @@ use cib_rules::Safety;
 
 use super::common::problems::with_effective_severities;
 use super::common::summary::{Totals, suppressed_note};
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 
 /// Writes the table of [`statistics`], and the totals.
 pub(crate) fn statistics_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {

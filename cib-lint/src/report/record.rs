@@ -9,8 +9,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use cib_model::Span;
 use cib_model::secrets::Secrets;
 use cib_rules::finding::{Affected, Finding};
-use cib_rules::internal::{CoreCheck, FencingEffect, Impact, Meaning, ids};
-use cib_rules::{Category, Rule, Severity};
+use cib_rules::internal::{FencingEffect, Meaning, ids};
+use cib_rules::{Rule, Severity};
 use foldhash::fast::FixedState;
 
 use super::ReportedFinding;
@@ -122,37 +122,10 @@ impl Record {
         self.key = Key::of(finding);
     }
 
-    /// Returns what the finding does to a core check. `None` if it does not concern that check.
-    pub(crate) fn impact_on(&self, check: CoreCheck) -> Option<Impact> {
-        self.meaning
-            .concerns(check)
-            .then(|| impact_on(check, self.rule, self.meaning, self.breaks_no_node))
-    }
-
     pub(crate) fn breaks_fencing(&self) -> bool {
         // Enabling fencing is the correction of this one.
         self.meaning.effect != FencingEffect::None && self.rule.id != ids::FENCING_DISABLED
     }
-}
-
-/// Returns what a finding does to a core check that it concerns. `cib-lint fencing` fails for the same findings.
-pub(crate) fn impact_on(
-    check: CoreCheck,
-    rule: &Rule,
-    meaning: Meaning,
-    breaks_no_node: bool,
-) -> Impact {
-    // The verdicts on the nodes know whether a second device makes up for a broken one.
-    let is_in_verdicts =
-        check == CoreCheck::Fencing && meaning.effect.disputes_fencing() && breaks_no_node;
-    // A false success in any level has broken its node. So here, no node uses that device.
-    let fails_despite_fallback = meaning.impact == Impact::Fails
-        && rule.category == Category::Safety
-        && meaning.effect != FencingEffect::FalseSuccess;
-    if is_in_verdicts && !fails_despite_fallback {
-        return Impact::Warns;
-    }
-    meaning.impact
 }
 
 /// Leads from a public finding to its record. A position in the report would not do: callers may edit the report.

@@ -25,8 +25,8 @@ use super::{
 use crate::compare::Action;
 use crate::drill::{PlacedInstance, Role};
 use crate::linter::Config;
+use crate::linter::core_checks::verdict::{FencingFindings, NodeVerdict};
 use crate::linter::project::Project;
-use crate::linter::verdict::{FencingFindings, NodeVerdict};
 use crate::text::sanitize::plain;
 
 /// The maximum number of problems whose remedy is simulated.

@@ -11,7 +11,8 @@ impl super::StatusReport {
         run: crate::probe::cluster::RunChecks<'_>,
     ) -> Result<Self, String> {
         let cluster = project.cluster;
-        let mut verdicts = crate::linter::verdict::FencingFindings::of_project(project).verdicts;
+        let mut verdicts =
+            crate::linter::core_checks::verdict::FencingFindings::of_project(project).verdicts;
         let probe = crate::probe::cluster::probe(cluster, &mut verdicts, run)?;
 
         let report = Self::with_verdicts(cluster, |_| verdicts, project.config, options);

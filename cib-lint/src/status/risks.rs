@@ -22,7 +22,7 @@ use super::forecast::Forecast;
 use super::remedy::is_manual;
 use super::snapshot::Snapshot;
 use super::wording::{self, names, names_are};
-use crate::linter::verdict::{Fenceability, NodeVerdict, list_rules};
+use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict, list_rules};
 
 /// The risks as sentences, and as numbers for monitoring.
 #[derive(Debug, Clone, Default)]

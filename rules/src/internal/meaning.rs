@@ -71,6 +71,16 @@ fn declaration(
         .unwrap_or((traits.core_check, traits.effect))
 }
 
+/// Returns what a finding does to its core check, before the verdicts on the nodes are known.
+///
+/// | finding | example | impact |
+/// |---|---|---|
+/// | an error | `fencing-disabled` | fails |
+/// | a suspicion | a domain that is only named after another node | leaves the check open |
+/// | fencing that works, but is unreliable | `fence-method-cycle` | warns |
+/// | any other warning about self-fencing, quorum or safety | a device that prefers its own target | fails |
+/// | a warning about security, or without an effect on fencing | `libvirtd-tcp-without-authentication` | warns |
+/// | any other warning | a timeout that is too short for its device | fails |
 fn declared_impact(
     rule: &Rule,
     finding: &Finding,

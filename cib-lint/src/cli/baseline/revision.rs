@@ -9,8 +9,8 @@ use crate::cli::input::{self, InputFile};
 use crate::cli::output;
 use crate::cli::results::LintResults;
 use crate::cli::settings::scope::SettingsScope;
+use crate::linter::review::Review;
 use crate::linter::suppress::baseline::Baseline;
-use crate::linter::suppress::review::Review;
 use crate::system::git::{GitError, Revision};
 use crate::text::sanitize::plain;
 

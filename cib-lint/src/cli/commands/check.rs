@@ -18,7 +18,7 @@ use crate::cli::results::lint_all;
 use crate::cli::settings::scope::{self, ClusterJob};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline};
 use crate::input::{Note, multiple_cibs_note};
-use crate::linter::suppress::review::Gate;
+use crate::linter::review::Gate;
 
 pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     args.check_title_and_author()?;

@@ -12,7 +12,7 @@ use crate::cli::args::{InitArgs, LintArgs};
 use crate::cli::input::{self, InputError, InputFile};
 use crate::cli::settings::{self, NAME};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, output, select};
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::linter::{Config, Linter};
 use crate::report::ReportedFinding;
 use crate::report::not_checked::Cause;

@@ -3,7 +3,7 @@
 use foldhash::HashMap;
 
 use crate::drill::{NotFenced, PlayedEvent};
-use crate::linter::verdict::{Fenceability, NodeVerdict};
+use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 
 pub(super) fn add_verdicts(events: &mut [PlayedEvent], verdicts: &[NodeVerdict]) {
     let by_name = verdicts.iter().map(|node| (&*node.node, node)).collect();

@@ -8,14 +8,14 @@ use cib_model::internal::{Quorum, QuorumAid, voting_members};
 use cib_model::text::quote_value;
 
 use super::NodeSummary;
-use crate::report::core_checks::Outcome;
+use crate::report::core_outcome::CoreOutcome;
 
 /// Counts the nodes that can be fenced, names the survivor of a pair, and states what is assumed.
 pub(super) fn fencing(
     cluster: &Cluster<'_>,
     quorum: &Quorum<'_, '_>,
     nodes: &NodeSummary,
-) -> Outcome {
+) -> CoreOutcome {
     let mut evidence = match nodes.fenceable {
         2 => "both nodes can be fenced".to_owned(),
         count => format!("all {count} nodes can be fenced"),
@@ -34,7 +34,7 @@ pub(super) fn fencing(
         assumptions.push("corosync.conf has `two_node` or a quorum device");
     }
 
-    let mut outcome = Outcome::passed(evidence);
+    let mut outcome = CoreOutcome::passed(evidence);
     if !assumptions.is_empty() {
         outcome.reason = Some(format!("assumes that {}", assumptions.join(", and ")));
     }
@@ -71,14 +71,14 @@ fn describe_survivor(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> Option<S
 }
 
 /// Says why no device has to run on its own target.
-pub(super) fn self_fencing(cluster: &Cluster<'_>) -> Outcome {
+pub(super) fn self_fencing(cluster: &Cluster<'_>) -> CoreOutcome {
     let devices = cluster.fence_devices();
     let is_banned = |device| {
         let relation = cluster.on_own_target(device);
         matches!(relation, Some((_, OnOwnTarget::Forbidden)))
     };
     let first = quote_value(devices.first().map_or("", FenceDevice::id));
-    Outcome::passed(match (devices.len(), devices.iter().all(is_banned)) {
+    CoreOutcome::passed(match (devices.len(), devices.iter().all(is_banned)) {
         (1, true) => format!("{first} is banned from its target"),
         (_, true) => "each device is banned from its target".to_owned(),
         (1, false) => format!("{first} does not depend on its targets"),
@@ -87,13 +87,13 @@ pub(super) fn self_fencing(cluster: &Cluster<'_>) -> Outcome {
 }
 
 /// Counts the devices whose connection settings were checked.
-pub(super) fn connections(cluster: &Cluster<'_>, devices: &[&FenceDevice<'_>]) -> Outcome {
+pub(super) fn connections(cluster: &Cluster<'_>, devices: &[&FenceDevice<'_>]) -> CoreOutcome {
     let first = quote_value(devices.first().map_or("", |device| device.id()));
     let with_uri: BTreeSet<_> = cluster
         .hypervisor_uris()
         .map(|uri| uri.device.id())
         .collect();
-    Outcome::passed(match (devices.len(), with_uri.len() == devices.len()) {
+    CoreOutcome::passed(match (devices.len(), with_uri.len() == devices.len()) {
         (1, true) => format!("the hypervisor URI of {first} is valid"),
         (count, true) => format!("{count} hypervisor URIs are valid"),
         (1, false) => format!("the settings of {first} are valid"),
@@ -102,10 +102,10 @@ pub(super) fn connections(cluster: &Cluster<'_>, devices: &[&FenceDevice<'_>]) -
 }
 
 /// Says why the other nodes keep quorum when one fails.
-pub(super) fn quorum(quorum: &Quorum<'_, '_>) -> Outcome {
+pub(super) fn quorum(quorum: &Quorum<'_, '_>) -> CoreOutcome {
     let votes = quorum.expected_votes();
     let majority = format!("{} of {votes} votes", votes / 2 + 1);
-    let mut outcome = Outcome::passed(match (quorum.voting_nodes(), quorum.aid()) {
+    let mut outcome = CoreOutcome::passed(match (quorum.voting_nodes(), quorum.aid()) {
         (1, _) => "the only node has quorum".to_owned(),
         _ if quorum.is_ignored() => "the other nodes ignore a loss of quorum".to_owned(),
         (2, Some(QuorumAid::TwoNode)) => "either node has quorum alone (`two_node`)".to_owned(),

@@ -7,9 +7,9 @@ use cib_model::cluster::TargetCondition;
 use cib_model::input::Companions;
 use cib_model::internal::{depends_on_itself, fencing_nodes};
 
-use crate::linter::Diagnostics;
+use crate::linter::core_checks::verdict::{Fenceability, Judge, NodeVerdict};
 use crate::linter::diagnostic::Diagnostic;
-use crate::linter::verdict::{Fenceability, Judge, NodeVerdict};
+use crate::linter::running::Found;
 
 /// The number of device checks for each node, device and level. A device without a host list is checked for every node, so
 /// only this limit keeps the work linear.
@@ -43,7 +43,7 @@ impl NodeSummary {
     pub(in crate::linter) fn new(
         cluster: &Cluster<'_>,
         companions: &Companions<'_>,
-        found: &mut [Diagnostics],
+        found: &mut Found,
     ) -> Self {
         let mut summary = Self::default();
         let Some(nodes) = fencing_nodes(cluster) else {
@@ -51,7 +51,7 @@ impl NodeSummary {
         };
 
         let mut judge = Judge::new(cluster, companions);
-        for Diagnostic { finding, record } in found.iter().flatten() {
+        for Diagnostic { finding, record } in found.iter_mut() {
             judge.add(record.rule, finding, record.meaning);
         }
 
@@ -84,7 +84,7 @@ impl NodeSummary {
         }
 
         if !summary.is_partial && judge.proves_fallbacks(&verdicts) {
-            for Diagnostic { record, .. } in found.iter_mut().flatten() {
+            for Diagnostic { record, .. } in found.iter_mut() {
                 record.breaks_no_node = true;
             }
         }

@@ -15,7 +15,7 @@ use foldhash::{HashMap, HashSet};
 use known::KnownFinding;
 
 use crate::linter::Linter;
-use crate::linter::suppress::review::{Origin, Review};
+use crate::linter::review::{Origin, Review};
 use crate::report::identity::Identity;
 use crate::report::not_checked::Cause;
 use crate::report::objects::{KnownObjects, has_arbitrary_id};

@@ -3,8 +3,9 @@
 use cib_model::text::truncated_list;
 use cib_rules::internal::CoreCheck;
 
-use crate::linter::suppress::review::{CoreResult, Review};
-use crate::report::core_checks::{Outcome, Status, Words};
+use crate::linter::core_checks::CoreResult;
+use crate::linter::review::Review;
+use crate::report::core_outcome::{CoreOutcome, Status, Words};
 use crate::text::sanitize::plain;
 
 /// The maximum number of files that a row names.
@@ -22,7 +23,7 @@ const WORST_FIRST: [Status; 5] = [
 /// The worst result of one check.
 pub(crate) struct Row {
     pub(crate) name: &'static str,
-    pub(crate) outcome: Outcome,
+    pub(crate) outcome: CoreOutcome,
     /// The clusters with this result, such as "in 1 of 14 clusters (a.xml)". `None` if there is only one.
     place: Option<String>,
 }
@@ -30,7 +31,7 @@ pub(crate) struct Row {
 impl Row {
     /// Returns the evidence, or what to do. The reason for asking for something is optional.
     pub(crate) fn text(&self, has_reason: bool) -> String {
-        let Outcome {
+        let CoreOutcome {
             status,
             reason,
             help,
@@ -114,7 +115,7 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
 }
 
 /// Returns what results with one status have in common. A pass keeps the first condition.
-fn common_outcome(results: &[&CoreResult]) -> Outcome {
+fn common_outcome(results: &[&CoreResult]) -> CoreOutcome {
     let mut common = results[0].outcome.clone();
     for CoreResult { check, outcome, .. } in results {
         if common.evidence != outcome.evidence {

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use super::problems::{Problem, by_urgency, problems};
 use super::summary::Totals;
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 
 pub(crate) const HEADINGS: [&str; 6] = [
     "cluster",

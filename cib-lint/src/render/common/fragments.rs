@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use cib_model::text::truncated_list;
 
-use crate::linter::suppress::review::{CoreResult, Review};
-use crate::report::core_checks::{Outcome, Status};
+use crate::linter::core_checks::CoreResult;
+use crate::linter::review::Review;
+use crate::report::core_outcome::{CoreOutcome, Status};
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 
 /// The maximum number of files that the summary names.
@@ -23,7 +24,7 @@ impl Fragments {
             .filter(|entry| is_about_missing_part(entry));
         let mut files: BTreeSet<_> = entries.filter_map(|entry| entry.main_file).collect();
 
-        let excerpt = Outcome::excerpt();
+        let excerpt = CoreOutcome::excerpt();
         let results = review.core_checks().into_iter();
         files.extend(
             results
@@ -46,7 +47,7 @@ impl Fragments {
     pub(crate) fn cover_result(&self, result: &CoreResult) -> bool {
         self.0.contains(&result.file)
             && result.outcome.status == Status::NotChecked
-            && result.outcome != Outcome::unread()
+            && result.outcome != CoreOutcome::unread()
     }
 
     /// Returns the one entry for all fragments, located in the first.
@@ -63,7 +64,7 @@ impl Fragments {
             truncated_list(names.iter().copied(), MAX_FILES)
         );
         Some(NotChecked {
-            help: Outcome::excerpt().help,
+            help: CoreOutcome::excerpt().help,
             ..NotChecked::new(Cause::Excerpt, first, message)
         })
     }

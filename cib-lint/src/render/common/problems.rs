@@ -11,7 +11,7 @@ use foldhash::HashMap;
 
 use super::consequence::Consequence;
 use super::group::{first_clause, merge_by_key, names, wording};
-use crate::linter::suppress::review::Origin;
+use crate::linter::review::Origin;
 use crate::report::record::Record;
 use crate::report::suggestion::Suggestion;
 use crate::report::{Report, ReportedFinding};

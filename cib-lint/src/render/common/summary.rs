@@ -5,9 +5,9 @@ use cib_rules::Severity;
 
 use super::core_rows::{self, Row};
 use super::problems::Problem;
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::report::Report;
-use crate::report::core_checks::Status;
+use crate::report::core_outcome::Status;
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 

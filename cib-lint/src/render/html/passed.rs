@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use cib_rules::{Area, Severity};
 use maud::{Markup, html};
 
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::render::common::core_rows;
-use crate::report::core_checks::Status;
+use crate::report::core_outcome::Status;
 use crate::text::html::inline_markup;
 use crate::text::sanitize::plain;
 

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::{ArtifactLocation, Message, message};
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::report::not_checked::NotChecked;
 
 #[derive(Serialize)]

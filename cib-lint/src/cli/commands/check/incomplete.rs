@@ -2,7 +2,7 @@
 
 use crate::cli::args::Format;
 use crate::cli::{EXIT_ERROR, output};
-use crate::linter::suppress::review::{Gate, Review};
+use crate::linter::review::{Gate, Review};
 use crate::render;
 use crate::report::not_checked::{Cause, lines};
 use crate::text::phrases::count;

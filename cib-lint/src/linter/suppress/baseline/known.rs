@@ -3,7 +3,7 @@
 use cib_rules::Severity;
 
 use super::wording::Wording;
-use crate::linter::suppress::review::Origin;
+use crate::linter::review::Origin;
 use crate::report::{ReportedFinding, objects};
 
 /// The data by which a baseline recognizes a finding.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use foldhash::HashMap;
 
 use super::Baseline;
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 use crate::report::identity::Identity;
 
 /// Returns the index of a cluster of the baseline for each file of a review.

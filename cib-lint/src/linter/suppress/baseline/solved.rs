@@ -6,7 +6,7 @@ use cib_rules::Severity;
 use foldhash::{HashMap, HashSet};
 
 use super::Baseline;
-use crate::linter::suppress::review::Review;
+use crate::linter::review::Review;
 
 /// Returns how many fewer findings each rule has, in total. A finding that only changes, or that is accepted, is not solved.
 ///

@@ -3,12 +3,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use cib_rules::internal::{CoreCheck, Impact, Meaning};
+use cib_rules::internal::{CoreCheck, FencingEffect, Impact, Meaning};
+use cib_rules::{Category, Rule};
 use foldhash::{HashMap, HashSet};
 
-use super::Review;
-use crate::linter::verdict::list_rules;
-use crate::report::core_checks::{Outcome, Status, Words};
+use crate::linter::core_checks::verdict::list_rules;
+use crate::linter::review::Review;
+use crate::report::core_outcome::{CoreOutcome, Status, Words};
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::record::{Record, State};
 
@@ -21,7 +22,7 @@ pub struct CoreResult {
     /// The question.
     pub check: CoreCheck,
     /// The answer.
-    pub outcome: Outcome,
+    pub outcome: CoreOutcome,
     /// The ids of the rules with a warning or error about the check, in alphabetical order. A passed check can have some.
     pub rules: Vec<&'static str>,
 }
@@ -72,7 +73,7 @@ impl Review {
                 let outcome = match outcome.status {
                     Status::NotSelected => outcome.clone(),
                     Status::Passed | Status::NotApplicable if incomplete.contains(&file) => {
-                        with_findings(Outcome::unread(), check, all)
+                        with_findings(CoreOutcome::unread(), check, all)
                     }
                     _ => with_findings(outcome.clone(), check, all),
                 };
@@ -103,7 +104,7 @@ impl Review {
     pub(crate) fn undecided_among(&self, mut results: Vec<CoreResult>) -> Vec<NotChecked> {
         // Input that was not read has its own entries.
         results.retain(|result| {
-            result.outcome.status == Status::NotChecked && result.outcome != Outcome::unread()
+            result.outcome.status == Status::NotChecked && result.outcome != CoreOutcome::unread()
         });
 
         let mut entries = Vec::new();
@@ -128,8 +129,37 @@ impl Review {
     }
 }
 
+impl Record {
+    /// Returns what the finding does to a core check. `None` if it does not concern that check.
+    pub(crate) fn impact_on(&self, check: CoreCheck) -> Option<Impact> {
+        self.meaning
+            .concerns(check)
+            .then(|| impact_on(check, self.rule, self.meaning, self.breaks_no_node))
+    }
+}
+
+/// Returns what a finding does to a core check that it concerns. `cib-lint fencing` fails for the same findings.
+pub(super) fn impact_on(
+    check: CoreCheck,
+    rule: &Rule,
+    meaning: Meaning,
+    breaks_no_node: bool,
+) -> Impact {
+    // The verdicts on the nodes know whether a second device makes up for a broken one.
+    let is_in_verdicts =
+        check == CoreCheck::Fencing && meaning.effect.disputes_fencing() && breaks_no_node;
+    // A false success in any level has broken its node. So here, no node uses that device.
+    let fails_despite_fallback = meaning.impact == Impact::Fails
+        && rule.category == Category::Safety
+        && meaning.effect != FencingEffect::FalseSuccess;
+    if is_in_verdicts && !fails_despite_fallback {
+        return Impact::Warns;
+    }
+    meaning.impact
+}
+
 /// Combines the outcome that a check has without findings with the worst of the cluster's findings about it.
-fn with_findings(mut outcome: Outcome, check: CoreCheck, records: &[&Record]) -> Outcome {
+fn with_findings(mut outcome: CoreOutcome, check: CoreCheck, records: &[&Record]) -> CoreOutcome {
     let impact = records
         .iter()
         .filter_map(|record| record.impact_on(check))
@@ -147,7 +177,7 @@ fn with_findings(mut outcome: Outcome, check: CoreCheck, records: &[&Record]) ->
             failed(worst, reason)
         }
         (Some(Impact::LeavesOpen), Status::Passed) => {
-            Outcome::new(Status::NotChecked, "a warning leaves it open")
+            CoreOutcome::new(Status::NotChecked, "a warning leaves it open")
                 .help(format!("first resolve {}", list_rules(&rule_ids(&worst))))
         }
         (Some(Impact::Warns), Status::Passed) => {
@@ -177,7 +207,7 @@ fn rule_ids(records: &[&Record]) -> Vec<&'static str> {
 }
 
 /// Names the findings to correct, or else says why the report does not show them.
-fn failed(mut failures: Vec<&Record>, reason: Option<String>) -> Outcome {
+fn failed(mut failures: Vec<&Record>, reason: Option<String>) -> CoreOutcome {
     failures.sort_by_key(|record| {
         (
             record.state,
@@ -195,9 +225,9 @@ fn failed(mut failures: Vec<&Record>, reason: Option<String>) -> Outcome {
     let rules = list_rules(failures.iter().map(|record| &record.rule.id));
     let why = match state {
         State::Open => {
-            return Outcome {
+            return CoreOutcome {
                 reason,
-                ..Outcome::with_help_only(Status::Failed, format!("fix {rules}"))
+                ..CoreOutcome::with_help_only(Status::Failed, format!("fix {rules}"))
             };
         }
         State::Accepted => "accepted",
@@ -205,7 +235,7 @@ fn failed(mut failures: Vec<&Record>, reason: Option<String>) -> Outcome {
         State::Ignored => "ignored",
     };
     let verb = if failures.len() == 1 { "is" } else { "are" };
-    Outcome::new(
+    CoreOutcome::new(
         Status::Failed,
         format!("{rules} {verb} {why}, but not solved"),
     )

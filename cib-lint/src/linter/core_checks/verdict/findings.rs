@@ -8,15 +8,18 @@ use cib_model::input::{Companions, HostFiles};
 use cib_model::internal::{describe_lingering_bans, fencing_nodes};
 use cib_model::schema::ValidationReport;
 use cib_rules::finding::Finding;
-use cib_rules::internal::{CoreCheck, Impact, Meaning, ids, meaning, traits};
+use cib_rules::internal::{CoreCheck, Impact, Meaning, ids, traits};
 use cib_rules::{Area, Category, Context, Rule, Severity};
 
 use super::NodeVerdict;
 use super::judge::Judge;
 use super::scopes::Scope;
 use crate::linter::Config;
+use crate::linter::core_checks::with_findings::impact_on;
+use crate::linter::diagnostic::Diagnostic;
 use crate::linter::project::Project;
-use crate::report::record::impact_on;
+use crate::linter::running;
+use crate::linter::survey::CibInfo;
 
 /// The maximum number of findings shown for one device, level or node. The lint reports all of them.
 const MAX_PER_OBJECT: usize = 5;
@@ -149,22 +152,16 @@ impl FencingFindings {
 fn run_rules(context: &mut Context<'_>, config: &Config) -> Vec<(&'static Rule, Finding, Meaning)> {
     let mut found = Vec::new();
     for &rule in cib_rules::ALL {
-        if !finds_weak_points(rule) && traits(rule).core_check.is_none() {
-            continue;
-        }
-
-        (rule.check)(context);
-        for finding in context.take_findings() {
-            let device = context.cluster.fence_device(&finding.subject.id);
-            let is_excused = traits(rule).uses_agent_metadata
-                && device.is_some_and(|device| config.shipped_agent(&device.resource).is_some());
-            if !is_excused && finding.severity.unwrap_or(rule.severity) != Severity::Info {
-                let meaning = meaning(context, rule, &finding);
-                found.push((rule, finding, meaning));
-            }
+        if finds_weak_points(rule) || traits(rule).core_check.is_some() {
+            found.extend(running::run(rule, context).0);
         }
     }
-    found
+    found.retain(|found| found.severity() != Severity::Info);
+    let all = std::slice::from_mut(&mut found);
+    config.excuse_shipped_agents(context.cluster, all, &mut CibInfo::default());
+
+    let parts = |Diagnostic { finding, record }| (record.rule, finding, record.meaning);
+    found.into_iter().map(parts).collect()
 }
 
 /// Widens one target of a device to the device.

@@ -7,7 +7,7 @@ use cib_model::{SourceFile, Span, Version};
 use cib_rules::Area;
 
 use crate::report::ReportedFinding;
-use crate::report::core_checks::Outcomes;
+use crate::report::core_outcome::CoreOutcomes;
 use crate::report::identity::Identity;
 use crate::report::record::Records;
 use crate::text::stable_hash;
@@ -29,7 +29,7 @@ pub(crate) struct Origin {
     /// The records of all findings in this file, open or not.
     pub(crate) records: Records,
     /// The results of the core checks, apart from the findings. `None` unless it is the main file.
-    pub(crate) core: Option<Outcomes>,
+    pub(crate) core: Option<CoreOutcomes>,
     /// The areas that were checked in its cluster. Empty unless it is the main file.
     pub(crate) areas: Vec<Area>,
     /// The part of its cluster's budget that trials have used for this file.

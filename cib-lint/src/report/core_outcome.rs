@@ -54,7 +54,7 @@ impl Status {
 /// The result of one core check for one cluster.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[non_exhaustive]
-pub struct Outcome {
+pub struct CoreOutcome {
     /// Whether the check has passed.
     pub status: Status,
     /// A clause that explains the status. For a pass, the condition on which it holds, and the warnings.
@@ -66,7 +66,7 @@ pub struct Outcome {
     pub evidence: Option<String>,
 }
 
-impl Outcome {
+impl CoreOutcome {
     /// The reason for a script or a section of a CIB.
     pub(crate) const EXCERPT: &str = "the file may be only a part of the configuration";
 
@@ -130,11 +130,11 @@ impl Outcome {
 
 /// The outcome of each check, in the order of [`CoreCheck::ALL`].
 #[derive(Debug, Clone)]
-pub(crate) struct Outcomes(pub(crate) [Outcome; 4]);
+pub(crate) struct CoreOutcomes(pub(crate) [CoreOutcome; 4]);
 
-impl Outcomes {
+impl CoreOutcomes {
     pub(crate) fn unread() -> Self {
-        Self(CoreCheck::ALL.map(|_| Outcome::unread()))
+        Self(CoreCheck::ALL.map(|_| CoreOutcome::unread()))
     }
 
     pub(crate) fn redacted(mut self, secrets: &Secrets<'_>) -> Self {

@@ -3,7 +3,7 @@
 use cib_rules::Severity;
 
 use super::Review;
-use crate::report::core_checks::{Status, Words};
+use crate::report::core_outcome::{Status, Words};
 use crate::report::not_checked::{Cause, Topic};
 use crate::report::outcome::Outcome;
 

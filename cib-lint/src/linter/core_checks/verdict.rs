@@ -17,7 +17,7 @@ use cib_model::text::{quote_value, truncated_list};
 use serde::Serialize;
 
 pub(crate) use findings::FencingFindings;
-pub(super) use judge::Judge;
+pub(in crate::linter) use judge::Judge;
 
 /// The maximum number of rules that a sentence names.
 const MAX_RULES: usize = 2;

@@ -1,0 +1,360 @@
+//! Decides whether a configuration lets the core checks pass. A finding can still fail them.
+
+use std::collections::BTreeSet;
+
+use cib_model::Cluster;
+use cib_model::cluster::{FenceDevice, OnOwnTarget, Targets};
+use cib_model::facts::{self, Through};
+use cib_model::input::Companions;
+use cib_model::internal::{Quorum, fencing_members, has_one_machine};
+use cib_model::text::quote_value;
+use cib_model::value::{Scalar as _, Score};
+use cib_rules::internal::{CoreCheck, Skip, traits};
+use cib_rules::{Area, Rule};
+
+use super::evidence;
+use super::nodes::NodeSummary;
+use super::verdict::list_rules;
+use crate::linter::Linter;
+use crate::linter::document::is_placeholder;
+use crate::report::core_outcome::{CoreOutcome, CoreOutcomes, Status};
+use crate::report::not_checked::unjudged::list;
+
+const QUERY: &str = CoreOutcome::QUERY;
+const SEE_FENCING: &str = "run `cib-lint fencing` for details";
+
+/// Returns the checks of which the user has selected a rule. A check of an upgrade selects none.
+pub(in crate::linter) fn selected(linter: &Linter) -> BTreeSet<CoreCheck> {
+    if linter.config.target_release().is_some() {
+        return BTreeSet::new();
+    }
+    let rules = linter
+        .config
+        .rules
+        .iter()
+        .filter(|rule| matches!(rule.area, Area::Fencing | Area::Quorum));
+    rules.filter_map(|rule| traits(rule).core_check).collect()
+}
+
+/// Returns the result of each check from the model and the verdicts on the nodes. The review later adds its findings.
+pub(in crate::linter) fn outcomes(
+    cluster: &Cluster<'_>,
+    companions: &Companions<'_>,
+    nodes: &NodeSummary,
+    skips: &[(&'static Rule, Skip)],
+    linter: &Linter,
+) -> CoreOutcomes {
+    let selected = selected(linter);
+    let votes = Quorum::new(cluster, companions);
+    CoreOutcomes(CoreCheck::ALL.map(|check| {
+        if linter.config.target_release().is_some() {
+            return CoreOutcome::new(Status::NotSelected, "--target checks only the upgrade")
+                .help("omit --target to check this");
+        }
+        if !selected.contains(&check) {
+            return CoreOutcome::new(Status::NotSelected, "other rules are selected");
+        }
+        if is_placeholder(cluster.parsed().source) {
+            return CoreOutcome::with_help_only(
+                Status::NotChecked,
+                "also pass the CIB of the cluster",
+            );
+        }
+
+        let outcome = match check {
+            CoreCheck::Fencing => fencing(cluster, &votes, nodes),
+            CoreCheck::SelfFencing => self_fencing(cluster, nodes),
+            CoreCheck::Connections => connections(cluster),
+            CoreCheck::Quorum => quorum(cluster, companions, &votes),
+            _ => CoreOutcome::unread(),
+        };
+        match skips
+            .iter()
+            .find(|(rule, _)| traits(rule).core_check == Some(check))
+        {
+            Some((_, skip)) if outcome.status == Status::Passed => {
+                CoreOutcome::new(Status::NotChecked, &skip.reason).help(skip.help)
+            }
+            _ => outcome,
+        }
+    }))
+}
+
+fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -> CoreOutcome {
+    if cluster.has_one_node() && votes.voting_nodes() < 2 {
+        return CoreOutcome::new(Status::NotApplicable, "the cluster has one node");
+    }
+
+    // A certain failure counts even if much else is unknown.
+    if cluster.fencing_enabled() == Some(false) {
+        return CoreOutcome::new(Status::Failed, "fencing is disabled")
+            .help("set up fence devices, then enable it");
+    }
+    if !nodes.broken.is_empty() {
+        let reason = format!("{} cannot be fenced", list(&nodes.broken));
+        return CoreOutcome::new(Status::Failed, reason).help(SEE_FENCING);
+    }
+    if !nodes.essential.is_empty() {
+        let names = list(&nodes.essential);
+        let reason = format!("{names} cannot be fenced: the other nodes lose quorum");
+        return CoreOutcome::new(Status::Failed, reason).help(refer_to("fix", &nodes.quorum_rules));
+    }
+
+    // Anything unknown prevents a pass. The widest gap is named: the nodes, then their devices, then one option.
+    if cluster.nodes().is_none() {
+        return match fencing_members(cluster) {
+            Some(members) => {
+                let names = list(&members.iter().map(|node| node.name.to_string()).collect());
+                let reason = format!("the nodes are not listed (assumed: {names})");
+                CoreOutcome::new(Status::NotChecked, reason).help(QUERY)
+            }
+            None if cluster.knows_fence_devices() && cluster.knows_options() => {
+                CoreOutcome::new(Status::NotChecked, "the nodes are not listed").help(QUERY)
+            }
+            None => CoreOutcome::excerpt(),
+        };
+    }
+    if !nodes.disputed.is_empty() {
+        let reason = format!("the fencing of {} may not work", list(&nodes.disputed));
+        return CoreOutcome::new(Status::NotChecked, reason)
+            .help(refer_to("first resolve", &nodes.disputing_rules));
+    }
+    if cluster.fencing_enabled().is_none() && !cluster.knows_options() {
+        return CoreOutcome::excerpt();
+    }
+    if !nodes.unknown.is_empty() {
+        if cluster.fence_devices().is_empty() {
+            return CoreOutcome::excerpt();
+        }
+        let names = list(&nodes.unknown);
+        let reason = format!("the file does not tell whether {names} can be fenced");
+        return CoreOutcome::new(Status::NotChecked, reason).help(SEE_FENCING);
+    }
+    if cluster.fencing_enabled().is_none() {
+        return CoreOutcome::new(
+            Status::NotChecked,
+            "a rule or variable decides `stonith-enabled`",
+        )
+        .help(QUERY);
+    }
+    if nodes.is_partial {
+        return too_large();
+    }
+    if cluster.switched_on("maintenance-mode").is_some() {
+        let reason = "no node is fenced in it";
+        return CoreOutcome::new(Status::NotChecked, reason)
+            .help("check again after maintenance mode");
+    }
+    evidence::fencing(cluster, votes, nodes)
+}
+
+/// Returns a help such as "fix `two-node-missing`".
+fn refer_to(verb: &str, rules: &BTreeSet<&'static str>) -> String {
+    if rules.is_empty() {
+        return SEE_FENCING.to_owned();
+    }
+    format!("{verb} {}", list_rules(rules))
+}
+
+fn self_fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> CoreOutcome {
+    if !nodes.alone.is_empty() && !cluster.has_one_node() {
+        let reason = format!("no other node can fence {}", list(&nodes.alone));
+        return CoreOutcome::new(Status::Failed, reason).help(SEE_FENCING);
+    }
+    if let Some(outcome) = without_devices(cluster) {
+        return outcome;
+    }
+    if !cluster.knows_constraints() {
+        return CoreOutcome::excerpt();
+    }
+    if let Some(device) = device_with_unknown_score(cluster) {
+        let reason = format!(
+            "a location constraint of {} has no valid score",
+            quote_value(device)
+        );
+        return CoreOutcome::new(Status::NotChecked, reason)
+            .help("give each location constraint a valid score");
+    }
+
+    let mut devices = cluster.fence_devices().iter();
+    if let Some(device) = devices.find(|device| may_prefer_target(cluster, device)) {
+        let id = quote_value(device.id());
+        let reason = format!("the file does not tell whether {id} prefers its own target");
+        return CoreOutcome::new(Status::NotChecked, reason)
+            .help("name the target of each device in `pcmk_host_list`, and ban it from there");
+    }
+    if nodes.is_partial {
+        return too_large();
+    }
+    evidence::self_fencing(cluster)
+}
+
+/// Returns whether the constraints of a device may tie it to its target, and the file does not show that.
+fn may_prefer_target<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
+    if let Some((_, relation)) = cluster.on_own_target(device) {
+        return matches!(relation, OnOwnTarget::Undecided);
+    }
+
+    // A BMC without a host list belongs to one node, which is unknown.
+    if !has_one_machine(cluster, device) || matches!(device.targets, Targets::Known(_)) {
+        return false;
+    }
+    let nodes = cluster.representative_nodes(&device.resource);
+    let score = |node| cluster.placement(&device.resource, node).score;
+    let scores: BTreeSet<_> = nodes.into_iter().map(score).collect();
+    scores.len() > 1
+}
+
+/// Returns a fence device with a constraint that can be a ban or a preference, such as one with `score="inf"`.
+fn device_with_unknown_score<'c>(cluster: &Cluster<'c>) -> Option<&'c str> {
+    for location in cluster.cib.locations() {
+        let has_score = location
+            .score
+            .as_ref()
+            .is_some_and(|score| Score::read(score.as_str()).is_ok());
+        if !has_score
+            && location.rules.is_empty()
+            && let Some(resource) = &location.rsc
+            && cluster.fence_device(resource.as_str()).is_some()
+        {
+            return Some(resource.as_str());
+        }
+    }
+    None
+}
+
+fn connections(cluster: &Cluster<'_>) -> CoreOutcome {
+    if let Some(outcome) = without_devices(cluster) {
+        return outcome;
+    }
+
+    let devices: Vec<_> = cluster
+        .fence_devices()
+        .iter()
+        .filter(|device| may_connect(device))
+        .collect();
+    if devices.is_empty() {
+        return CoreOutcome::new(Status::NotApplicable, "no fence device connects to a host");
+    }
+
+    let mut unknown_agents = BTreeSet::new();
+    let mut unknown_values = BTreeSet::new();
+    for device in &devices {
+        if device.resource.known_agent().is_none() {
+            unknown_agents.insert(device.agent().to_owned());
+        }
+
+        for setting in &cluster.parameters_given_to(&device.resource) {
+            // crmsh masks every name that starts like this, also `password_script`.
+            let is_secret = facts::is_secret(setting.name) || setting.name.starts_with("passw");
+            if setting.is_hidden() && !is_secret && !setting.name.starts_with("pcmk_") {
+                unknown_values.insert(setting.name.to_owned());
+            }
+        }
+    }
+
+    if !unknown_agents.is_empty() {
+        let reason = format!("the parameters of {} are not known", list(&unknown_agents));
+        return CoreOutcome::new(Status::NotChecked, reason)
+            .help("run `cib-lint --installed-agents` on a node");
+    }
+    if !unknown_values.is_empty() {
+        let reason = format!("the value of {} is not known", list(&unknown_values));
+        return CoreOutcome::new(Status::NotChecked, reason).help(QUERY);
+    }
+    evidence::connections(cluster, &devices)
+}
+
+fn quorum(
+    cluster: &Cluster<'_>,
+    companions: &Companions<'_>,
+    votes: &Quorum<'_, '_>,
+) -> CoreOutcome {
+    if !cluster.knows_options() {
+        return CoreOutcome::excerpt();
+    }
+    if cluster
+        .option("no-quorum-policy")
+        .is_some_and(|policy| policy.is_hidden() || policy.conditional)
+    {
+        return CoreOutcome::new(
+            Status::NotChecked,
+            "the value of `no-quorum-policy` is not known",
+        )
+        .help(QUERY);
+    }
+    let nodes_with = |answer| -> BTreeSet<_> {
+        let failures = votes.single_failures();
+        let matching = failures.filter(|(_, may_act)| *may_act == answer);
+        matching.map(|(name, _)| name.to_owned()).collect()
+    };
+    // The running corosync can show this without its file.
+    let essential = nodes_with(Some(false));
+    if !essential.is_empty() && !votes.is_assumed() {
+        let reason = format!("quorum depends on {}", list(&essential));
+        return CoreOutcome::new(Status::Failed, reason).help("correct the votes in corosync.conf");
+    }
+
+    if companions.corosync.is_empty() && !votes.is_assumed() {
+        return CoreOutcome::new(Status::NotChecked, "only the running votes were checked")
+            .help("also pass corosync.conf");
+    }
+    if companions.corosync.is_empty() {
+        let is_pair = fencing_members(cluster).is_some_and(|members| members.len() == 2);
+        let reason = if is_pair && !cluster.is_before_corosync_2() {
+            "only `no-quorum-policy` was checked, and two nodes need `two_node` or a quorum device"
+        } else {
+            "only `no-quorum-policy` was checked"
+        };
+        return CoreOutcome::new(Status::NotChecked, reason).help("also pass corosync.conf");
+    }
+    if companions.corosync.iter().all(|conf| conf.is_excerpt()) {
+        return CoreOutcome::new(
+            Status::NotChecked,
+            "some settings of corosync are left out or computed",
+        )
+        .help("pass the corosync.conf of a node");
+    }
+    if votes.is_assumed() || votes.voting_nodes() == 0 {
+        return CoreOutcome::new(Status::NotChecked, "corosync.conf does not show the votes")
+            .help("run `corosync-quorumtool` on a node");
+    }
+
+    if !nodes_with(None).is_empty() {
+        let absent = list(&votes.absent_nodes().map(str::to_owned).collect());
+        let reason = format!("quorum after a failure depends on {absent}, which the CIB lacks");
+        return CoreOutcome::new(Status::NotChecked, reason)
+            .help("start the missing nodes, or remove them from corosync.conf");
+    }
+    evidence::quorum(votes)
+}
+
+/// Returns the outcome of a check of the devices if the document has none.
+fn without_devices(cluster: &Cluster<'_>) -> Option<CoreOutcome> {
+    if !cluster.fence_devices().is_empty() {
+        None
+    } else if cluster.knows_fence_devices() {
+        Some(CoreOutcome::new(
+            Status::NotApplicable,
+            "there is no fence device",
+        ))
+    } else {
+        Some(CoreOutcome::excerpt())
+    }
+}
+
+fn may_connect(device: &FenceDevice<'_>) -> bool {
+    device.known.is_none_or(|agent| {
+        agent
+            .through
+            .is_some_and(|through| through != Through::Disk)
+    })
+}
+
+fn too_large() -> CoreOutcome {
+    CoreOutcome::new(
+        Status::NotChecked,
+        "there are too many devices for each node",
+    )
+    .help(SEE_FENCING)
+}

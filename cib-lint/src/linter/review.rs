@@ -1,0 +1,233 @@
+//! The result of a lint.
+
+mod gate;
+mod origin;
+#[cfg(feature = "cli")]
+mod plays;
+
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use cib_model::internal::RollingUpgrade;
+use cib_rules::{Severity, Subject, reading};
+use foldhash::HashSet;
+pub use gate::Gate;
+pub(crate) use origin::Origin;
+#[cfg(feature = "cli")]
+pub(crate) use plays::SplitPlay;
+
+use crate::report::not_checked::{Cause, NotChecked, Topic};
+use crate::report::record::Record;
+use crate::report::suggestion::Suggestion;
+use crate::report::{FileReport, Report, ReportedFinding, objects};
+
+/// The result of a lint: the open findings, the accepted ones, and the record of what was not checked.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct Review {
+    /// The open findings.
+    pub report: Report,
+    /// The accepted findings, in report order.
+    pub allowed: Vec<Allowed>,
+    /// The indexes in [`Config::allows`](crate::linter::Config::allows) of the entries that matched nothing, although
+    /// their rules ran.
+    pub unused: Vec<usize>,
+    /// The number of findings that a [baseline](crate::linter::suppress::baseline::Baseline) has removed.
+    pub known: usize,
+    /// The number of findings that a baseline has, and that no longer occur.
+    pub solved: usize,
+    /// The parts of the input that were not checked, whichever rules ran and whichever findings are accepted.
+    pub not_checked: Vec<NotChecked>,
+    /// The origin of each file of the report, except for settings files.
+    pub(crate) origins: Vec<Origin>,
+    /// The upgrades that were checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
+    pub(crate) upgrades: BTreeSet<String>,
+    /// Whether the clusters can be upgraded node by node, the worst answer first.
+    pub(crate) rolling_upgrades: BTreeSet<RollingUpgrade>,
+}
+
+/// A finding that an allow accepts.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Allowed {
+    /// The index of its file in the report.
+    pub file: usize,
+    /// The accepted finding.
+    pub finding: ReportedFinding,
+    /// The reason for accepting the finding, with secrets redacted.
+    pub reason: String,
+}
+
+impl Review {
+    /// Returns whether all input could be read. If not, a report without findings does not mean that there are no problems.
+    /// [`outcome`](Self::outcome) is the complete answer.
+    pub fn is_complete(&self) -> bool {
+        !self.not_checked.iter().any(|it| it.cause.is_unread())
+    }
+
+    /// Returns every object that a finding affects. That is usually its subject, and nothing for the cluster as a whole.
+    pub fn affected_by<'r>(&'r self, finding: &'r ReportedFinding) -> Vec<&'r Subject> {
+        let objects = objects::affected(finding, self.record_of(finding));
+        objects.into_iter().map(|(object, _)| object).collect()
+    }
+
+    /// Returns the open finding whose correction also removes this one.
+    pub fn cause_of(&self, finding: &ReportedFinding) -> Option<&ReportedFinding> {
+        let cause = self.record_of(finding)?.cause?;
+        let mut files = self.report.files.iter().zip(&self.origins);
+        files.find_map(|(file, origin)| {
+            let is_cause = |other: &&_| {
+                origin
+                    .records
+                    .of(other)
+                    .is_some_and(|record| record.id == cause)
+            };
+            file.findings.iter().find(is_cause)
+        })
+    }
+
+    /// Returns the crm or pcs command that removes a finding; see [`Config::commands`](crate::linter::Config::commands).
+    pub fn command_of<'f>(&self, finding: &'f ReportedFinding) -> Option<&'f str> {
+        let command = self.suggestion_of(finding)?.command.as_deref()?;
+        // The result borrows from the finding, whose help has the command too.
+        finding.help.as_deref()?.rmatches(command).next()
+    }
+
+    /// Returns what the suggestion for a finding does to the running cluster, such as "restarts `vip`". `None` if no
+    /// effect is known.
+    pub fn effect_of(&self, finding: &ReportedFinding) -> Option<&str> {
+        self.suggestion_of(finding)?.effect_summary()
+    }
+
+    /// Returns whether [`Linter::verify_fixes`](crate::Linter::verify_fixes) has left out the fix of a finding, because its budget was used up.
+    pub fn is_fix_unverified(&self, finding: &ReportedFinding) -> bool {
+        self.record_of(finding)
+            .is_some_and(|record| record.is_fix_unverified)
+    }
+
+    fn suggestion_of(&self, finding: &ReportedFinding) -> Option<&Suggestion> {
+        self.record_of(finding)?.suggestion.as_deref()
+    }
+
+    /// Returns the record of a finding. Identical files have identical findings, so the address decides first.
+    fn record_of(&self, finding: &ReportedFinding) -> Option<&Record> {
+        let has_it = |file: &FileReport| {
+            file.findings
+                .as_ptr_range()
+                .contains(&std::ptr::from_ref(finding))
+        };
+        let own = self
+            .report
+            .files
+            .iter()
+            .position(has_it)
+            .and_then(|file| self.origins.get(file));
+        own.into_iter()
+            .chain(&self.origins)
+            .find_map(|origin| origin.records.of(finding))
+    }
+
+    /// Returns the origins of all files whose cluster has its main file in this range.
+    pub(crate) fn origins_of(&self, main_files: Range<usize>) -> impl Iterator<Item = &Origin> {
+        self.origins
+            .iter()
+            .filter(move |origin| main_files.contains(&origin.main_file))
+    }
+
+    /// Returns the part of a cluster's budget that trials have used.
+    pub(crate) fn work_in(&self, main_file: usize) -> usize {
+        self.origins_of(main_file..main_file + 1)
+            .map(|origin| origin.work)
+            .sum()
+    }
+
+    /// Returns the `not_checked` entries that the report does not already show as a finding.
+    pub(crate) fn unreported(&self) -> Vec<&NotChecked> {
+        let lines = OnceCell::new();
+        let is_reported = |entry: &NotChecked| {
+            let lines = lines.get_or_init(|| self.lines_about_reading());
+            entry
+                .position
+                .is_some_and(|it| lines.contains(&(&*entry.file, it.line)))
+        };
+        let entries = self.not_checked.iter();
+        entries
+            .filter(|entry| entry.position.is_none() || !is_reported(entry))
+            .collect()
+    }
+
+    /// Returns the file and line of each error, and of each finding about a command that was not read.
+    fn lines_about_reading(&self) -> HashSet<(&str, u32)> {
+        let lines = self.report.files.iter().flat_map(|file| {
+            let findings = file.findings.iter().filter(|finding| {
+                finding.severity == Severity::Error || reading::LINE_UNREADABLE.covers(finding.rule)
+            });
+            findings.map(|finding| (&*file.name, finding.primary.start.line))
+        });
+        lines.collect()
+    }
+
+    /// Lets the unread commands pass whose findings an allow or a baseline has removed.
+    pub(crate) fn pass_accepted_commands(&mut self) {
+        let mut rules = self
+            .report
+            .rules
+            .iter()
+            .filter(|it| reading::LINE_UNREADABLE.covers(it));
+        if rules.nth(1).is_none() || self.is_complete() {
+            return;
+        }
+
+        let files = self.report.files.iter();
+        let open: HashSet<_> = files
+            .flat_map(|file| {
+                let findings = file
+                    .findings
+                    .iter()
+                    .filter(|it| reading::LINE_UNREADABLE.covers(it.rule));
+                findings.map(|it| (&*file.name, Some(it.primary.start.line)))
+            })
+            .collect();
+
+        for entry in self
+            .not_checked
+            .iter_mut()
+            .filter(|it| it.cause == Cause::Command)
+        {
+            if !open.contains(&(&*entry.file, entry.position.map(|it| it.line))) {
+                (entry.cause, entry.topic) = (Cause::Partial, Topic::Accepted);
+            }
+        }
+    }
+
+    /// Adds the review of another cluster. An allow stays unused only if it is unused in both.
+    pub fn append(&mut self, other: Self) {
+        let files = self.report.files.len();
+        self.allowed
+            .extend(other.allowed.into_iter().map(|allowed| Allowed {
+                file: allowed.file + files,
+                ..allowed
+            }));
+        let unused: HashSet<_> = other.unused.into_iter().collect();
+        self.unused.retain(|at| unused.contains(at));
+
+        for mut entry in other.not_checked {
+            entry.main_file = entry.main_file.map(|file| file + files);
+            self.not_checked.push(entry);
+        }
+
+        self.origins
+            .extend((self.origins.len()..files).map(Origin::new));
+        for mut origin in other.origins {
+            origin.main_file += files;
+            self.origins.push(origin);
+        }
+
+        self.upgrades.extend(other.upgrades);
+        self.rolling_upgrades.extend(other.rolling_upgrades);
+        self.known += other.known;
+        self.solved += other.solved;
+        self.report.append(other.report);
+    }
+}
