@@ -22,7 +22,7 @@ use cib_lint::system::EXIT_ERROR;
 use done::CommandOutput;
 use message::{Failure, Messages, use_color};
 
-/// Runs `cib-gen` with the process's arguments. The exit status is 0 for success, 1 if a probe check fails, and 2 for
+/// Runs `cib-gen` with the process's arguments. The exit status is 0 for success, 1 if a probe or `--check` fails, and 2 for
 /// an error.
 pub fn main() -> ExitCode {
     let arguments = arguments::parse().unwrap_or_else(|error| error.exit());
@@ -42,8 +42,7 @@ pub fn main() -> ExitCode {
 
 fn run(arguments: &Arguments, messages: &mut Messages) -> Result<CommandOutput, Failure> {
     match &arguments.command {
-        None => commands::generate::run(&arguments.generate, arguments.color, messages)
-            .map(CommandOutput::from),
+        None => commands::generate::run(&arguments.generate, arguments.color, messages),
         Some(Command::Spec(wanted)) => {
             commands::spec::run(wanted, messages).map(CommandOutput::from)
         }

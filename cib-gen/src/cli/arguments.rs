@@ -44,7 +44,7 @@ use crate::spec::Spec;
         uri = \"qemu+ssh://root@kvm1/system\"\n  \
         guests = [\"node1\", \"node2\"]\n\n\
         If the specification file is named like a command, write its path: ./spec\n\n\
-        Exit status: 0 success, 2 error (nothing is printed to stdout)"
+        Exit status: 0 success, 1 --check finds a difference, 2 error (nothing is printed to stdout)"
 )]
 pub(super) struct Arguments {
     #[command(subcommand)]
@@ -151,6 +151,9 @@ pub(super) struct GenerateArguments {
     /// Show the changes as a diff, and what they restart, instead of the configuration
     #[arg(long)]
     pub(super) diff: bool,
+    /// Write nothing, and exit with 1 if the existing configuration differs from the specification
+    #[arg(long, conflicts_with_all = ["new", "output", "format"])]
+    pub(super) check: bool,
     /// Do not print the summary of the changes; warnings and errors are still printed
     #[arg(long, short)]
     pub(super) quiet: bool,

@@ -13,7 +13,10 @@ use super::arguments::GenerateArguments;
 use super::message::Messages;
 use crate::agent::Agent;
 use crate::base::context::ClusterContext;
+use crate::diagnostic::note::Note;
+use crate::diagnostic::text::escape_unprintable;
 use crate::emit::Format;
+use crate::generate::output::Generated;
 use crate::plan::devices::ban::is_banned;
 use crate::plan::{Device, Plan};
 use crate::review::Reviewed;
@@ -86,6 +89,46 @@ pub(super) fn print(
         sentences.push("Not every node can be fenced yet: see above.".to_owned());
     }
     messages.closing(&sentences);
+}
+
+/// Prints the result of `--check`, and returns whether the base differs from the specification.
+pub(super) fn print_check(
+    generated: &Generated,
+    base: Option<&SourceFile>,
+    is_quiet: bool,
+    secrets: &Secrets<'_>,
+    messages: &mut Messages,
+) -> bool {
+    // cib-gen leaves these differences in place, unless it may prune or adopt.
+    let mut remains = generated
+        .plan
+        .notes
+        .iter()
+        .filter(|note| {
+            matches!(
+                note,
+                Note::LeftBehind { .. } | Note::TargetStays { .. } | Note::MayFenceOldHost { .. }
+            )
+        })
+        .peekable();
+    let name = escape_unprintable(base.map_or("", SourceFile::name));
+    if generated.edits.is_empty() && remains.peek().is_none() {
+        if !is_quiet {
+            messages.remark(&format!("{name} matches the specification"));
+        }
+        return false;
+    }
+
+    for note in remains {
+        messages.note(note, secrets);
+    }
+    messages.warning(&format!("{name} differs from the specification"));
+    if !generated.edits.is_empty() {
+        messages.help(
+            "run cib-gen with `--diff` to see the changes, and without `--check` to make them",
+        );
+    }
+    true
 }
 
 /// Returns the changes and their result. It is empty if nothing changes, because a note already reports that.

@@ -254,3 +254,24 @@ fn a_compressed_base_is_read_and_not_replaced() {
     );
     assert_eq!(fs::read(&path).unwrap(), packed);
 }
+
+#[test]
+fn check_fails_if_base_differs_and_writes_nothing() {
+    let base = generated(&["a", "b", "c"], "");
+    let other_host = "qemu+ssh://root@other.example.net/system";
+    for (uri, guests, code) in [
+        (URI, &["a", "b", "c"][..], 0),
+        (other_host, &["a", "b", "c"], 1),
+        (URI, &["a", "b", "c", "d"], 1),
+        // Without `--prune`, cib-gen would keep the device of `c`.
+        (URI, &["a", "b"], 1),
+        ("qemu+shh://kvm/system", &["a"], 2),
+    ] {
+        let ran = cib_gen(
+            &[&["--check", "--base=-", "--uri", uri], guests].concat(),
+            &base,
+        );
+        assert_eq!((ran.code, &*ran.stdout), (code, ""), "{ran:?}");
+    }
+    assert_eq!(cib_gen(&["--check", "--uri", URI, "a"], "").code, 2);
+}

@@ -7,6 +7,7 @@ use cib_model::SourceFile;
 use clap::ColorChoice;
 
 use crate::cli::arguments::GenerateArguments;
+use crate::cli::done::CommandOutput;
 use crate::cli::message::{Failure, Messages, input_secrets, use_color};
 use crate::cli::{new_configuration, summary};
 use crate::emit::emit;
@@ -18,17 +19,22 @@ pub(in crate::cli) fn run(
     arguments: &GenerateArguments,
     color: ColorChoice,
     messages: &mut Messages,
-) -> Result<Vec<u8>, Failure> {
+) -> Result<CommandOutput, Failure> {
     arguments.check_output()?;
     let files = arguments.cluster.read(arguments.source.files())?;
     let context = files.context(arguments.pacemaker);
+    if arguments.check && context.base.is_none() {
+        return Err(Failure::Usage(
+            "`--check` compares with a configuration: add `--base FILE` or `--live`",
+        ));
+    }
     let path = arguments.cluster.base.as_ref();
     arguments.output.check_base(path, context.base)?;
     let (spec, file) = arguments.source.read(&context)?;
     let spec = arguments.apply_merge_flags(spec);
     // A preview applies nothing, so it shows the harm instead of refusing it.
     let options = ReviewOptions {
-        force: arguments.reach.force || arguments.diff,
+        force: arguments.reach.force || arguments.diff || arguments.check,
         format: arguments.output.format,
         ..ReviewOptions::default()
     };
@@ -45,6 +51,8 @@ pub(in crate::cli) fn run(
     let output = if arguments.diff {
         let color = use_color(color, io::stdout().is_terminal());
         render_diff(context.base, generated, color).into_bytes()
+    } else if arguments.check {
+        Vec::new()
     } else {
         let text = emit(generated, context.base, arguments.output.format);
         let text =
@@ -54,6 +62,15 @@ pub(in crate::cli) fn run(
     if let Some(note) = &files.note {
         messages.remark(&note.to_string());
     }
+    if arguments.check {
+        let differs =
+            summary::print_check(generated, context.base, arguments.quiet, &secrets, messages);
+        return Ok(CommandOutput {
+            bytes: output,
+            status: u8::from(differs),
+        });
+    }
+
     let knows_votes = context.corosync.is_some() || files.running_votes.is_some();
     summary::print(
         arguments,
@@ -63,7 +80,7 @@ pub(in crate::cli) fn run(
         &secrets,
         messages,
     );
-    Ok(output)
+    Ok(output.into())
 }
 
 /// Returns a unified diff from the base to the result. Without a base, every line is new.
