@@ -3,7 +3,7 @@
   description: Find mistakes in Pacemaker cluster configurations (builds cib-lint, which needs Rust)
   entry: cib-lint
   language: python
-  files: (^|/)(cib[^/]*\.xml|corosync\.conf)$
+  files: (^|/)(cib[^/]*\.xml|[^/]+\.crm|corosync\.conf)$
   # One run for all staged files, so that cib-lint checks them together.
   require_serial: true
 - id: cib-lint-installed
@@ -11,5 +11,5 @@
   description: Find mistakes in Pacemaker cluster configurations (with the cib-lint that is installed)
   entry: cib-lint
   language: system
-  files: (^|/)(cib[^/]*\.xml|corosync\.conf)$
+  files: (^|/)(cib[^/]*\.xml|[^/]+\.crm|corosync\.conf)$
   require_serial: true

@@ -6,24 +6,29 @@ branding:
 
 inputs:
   files:
-    description: Files of one cluster, or their folder, separated by white space
+    description: Files of one cluster, or folders, separated by white space
     required: true
   arguments:
     description: More arguments for cib-lint, such as `--fail-on error` or `--output sarif:cib.sarif`
     default: ""
   baseline:
     description: >-
-      The branch that the change is for, such as `origin/main`. Only findings that are new since the merge base then fail the job.
-      Check out with `fetch-depth: 0`.
+      The branch that the change is for, such as `origin/main`. Only what has become worse since the merge base then fails the job,
+      and the job summary shows the change. Check out with `fetch-depth: 0`.
     default: ""
   diff-from:
     description: >-
-      A git revision, such as `origin/main`. The job summary then shows what the change since that revision does to the cluster.
-      The first of `files` must be the CIB, and the checkout must include the revision.
+      The branch that the change is for, such as `origin/main`. The job then also fails if the change since the merge base disturbs
+      a service, makes a failure worse, or cannot be predicted. Check out with `fetch-depth: 0`.
     default: ""
   diff-arguments:
     description: More arguments for `cib-lint diff`, such as `--fail-on regression`
     default: ""
+
+outputs:
+  summary:
+    description: The path of a Markdown file with the job summary, for a comment on the pull request
+    value: ${{ steps.check.outputs.summary }}
 
 runs:
   using: composite
@@ -79,6 +84,7 @@ runs:
         path: ~/.local/cib-lint
         key: ${{ steps.cache.outputs.cache-primary-key }}
     - name: Check the configuration
+      id: check
       shell: bash
       env:
         FILES: ${{ inputs.files }}
@@ -87,15 +93,18 @@ runs:
       run: |
         read -rd '' -a files <<<"$FILES" || true
         read -rd '' -a arguments <<<"$ARGUMENTS" || true
-        if [[ $BASELINE ]]; then
-          if ! base=$(git merge-base --end-of-options "$BASELINE" HEAD); then
-            echo "::error::Found no merge base with $BASELINE. Check the name, and check out with 'fetch-depth: 0'."
-            exit 2
-          fi
-          arguments+=(--baseline "$base")
+        if [[ $BASELINE ]]; then arguments+=(--baseline "${BASELINE%...}..."); fi
+        summary=$(mktemp -d -p "$RUNNER_TEMP")/cib-lint.md
+        echo "summary=$summary" >>"$GITHUB_OUTPUT"
+        status=0
+        cib-lint --format github --output "markdown:$summary" "${arguments[@]}" "${files[@]}" || status=$?
+        if [[ ! -s $summary ]]; then
+          echo "### cib-lint: incomplete. The log of the job has the reason" >"$summary"
+          echo "::error::cib-lint could not check the files; the log has the reason."
         fi
-        cib-lint --format github "${arguments[@]}" "${files[@]}"
-    - name: Show what the change does
+        cat -- "$summary" >>"$GITHUB_STEP_SUMMARY"
+        exit "$status"
+    - name: Fail for what the change does
       if: ${{ !cancelled() && inputs.diff-from != '' }}
       shell: bash
       env:
@@ -105,4 +114,4 @@ runs:
       run: |
         read -rd '' -a files <<<"$FILES" || true
         read -rd '' -a arguments <<<"$DIFF_ARGUMENTS" || true
-        cib-lint diff --format markdown "${arguments[@]}" -- "$DIFF_FROM:${files[0]}" "${files[0]}" | tee -a "$GITHUB_STEP_SUMMARY"
+        cib-lint diff --format markdown "${arguments[@]}" -- "${DIFF_FROM%...}..." "${files[@]}" | tee -a "$GITHUB_STEP_SUMMARY"

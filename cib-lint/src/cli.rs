@@ -17,6 +17,7 @@ mod parallel;
 mod results;
 mod select;
 mod settings;
+mod sides;
 mod stream;
 
 use std::ffi::OsString;

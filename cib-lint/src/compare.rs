@@ -17,6 +17,7 @@
 //! ```
 
 pub(crate) mod build;
+pub(crate) mod clusters;
 mod damage;
 mod error;
 mod failures;
@@ -27,7 +28,7 @@ mod gate;
 mod harms;
 mod json;
 pub(crate) mod machines;
-mod markdown;
+pub(crate) mod markdown;
 mod outdated;
 pub(crate) mod plan;
 pub(crate) mod quorum;
@@ -245,7 +246,7 @@ pub struct Trap {
 #[non_exhaustive]
 pub struct Consequence {
     /// One of `outage`, `interruption`, `manual-stop`, `unmanaged`, `replication`, `finding`, `fencing`, `fallback`, `quorum`,
-    /// `fenced-node` and `failure`.
+    /// `fenced-node`, `failure` and `node-at-risk`.
     pub kind: &'static str,
     /// The description.
     pub message: String,
@@ -256,6 +257,11 @@ pub struct Consequence {
 }
 
 impl DiffReport {
+    /// Returns false if the files were not read as two configurations, so that no release is assumed for them.
+    fn is_compared(&self) -> bool {
+        !self.pacemaker.is_empty()
+    }
+
     /// Returns whether there is anything to apply. The steps of a script can cause actions without a lasting change.
     fn has_effect(&self) -> bool {
         !self.changes.is_empty()

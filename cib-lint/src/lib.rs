@@ -28,6 +28,7 @@
 //! | [`Review::core_checks`] | whether fencing, self-fencing, connections and quorum have passed |
 //! | `fencing::FencingCheck`, [`NodeVerdict`] | the answer of `cib-lint fencing`, and its verdict on each node |
 //! | [`Allow`], [`Baseline`] | ways to accept findings |
+//! | [`ReviewedChange`] | the review of a change, from the old and the new files |
 //! | [`Project`] | a loaded cluster, for the other reports |
 //! | [`render`] | the output formats |
 //!
@@ -41,6 +42,7 @@
 //! | `archives` | the module `input`, which sorts files and support archives into clusters |
 //! | `cli` (default) | the command, and all other features |
 
+mod change;
 #[cfg(feature = "cli")]
 pub mod cli;
 pub mod compare;
@@ -68,6 +70,7 @@ pub mod status;
 pub mod system;
 mod text;
 
+pub use change::ReviewedChange;
 pub use cib_model::SourceFile;
 pub use cib_rules::{Area, CoreCheck, Rule, Safety, Safety as FixSafety, Severity};
 pub use compat::*;

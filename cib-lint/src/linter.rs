@@ -11,6 +11,7 @@
 //! | `causes`, `revealed` | the findings that follow from others, and those that a broken device hides |
 //! | `core_checks` | gives each node its verdict, and answers the four core checks |
 //! | `review` | the result, and whether it passes |
+//! | `pairing` | finds the earlier state of each cluster |
 //! | `preview` | judges each suggestion |
 //! | `allow`, `suppress` | define allows; apply them and baselines |
 
@@ -30,6 +31,7 @@ pub(crate) mod core_checks;
 pub(crate) mod diagnostic;
 mod document;
 mod loading;
+pub(crate) mod pairing;
 mod periods;
 pub(crate) mod preview;
 pub(crate) mod project;
@@ -49,7 +51,6 @@ mod translated;
 pub(crate) mod trial;
 
 use cib_model::internal::Budget;
-#[cfg(feature = "cli")]
 use cib_model::internal::Play;
 use cib_model::{Cluster, SourceFile};
 use cib_rules::finding::Finding;
@@ -171,8 +172,7 @@ impl Linter {
     }
 
     /// Runs the first two steps of [`review`](Self::review), for callers that apply a baseline before the previews. With a
-    /// play, the only source is its joined text.
-    #[cfg(feature = "cli")]
+    /// play, the first source is its joined text.
     pub(crate) fn review_before_previews(
         &self,
         sources: &[SourceFile],

@@ -15,6 +15,7 @@
 //! # Ok::<(), std::io::Error>(())
 //! ```
 
+mod change;
 #[cfg(feature = "cli")]
 mod checkstyle;
 #[cfg(feature = "cli")]
@@ -40,6 +41,9 @@ mod sarif;
 mod statistics;
 
 #[cfg(feature = "cli")]
+pub(crate) use change::change_summary;
+pub use change::markdown_change;
+#[cfg(feature = "cli")]
 pub use checkstyle::{checkstyle, checkstyle_review};
 #[cfg(feature = "cli")]
 pub(crate) use closing::{not_checked_lines, summary_line};
@@ -57,6 +61,8 @@ pub use fancy::TerminalOptions as Look;
 pub(crate) use fancy::TerminalView;
 #[cfg(feature = "cli")]
 pub use fancy::{TerminalOptions, fancy, fancy_review};
+#[cfg(feature = "cli")]
+pub(crate) use github::github_review_in;
 pub use github::{github, github_review};
 #[cfg(feature = "cli")]
 pub(crate) use gitlab::gitlab_review_in;
@@ -70,6 +76,3 @@ pub use markdown::{markdown, markdown_review};
 pub use sarif::{sarif, sarif_review, sarif_with_sources};
 #[cfg(feature = "cli")]
 pub(crate) use statistics::{statistics, statistics_review};
-
-/// The pseudo rule id of `not_checked` entries, for formats that need a rule for every item.
-const NOT_CHECKED: &str = "not-checked";

@@ -92,7 +92,8 @@ pub use crate::readers::translation::{
     generated::{GeneratedFiles, generated_files},
     has_guessed_lines,
     literals::{is_editable, literal_edit},
-    mistakes, operations, sets_up_cluster, switch_of, translate, unfollowed, unsupported_commands,
+    mistakes, operations, sets_up_cluster, switch_of, translate, translate_in_context, unfollowed,
+    unsupported_commands,
 };
 #[cfg(feature = "readers")]
 pub use crate::readers::{
@@ -103,6 +104,7 @@ pub use crate::readers::{
         doubt::{Doubt, DoubtCause},
         repository::{Repository, RepositoryEntry, may_be_playbook},
     },
+    parts::CrmContext,
     script::{Unfollowed, UnfollowedReason},
     shell::prompt::has_prompt,
 };

@@ -28,7 +28,7 @@ pub(crate) mod document;
 mod draft;
 mod embedded;
 pub(crate) mod other_formats;
-mod parts;
+pub(crate) mod parts;
 pub(crate) mod paste;
 mod pcs;
 pub(crate) mod script;

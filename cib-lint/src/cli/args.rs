@@ -153,7 +153,10 @@ pub(super) struct LintArgs {
     /// corosync.conf. A Pacemaker release that is newer than cib-lint fails too.
     #[arg(long, help_heading = REPORT)]
     pub(super) strict: bool,
-    /// Report only findings that are not in this git revision (such as origin/main), earlier JSON report or configuration, or REVISION:PATH
+    /// Report only what has become worse since this git revision, earlier JSON report or configuration, or REVISION:PATH
+    ///
+    /// `origin/main...` is the merge base of that branch and HEAD. With `--format markdown`, the report is a summary of the
+    /// change, for a pull request.
     #[arg(long, value_name = "REVISION|FILE", help_heading = REPORT)]
     pub(super) baseline: Option<PathBuf>,
     /// Run only these rules, categories or areas, such as `fence-race,safety,area:fencing`
@@ -221,6 +224,14 @@ impl LintArgs {
                 archive: ArchiveArgs { unpack_limit },
                 ..SettingsArgs::default()
             },
+            ..Self::default()
+        }
+    }
+
+    /// Returns the arguments of a subcommand, which has none of the options that only the lint has.
+    pub(super) fn with_settings(settings: &SettingsArgs) -> Self {
+        Self {
+            settings: settings.clone(),
             ..Self::default()
         }
     }

@@ -1,20 +1,23 @@
 //! `--baseline`: an earlier JSON report, an earlier configuration in any form that cib-lint checks, or a git revision.
 
-mod revision;
-
+use std::collections::HashMap;
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
-use cib_model::input::{FileKind, SourceError};
+use cib_model::input::SourceError;
 
-use super::input::{self, Inputs};
-use super::output;
+use super::args::LintArgs;
+use super::input::{self, Extent, Inputs};
 use super::results::LintResults;
 use super::settings::scope::SettingsScope;
+use super::sides::{OtherSide, RevisionFiles, SideError, Source, replace_start};
+use super::{output, parallel};
+use crate::change::{Predictions, predict};
+use crate::compare::clusters::ClusterFiles;
+use crate::linter::pairing::OldSide;
 use crate::linter::review::Review;
-use crate::linter::suppress::baseline::{Baseline, InvalidBaseline};
-use crate::system::git;
+use crate::linter::suppress::baseline::{Baseline, InvalidBaseline, OldFiles, Run};
 use crate::text::sanitize::plain;
 
 /// The reason why a baseline cannot be used.
@@ -26,32 +29,54 @@ pub(super) enum UnusableBaseline {
     NotText { name: String, reason: SourceError },
     #[error(transparent)]
     Invalid(#[from] InvalidBaseline),
-    #[error("cannot read the baseline {name}: there is no such file, and {reason}")]
-    Revision { name: String, reason: git::GitError },
+    #[error("cannot read the baseline {name}: {reason}")]
+    Revision { name: String, reason: SideError },
     #[error("cannot use the baseline: {0}")]
     Incomplete(String),
 }
 
 /// Removes the findings that are in a baseline from the review. A baseline that several scopes share is applied to all
-/// their clusters at once, so that each of its findings matches in one cluster only.
+/// their clusters at once, so that each of its findings matches in one cluster only. Returns `None` if there is no baseline.
 pub(super) fn apply_all(
     scopes: &[SettingsScope],
     checked: &mut LintResults,
-) -> Result<(), UnusableBaseline> {
+) -> Result<Option<OldFiles>, UnusableBaseline> {
     let mut done = Vec::new();
+    let mut old_files = OldFiles::new();
     for scope in scopes {
         let Some(path) = scope.args.baseline.as_deref() else {
             continue;
         };
         if !done.contains(&canonical_path(path)) {
             done.push(canonical_path(path));
-            apply(path, scope, scopes, checked)?;
+            old_files.append(&mut apply(path, scope, scopes, checked)?);
         }
     }
-    Ok(())
+    Ok((!done.is_empty()).then_some(old_files))
 }
 
-fn canonical_path(path: &Path) -> std::path::PathBuf {
+/// Predicts what the change does to each cluster whose files differ.
+pub(super) fn predict_all(
+    old_files: OldFiles,
+    scopes: &[SettingsScope],
+    checked: &LintResults,
+) -> Predictions {
+    let reports = parallel::map(
+        &Vec::from_iter(old_files),
+        "clusters compared",
+        |(main_file, old)| {
+            let new = ClusterFiles {
+                sources: &checked.cluster(*main_file),
+                play: checked.play(*main_file),
+            };
+            let linter = &scopes[checked.scope_of_file[*main_file]].linter;
+            Some((*main_file, predict(old, new, linter)?))
+        },
+    );
+    reports.into_iter().flatten().collect()
+}
+
+fn canonical_path(path: &Path) -> PathBuf {
     path.canonicalize().unwrap_or_else(|_| path.to_owned())
 }
 
@@ -60,54 +85,67 @@ fn apply(
     scope: &SettingsScope,
     scopes: &[SettingsScope],
     checked: &mut LintResults,
-) -> Result<(), UnusableBaseline> {
+) -> Result<OldFiles, UnusableBaseline> {
     let own = Some(canonical_path(path));
     let uses: Vec<_> = scopes
         .iter()
         .map(|it| it.args.baseline.as_deref().map(canonical_path) == own)
         .collect();
-    let wanted = |file: usize| {
+    let is_wanted = |file: usize| {
         checked
             .scope_of_file
             .get(file)
             .is_some_and(|scope| uses[*scope])
     };
     // Settings files come last in the report, and have no origin.
-    let sources = checked
-        .sources
-        .iter()
-        .take(checked.review.origins.len())
-        .enumerate();
-    let sources: Vec<_> = sources
-        .filter(|(at, _)| wanted(*at))
-        .map(|(_, it)| it)
-        .collect();
-    let baseline = match revision::named_by(path) {
-        Some(revision) => revision::read(revision, scopes, checked)?,
-        None => read(path, scope, &sources)?,
-    };
-    let unpaired = baseline.apply_to(&mut checked.review, &wanted, &|name| {
-        name_in_baseline(name, path, scope)
-    });
-    let review = &checked.review;
-    let unpaired = unpaired
-        .into_iter()
-        .filter(|at| {
-            review
-                .origins
-                .get(*at)
-                .is_some_and(|it| it.main_file == *at)
-        })
-        .filter_map(|at| review.report.files.get(at));
+    let files = (0..checked.review.origins.len()).filter(|file| is_wanted(*file));
+    let current: Vec<_> = files.map(|file| &checked.sources[file]).collect();
 
-    for file in unpaired.filter(|file| !file.findings.is_empty()) {
-        output::print_message(&format_args!(
-            "the baseline {} does not have the cluster of {}: all its findings are new",
-            plain(&path.to_string_lossy()),
-            plain(&file.name)
-        ));
+    let name = plain(&path.to_string_lossy()).into_owned();
+    let reader = Reader {
+        name: &name,
+        scope,
+        scopes,
+        checked,
+        current,
+    };
+    let (baseline, in_git) = reader.read(path)?;
+
+    let name_has_path = name.contains(':');
+    let names = |file: usize, name: &str| {
+        let renamed = in_git.as_ref().and_then(|files| files.old_name(name));
+        let moved = match &in_git {
+            Some(_) if !name_has_path => None,
+            Some(_) => scope
+                .args
+                .paths
+                .iter()
+                .find_map(|input| replace_start(name, input.to_str()?, path.to_str()?)),
+            None => name_in_baseline(name, path, scope),
+        };
+        let all = [renamed, moved, Some(name.to_owned())]
+            .into_iter()
+            .flatten();
+        all.filter(|_| is_wanted(file)).collect()
+    };
+    let mut review = std::mem::take(&mut checked.review);
+    let run = Run {
+        names: &names,
+        sources: &|main_file| checked.cluster(main_file),
+    };
+    let old_files = baseline.apply_to(&mut review, &run);
+
+    for (at, (file, origin)) in review.report.files.iter().zip(&review.origins).enumerate() {
+        let is_new = origin.past.as_ref().is_some_and(|past| !past.is_paired);
+        if is_new && is_wanted(at) && !file.findings.is_empty() {
+            output::print_message(&format_args!(
+                "the baseline {name} does not have the cluster of {}: all its findings are new",
+                plain(&file.name)
+            ));
+        }
     }
-    Ok(())
+    checked.review = review;
+    Ok(old_files)
 }
 
 /// Returns the name that a checked file has in a baseline that was recorded in another working directory.
@@ -125,82 +163,179 @@ fn name_in_baseline(name: &str, baseline: &Path, scope: &SettingsScope) -> Optio
     Some(path.to_string_lossy().into_owned())
 }
 
-/// Reads the baseline, and lints it if it is a configuration. `current` has the files that it is compared with.
-fn read(
-    path: &Path,
-    scope: &SettingsScope,
-    current: &[&SourceFile],
-) -> Result<Baseline, UnusableBaseline> {
-    let limit_gib = scope.args.settings.archive.unpack_limit;
-    let name = plain(&path.to_string_lossy()).into_owned();
-    if input::is_folder_or_archive(path) {
-        let inputs = input::read_all(&super::args::LintArgs::for_paths(
-            &[path.to_owned()],
-            limit_gib,
-        ));
-        return from_configuration(inputs, name, scope, current);
-    }
+/// Reads one baseline.
+struct Reader<'r> {
+    /// The argument, for messages.
+    name: &'r str,
+    /// The first scope that has this baseline.
+    scope: &'r SettingsScope,
+    scopes: &'r [SettingsScope],
+    checked: &'r LintResults,
+    /// The files that it is compared with.
+    current: Vec<&'r SourceFile>,
+}
 
-    let bytes = match read_bytes(path) {
-        Ok(bytes) => bytes,
-        Err(reason) => return Err(UnusableBaseline::Unreadable { name, reason }),
-    };
-    let text = SourceFile::from_bytes(&*name, bytes.clone());
-    if let Some(saved) = text.as_ref().ok().and_then(Baseline::if_saved) {
-        return Ok(saved?);
-    }
+impl Reader<'_> {
+    /// Reads the baseline, and lints it if it is a configuration. Also returns its files if they are from git.
+    fn read(&self, path: &Path) -> Result<(Baseline, Option<RevisionFiles>), UnusableBaseline> {
+        let args = &self.scope.args;
+        let names: Vec<_> = self
+            .current
+            .iter()
+            .map(|file| file.name().to_owned())
+            .collect();
+        let other = OtherSide {
+            files: &names,
+            revision: None,
+        };
 
-    let inputs = input::read_bytes(path, bytes, limit_gib);
-    match text {
-        Ok(_) if inputs.clusters.is_empty() => Err(InvalidBaseline::OtherFile(name).into()),
-        Err(reason) if inputs.clusters.is_empty() => {
-            Err(UnusableBaseline::NotText { name, reason })
+        match Source::of(path, &args.paths).map_err(|reason| self.failed(reason))? {
+            Source::Path => Ok((self.read_path(path, None)?, None)),
+            Source::InRevision(revision, path) => {
+                let files = RevisionFiles::one_path(revision, path, other)
+                    .map_err(|reason| self.failed(reason))?;
+                files.note_later_commits(revision);
+                let baseline = self.read_path(files.first_path().unwrap_or(path), Some(&files))?;
+                Ok((baseline, Some(files)))
+            }
+            Source::Revision(revision) => {
+                if args.live || args.paths.iter().any(|path| path == Path::new("-")) {
+                    return Err(UnusableBaseline::Incomplete(format!(
+                        "there is no file {}, and for --live or standard input, a git revision needs its file: write REVISION:PATH",
+                        self.name
+                    )));
+                }
+                let read = || {
+                    let files = RevisionFiles::same_paths(revision, &args.paths, other, "", args)?;
+                    self.note_wrong_revision(&files)?;
+                    // A file that is new, or that was unreadable then, has no known findings.
+                    let baseline = self.lint_revision(files.read(args, Extent::All)?, &files);
+                    Ok((baseline, Some(files)))
+                };
+                read().map_err(|reason| self.failed(reason))
+            }
         }
-        _ => from_configuration(inputs, name, scope, current),
+    }
+
+    fn failed(&self, reason: SideError) -> UnusableBaseline {
+        let name = self.name.to_owned();
+        UnusableBaseline::Revision { name, reason }
+    }
+
+    /// Says so if the revision cannot be the one that the user means.
+    fn note_wrong_revision(&self, files: &RevisionFiles) -> Result<(), SideError> {
+        let paths = self.scope.args.paths.iter();
+        let tracked: Vec<_> = paths
+            .filter_map(|path| files.revision.path_of(path))
+            .collect();
+        if files.revision.is_checked_out(&tracked)? {
+            output::print_message(&format_args!(
+                "the baseline {} is the checked-out commit, and no file differs, so no finding can be new; \
+                 to review a committed change, name the branch that it is for",
+                self.name
+            ));
+        }
+        files.note_later_commits(self.name);
+        Ok(())
+    }
+
+    /// Reads a saved report, or a configuration. With `in_git`, the path is their copy.
+    fn read_path(
+        &self,
+        path: &Path,
+        in_git: Option<&RevisionFiles>,
+    ) -> Result<Baseline, UnusableBaseline> {
+        let name = self.name.to_owned();
+        let mut args = LintArgs::with_settings(&self.scope.args.settings);
+        args.paths = vec![path.to_owned()];
+        let read_all = || match in_git {
+            Some(files) => files
+                .read(&args, Extent::All)
+                .map_err(|reason| self.failed(reason)),
+            None => Ok(input::read_all(&args)),
+        };
+        if input::is_folder_or_archive(path) {
+            return self.lint_files(read_all()?);
+        }
+
+        let bytes = match input::bytes(path) {
+            Ok(bytes) => bytes,
+            Err(reason) => return Err(UnusableBaseline::Unreadable { name, reason }),
+        };
+        let text = SourceFile::from_bytes(&*name, bytes.clone());
+        if let Some(saved) = text.as_ref().ok().and_then(Baseline::if_saved) {
+            return Ok(saved?);
+        }
+
+        // A pipe can be read only once.
+        let inputs = if path.is_file() {
+            read_all()?
+        } else {
+            input::read_bytes(path, bytes, args.settings.archive.unpack_limit)
+        };
+        match text {
+            Ok(_) if inputs.clusters.is_empty() => Err(InvalidBaseline::OtherFile(name).into()),
+            Err(reason) if inputs.clusters.is_empty() => {
+                Err(UnusableBaseline::NotText { name, reason })
+            }
+            _ => self.lint_files(inputs),
+        }
+    }
+
+    fn lint_files(&self, inputs: Inputs) -> Result<Baseline, UnusableBaseline> {
+        if let Some(note) = inputs.notes.iter().find(|it| it.is_unread()) {
+            return Err(UnusableBaseline::Incomplete(note.to_string()));
+        }
+        if inputs.clusters.is_empty() {
+            return Err(InvalidBaseline::OtherFile(self.name.to_owned()).into());
+        }
+
+        let current = if inputs.clusters.len() == 1 {
+            &self.current[..]
+        } else {
+            &[]
+        };
+        Ok(lint(inputs, current, OldSide::Files, |_| self.scope))
+    }
+
+    /// Lints each old cluster with the settings that it has now.
+    fn lint_revision(&self, inputs: Inputs, files: &RevisionFiles) -> Baseline {
+        let mut scope_by_name = HashMap::new();
+        for (source, scope) in self.checked.sources.iter().zip(&self.checked.scope_of_file) {
+            let name = files
+                .old_name(source.name())
+                .unwrap_or_else(|| source.name().to_owned());
+            scope_by_name.insert(name, &self.scopes[*scope]);
+        }
+        lint(inputs, &[], OldSide::Revision, |sources| {
+            let scope = sources
+                .iter()
+                .find_map(|source| scope_by_name.get(source.name()));
+            scope.copied().unwrap_or(self.scope)
+        })
     }
 }
 
-/// Reads a file. A name with a colon that is no file means `REVISION:PATH` in git, as it does for `diff`.
-fn read_bytes(path: &Path) -> io::Result<Vec<u8>> {
-    match path.to_str().and_then(|name| name.split_once(':')) {
-        Some((revision, file)) if !path.exists() => git::show(revision, file)
-            .map_err(|error| io::Error::other(format!("there is no such file, and {error}"))),
-        _ => input::bytes(path),
-    }
-}
-
-fn from_configuration(
+/// Lints the old clusters. A lone CIB takes its related files from the `current` ones.
+fn lint<'s>(
     inputs: Inputs,
-    name: String,
-    scope: &SettingsScope,
     current: &[&SourceFile],
-) -> Result<Baseline, UnusableBaseline> {
-    if let Some(note) = inputs.notes.iter().find(|it| it.is_unread()) {
-        return Err(UnusableBaseline::Incomplete(note.to_string()));
-    }
-    if inputs.clusters.is_empty() {
-        return Err(InvalidBaseline::OtherFile(name).into());
-    }
-
-    let (cibs, related): (Vec<&SourceFile>, Vec<_>) =
-        current.iter().partition(|it| FileKind::is_read_as_cib(it));
-    let is_one_cluster = cibs.len() == 1 && inputs.clusters.len() == 1;
+    side: OldSide,
+    scope_of: impl Fn(&[SourceFile]) -> &'s SettingsScope,
+) -> Baseline {
     let mut all = Review::default();
-    let linter = scope.linter.without_previews();
-
-    for mut cluster in inputs.clusters {
-        let play = cluster.first_mut().and_then(|read| read.play.take());
-        let mut sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
-        let own = sources.len();
-        // If the baseline is a lone CIB, lint it together with the current related files. Findings in those files may
-        // be new, so they are left out of the baseline.
-        if is_one_cluster && own == 1 && play.is_none() {
-            sources.extend(related.iter().map(|it| it.with_text(it.text())));
-        }
-        let mut review = linter.review_before_previews(&sources, play.as_ref());
-        review.report.files.truncate(own);
-        review.origins.truncate(own);
-        all.append(review);
+    let mut all_sources = Vec::new();
+    for mut files in inputs.clusters {
+        let play = files.first_mut().and_then(|file| file.play.take());
+        let mut sources: Vec<_> = files.into_iter().map(|file| file.source).collect();
+        let linter = &scope_of(&sources).linter;
+        all.append(Baseline::review_old(
+            &sources,
+            play.as_ref(),
+            current,
+            linter,
+        ));
+        all_sources.append(&mut sources);
     }
-    Ok(Baseline::from_review(&all))
+    Baseline::from_sources(&all, all_sources, side)
 }

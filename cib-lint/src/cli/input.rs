@@ -3,7 +3,6 @@
 mod archive;
 mod clusters;
 mod copies;
-mod exclude;
 pub(super) mod fencing_history;
 mod folder;
 mod found;
@@ -15,8 +14,10 @@ pub(super) mod plays;
 pub(super) mod record;
 mod repository;
 mod search;
+mod search_settings;
 pub(super) mod series;
 pub(super) mod this_node;
+mod whole;
 
 use std::fs::File;
 use std::io;
@@ -25,9 +26,11 @@ use std::path::{Path, PathBuf};
 use archive::Archive;
 use cib_model::SourceFile;
 use cib_model::internal::Play;
-pub(super) use clusters::{Inputs, read, read_all, read_bytes};
+pub(super) use clusters::{Extent, Inputs, read, read_all, read_bytes, read_paths};
 use found::FoundFile;
+pub(super) use node_folders::identity;
 pub(super) use repository::is_yaml;
+pub(super) use search_settings::SearchSettings;
 
 use crate::input::archive::Role;
 use crate::input::{self, EXPECTED, InputRejection, names};
@@ -54,7 +57,7 @@ pub(super) struct InputFile {
     pub(super) source: SourceFile,
     /// The file, folder or archive where the search for `cib-lint.toml` starts.
     pub(super) origin: PathBuf,
-    /// Set if the source joins the files of an Ansible playbook or role.
+    /// Set if the source joins the files of an Ansible playbook or role, or the crm files of a folder.
     pub(super) play: Option<Play>,
 }
 

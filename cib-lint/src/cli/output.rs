@@ -12,8 +12,10 @@ use cib_model::SourceFile;
 
 use super::args::{Color, Format, LintArgs};
 pub(super) use super::stream::Stream;
+use crate::change::Predictions;
 use crate::linter::review::Review;
 use crate::render::{self, HtmlOptions, TerminalOptions, TerminalView};
+use crate::report::outcome::Outcome;
 use crate::system::atomic_write::{self, WriteError};
 use crate::system::terminal;
 use crate::text::sanitize::plain;
@@ -41,6 +43,9 @@ pub(super) struct ReportData {
     pub(super) sources: Vec<SourceFile>,
     /// Empty unless a format shows them.
     pub(super) clusters: cluster_reports::ClusterReports,
+    /// What each change does. `None` unless there is a baseline, and a format shows it.
+    pub(super) predictions: Option<Predictions>,
+    pub(super) outcome: Outcome,
     pub(super) title: Option<String>,
     pub(super) author: Option<String>,
 }
@@ -111,21 +116,22 @@ fn write_as(
 ) -> io::Result<()> {
     let review = &reported.review;
     let sources = &reported.sources;
+    // A job starts in the root of the repository.
+    let root = || env::current_dir().ok();
     match format {
         Format::Fancy => TerminalView::new(&review.report, &review.origins, look, is_verbose)
             .write(review, sources, out),
         Format::Concise => render::concise_review(review, out),
         Format::Json => render::json_review(review, out),
         Format::Sarif => render::sarif_review(review, sources, out),
-        Format::Github => render::github_review(review, out),
-        Format::Gitlab => {
-            // A GitLab job starts in the root of the repository.
-            let root = env::current_dir().ok();
-            render::gitlab_review_in(root.as_deref(), review, out)
-        }
+        Format::Github => render::github_review_in(root().as_deref(), review, out),
+        Format::Gitlab => render::gitlab_review_in(root().as_deref(), review, out),
         Format::Junit => render::junit_review(review, out),
         Format::Checkstyle => render::checkstyle_review(review, out),
-        Format::Markdown => render::markdown_review(review, out),
+        Format::Markdown => match &reported.predictions {
+            Some(predictions) => render::change_summary(review, predictions, reported.outcome, out),
+            None => render::markdown_review(review, out),
+        },
         Format::Html => {
             let options = HtmlOptions {
                 title: reported.title.as_deref(),

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use cib_model::SourceFile;
+use cib_model::internal::Play;
 
 use crate::cli::parallel;
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
@@ -19,6 +20,8 @@ pub(super) struct LintResults {
     pub(super) scope_of_file: Vec<usize>,
     /// The files that were linted together.
     jobs: Vec<Range<usize>>,
+    /// The main file of the cluster of each of these files.
+    main_files: Vec<usize>,
     plays: Vec<SplitPlay>,
 }
 
@@ -49,6 +52,7 @@ impl LintResults {
 
     /// Tries the fixes that the report offers, and calls those manual that `--fix` would reject.
     pub(super) fn verify_fixes(&mut self, scopes: &[SettingsScope]) {
+        self.swap_plays();
         let refusals = parallel::map(&self.jobs, "clusters verified", |job| {
             let linter = &scopes[self.scope_of_file[job.start]].linter;
             let cluster = &self.sources[job.clone()];
@@ -63,6 +67,27 @@ impl LintResults {
         for (file, refusals) in refusals.into_iter().flatten() {
             refusals.mark(&mut self.review, file);
         }
+        self.swap_plays();
+    }
+
+    /// Returns the files that were linted as the cluster with this main file.
+    pub(super) fn cluster(&self, main_file: usize) -> Vec<SourceFile> {
+        let job = self.jobs.iter().find(|job| job.contains(&main_file));
+        let files = job.cloned().unwrap_or_default();
+        files
+            .filter(|file| self.main_files[*file] == main_file)
+            .map(|file| {
+                let split = self.plays.iter().find(|split| split.owner == file);
+                let source = split.map_or(&self.sources[file], |split| &split.joined);
+                source.with_text(source.text())
+            })
+            .collect()
+    }
+
+    /// Returns the play whose first file this is.
+    pub(super) fn play(&self, main_file: usize) -> Option<&Play> {
+        let split = self.plays.iter().find(|split| split.owner == main_file)?;
+        Some(&split.play)
     }
 
     fn swap_plays(&mut self) {
@@ -104,7 +129,7 @@ pub(super) fn lint_all(
             Some(unused) => unused.retain(|at| own.binary_search(at).is_ok()),
             first => *first = Some(own),
         }
-        if let ([source], Some(play)) = (&job.files[..], job.play) {
+        if let ([source, ..], Some(play)) = (&job.files[..], job.play) {
             review.locate_unchecked_tasks(source, &play);
             plays.push((checked.sources.len(), play));
         }
@@ -119,6 +144,12 @@ pub(super) fn lint_all(
         checked.sources.extend(job.files);
     }
 
+    checked.main_files = checked
+        .review
+        .origins
+        .iter()
+        .map(|origin| origin.main_file)
+        .collect();
     checked.plays = checked.review.split_plays(plays, &mut checked.sources);
     for play in &checked.plays {
         let scope = checked.scope_of_file[play.owner];

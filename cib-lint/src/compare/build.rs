@@ -4,7 +4,7 @@ use std::cell::Cell;
 
 use cib_model::diff::{self, ActionKind, Diff, DiffOptions, PropertyKind};
 use cib_model::input::Translation;
-use cib_model::internal::{Phase, predictions, verify_causes};
+use cib_model::internal::{CrmContext, Phase, predictions, translate_in_context, verify_causes};
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
 
@@ -19,12 +19,12 @@ use super::{
 };
 use crate::fencing::FencingReport;
 use crate::linter::Linter;
-use crate::linter::project::{Loader, Project};
+use crate::linter::project::{Loader, Project, cibs};
 use crate::text::phrases::{count, short_list};
 
 impl DiffReport {
     /// Compares two configurations. Each is a CIB in any supported form, optionally with related files such as `corosync.conf`.
-    /// If `new` is a script of crm or pcs commands, it is applied to `old`.
+    /// If `new` is a script of crm or pcs commands, it is applied to `old`, unless that is a script with the same file name.
     ///
     /// The linter supplies the findings, the Pacemaker release, the agents and the time.
     pub fn new(
@@ -32,7 +32,16 @@ impl DiffReport {
         new: &[SourceFile],
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        load(old, new, linter, |old, new| {
+        Self::between(old, new, Scripts::Apply, linter)
+    }
+
+    pub(super) fn between(
+        old: &[SourceFile],
+        new: &[SourceFile],
+        scripts: Scripts,
+        linter: &Linter,
+    ) -> Result<Self, CompareError> {
+        load(old, new, scripts, linter, |old, new| {
             let options = old.with_files(new, options(linter));
             let mut diff = old.compare(new, &options)?;
             verify_causes(
@@ -62,6 +71,7 @@ impl Comparison {
         let Regressions {
             mut worse,
             mut better,
+            unknown_nodes,
             fencing,
             quorum,
             advice_for_votes,
@@ -72,6 +82,7 @@ impl Comparison {
         );
         let files = changed_files(old, new);
         let mut notes = notes(&diff);
+        notes.splice(..0, unknown_nodes);
         if let Some((before, after)) = &fencing {
             notes.extend(changed_machines(before, after));
         }
@@ -161,10 +172,20 @@ impl Comparison {
     }
 }
 
-/// Loads both sides. If `new` is a script, it is applied to `old`.
+/// What a script on the new side means.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Scripts {
+    /// It is applied to the old side, unless that is another version of it.
+    Apply,
+    /// It defines the new configuration.
+    Define,
+}
+
+/// Loads both sides.
 pub(crate) fn load<T>(
     old: &[SourceFile],
     new: &[SourceFile],
+    scripts: Scripts,
     linter: &Linter,
     read: impl FnOnce(&Side<'_, '_>, &Side<'_, '_>) -> Result<T, CompareError>,
 ) -> Result<T, CompareError> {
@@ -173,10 +194,23 @@ pub(crate) fn load<T>(
         loader.others = others;
         loader
     };
-    let report = loader(old, new).load(Translation::of, |old_project| {
+    // An export has the attributes of its nodes, which would seem to be missing from the nodes of `corosync.conf`.
+    let has_export = cibs(old)
+        .chain(cibs(new))
+        .any(|cib| !Translation::reads(cib));
+    let read_alone = |source: &SourceFile, context: &CrmContext| {
+        let mut context = context.clone();
+        context.nodes.retain(|_| !has_export);
+        translate_in_context(source, None, &context)
+    };
+    let report = loader(old, new).load(read_alone, |old_project| {
         let is_script = Cell::new(false);
         let refusal = Cell::new(None);
-        let translate = |source: &SourceFile| {
+        let translate = |source: &SourceFile, context: &CrmContext| {
+            if scripts == Scripts::Define || is_other_version(source, old_project) {
+                return read_alone(source, context);
+            }
+
             let mut options = options(linter);
             options.use_files_of(old_project.cluster, old_project.cluster);
             let applied = script::apply(source, old_project.cluster.parsed(), &options);
@@ -187,7 +221,7 @@ pub(crate) fn load<T>(
                     .as_ref()
                     .and_then(|it| script::refusal(source, it, &secrets)),
             );
-            applied.or_else(|| Translation::of(source))
+            applied.or_else(|| read_alone(source, context))
         };
         let report = loader(new, old).load(translate, |new_project| {
             let old = Side::new(old_project, old, false);
@@ -200,6 +234,13 @@ pub(crate) fn load<T>(
         })?
     });
     report.map_err(|error| CompareError::of_side("old", &error))?
+}
+
+/// Returns whether a file is another version of the text that defines the old cluster, as `setup.sh` is of `main:setup.sh`.
+fn is_other_version(source: &SourceFile, old: &Project<'_>) -> bool {
+    let [new_name, old_name] =
+        [source, old.source].map(|file| file.name().rsplit(['/', ':', '!']).next());
+    old.translation.is_some() && new_name == old_name
 }
 
 fn notes(diff: &Diff) -> Vec<String> {

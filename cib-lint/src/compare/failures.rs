@@ -1,25 +1,88 @@
 //! Describes the failures that have another outcome after a change.
 
-use cib_model::diff::{Diff, EventChange, Harm, Scenario};
+use cib_model::Cluster;
+use cib_model::diff::{Change, ChangeKind, Diff, EventChange, Harm, ObjectKind, Scenario};
 use cib_model::internal::{Phase, predictions};
 use cib_model::text::prose_list;
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use super::Consequence;
 use super::harms::{MAX_NAMES, consequence, predicates};
+use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 use crate::text::phrases::short_list;
 
-/// Describes the failures of all phases whose outcome is worse, or better.
-pub(super) fn failures(diff: &Diff, is_worse: bool) -> Vec<Consequence> {
+/// Describes the failures of all phases whose outcome is worse, or better. `other_side` has the verdicts of the
+/// configuration that lacks the harm.
+pub(super) fn failures(
+    diff: &Diff,
+    clusters: [&Cluster<'_>; 2],
+    is_worse: bool,
+    other_side: &[NodeVerdict],
+) -> Vec<Consequence> {
+    let broken = other_side
+        .iter()
+        .filter(|node| node.verdict == Fenceability::Broken);
+    let broken: HashSet<_> = broken.map(|node| &node.node).collect();
+    let places_services = diff
+        .changes
+        .iter()
+        .any(|change| may_place_service(change, clusters));
+    let counts = |event: &&EventChange| match event.harm {
+        _ if event.is_worse != is_worse => false,
+        // The simulation assumes that fencing works, but this node could not be fenced in any case.
+        Harm::NotFenced => !broken.contains(&event.resource),
+        // Without stickiness, a further fence device or another id breaks the scheduler's ties in another way.
+        Harm::MovesBack => places_services,
+        _ => true,
+    };
     predictions(diff)
-        .flat_map(|prediction| failures_in(prediction.phase, prediction.events, is_worse))
+        .flat_map(|prediction| {
+            failures_in(prediction.phase, prediction.events.iter().filter(counts))
+        })
         .collect()
 }
 
+/// Returns false for a mere rename, and for a change to the fencing or to an option that places nothing.
+fn may_place_service(change: &Change, clusters: [&Cluster<'_>; 2]) -> bool {
+    let is_device = |id: &str| {
+        clusters
+            .iter()
+            .any(|cluster| cluster.fence_device(id).is_some())
+    };
+    match change.object {
+        _ if change.kind == ChangeKind::Renamed && change.properties.is_empty() => false,
+        ObjectKind::FencingLevel => false,
+        ObjectKind::Primitive => !is_device(&change.id),
+        ObjectKind::Location => {
+            let mut locations = clusters.iter().flat_map(|cluster| cluster.cib.locations());
+            !locations.any(|location| {
+                location
+                    .id
+                    .as_ref()
+                    .is_some_and(|id| id.as_str() == change.id)
+                    && location
+                        .rsc
+                        .as_ref()
+                        .is_some_and(|id| is_device(id.as_str()))
+            })
+        }
+        ObjectKind::Options => change.properties.iter().any(|option| {
+            matches!(
+                &*option.name,
+                "symmetric-cluster" | "placement-strategy" | "default-resource-stickiness"
+            )
+        }),
+        _ => true,
+    }
+}
+
 /// Describes the failures of one phase. Resources with the same outcome share a line.
-fn failures_in(phase: Phase, events: &[EventChange], is_worse: bool) -> Vec<Consequence> {
+fn failures_in<'e>(
+    phase: Phase,
+    events: impl Iterator<Item = &'e EventChange>,
+) -> Vec<Consequence> {
     let mut groups: Vec<(&EventChange, Vec<String>)> = Vec::new();
-    for event in events.iter().filter(|it| it.is_worse == is_worse) {
+    for event in events {
         let mut of_scenario = groups
             .iter_mut()
             .rev()

@@ -1,46 +1,54 @@
 //! Compares the fencing of each node before and after a change.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use cib_model::Cluster;
 use cib_model::text::{quote_value, truncated_list};
+use cib_model::{Cluster, facts};
 use foldhash::HashMap;
 
 use super::Consequence;
 use super::harms::{MAX_NAMES, consequence};
 use crate::fencing::{Coverage, Device, FencedNode, FencingReport};
+use crate::linter::core_checks::changes::{Decline, VerdictChanges, WorseNode};
 use crate::text::phrases::short_list;
 
-/// Describes the nodes that cannot be fenced according to the first report, but can according to the second.
-pub(super) fn fencing_gaps(
-    [report, other]: [&Option<FencingReport>; 2],
-    is_worse: bool,
-) -> Option<Consequence> {
-    let message = if is_worse {
-        "can no longer be fenced"
-    } else {
-        "can now be fenced"
-    };
-    let other: HashMap<_, _> = other
-        .as_ref()?
-        .nodes
-        .iter()
-        .map(|it| (&it.name, it.coverage))
-        .collect();
-    // A node whose verdict becomes unknown has not improved.
-    let is_fenced =
-        |coverage: &Coverage| !coverage.is_gap() && (is_worse || *coverage != Coverage::Undecided);
-    let gaps = report
-        .as_ref()?
-        .gaps()
-        .filter(|node| other.get(&node.name).is_some_and(is_fenced));
-    let names: Vec<_> = gaps.map(|node| node.name.clone()).collect();
-    (!names.is_empty()).then(|| {
+/// Describes the nodes whose fencing is worse. Those with the same fate share a line.
+pub(super) fn worse_nodes(nodes: &[WorseNode<'_>]) -> Vec<Consequence> {
+    let mut groups: BTreeMap<_, Vec<String>> = BTreeMap::new();
+    for node in nodes {
+        // `hazards` refuses a change only for the kind `fencing`.
+        let (kind, predicate) = match node.decline {
+            Decline::Broken if node.old.is_some() => ("fencing", "can no longer be fenced"),
+            Decline::LastDeviceLost => ("fencing", node.decline.predicate()),
+            Decline::Broken | Decline::Disputed => ("node-at-risk", node.decline.predicate()),
+        };
+        groups
+            .entry((kind, predicate))
+            .or_default()
+            .push(node.new.node.clone());
+    }
+
+    let describe = |((kind, predicate), names): (_, Vec<String>)| {
         consequence(
-            "fencing",
-            format!("{} {message}", short_list(&names, MAX_NAMES)),
+            kind,
+            format!("{} {predicate}", short_list(&names, MAX_NAMES)),
         )
-    })
+    };
+    groups.into_iter().map(describe).collect()
+}
+
+/// Describes the nodes that could not be fenced, and now can.
+pub(super) fn repaired_nodes(changes: &VerdictChanges<'_>) -> Option<Consequence> {
+    let names: Vec<_> = changes.repaired().map(|node| node.node.clone()).collect();
+    let message = format!("{} can now be fenced", short_list(&names, MAX_NAMES));
+    (!names.is_empty()).then(|| consequence("fencing", message))
+}
+
+/// Returns a warning about the nodes whose fencing the new files no longer show.
+pub(super) fn unknown_nodes(names: &[String]) -> Option<String> {
+    let list = short_list(names, MAX_NAMES);
+    (!names.is_empty())
+        .then(|| format!("warning: after this change, the files do not show the fencing of {list}"))
 }
 
 /// Describes the nodes that can still be fenced, but lose a fencing level, a second device or SBD.
@@ -56,7 +64,8 @@ pub(super) fn lost_fallbacks(old: &FencingReport, new: &FencingReport) -> Vec<Co
         };
         let [before, after] = [*old_node, node].map(alternatives);
         let loses_sbd = has_sbd(&before) && !has_sbd(&after);
-        if count_distinct(&after) >= count_distinct(&before) && !loses_sbd {
+        // `worse_nodes` reports a node that is left with nothing.
+        if after.is_empty() || (count_distinct(&after) >= count_distinct(&before) && !loses_sbd) {
             continue;
         }
 
@@ -125,7 +134,14 @@ fn alternatives(node: &FencedNode) -> Vec<&[Device]> {
             all.extend(usable.map(std::slice::from_ref));
         }
     }
+    all.retain(|devices| devices.iter().any(stops_node));
     all
+}
+
+/// Returns false for a device such as `fence_kdump`, which only confirms or checks something.
+fn stops_node(device: &Device) -> bool {
+    let agent = device.agent.as_deref().and_then(facts::fence_agent);
+    !agent.is_some_and(|agent| agent.heuristic)
 }
 
 /// Counts the alternatives. Two that use the same agents and hosts fail together, and count as one.

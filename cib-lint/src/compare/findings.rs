@@ -5,7 +5,9 @@ use foldhash::HashMap;
 
 use crate::linter::review::Review;
 use crate::report::ReportedFinding;
-use crate::report::objects::{KnownObjects, affected, has_arbitrary_id, with_open_objects};
+use crate::report::objects::{
+    FencingGaps, KnownObjects, affected, has_arbitrary_id, with_open_objects,
+};
 use crate::report::record::Record;
 
 /// A finding without a counterpart.
@@ -18,11 +20,13 @@ pub(super) struct Unmatched<'r> {
 }
 
 /// Returns the findings of `review` that the `other` one lacks, or has only with a lower severity or for other objects.
-/// `renames` leads from the ids of the other side to those of this one.
+/// `renames` leads from the ids of the other side to those of this one. `gaps` are those of the other side, if its
+/// nodes are known.
 pub(super) fn only_in<'r>(
     review: &'r Review,
     other: &'r Review,
     renames: &HashMap<&'r str, &'r str>,
+    gaps: Option<FencingGaps>,
 ) -> Vec<Unmatched<'r>> {
     let own_id = |id: &'r str| renames.get(id).copied().unwrap_or(id);
     let mut known = KnownObjects::default();
@@ -40,13 +44,16 @@ pub(super) fn only_in<'r>(
         counterparts.push(Some(finding));
     }
 
+    let gaps = gaps.unwrap_or_else(|| known.estimate_gaps());
     let mut only = Vec::new();
     for (finding, record) in findings(review) {
-        let objects = record.and_then(|record| known.new_objects(finding, record));
+        let objects = record.and_then(|record| known.new_objects(finding, record, &gaps));
         let message = match &objects {
             Some(new) if new.is_empty() => continue,
             Some(new) if new.len() < affected(finding, record).len() => {
-                with_open_objects(&finding.message, "changed for", new)
+                let own = record.and_then(|record| record.location_of(&new[0]));
+                let message = own.map_or(&finding.message, |location| &location.text);
+                with_open_objects(message, "changed for", new)
             }
             _ => finding.message.clone(),
         };

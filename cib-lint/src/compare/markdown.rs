@@ -10,7 +10,16 @@ const MAX_LINES: usize = 100;
 
 /// Writes the report as Markdown.
 pub fn markdown(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "### cib-lint diff\n\n**{}**", rows::summary(report))?;
+    with_title("cib-lint diff", report, out)
+}
+
+pub(crate) fn with_title(title: &str, report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(
+        out,
+        "### {}\n\n**{}**",
+        inline(title),
+        rows::summary(report)
+    )?;
     list("Warning", report.warnings.iter().cloned(), out)?;
     list("Afterwards", rows::outages(report).into_iter(), out)?;
     if !report.changes.is_empty() {
@@ -27,6 +36,67 @@ pub fn markdown(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
         .map(|it| format!("{}. Safe way: {}", it.message, it.help));
     list("Hidden side effects", traps, out)?;
     rows::lists(report).try_for_each(|(heading, _, items)| list(heading, items.into_iter(), out))
+}
+
+/// Writes what applying the change does in a few lines, for the summary of a pull request. The findings and the verdicts on
+/// the nodes are left to that summary.
+pub(crate) fn in_brief(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
+    for (at, section) in rows::action_sections(report).enumerate() {
+        let mut lines = Vec::new();
+        for row in section.groups.iter().flat_map(|group| &group.rows) {
+            let reason = if row.reason.is_empty() {
+                String::new()
+            } else {
+                format!(": {}", row.reason)
+            };
+            lines.push(format!("{} {}{reason}", row.verb, row.subject));
+        }
+        if lines.is_empty() {
+            lines.push(section.if_empty.replacen("not known", "not predicted", 1));
+        }
+        let label = if at == 0 {
+            "When you apply this"
+        } else {
+            &section.heading
+        };
+        labelled(label, &lines, out)?;
+    }
+
+    labelled("Afterwards", &rows::outages(report), out)?;
+    let traps: Vec<_> = report
+        .traps
+        .iter()
+        .map(|trap| format!("{}. Safe way: {}", trap.message, trap.help))
+        .collect();
+    labelled("Hidden side effects", &traps, out)?;
+    let mut worse = report.worse.clone();
+    worse.retain(|consequence| !matches!(consequence.kind, "finding" | "fencing" | "node-at-risk"));
+    labelled(
+        "Worse, but no reason to fail this check",
+        &rows::describe_consequences(&worse, "new"),
+        out,
+    )?;
+
+    if report.changes.is_empty() {
+        return Ok(());
+    }
+    writeln!(out, "\n<details><summary>The changed settings</summary>")?;
+    changes(report, out)?;
+    writeln!(out, "\n</details>")
+}
+
+/// Writes one line after a bold label, or several as a list below it.
+pub(crate) fn labelled(label: &str, lines: &[String], out: &mut dyn Write) -> io::Result<()> {
+    match lines {
+        [] => Ok(()),
+        [line] => writeln!(out, "\n**{label}:** {}", inline(line)),
+        _ => {
+            writeln!(out, "\n**{label}:**\n")?;
+            let omitted =
+                write_limited(lines.iter().map(|line| format!("- {}", inline(line))), out)?;
+            write_omitted(omitted, out)
+        }
+    }
 }
 
 /// Writes the changes in a code block. No line can close it, because each one starts with a sign or is indented by four spaces.

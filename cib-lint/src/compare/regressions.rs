@@ -15,13 +15,14 @@ use foldhash::{HashMap, HashSet};
 
 use super::Consequence;
 use super::failures::failures;
-use super::fencing::{fencing_gaps, lost_fallbacks};
+use super::fencing::{lost_fallbacks, repaired_nodes, unknown_nodes, worse_nodes};
 use super::findings::{Unmatched, only_in};
 use super::harms::{self, consequence};
 use super::quorum::QuorumChange;
-use crate::fencing::{Coverage, FencedNode, FencingReport, ListDetail};
+use crate::fencing::{FencingReport, ListDetail};
 use crate::linter::Linter;
-use crate::linter::core_checks::verdict::FencingFindings;
+use crate::linter::core_checks::changes::VerdictChanges;
+use crate::linter::core_checks::verdict::{FencingFindings, NodeVerdict};
 use crate::linter::project::Project;
 use crate::linter::review::Review;
 use crate::report::ReportedFinding;
@@ -111,12 +112,7 @@ impl<'s, 'p> Side<'s, 'p> {
     }
 
     /// Returns the fencing and the findings. A side without related files, such as a script, keeps those of the other.
-    fn check(
-        &self,
-        other: &Side<'_, '_>,
-        old: &Cluster<'_>,
-        linter: &Linter,
-    ) -> (Option<FencingReport>, Review) {
+    fn check(&self, other: &Side<'_, '_>, old: &Cluster<'_>, linter: &Linter) -> SideState {
         let (related, companions, hosts) = if self.related.is_empty() {
             (
                 &other.related,
@@ -131,17 +127,29 @@ impl<'s, 'p> Side<'s, 'p> {
             .with_hosts(hosts);
         let cluster = with_votes(cluster, companions);
 
-        let fencing = cluster.nodes().and_then(|_| {
-            let found = FencingFindings::new(&cluster, companions, hosts, linter.config());
-            FencingReport::build(&cluster, companions, &found, ListDetail::Whole)
-        });
+        let found = FencingFindings::new(&cluster, companions, hosts, linter.config());
+        let fencing = cluster
+            .nodes()
+            .and_then(|_| FencingReport::build(&cluster, companions, &found, ListDetail::Whole));
         let sources: Vec<_> = [&self.cib]
             .into_iter()
             .chain(related)
             .map(|file| file.with_text(file.text()))
             .collect();
-        (fencing, linter.without_previews().open_findings(&sources))
+        SideState {
+            fencing,
+            verdicts: found.verdicts,
+            review: linter.without_previews().open_findings(&sources),
+        }
     }
+}
+
+/// The fencing and the findings of one side.
+struct SideState {
+    /// `None` if the nodes are not listed.
+    fencing: Option<FencingReport>,
+    verdicts: Vec<NodeVerdict>,
+    review: Review,
 }
 
 /// What gets worse and better, and the fencing from which that follows.
@@ -149,6 +157,8 @@ impl<'s, 'p> Side<'s, 'p> {
 pub(super) struct Regressions {
     pub(super) worse: Vec<Consequence>,
     pub(super) better: Vec<Consequence>,
+    /// A warning about the nodes whose fencing is no longer known.
+    pub(super) unknown_nodes: Option<String>,
     /// The old and the new fencing, if both are known.
     pub(super) fencing: Option<(FencingReport, FencingReport)>,
     pub(super) quorum: Option<QuorumChange>,
@@ -172,8 +182,8 @@ pub(super) fn find(
         };
     }
 
-    let (old_fencing, old_findings) = old.check(new, old.project.cluster, linter);
-    let (new_fencing, new_findings) = new.check(old, old.project.cluster, linter);
+    let old_state = old.check(new, old.project.cluster, linter);
+    let new_state = new.check(old, old.project.cluster, linter);
     let removed = gone_resources(diff, old.project.cluster);
 
     let id_pairs = diff
@@ -194,67 +204,57 @@ pub(super) fn find(
         old.is_text == new.is_text
             || objects.iter().flatten().any(|id| changed.contains(id))
             || changed.contains(&finding.subject.id)
-            || matches!(finding.rule.area, Area::Fencing | Area::Quorum)
-    };
-    // Until every node has a working device, the severity of a weak point is only an estimate.
-    let old_nodes = || old_fencing.iter().flat_map(|report| &report.nodes);
-    let is_open =
-        |node: &FencedNode| node.coverage.is_gap() || node.coverage == Coverage::Undecided;
-    let had_gaps = old_nodes().any(is_open);
-    let is_regraded = |unmatched: &Unmatched<'_>| {
-        let finding = unmatched.finding;
-        let has_rule = |side: &Review| {
-            side.report
-                .findings()
-                .any(|other| other.rule.id == finding.rule.id)
-        };
-        had_gaps
-            && unmatched
-                .objects
-                .iter()
-                .flatten()
-                .all(|name| old_nodes().any(|node| node.name == *name && is_open(node)))
-            && traits(finding.rule).needs_working_devices
-            && has_rule(&old_findings)
-            && has_rule(&new_findings)
+            || is_core(finding)
     };
 
+    let nodes = VerdictChanges::new(&old_state.verdicts, &new_state.verdicts);
+    let gaps_afterwards = VerdictChanges::new(&new_state.verdicts, &old_state.verdicts).gaps();
     let [appeared, mut solved] = [
-        only_in(&new_findings, &old_findings, &new_ids),
-        only_in(&old_findings, &new_findings, &old_ids),
+        only_in(&new_state.review, &old_state.review, &new_ids, nodes.gaps()),
+        only_in(
+            &old_state.review,
+            &new_state.review,
+            &old_ids,
+            gaps_afterwards,
+        ),
     ]
     .map(|mut only| {
-        only.retain(|finding| is_comparable(finding) && !is_regraded(finding));
+        only.retain(is_comparable);
         only
     });
-    // A finding is not solved if its resource is gone or down, or if another finding takes its place.
+    let declining = nodes.worse();
+    let unknown = nodes.unknown(new_state.fencing.is_some());
+    // A finding is not solved if its resource is gone or down, or if another finding or a worse node takes its place.
     solved.retain(|Unmatched { finding, .. }| {
         !removed.contains(finding.subject.id.as_str())
+            && ((declining.is_empty() && unknown.is_empty()) || !is_core(finding))
             && !appeared.iter().any(|new| may_hide(new.finding, finding))
     });
 
     let mut worse = harms::immediate(diff, old.project, new.project);
-    worse.extend(fencing_gaps([&new_fencing, &old_fencing], true));
-    if let (Some(before), Some(after)) = (&old_fencing, &new_fencing) {
+    worse.extend(worse_nodes(&declining));
+    if let (Some(before), Some(after)) = (&old_state.fencing, &new_state.fencing) {
         worse.extend(lost_fallbacks(before, after));
     }
     let quorum = QuorumChange::between(&old.quorum(new), &new.quorum(old), old.project.cluster);
     if let Some(lost @ QuorumChange::Lost { .. }) = &quorum {
         worse.push(consequence("quorum", lost.to_string()));
     }
-    worse.extend(failures(diff, true));
+    let clusters = [old.project.cluster, new.project.cluster];
+    worse.extend(failures(diff, clusters, true, &old_state.verdicts));
     worse.extend(appeared.into_iter().map(describe_finding));
 
-    let mut better = Vec::from_iter(fencing_gaps([&old_fencing, &new_fencing], false));
-    better.extend(failures(diff, false));
+    let mut better = Vec::from_iter(repaired_nodes(&nodes));
+    better.extend(failures(diff, clusters, false, &new_state.verdicts));
     better.extend(solved.into_iter().map(describe_finding));
 
     Regressions {
         worse,
         better,
-        fencing: old_fencing.zip(new_fencing),
+        unknown_nodes: unknown_nodes(&unknown),
+        fencing: old_state.fencing.zip(new_state.fencing),
         quorum,
-        advice_for_votes: advice_for_votes(&new_findings),
+        advice_for_votes: advice_for_votes(&new_state.review),
     }
 }
 
@@ -290,10 +290,12 @@ fn gone_resources<'c>(diff: &Diff, old: &Cluster<'c>) -> HashSet<&'c str> {
     resources.into_iter().map(ClusterResource::id).collect()
 }
 
+fn is_core(finding: &ReportedFinding) -> bool {
+    matches!(finding.rule.area, Area::Fencing | Area::Quorum)
+}
+
 /// Returns whether a new finding may be the reason why another has disappeared, as disabled fencing ends a fence race.
 fn may_hide(new: &ReportedFinding, gone: &ReportedFinding) -> bool {
-    let is_core =
-        |finding: &ReportedFinding| matches!(finding.rule.area, Area::Fencing | Area::Quorum);
     let is_same_object = !new.subject.id.is_empty() && new.subject.id == gone.subject.id;
     let is_same_area = new.rule.area == gone.rule.area || (is_core(new) && is_core(gone));
 
@@ -304,7 +306,7 @@ fn may_hide(new: &ReportedFinding, gone: &ReportedFinding) -> bool {
     }
 }
 
-fn describe_finding(
+pub(super) fn describe_finding(
     Unmatched {
         finding, message, ..
     }: Unmatched<'_>,

@@ -170,7 +170,12 @@ pub(super) fn action_sections(report: &DiffReport) -> impl Iterator<Item = Actio
         groups: action_groups(report, &report.actions, &report.fencing),
         if_empty: no_actions(report),
     };
-    std::iter::once(now).chain(deferred_section(report))
+    // A cluster that is added or deleted as a whole has no state to start from.
+    let is_applied = report.start.is_some() || !report.known;
+    is_applied
+        .then_some(now)
+        .into_iter()
+        .chain(deferred_section(report))
 }
 
 pub(super) fn deferred_section(report: &DiffReport) -> Option<ActionSection> {
@@ -467,6 +472,9 @@ fn describe_result(report: &DiffReport) -> String {
     }
     let changes = match report.changes.len() {
         0 if !report.state.is_empty() => "No changes, but overwriting the state causes".to_owned(),
+        0 if !report.is_compared() => {
+            return "Not compared.".to_owned();
+        }
         0 if report.has_effect() => "No lasting change to the configuration".to_owned(),
         changes => count(changes, "change"),
     };
@@ -491,6 +499,7 @@ fn describe_result(report: &DiffReport) -> String {
         ("unmanaged", "Recovery is switched off"),
         ("replication", "Old data can be promoted"),
         ("fencing", "Fencing is lost"),
+        ("node-at-risk", "A node lacks reliable fencing"),
         ("fallback", "Fencing loses a fallback"),
         ("quorum", "One failure costs quorum"),
     ] {

@@ -128,7 +128,7 @@ fn add_findings(
 
         // The finding of an ignored rule leaves only its record, for the core checks.
         if record.state == State::Open {
-            record.take_affected(&mut finding, secrets);
+            record.take_affected(&mut finding, &sources[file], secrets);
             record.plural = finding.plural.take();
             if let Some(plural) = &mut record.plural
                 && !secrets.is_empty()

@@ -55,6 +55,8 @@ pub struct Config {
     pub(crate) current_platform: Option<&'static Platform>,
     /// The types of the agents that lie beside the configuration. What is known about an agent of that name does not apply.
     pub(crate) shipped_agents: Vec<String>,
+    /// Whether the crm files of a folder are one whole cluster.
+    pub(crate) has_whole_crm_files: bool,
     /// The node on which a script runs.
     pub(crate) local_node: Option<String>,
     /// The patterns of the values that a comparison treats as state.
@@ -84,6 +86,7 @@ impl Default for Config {
             severities: Vec::new(),
             allows: Vec::new(),
             current_platform: None,
+            has_whole_crm_files: false,
             local_node: None,
             shipped_agents: Vec::new(),
             ignored_values: Vec::new(),

@@ -6,9 +6,11 @@
 //! | `nodes` | does that for all nodes |
 //! | `from_cluster`, `evidence` | answer each check from the model and these verdicts, and say what a pass rests on |
 //! | `with_findings` | adds the findings, which can still fail a check |
+//! | `changes` | compares the verdicts before and after a change, for `--baseline` and `cib-lint diff` |
 //! | `areas` | lists what else was checked |
 
 mod areas;
+pub(crate) mod changes;
 mod evidence;
 mod from_cluster;
 mod nodes;

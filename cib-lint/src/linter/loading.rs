@@ -4,7 +4,7 @@
 use std::sync::OnceLock;
 
 use cib_model::cib::WellFormed;
-use cib_model::internal::{has_prompt, translate};
+use cib_model::internal::has_prompt;
 use cib_model::schema::ValidationReport;
 use cib_model::secrets::Secrets;
 use cib_model::xml::{Root, XmlRecovery};
@@ -38,7 +38,7 @@ impl Linter {
         // An empty CIB stands in if the user names only related files, such as `corosync.conf`.
         if is_placeholder(source) {
             options.document = Document::Placeholder;
-        } else if let Some(translation) = translate(source, related.play) {
+        } else if let Some(translation) = related.translate(source, &self.config) {
             return self
                 .lint_translated(source, &translation, related, options, info)
                 .into();

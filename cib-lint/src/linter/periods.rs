@@ -185,3 +185,23 @@ fn describe_period(starts: &[(DateTime, Variant)], variants: &HashSet<Variant>) 
         None => period,
     })
 }
+
+/// Splits a message from the period at its end.
+pub(super) fn split_period(message: &str) -> (&str, Option<&str>) {
+    let parts = message
+        .strip_suffix(')')
+        .and_then(|rest| rest.rsplit_once(" ("));
+    let is_period = |text: &str| {
+        let date = text.strip_prefix("from ").or(text.strip_prefix("until "));
+        date.is_some_and(|date| date.starts_with(|c: char| c.is_ascii_digit()))
+    };
+    match parts {
+        Some((rest, period)) if is_period(period) => (rest, Some(period)),
+        _ => (message, None),
+    }
+}
+
+/// Returns whether a period includes the present.
+pub(super) fn applies_now(period: &str) -> bool {
+    period.starts_with("until ")
+}

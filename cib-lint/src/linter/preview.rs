@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use cib_model::diff::{Diff, DiffOptions};
 use cib_model::input::FileKind;
-use cib_model::internal::{FailoverCheck, Play, translate};
+use cib_model::internal::{FailoverCheck, Play};
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, Parsed, SourceFile};
 use cib_rules::{Category, Safety, Severity};
@@ -190,7 +190,7 @@ impl Linter {
         proposals.sort_by_cached_key(|(record, Proposal { document, turn, .. })| {
             (*document, turn.0, Reverse(self.severity_of(record)), turn.1)
         });
-        let translation = translate(source, related.play);
+        let translation = related.translate(source, &self.config);
 
         let mut previews = Vec::new();
         for own in proposals.chunk_by(|one, other| one.1.document == other.1.document) {

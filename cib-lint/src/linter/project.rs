@@ -1,7 +1,7 @@
 //! Loads a cluster from its files and settings. Every report starts here.
 
 use cib_model::input::{Companions, FileKind, HostFiles, Translation};
-use cib_model::internal::{Play, translate, without_surrounding_text};
+use cib_model::internal::{CrmContext, Play, translate_in_context, without_surrounding_text};
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, SourceFile, Span, parse};
 
@@ -58,7 +58,10 @@ impl Project<'_> {
         config: &Config,
         read: impl FnOnce(&Project<'_>) -> T,
     ) -> Result<T, LoadError> {
-        Loader::new(sources, config).load(Translation::of, read)
+        Loader::new(sources, config).load(
+            |source, context| translate_in_context(source, None, context),
+            read,
+        )
     }
 
     /// Calls `read` for each CIB, and returns one entry for each file, for reports that accompany the findings.
@@ -87,7 +90,10 @@ impl Project<'_> {
             let mut loader = Loader::new(if is_one_cluster { sources } else { alone }, config);
             (loader.is_strict, loader.play) = (false, play);
             loader
-                .load(|source| translate(source, play), &mut read)
+                .load(
+                    |source, context| translate_in_context(source, play, context),
+                    &mut read,
+                )
                 .ok()?
         });
         results.collect()
@@ -142,15 +148,15 @@ impl<'l> Loader<'l> {
     /// Implements [`Project::load`]. `translate` converts the CIB to XML, unless it is XML.
     pub(crate) fn load<T>(
         &self,
-        translate: impl FnOnce(&SourceFile) -> Option<Translation>,
+        translate: impl FnOnce(&SourceFile, &CrmContext) -> Option<Translation>,
         read: impl FnOnce(&Project<'_>) -> T,
     ) -> Result<T, LoadError> {
         let Self {
             sources, config, ..
         } = *self;
         let source = self.single_cib()?;
-        let translation = translate(source);
         let related = RelatedFiles::with_play(sources, self.play);
+        let translation = translate(source, &related.context(config));
         let translation = translation.as_ref();
         let parsed = translation.map_or_else(|| parse(source), Translation::parse);
         let trimmed = if parsed.is_err() {
@@ -224,4 +230,13 @@ impl<'l> Loader<'l> {
 /// Returns the files that are read as a CIB.
 pub(crate) fn cibs(sources: &[SourceFile]) -> impl Iterator<Item = &SourceFile> {
     sources.iter().filter(|it| FileKind::is_read_as_cib(it))
+}
+
+/// Returns whether two clusters have files with the same content, whatever their names and their order.
+pub(crate) fn have_same_texts(old: &[SourceFile], new: &[SourceFile]) -> bool {
+    let [mut old, mut new] =
+        [old, new].map(|files| Vec::from_iter(files.iter().map(SourceFile::text)));
+    old.sort_unstable();
+    new.sort_unstable();
+    old == new
 }

@@ -20,6 +20,10 @@ pub(super) fn map_to_original(
         FileId::Companion(_) => Some(label.span),
     };
     finding.primary.span = place(&finding.primary)?;
+    for affected in &mut finding.affected {
+        let alone = affected.alone.take();
+        affected.alone = alone.and_then(|alone| Some(Box::new((original(alone.0)?, alone.1))));
+    }
     finding.related.retain_mut(|label| {
         let span = place(label);
         label.span = span.unwrap_or(label.span);

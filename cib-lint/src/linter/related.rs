@@ -1,10 +1,17 @@
 //! Parses the files that accompany a CIB.
 
+use cib_model::corosync::Entry;
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
-use cib_model::internal::{GeneratedFiles, Play, add_embedded_files, generated_files, translate};
+use cib_model::internal::{
+    CrmContext, GeneratedFiles, Play, add_embedded_files, generated_files, translate,
+    translate_in_context,
+};
 use cib_model::{SourceFile, Span};
 use cib_rules::Label;
 use cib_rules::finding::Finding;
+use foldhash::{HashMap, HashSet};
+
+use super::Config;
 
 /// The parsed files that accompany a CIB.
 #[derive(Default)]
@@ -28,7 +35,7 @@ impl<'c> RelatedFiles<'c> {
 
     /// Like [`Self::read`]. A play has only the related files that its tasks write.
     pub(super) fn with_play(sources: &'c [SourceFile], play: Option<&'c Play>) -> Self {
-        let ([source], Some(_)) = (sources, play) else {
+        let ([source], Some(Play { is_crm: false, .. })) = (sources, play) else {
             return Self::read(sources);
         };
         let mut companions = Companions::default();
@@ -40,6 +47,55 @@ impl<'c> RelatedFiles<'c> {
             hosts: HostFiles::default(),
             sources,
             play,
+        }
+    }
+
+    /// Translates the CIB, unless it is XML.
+    pub(super) fn translate(&self, cib: &SourceFile, config: &Config) -> Option<Translation> {
+        translate_in_context(cib, self.play, &self.context(config))
+    }
+
+    /// Returns what these files and the settings say about a crm file. One of several CIBs has no related files, and is
+    /// not whole.
+    pub(super) fn context(&self, config: &Config) -> CrmContext {
+        let nodes = self.corosync_nodes().into_iter();
+        CrmContext {
+            nodes: nodes.map(|(_, name)| name.value.to_owned()).collect(),
+            is_whole: config.has_whole_crm_files && !self.sources.is_empty(),
+        }
+    }
+
+    /// Returns the name of each node of the first `corosync.conf`, with its file. Empty unless all names are known.
+    fn corosync_nodes(&self) -> Vec<(FileId, &Entry<'c>)> {
+        let Some(conf) = self.companions.corosync.first() else {
+            return Vec::new();
+        };
+        let mut seen = HashSet::default();
+        let mut nodes = Vec::new();
+        for member in conf.members() {
+            match member.name() {
+                Some(name) if !conf.is_excerpt() && seen.insert(name.value) => {
+                    nodes.push((conf.file, name));
+                }
+                _ => return Vec::new(),
+            }
+        }
+        nodes
+    }
+
+    /// Moves the findings about nodes that only `corosync.conf` lists to their names in that file.
+    pub(super) fn locate_nodes<'f>(&self, findings: impl Iterator<Item = &'f mut Finding>) {
+        let nodes = self.corosync_nodes().into_iter();
+        let nodes: HashMap<_, _> = nodes
+            .map(|(file, name)| (name.value, (file, name.value_span)))
+            .collect();
+        for finding in findings {
+            let place = &mut finding.primary;
+            if (place.file, place.span) == (FileId::Cib, Span::new(0, 0))
+                && let Some(&(file, span)) = nodes.get(&*finding.subject.id)
+            {
+                (place.file, place.span) = (file, span);
+            }
         }
     }
 

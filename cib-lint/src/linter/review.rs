@@ -13,10 +13,11 @@ use cib_model::internal::RollingUpgrade;
 use cib_rules::{Severity, Subject, reading};
 use foldhash::HashSet;
 pub use gate::Gate;
-pub(crate) use origin::Origin;
+pub(crate) use origin::{Excuse, Origin, Past};
 #[cfg(feature = "cli")]
 pub(crate) use plays::SplitPlay;
 
+use super::core_checks::verdict::NodeVerdict;
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::report::record::Record;
 use crate::report::suggestion::Suggestion;
@@ -64,6 +65,21 @@ impl Review {
     /// [`outcome`](Self::outcome) is the complete answer.
     pub fn is_complete(&self) -> bool {
         !self.not_checked.iter().any(|it| it.cause.is_unread())
+    }
+
+    /// Returns the verdict on each node of the cluster that a file of the report belongs to. Empty if the files neither list
+    /// nor name the nodes.
+    pub fn verdicts(&self, file: usize) -> &[NodeVerdict] {
+        let origin = self.origins.get(file);
+        let main = origin.and_then(|origin| self.origins.get(origin.main_file));
+        main.map_or(&[], |origin| &origin.verdicts)
+    }
+
+    /// Returns the warnings about what has become worse or unknown since a baseline, although no open finding reports it.
+    /// They are among the entries of [`not_checked`](Self::not_checked), and do not fail the run.
+    pub fn regressions(&self) -> impl Iterator<Item = &NotChecked> {
+        let entries = self.not_checked.iter();
+        entries.filter(|entry| entry.cause == Cause::Regression)
     }
 
     /// Returns every object that a finding affects. That is usually its subject, and nothing for the cluster as a whole.
@@ -153,7 +169,9 @@ impl Review {
         };
         let entries = self.not_checked.iter();
         entries
-            .filter(|entry| entry.position.is_none() || !is_reported(entry))
+            .filter(|entry| {
+                entry.position.is_none() || entry.cause == Cause::Regression || !is_reported(entry)
+            })
             .collect()
     }
 

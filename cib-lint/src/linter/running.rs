@@ -198,6 +198,7 @@ impl Linter {
             skips,
             self,
         ));
+        info.verdicts = nodes.verdicts;
     }
 
     fn malformed_related_files(&self, related: &RelatedFiles<'_>) -> Diagnostics {

@@ -11,6 +11,7 @@ use cib_rules::internal::{Skip, ids};
 use cib_rules::{Area, Rule};
 use foldhash::HashSet;
 
+use super::core_checks::verdict::NodeVerdict;
 use super::document::is_placeholder;
 use super::review::Review;
 use super::{Config, Linter};
@@ -34,6 +35,7 @@ pub(super) struct CibInfo {
     pub(super) rolling_upgrade: Option<RollingUpgrade>,
     /// The results of the core checks, apart from the findings. `None` if they are not wanted.
     pub(super) core: Option<CoreOutcomes>,
+    pub(super) verdicts: Vec<NodeVerdict>,
     /// The areas in which the cluster has something, and no rule gave up.
     pub(super) areas: Vec<Area>,
     /// The part of the budget that trials have used.
@@ -160,6 +162,10 @@ impl CibInfo {
 
         if let Some(core) = self.core {
             origin.core = Some(core.redacted(secrets));
+            origin.verdicts = self.verdicts;
+            for verdict in &mut origin.verdicts {
+                verdict.redact(secrets);
+            }
             origin.areas = self.areas;
             origin.work = self.work;
         }

@@ -2,6 +2,7 @@
 
 use cib_model::input::{FileId, Translation};
 use cib_model::internal::generated_files;
+use cib_model::text::Language;
 use cib_model::{SourceFile, Span};
 use cib_rules::reading;
 use foldhash::HashSet;
@@ -69,6 +70,12 @@ impl Linter {
         let mut of_rules = self.lint_derived(&parsed, related, options, info, |span| {
             translation.original(span)
         });
+        if let Some(core) = &mut info.core
+            && translation.language() == Language::Crm
+            && !parsed.is_script
+        {
+            core.advise_for_crm_file(self.config.has_whole_crm_files);
+        }
         self.drop_effects_of_missing_backslashes(
             &mut of_rules,
             source,
@@ -78,6 +85,8 @@ impl Linter {
         );
         self.add_alternative_findings(translation, &mut of_rules, options);
         keep_what_the_text_shows(&mut of_rules, source, translation);
+
+        related.locate_nodes(of_rules.iter_mut().map(|found| &mut found.finding));
 
         findings.extend(of_rules);
         findings
@@ -120,7 +129,10 @@ impl Linter {
         if related.play.is_some() {
             return;
         }
-        let Some((restored, translation)) = restore_backslashes(source, translation) else {
+        let Some((restored, _)) = restore_backslashes(source, translation) else {
+            return;
+        };
+        let Some(translation) = related.translate(&restored, &self.config) else {
             return;
         };
         let Ok(parsed) = translation.parse() else {

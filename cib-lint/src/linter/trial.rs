@@ -91,7 +91,8 @@ impl Linter {
         related: &[SourceFile],
         read: impl FnOnce(Original<'_, '_>, Option<&Translation>) -> Option<T>,
     ) -> Option<T> {
-        let translation = Translation::of(source);
+        let related = RelatedFiles::read(related);
+        let translation = related.translate(source, &self.config);
         let document = match translation {
             Some(_) => Document::Translated,
             None => Document::Xml,
@@ -101,7 +102,7 @@ impl Linter {
             document,
             source,
             translation.as_ref(),
-            &RelatedFiles::read(related),
+            &related,
             |parsed, related, _| {
                 let cluster = self
                     .config

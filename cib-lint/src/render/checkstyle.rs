@@ -4,7 +4,6 @@ use std::io::{self, Write};
 
 use cib_rules::Severity;
 
-use super::NOT_CHECKED;
 use super::common::problems::with_effective_severities;
 use crate::linter::review::Review;
 use crate::report::Report;
@@ -57,16 +56,11 @@ fn write(report: &Report, not_checked: &[NotChecked], out: &mut dyn Write) -> io
         writer.start_element("file");
         writer.write_attribute("name", &xml::sanitize(&entries[0].file));
         for entry in entries {
-            let severity = if entry.cause.is_unread() {
-                "error"
-            } else {
-                "info"
-            };
             writer.start_element("error");
             writer.write_attribute("line", &entry.position.map_or(1, |it| it.line));
-            writer.write_attribute("severity", severity);
+            writer.write_attribute("severity", entry.cause.severity().name());
             writer.write_attribute("message", &xml::sanitize(&entry.text()));
-            writer.write_attribute("source", &format!("cib-lint.{NOT_CHECKED}"));
+            writer.write_attribute("source", &format!("cib-lint.{}", entry.cause.rule_id()));
             writer.end_element();
         }
         writer.end_element();

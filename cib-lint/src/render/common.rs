@@ -13,3 +13,11 @@ pub(super) mod problems;
 #[cfg(feature = "html")]
 pub(super) mod source_line;
 pub(super) mod summary;
+
+use std::path::Path;
+
+/// Returns the path of a file in the repository, by which a code host finds it.
+pub(super) fn repository_path<'a>(name: &'a str, root: Option<&Path>) -> &'a str {
+    let relative = root.and_then(|root| Path::new(name).strip_prefix(root).ok()?.to_str());
+    relative.unwrap_or(name).trim_start_matches("./")
+}

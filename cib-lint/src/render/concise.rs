@@ -16,9 +16,19 @@ pub fn concise(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Like [`concise`], and adds `(follows from RULE)` to a consequence of another finding. A cause has the severity of its
-/// worst consequence.
+/// worst consequence. Each of the [`Review::regressions`] follows as `warning[regression]`.
 pub fn concise_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    concise_with_causes(&review.report, &review.origins, out)
+    concise_with_causes(&review.report, &review.origins, out)?;
+    for entry in review.regressions() {
+        let (line, column) = entry.position.map_or((1, 1), |at| (at.line, at.column));
+        let (file, id) = (plain(&entry.file), entry.cause.rule_id());
+        writeln!(
+            out,
+            "{file}:{line}:{column}: warning[{id}] {}",
+            entry.message_and_help()
+        )?;
+    }
+    Ok(())
 }
 
 fn concise_with_causes(report: &Report, origins: &[Origin], out: &mut dyn Write) -> io::Result<()> {

@@ -108,6 +108,7 @@ impl<'r> TerminalView<'r> {
         self.write_clusters(review, out)?;
         self.write_findings(sources, out)?;
         let mut notes = lines::unread_lines(review.unreported());
+        notes.extend(review.regressions().map(ToString::to_string));
         notes.extend(suppressed_note(review));
         notes.extend(profile_notes(review));
         let rows = core_rows::rows(review);

@@ -4,57 +4,73 @@
 
 use std::fmt::Write as _;
 use std::io::{self, Write};
+use std::path::Path;
 
 use cib_rules::Severity;
 
-use super::NOT_CHECKED;
 use super::common::fragments;
 use super::common::problems::{Problem, by_urgency, problems};
+use super::common::repository_path;
 use crate::linter::review::{Origin, Review};
 use crate::report::Report;
 use crate::text::sanitize::plain;
 
 /// Writes one workflow command for every finding. One setting that affects several objects gets one command.
 pub fn github(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    write(report, &[], out)
+    write(report, &[], None, out)
 }
 
-fn write(report: &Report, origins: &[Origin], out: &mut dyn Write) -> io::Result<()> {
+fn write(
+    report: &Report,
+    origins: &[Origin],
+    root: Option<&Path>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     // GitHub shows only the first ten annotations of each level.
     let problems = by_urgency(problems(report, origins));
     problems
         .iter()
-        .try_for_each(|it| writeln!(out, "{}", command(it)))
+        .try_for_each(|it| writeln!(out, "{}", command(it, root)))
 }
 
-/// Writes the open findings like [`github`], each cause with its consequences, an error for input that could not be read, and a notice for anything else
+/// Writes the open findings like [`github`], each cause with its consequences, an error for input that could not be read, a warning for each of the [`Review::regressions`], and a notice for anything else
 /// that was not checked.
 pub fn github_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    write(&review.report, &review.origins, out)?;
+    github_review_in(None, review, out)
+}
+
+/// Like [`github_review`], but makes absolute paths below `root` relative to it.
+pub(crate) fn github_review_in(
+    root: Option<&Path>,
+    review: &Review,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    write(&review.report, &review.origins, root, out)?;
     for entry in fragments::skipped(review) {
-        let level = if entry.cause.is_unread() {
-            "error"
-        } else {
-            "notice"
-        };
-        let file = escape_property(&plain(&entry.file));
+        let level = level(entry.cause.severity());
+        let title = entry.cause.rule_id();
+        let file = escape_property(&plain(repository_path(&entry.file, root)));
         let line = entry.position.map_or(1, |it| it.line);
         let text = escape_data(&entry.text());
         writeln!(
             out,
-            "::{level} file={file},line={line},title={NOT_CHECKED}::{text}"
+            "::{level} file={file},line={line},title={title}::{text}"
         )?;
     }
     Ok(())
 }
 
-fn command(problem: &Problem<'_>) -> String {
-    let finding = problem.first.finding;
-    let level = match problem.severity {
+fn level(severity: Severity) -> &'static str {
+    match severity {
         Severity::Error => "error",
         Severity::Warning => "warning",
         Severity::Info => "notice",
-    };
+    }
+}
+
+fn command(problem: &Problem<'_>, root: Option<&Path>) -> String {
+    let finding = problem.first.finding;
+    let level = level(problem.severity);
     let start = finding.primary.start;
     let end = finding.primary.end;
     let mut place = format!("line={},endLine={}", start.line, end.line);
@@ -71,7 +87,7 @@ fn command(problem: &Problem<'_>) -> String {
 
     format!(
         "::{level} file={},{place},title={}::{}",
-        escape_property(&plain(problem.first.file_name)),
+        escape_property(&plain(repository_path(problem.first.file_name, root))),
         escape_property(finding.rule.id),
         escape_data(&message),
     )

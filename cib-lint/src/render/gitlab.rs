@@ -9,10 +9,10 @@ use std::path::Path;
 use cib_rules::{Severity, Subject};
 use serde::Serialize;
 
-use super::NOT_CHECKED;
 use super::common::fingerprint::SubjectFingerprints;
 use super::common::fragments;
 use super::common::problems::problems;
+use super::common::repository_path;
 use crate::linter::review::{Origin, Review};
 use crate::report::Report;
 use crate::report::not_checked::NotChecked;
@@ -69,10 +69,12 @@ pub(crate) fn gitlab_review_in(
     )
 }
 
-/// Returns the path of a file in the repository, by which GitLab finds it.
-fn repository_path<'a>(name: &'a str, root: Option<&Path>) -> &'a str {
-    let relative = root.and_then(|root| Path::new(name).strip_prefix(root).ok()?.to_str());
-    relative.unwrap_or(name).trim_start_matches("./")
+fn level(severity: Severity) -> &'static str {
+    match severity {
+        Severity::Error => "critical",
+        Severity::Warning => "major",
+        Severity::Info => "info",
+    }
 }
 
 fn write(
@@ -95,11 +97,7 @@ fn write(
             description: problem.text("; ") + &help.collect::<String>(),
             check_name: finding.rule.id,
             fingerprint: subjects.next(finding.rule.id, &finding.subject),
-            severity: match problem.severity {
-                Severity::Error => "critical",
-                Severity::Warning => "major",
-                Severity::Info => "info",
-            },
+            severity: level(problem.severity),
             location: Location {
                 path: repository_path(name, root),
                 lines: Lines {
@@ -115,13 +113,10 @@ fn write(
             .or_insert_with(|| SubjectFingerprints::for_file(&entry.file));
         issues.push(Issue {
             description: entry.text(),
-            check_name: NOT_CHECKED,
-            fingerprint: subjects.next(NOT_CHECKED, &Subject::new(entry.cause.name(), "")),
-            severity: if entry.cause.is_unread() {
-                "critical"
-            } else {
-                "info"
-            },
+            check_name: entry.cause.rule_id(),
+            fingerprint: subjects
+                .next(entry.cause.rule_id(), &Subject::new(entry.cause.name(), "")),
+            severity: level(entry.cause.severity()),
             location: Location {
                 path: repository_path(&entry.file, root),
                 lines: Lines {

@@ -13,6 +13,7 @@ use serde::{Serialize, Serializer};
 
 use super::common::problems::entries;
 use crate::linter::core_checks::CoreResult;
+use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::linter::review::{Origin, Review};
 use crate::report::core_outcome::Words;
 use crate::report::effect::Effect;
@@ -137,6 +138,14 @@ struct JsonCluster<'a> {
     files: Vec<&'a str>,
     pacemaker: Option<String>,
     pacemaker_origin: Option<&'static str>,
+    verdicts: Vec<JsonVerdict<'a>>,
+}
+
+#[derive(Serialize)]
+struct JsonVerdict<'a> {
+    #[serde(flatten)]
+    verdict: &'a NodeVerdict,
+    devices: &'a [String],
 }
 
 #[derive(Serialize)]
@@ -277,13 +286,23 @@ fn clusters<'a>(report: &'a Report, origins: &'a [Origin]) -> Vec<JsonCluster<'a
     }
     let clusters = files.into_iter().filter_map(|(main_file, files)| {
         let Origin {
-            identity, release, ..
+            identity,
+            release,
+            verdicts,
+            ..
         } = origins.get(main_file)?;
         Some(JsonCluster {
             identity,
             files,
             pacemaker: release.map(|(release, _)| release.to_string()),
             pacemaker_origin: release.map(|(_, origin)| origin.name()),
+            verdicts: verdicts
+                .iter()
+                .map(|verdict| JsonVerdict {
+                    verdict,
+                    devices: &verdict.devices,
+                })
+                .collect(),
         })
     });
     clusters.collect()

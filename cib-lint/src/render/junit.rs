@@ -8,12 +8,14 @@ use std::io::{self, Write};
 use cib_rules::{Rule, Severity};
 use xmlwriter::XmlWriter;
 
-use super::NOT_CHECKED;
 use super::common::problems::with_effective_severities;
 use crate::linter::review::Review;
 use crate::report::not_checked::NotChecked;
 use crate::report::{FileReport, Report, ReportedFinding};
 use crate::text::xml;
+
+/// The name of the suite for what was not checked.
+const NOT_CHECKED: &str = "not-checked";
 
 /// Writes the report as JUnit XML.
 pub fn junit(report: &Report, out: &mut dyn Write) -> io::Result<()> {

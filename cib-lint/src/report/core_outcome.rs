@@ -73,6 +73,13 @@ impl CoreOutcome {
     /// The help if the input lacks a part or a value.
     pub(crate) const QUERY: &str = "pass the whole CIB, from `cibadmin --query`";
 
+    /// The help if a hand-written crm file may lack a part.
+    pub(crate) const DECLARE: &str = "set `whole-cluster = true` in cib-lint.toml if the crm files of the folder are complete, \
+        or pass `cibadmin --query`";
+
+    /// The start of the reason if the nodes are unknown.
+    pub(crate) const UNLISTED: &str = "the nodes are not listed";
+
     pub(crate) fn new(status: Status, reason: impl Into<String>) -> Self {
         Self {
             status,
@@ -117,6 +124,10 @@ impl CoreOutcome {
         Self::new(Status::NotChecked, Self::EXCERPT).help(Self::QUERY)
     }
 
+    pub(crate) fn is_excerpt(&self) -> bool {
+        self.reason.as_deref() == Some(Self::EXCERPT)
+    }
+
     pub(crate) fn unread() -> Self {
         Self::new(Status::NotChecked, "part of the input was not read")
             .help("correct the input, or check the output of `cibadmin --query`")
@@ -135,6 +146,21 @@ pub(crate) struct CoreOutcomes(pub(crate) [CoreOutcome; 4]);
 impl CoreOutcomes {
     pub(crate) fn unread() -> Self {
         Self(CoreCheck::ALL.map(|_| CoreOutcome::unread()))
+    }
+
+    /// Says how a hand-written crm file can be completed without an export.
+    pub(crate) fn advise_for_crm_file(&mut self, is_declared_whole: bool) {
+        let may_be_declared = !is_declared_whole && self.0.iter().any(CoreOutcome::is_excerpt);
+        for outcome in &mut self.0 {
+            let reason = outcome.reason.as_deref().unwrap_or_default();
+            let lacks_nodes = reason.starts_with(CoreOutcome::UNLISTED);
+            if may_be_declared && (lacks_nodes || outcome.is_excerpt()) {
+                outcome.help = Some(CoreOutcome::DECLARE.to_owned());
+            } else if lacks_nodes {
+                let help = "pass a corosync.conf that names the nodes, or `cibadmin --query`";
+                outcome.help = Some(help.to_owned());
+            }
+        }
     }
 
     pub(crate) fn redacted(mut self, secrets: &Secrets<'_>) -> Self {

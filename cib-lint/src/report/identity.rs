@@ -57,6 +57,19 @@ impl Identity {
             || (have_nodes && self.nodes.is_disjoint(&other.nodes))
     }
 
+    /// Returns whether the clusters have the same name, or a node in common.
+    pub(crate) fn overlaps(&self, other: &Self) -> bool {
+        (self.name.is_some() && self.name == other.name) || !self.nodes.is_disjoint(&other.nodes)
+    }
+
+    pub(crate) fn name(&self) -> Option<&str> {
+        self.name.as_deref()
+    }
+
+    pub(crate) fn lists_nodes(&self) -> bool {
+        !self.nodes.is_empty()
+    }
+
     #[cfg(feature = "archives")]
     pub(crate) fn has_node(&self, name: &str) -> bool {
         // Support tools name the folder of a node after its short or full host name.

@@ -8,6 +8,7 @@ pub(crate) mod unjudged;
 use std::fmt;
 
 use cib_model::text::Position;
+use cib_rules::Severity;
 use serde::{Serialize, Serializer};
 
 use crate::text::sanitize::plain;
@@ -64,6 +65,9 @@ pub enum Cause {
     Assumed,
     /// A rule gave up, for example because the cluster is too large to simulate.
     Rule,
+    /// A node or a core check has become worse or unknown since the baseline, and no open finding reports that. All
+    /// formats show this as a warning.
+    Regression,
 }
 
 /// What an entry is about, where its cause leaves that open.
@@ -88,6 +92,8 @@ pub(crate) enum Topic {
     Remainder,
     /// A command that was not followed, with the consent of the user.
     Accepted,
+    /// The objects that an allow accepts without naming them.
+    WiderAllow,
 }
 
 impl Cause {
@@ -111,6 +117,24 @@ impl Cause {
             Self::Check => "check",
             Self::Assumed => "assumed",
             Self::Rule => "rule",
+            Self::Regression => "regression",
+        }
+    }
+
+    /// Returns the level of an entry, for the formats that give one to each item.
+    pub(crate) fn severity(self) -> Severity {
+        match self {
+            Self::Regression => Severity::Warning,
+            _ if self.is_unread() => Severity::Error,
+            _ => Severity::Info,
+        }
+    }
+
+    /// Returns the pseudo rule id of an entry, for the formats that need a rule for each item.
+    pub(crate) fn rule_id(self) -> &'static str {
+        match self {
+            Self::Regression => self.name(),
+            _ => "not-checked",
         }
     }
 
@@ -150,7 +174,7 @@ impl NotChecked {
     /// Returns the words that introduce the message, such as "not checked". `None` if it needs none.
     pub(crate) fn label(&self) -> Option<&'static str> {
         match self.cause {
-            Cause::Input | Cause::Skipped => None,
+            Cause::Input | Cause::Skipped | Cause::Regression => None,
             Cause::Syntax => Some("could not be read"),
             Cause::Assumed => Some("assumed"),
             Cause::Command | Cause::Partial => Some("read in part"),
@@ -189,6 +213,9 @@ impl fmt::Display for NotChecked {
                 write!(f, ":{line}:{column}")?;
             }
             f.write_str(": ")?;
+        }
+        if self.cause == Cause::Regression {
+            f.write_str("warning: ")?;
         }
         f.write_str(&self.text())
     }

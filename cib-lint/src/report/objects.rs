@@ -1,10 +1,10 @@
 //! Decides for which objects a finding is new, if it stands for several. A baseline and `cib-lint diff` both ask here.
 
-use cib_model::text::{quote_value, truncated_list};
+use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_rules::finding::Affected;
 use cib_rules::internal::{ids, traits};
 use cib_rules::{Severity, Subject};
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use super::ReportedFinding;
 use super::record::Record;
@@ -46,8 +46,29 @@ pub(crate) fn has_arbitrary_id(kind: &str) -> bool {
 
 /// Appends the objects to a message, as in "... (new for `b` and `c`)".
 pub(crate) fn with_open_objects(message: &str, label: &str, ids: &[String]) -> String {
-    let names = truncated_list(ids.iter().map(|id| quote_value(id)), MAX_NAMES);
-    format!("{message} ({label} {names})")
+    format!("{message} ({label} {})", quoted_names(ids))
+}
+
+/// Lists the first few names, in backticks.
+pub(crate) fn quoted_names(ids: &[String]) -> String {
+    let names = ids.iter().map(|id| quote_value(id));
+    if ids.len() <= MAX_NAMES {
+        return prose_list(names, "and");
+    }
+    truncated_list(names, MAX_NAMES)
+}
+
+/// Where the fencing did not work before a change.
+#[derive(Debug, Default)]
+pub(crate) struct FencingGaps {
+    /// Whether any node lacked a working device.
+    pub(crate) exist: bool,
+    /// Whether all did.
+    pub(crate) are_everywhere: bool,
+    /// The names of these nodes, and the ids of their devices.
+    pub(crate) objects: HashSet<String>,
+    /// The nodes for which the files did not show it.
+    pub(crate) unknown_nodes: HashSet<String>,
 }
 
 /// The objects that the findings of one cluster affect, by rule and id.
@@ -76,21 +97,41 @@ impl KnownObjects {
         }
     }
 
+    /// Gives objects their new ids.
+    pub(crate) fn rename(&mut self, renames: &HashMap<String, String>) {
+        let new_id = |id: String| renames.get(&id).cloned().unwrap_or(id);
+        for objects in self.0.values_mut() {
+            let renamed = std::mem::take(objects).into_iter().map(|(id, mentions)| {
+                let mentions = mentions
+                    .into_iter()
+                    .map(|(subject, worst)| (new_id(subject), worst));
+                (new_id(id), mentions.collect())
+            });
+            *objects = renamed.collect();
+        }
+    }
+
     /// Returns whether a rule has reported an object. With an `owner`, only findings about that subject count.
     pub(crate) fn contains(&self, rule: &str, owner: Option<&str>, id: &str) -> bool {
         self.severity(rule, owner, id).is_some()
     }
 
-    /// Returns the rules that have found a node without fencing, or a device that does not work.
-    fn fencing_gaps(&self) -> impl Iterator<Item = &str> {
-        self.0.iter().filter_map(|(id, objects)| {
+    /// Infers the gaps from the findings, if there are no verdicts on the nodes.
+    pub(crate) fn estimate_gaps(&self) -> FencingGaps {
+        let mut gaps = FencingGaps::default();
+        for (id, objects) in &self.0 {
             let is_gap = matches!(&**id, ids::NODE_WITHOUT_FENCING | ids::NO_FENCE_DEVICE)
-                || traits(cib_rules::find(id)?).effect.disputes_fencing();
+                || cib_rules::find(id).is_some_and(|rule| traits(rule).effect.disputes_fencing());
             let mut mentions = objects.values().flat_map(HashMap::values);
-            (is_gap
-                && (objects.is_empty() || mentions.any(|(severity, _)| *severity > Severity::Info)))
-            .then_some(&**id)
-        })
+            if is_gap
+                && (objects.is_empty() || mentions.any(|(severity, _)| *severity > Severity::Info))
+            {
+                gaps.exist = true;
+                gaps.are_everywhere |= id == ids::NO_FENCE_DEVICE;
+                gaps.objects.extend(objects.keys().cloned());
+            }
+        }
+        gaps
     }
 
     fn severity(&self, rule: &str, owner: Option<&str>, id: &str) -> Option<(Severity, u64)> {
@@ -106,6 +147,7 @@ impl KnownObjects {
         &self,
         finding: &ReportedFinding,
         record: &Record,
+        gaps: &FencingGaps,
     ) -> Option<Vec<String>> {
         // The first fence device is an improvement, even if it covers only some nodes.
         if self.0.contains_key(ids::NO_FENCE_DEVICE) && finding.rule.id == ids::NODE_WITHOUT_FENCING
@@ -117,30 +159,20 @@ impl KnownObjects {
         }
         let owner = record.subject_owns_affected.then_some(&*finding.subject.id);
         // Weak fencing is better than none, and its severity is only an estimate until every device works.
-        let gaps: Vec<_> = if traits(finding.rule).needs_working_devices {
-            self.fencing_gaps().collect()
-        } else {
-            Vec::new()
-        };
-        let had_gap = |id: &String| {
-            gaps.iter()
-                .any(|rule| *rule == ids::NO_FENCE_DEVICE || self.contains(rule, None, id))
-        };
+        let is_weak_point = traits(finding.rule).needs_working_devices;
+        // A race can take both nodes down, which is worse than a missing device.
+        let is_race = matches!(finding.rule.id, ids::FENCE_RACE | ids::FENCE_DELAYS_EQUAL);
+        let is_better_than_gap = (is_weak_point && !is_race) || finding.severity == Severity::Info;
+        let had_gap = |id: &String| gaps.are_everywhere || gaps.objects.contains(id);
 
-        let is_known =
-            |Affected {
-                 object,
-                 degree,
-                 aliases,
-                 ..
-             }: &Affected| match self.severity(finding.rule.id, owner, &object.id) {
-                Some(known) => known >= (finding.severity, *degree) || !gaps.is_empty(),
-                // A race can take both nodes down, which is worse than a missing device.
-                None if matches!(finding.rule.id, ids::FENCE_RACE | ids::FENCE_DELAYS_EQUAL) => {
-                    false
-                }
-                None => had_gap(&object.id) || aliases.iter().any(had_gap),
-            };
+        let is_known = |affected: &Affected| {
+            let id = &affected.object.id;
+            match self.severity(finding.rule.id, owner, id) {
+                Some(known) if known >= (finding.severity, affected.degree) => true,
+                Some(_) => is_weak_point && (gaps.exist || gaps.unknown_nodes.contains(id)),
+                None => is_better_than_gap && (had_gap(id) || affected.aliases.iter().any(had_gap)),
+            }
+        };
         let new = record
             .affected
             .iter()

@@ -6,16 +6,17 @@ use std::borrow::Cow;
 use std::hash::BuildHasher as _;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use cib_model::Span;
+use cib_model::input::FileId;
 use cib_model::secrets::Secrets;
+use cib_model::{SourceFile, Span};
 use cib_rules::finding::{Affected, Finding};
 use cib_rules::internal::{FencingEffect, Meaning, ids};
 use cib_rules::{Rule, Severity};
 use foldhash::fast::FixedState;
 
-use super::ReportedFinding;
 use super::objects::with_open_objects;
 use super::suggestion::{Proposal, Suggestion};
+use super::{Location, ReportedFinding};
 
 /// Identifies a finding. Ids are unique in the process, so they stay valid when reviews are joined. No output has them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -55,6 +56,8 @@ pub(crate) struct Record {
     pub(crate) owner: Option<Box<str>>,
     /// The objects of a finding that stands for several, without those that an allow accepts. Secrets are redacted.
     pub(crate) affected: Vec<Affected>,
+    /// The id and the location of each of them that has a message of its own, which is the text of that location.
+    pub(crate) alone: Vec<(String, Location)>,
     /// Whether the subject owns these objects, instead of being the first of them.
     pub(crate) subject_owns_affected: bool,
     /// The finding whose correction also removes this one. There are no cycles.
@@ -83,6 +86,7 @@ impl Record {
             state: State::Open,
             owner: None,
             affected: Vec::new(),
+            alone: Vec::new(),
             subject_owns_affected: false,
             cause: None,
             plural: None,
@@ -92,8 +96,13 @@ impl Record {
         }
     }
 
-    /// Takes over the affected objects of a finding, each once.
-    pub(crate) fn take_affected(&mut self, finding: &mut Finding, secrets: &Secrets<'_>) {
+    /// Takes over the affected objects of a finding, each once. `source` is the file of the finding.
+    pub(crate) fn take_affected(
+        &mut self,
+        finding: &mut Finding,
+        source: &SourceFile,
+        secrets: &Secrets<'_>,
+    ) {
         let subject = &finding.subject;
         self.affected = std::mem::take(&mut finding.affected);
         self.subject_owns_affected = !subject.id.is_empty()
@@ -114,12 +123,34 @@ impl Record {
         });
         for affected in &mut self.affected {
             secrets.hide_in_value(&mut affected.object.id);
+            if let Some((span, mut message)) = affected.alone.take().map(|alone| *alone)
+                && finding.primary.file == FileId::Cib
+            {
+                secrets.hide_in_message(&mut message);
+                let location = Location::new(span, message, source);
+                self.alone.push((affected.object.id.clone(), location));
+            }
         }
     }
 
     /// Ties the record to its public finding, which must not move afterwards.
     pub(crate) fn attach_to(&mut self, finding: &ReportedFinding) {
         self.key = Key::of(finding);
+    }
+
+    /// Returns whether the subject is merely the first of several independent objects. Operations belong to one resource.
+    pub(crate) fn has_arbitrary_subject(&self, finding: &ReportedFinding) -> bool {
+        let subject = &finding.subject;
+        self.affected.len() > 1
+            && !self.subject_owns_affected
+            && !subject.id.is_empty()
+            && subject.kind != "op"
+    }
+
+    /// Returns the location of one of the objects, with the message about it alone as its text.
+    pub(crate) fn location_of(&self, id: &str) -> Option<&Location> {
+        let (_, location) = self.alone.iter().find(|(own, _)| own == id)?;
+        Some(location)
     }
 
     pub(crate) fn breaks_fencing(&self) -> bool {
@@ -174,15 +205,37 @@ impl Records {
         Some(self.0.remove(self.position(finding)?))
     }
 
-    /// Adds to the message of a finding which of its objects are still open, as in "(new for `b` and `c`)".
+    /// Adds to the message of a finding which of its objects are still open, as in "(new for `b` and `c`)". If its rule can,
+    /// the finding then describes the first of them, and moves there.
     pub(crate) fn name_open_objects(
         &mut self,
         finding: &mut ReportedFinding,
         label: &str,
         ids: &[String],
     ) {
+        let own = self
+            .of(finding)
+            .and_then(|record| record.location_of(ids.first()?))
+            .cloned();
+        self.edit(finding, |finding| {
+            // The message and the location are those of the first object, which may not be open.
+            if let Some(mut location) = own {
+                finding.message = std::mem::take(&mut location.text);
+                finding.primary = location;
+                finding.related.clear();
+            }
+            finding.message = with_open_objects(&finding.message, label, ids);
+        });
+    }
+
+    /// Changes a finding, and keeps its record.
+    pub(crate) fn edit(
+        &mut self,
+        finding: &mut ReportedFinding,
+        change: impl FnOnce(&mut ReportedFinding),
+    ) {
         let record = self.take(finding);
-        finding.message = with_open_objects(&finding.message, label, ids);
+        change(finding);
         if let Some(mut record) = record {
             record.attach_to(finding);
             let index = self.0.partition_point(|other| other.key < record.key);

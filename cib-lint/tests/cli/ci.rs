@@ -1,6 +1,10 @@
 //! Runs the CI examples from the manual the way GitHub and GitLab runners do.
 
+mod hand_written;
 mod pull_requests;
+mod revisions;
+mod summary;
+mod verdicts;
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
@@ -97,6 +101,9 @@ impl Runner {
         command
             .env("CIB_LINT_GIT", REPOSITORY)
             .env("CIB_LINT_REV", "abc123");
+        command.env("RUNNER_TEMP", self.0.path("bin"));
+        command.env("GITHUB_OUTPUT", self.0.path("bin/output"));
+        command.env("GITHUB_STEP_SUMMARY", self.0.path("bin/summary"));
         let result: RunResult = command.output().unwrap().into();
         (result.code == 0, result.stdout)
     }
@@ -258,41 +265,19 @@ fn readme_ci_command_reports_and_fails() {
 }
 
 #[test]
-fn github_action_writes_diff_to_job_summary() {
-    let action = Yaml::load_from_str(ACTION).unwrap().remove(0);
-    let step = action["runs"]["steps"]
-        .as_sequence()
-        .unwrap()
-        .last()
-        .unwrap();
-    let cib = |value: &str| {
-        format!(
-            "node 1: a\nprimitive web ocf:heartbeat:apache params port={value}\nproperty cib-bootstrap-options: stonith-enabled=false\n"
-        )
-    };
-    let runner = Runner::new(&cib("81"));
-    runner.0.write("old", cib("80"));
-    let setup = "cib-lint() { \"$BUILT\" \"$@\"; }; printf '#!/bin/sh\\ncat old\\n' >bin/git; chmod +x bin/git
-        FILES=cib.xml DIFF_FROM=origin/main DIFF_ARGUMENTS= GITHUB_STEP_SUMMARY=summary\n";
-    let (succeeds, _) = runner.run(
-        &["-eo", "pipefail"],
-        &format!("{setup}{}", step["run"].as_str().unwrap()),
-    );
-    assert!(!succeeds);
-    assert!(
-        runner
-            .0
-            .read("summary")
-            .contains("| **restart** | web on a |")
-    );
-}
-
-#[test]
-fn gitlab_report_has_relative_paths() {
+fn reports_for_code_hosts_have_relative_paths() {
     let sandbox = Sandbox::new(&[("cib.xml", FAULTY.as_bytes())]);
     let absolute = sandbox.path("cib.xml").canonicalize().unwrap();
     let result = sandbox.run(&["--format", "gitlab", absolute.to_str().unwrap()]);
     assert_eq!(result.stdout.matches(r#""path": "cib.xml""#).count(), 4);
+    for path in [".", absolute.to_str().unwrap()] {
+        let result = sandbox.run(&["--format", "github", path]);
+        assert_eq!(
+            result.stdout.matches(" file=cib.xml,").count(),
+            4,
+            "{result:?}"
+        );
+    }
 }
 
 /// The combined action `actions/cache` saves only if the job succeeds, so findings would cause a build in every run.

@@ -12,6 +12,7 @@
 //! | [`command`], [`evidence`], [`grading`], [`tally`] | what cib-lint says, and whether that is right |
 //! | [`comparison`] | runs all that on many clusters |
 //! | [`advice`], [`by_hand`] | follows the advice for each kind of mistake |
+//! | [`changes`] | checks that both gates of a review notice a node that gets worse |
 //! | [`maintenance`] | checks that maintenance mode hides no harm from `--fix` and cib-gen |
 //! | [`real_corosync`] | checks [`votes`] against corosync |
 
@@ -24,6 +25,7 @@
 
 mod advice;
 mod by_hand;
+mod changes;
 mod cib_xml;
 mod cluster;
 mod command;

@@ -97,6 +97,7 @@ pub(super) struct PlayOutline {
 /// The contents of a file. A template has one for each combination of its branches.
 #[derive(Debug, Default)]
 pub(super) struct Contents {
+    pub(super) context: super::parts::CrmContext,
     /// The parts, in the order in which they take effect.
     pub(super) parts: Vec<Part>,
     /// The conditions of each part.

@@ -4,8 +4,18 @@ use super::calls::{Call, CallText};
 use super::draft::SpannedText;
 use crate::text::Span;
 
+/// What is known about a hand-written crm file besides its text. Scripts and guides do not use it.
+#[derive(Debug, Clone, Default)]
+pub struct CrmContext {
+    /// The nodes of its `corosync.conf`. They count if the file has no `node` line.
+    pub nodes: Vec<String>,
+    /// Whether the user has declared that the file is the whole configuration.
+    pub is_whole: bool,
+}
+
 /// What a reader needs to know about the file that its parts come from.
 pub(super) struct Outline<'f> {
+    pub(super) context: &'f CrmContext,
     /// Whether the file explains commands, so that it can show alternatives and undo its own steps.
     pub(super) is_guide: bool,
     /// Whether the file is a script, playbook, template or marked-up guide, rather than plain text.

@@ -38,6 +38,7 @@ use super::calls::CallText;
 use super::draft::writer::SourceMap;
 use super::draft::{Draft, DraftKind, Element};
 use super::embedded::{EmbeddedCorosync, sibling_objects};
+use super::parts::CrmContext;
 use crate::cib::gap::Gap;
 use crate::cib::{Parsed, parse};
 use crate::facts::command_forms::ToolReleases;
@@ -107,6 +108,10 @@ impl Translation {
     /// # Ok::<(), cib_model::XmlError>(())
     /// ```
     pub fn of(source: &SourceFile) -> Option<Self> {
+        Self::in_context(source, &CrmContext::default())
+    }
+
+    fn in_context(source: &SourceFile, context: &CrmContext) -> Option<Self> {
         if source.is_translated.get() == Some(&false) {
             return None;
         }
@@ -123,7 +128,11 @@ impl Translation {
         if let Some(draft) = sibling_objects(source) {
             return Some(Self::new(source, Language::Xml, draft));
         }
-        Some(assembly::translate(source, document::contents(source)?))
+        let mut variants = document::contents(source)?;
+        for contents in &mut variants {
+            contents.context = context.clone();
+        }
+        Some(assembly::translate(source, variants))
     }
 
     /// Applies a script of crm or pcs commands to an existing configuration. Returns `None` if `script` is not a script
@@ -372,9 +381,18 @@ pub fn has_guessed_lines(translation: &Translation) -> bool {
 
 /// Like [`Translation::of`]. With a play, `source` is its joined text.
 pub fn translate(source: &SourceFile, play: Option<&Play>) -> Option<Translation> {
+    translate_in_context(source, play, &CrmContext::default())
+}
+
+/// Like [`translate`], with what is known about a crm file besides its text.
+pub fn translate_in_context(
+    source: &SourceFile,
+    play: Option<&Play>,
+    context: &CrmContext,
+) -> Option<Translation> {
     match play {
-        Some(play) => Some(assembly::translate_play(source, play)),
-        None => Translation::of(source),
+        Some(play) if !play.is_crm => Some(assembly::translate_play(source, play)),
+        _ => Translation::in_context(source, context),
     }
 }
 

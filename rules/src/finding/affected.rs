@@ -1,7 +1,7 @@
 //! The objects of a finding that stands for several of them.
 
-use cib_model::Cluster;
 use cib_model::value::Duration;
+use cib_model::{Cluster, Span};
 
 use super::{Finding, Subject};
 
@@ -15,6 +15,8 @@ pub struct Affected {
     pub aliases: Vec<String>,
     /// How bad it is for this object, if that can be measured: the seconds that a timeout lacks. A higher degree is a new finding.
     pub degree: u64,
+    /// The place in the CIB and the message for a finding about this object alone, which a review shows if only it is new.
+    pub alone: Option<Box<(Span, String)>>,
 }
 
 impl From<Subject> for Affected {
@@ -23,17 +25,26 @@ impl From<Subject> for Affected {
             object,
             aliases: Vec::new(),
             degree: 0,
+            alone: None,
         }
     }
 }
 
 impl Affected {
+    /// Sets [`alone`](Self::alone).
+    #[must_use]
+    pub(crate) fn alone_at(mut self, span: Span, message: String) -> Self {
+        self.alone = Some(Box::new((span, message)));
+        self
+    }
+
     /// Creates the entry for a node whose fencing is affected, with its devices as aliases.
     pub(crate) fn fencing_of(cluster: &Cluster<'_>, node: &str) -> Self {
         let devices = cluster.devices_for(node).unwrap_or_default();
         Self {
             object: Subject::new("node", node),
             degree: 0,
+            alone: None,
             aliases: devices
                 .iter()
                 .map(|device| device.id().to_owned())

@@ -10,8 +10,8 @@ use crate::compare::DiffResult;
 
 #[derive(Debug, clap::Args)]
 pub(in crate::cli) struct DiffArgs {
-    /// The old and the new configuration: each a file, folder or archive, `-` for standard input, or REVISION:PATH in git
-    #[arg(value_name = "PATH", required = true, num_args = 1..=2)]
+    /// The old and the new configuration: each a file, folder or archive, `-` for standard input, or REVISION:PATH in git. Or a git revision, such as `origin/main...`, and the paths to compare with it
+    #[arg(value_name = "PATH", required = true)]
     pub(in crate::cli) paths: Vec<PathBuf>,
 
     /// Use the running cluster as the old configuration

@@ -11,7 +11,7 @@ use reports::{cluster_reports, write_reports};
 
 use super::coverage::Coverage;
 use super::fix;
-use crate::cli::args::{Color, LintArgs};
+use crate::cli::args::{Color, Format, LintArgs};
 use crate::cli::input::{self, Input, InputError, InputFile, Inputs};
 use crate::cli::output::{self, ReportData, Stream, overwrite};
 use crate::cli::results::lint_all;
@@ -65,29 +65,40 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     results.review.not_checked.splice(..0, not_checked);
 
     // Set the known findings aside, and try the suggestions of the others.
-    baseline::apply_all(&scopes, &mut results)?;
+    let old_files = baseline::apply_all(&scopes, &mut results)?;
     coverage.pass_partial_files(&scopes, &mut results);
     results.add_previews(&scopes);
     results.verify_fixes(&scopes);
 
     // Each file is judged by the gate of its own settings.
     let gate_of = |file: usize| gate(&scopes[results.scope_of_file[file]].args);
-    let status = results.review.outcome_by_file(gate_of).exit_status();
+    let outcome = results.review.outcome_by_file(gate_of);
+    let status = outcome.exit_status();
     let strict_failure = describe_strict_failure(&results.review, gate_of);
+
+    // Only the summary of a change says what applying it does.
+    let has_summary = args
+        .formats(stream)
+        .any(|format| format == Format::Markdown);
+    let predictions = old_files
+        .filter(|_| has_summary)
+        .map(|old| baseline::predict_all(old, &scopes, &results));
 
     // Write the reports, and on stderr what they leave out.
     let data = ReportData {
         review: results.review,
         sources: results.sources,
         clusters,
+        predictions,
+        outcome,
         title: args.title.clone(),
         author: args.author.clone(),
     };
     let is_written = write_reports(&data, &args, stream, color);
     print_not_checked(
         &data.review,
-        args.stream_format(stream),
-        args.quiet,
+        &args,
+        stream,
         status,
         strict_failure.as_deref(),
     );

@@ -2,6 +2,7 @@
 
 use cib_model::diff::checksum;
 
+use crate::cli::args::LintArgs;
 use crate::cli::args::diff::ChecksumArgs;
 use crate::cli::output::{self, Stream};
 use crate::cli::{CommandResult, EXIT_CLEAN, input};
@@ -10,7 +11,9 @@ use crate::linter::Config;
 use crate::linter::project::Project;
 
 pub(in crate::cli) fn run(args: &ChecksumArgs) -> CommandResult {
-    let inputs = input::read(std::slice::from_ref(&args.path), false, UNPACK_LIMIT);
+    let mut settings = LintArgs::for_paths(&[], UNPACK_LIMIT).settings;
+    settings.no_config = true;
+    let inputs = input::read(std::slice::from_ref(&args.path), false, &settings);
     inputs.print_notes();
     let sources: Vec<_> = inputs
         .into_files()

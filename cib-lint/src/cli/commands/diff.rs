@@ -1,15 +1,15 @@
 //! `cib-lint diff`: shows what a change does to the running cluster.
 
-use std::path::Path;
+mod several;
+mod sides;
 
-use cib_model::SourceFile;
-use cib_model::input::Translation;
 use cib_model::plan::{Plan, PlanFormat};
+use sides::Sides;
 
 use super::report;
 use crate::cli::args::Color;
 use crate::cli::args::diff::{DiffArgs, DiffFormat};
-use crate::cli::input::{self, Input, InputFile, Inputs};
+use crate::cli::input::{self, Inputs};
 use crate::cli::output;
 use crate::cli::parallel;
 use crate::cli::settings::scope::{self, SettingsScope};
@@ -17,21 +17,21 @@ use crate::cli::{CommandResult, EXIT_ERROR};
 use crate::compare::{self, DiffGate, DiffReport};
 use crate::linter::Linter;
 use crate::report::not_checked::lines;
-use crate::system::git;
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
 pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     input::record::named_inputs(&args.paths, args.live);
-    let limit = args.settings.archive.unpack_limit;
-    let (old, new) = match (&args.paths[..], args.live) {
-        ([old, new], false) if [old, new] == [Path::new("-"); 2] => {
-            return Err("only one of OLD and NEW can be standard input".into());
-        }
-        ([old, new], false) => (read(old, limit)?, read_new(new, limit)?),
-        ([new], true) => (input::read(&[], true, limit), read_new(new, limit)?),
-        _ => return Err("name two configurations, OLD and NEW, or --live and NEW".into()),
-    };
+    let sides = Sides::find(args)?;
+    let has_prose_formats = args
+        .report
+        .formats(args.format)
+        .all(|format| matches!(format, DiffFormat::Text | DiffFormat::Markdown));
+    if has_prose_formats && let Some(clusters) = sides.read_clusters(args)? {
+        return several::run(args, clusters, color);
+    }
+
+    let [old, new] = sides.read_one(args)?;
     old.print_notes();
     new.print_notes();
     if !old.is_complete() || !new.is_complete() {
@@ -42,6 +42,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     report::print_assumptions(&not_checked);
     let [old, new] = [old, new].map(Inputs::into_files);
     let path = scope::settings_path(&args.settings, &new);
+    let is_joined = old.iter().chain(&new).any(|file| file.play.is_some());
     let [old, new] =
         [old, new].map(|files| files.into_iter().map(|it| it.source).collect::<Vec<_>>());
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), old.iter().chain(&new))?;
@@ -75,6 +76,9 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
 
     let mut report = parallel::with_progress("comparing", || DiffReport::new(&old, &new, &linter))?;
     report.not_checked.splice(..0, not_checked);
+    if is_joined {
+        report.forget_lines();
+    }
 
     report::write(
         (&args.report, args.format),
@@ -145,46 +149,6 @@ fn print_plan(args: &DiffArgs, plan: &Plan, report: &DiffReport) -> CommandResul
         strict: false,
     };
     Ok(exit_status(report, args, gate))
-}
-
-/// Reads the new side. Unlike the lint, this accepts a script that only changes objects, such as `pcs node standby a`.
-fn read_new(path: &Path, limit: u64) -> Result<Inputs, String> {
-    let is_plain_file = path.is_file() && !input::is_folder_or_archive(path);
-    let bytes = is_plain_file.then(|| input::bytes(path).ok()).flatten();
-    let source = bytes.and_then(|bytes| SourceFile::from_bytes(path.to_string_lossy(), bytes).ok());
-    let Some(source) = source.filter(Translation::is_shell_script) else {
-        return read(path, limit);
-    };
-
-    log::debug!("{}: read as a script of changes", source.name());
-    let file = InputFile {
-        play: None,
-        input: Input::File(path.to_owned()),
-        source,
-        origin: path.to_owned(),
-    };
-    Ok(Inputs {
-        clusters: vec![vec![file]],
-        ..Inputs::default()
-    })
-}
-
-/// Reads a file, folder or archive. A name with a colon that is no file means `REVISION:PATH` in git.
-fn read(path: &Path, limit: u64) -> Result<Inputs, String> {
-    let in_git = path
-        .to_str()
-        .filter(|_| !path.exists())
-        .and_then(|it| it.split_once(':'));
-    let Some((revision, file)) = in_git else {
-        return Ok(input::read(&[path.to_owned()], false, limit));
-    };
-    match git::show(revision, file) {
-        Ok(bytes) => Ok(input::read_bytes(path, bytes, limit)),
-        Err(error) => Err(format!(
-            "cannot read {}: there is no such file, and {error}",
-            plain(&path.to_string_lossy())
-        )),
-    }
 }
 
 fn plan_format(format: DiffFormat) -> Option<PlanFormat> {

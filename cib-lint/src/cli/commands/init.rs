@@ -16,6 +16,7 @@ use crate::linter::review::Review;
 use crate::linter::{Config, Linter};
 use crate::report::ReportedFinding;
 use crate::report::not_checked::Cause;
+use crate::report::record::Record;
 use crate::system::atomic_write::{self, WriteError};
 use crate::text::sanitize::plain;
 
@@ -87,11 +88,32 @@ fn findings(
         let sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
         let review = linter.review(&sources);
         ensure_parsed(&review)?;
-        for (path, file) in paths.into_iter().zip(review.report.files) {
-            findings.entry(path).or_default().extend(file.findings);
+        let files = review.report.files.iter().zip(&review.origins);
+        for (path, (file, origin)) in paths.into_iter().zip(files) {
+            let own = findings.entry(path).or_default();
+            for finding in &file.findings {
+                own.extend(for_each_object(finding, origin.records.of(finding)));
+            }
         }
     }
     Ok(findings)
+}
+
+/// Repeats a finding for each of its objects, so that the allows do not depend on which comes first.
+fn for_each_object(finding: &ReportedFinding, record: Option<&Record>) -> Vec<ReportedFinding> {
+    let Some(record) = record.filter(|record| record.has_arbitrary_subject(finding)) else {
+        return vec![finding.clone()];
+    };
+    let objects = record
+        .affected
+        .iter()
+        .map(|affected| affected.object.clone());
+    objects
+        .map(|subject| ReportedFinding {
+            subject,
+            ..finding.clone()
+        })
+        .collect()
 }
 
 /// Returns, for each file, the path where a later run first looks for its settings.

@@ -31,7 +31,7 @@ pub(super) fn run_with_settings(
     args: &ClusterArgs,
     report: impl FnOnce(&Project<'_>, Vec<NotChecked>, &SettingsScope) -> CommandResult<bool>,
 ) -> CommandResult {
-    let inputs = input::read(&args.paths, args.live, args.settings.archive.unpack_limit);
+    let inputs = input::read(&args.paths, args.live, &args.settings);
     inputs.print_notes();
     if !inputs.is_complete() {
         return Ok(EXIT_ERROR);

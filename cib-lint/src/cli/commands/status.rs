@@ -86,10 +86,7 @@ fn diagnose(
     let (series, mut inputs) = if args.history {
         series::read(paths, *live, settings.archive.unpack_limit)
     } else {
-        (
-            Vec::new(),
-            input::read(paths, *live, settings.archive.unpack_limit),
-        )
+        (Vec::new(), input::read(paths, *live, settings))
     };
     inputs.print_notes();
     if let Some(note) = inputs.notes.iter().find(|it| it.is_unread()) {

@@ -9,11 +9,11 @@ use cib_model::host::HostFileKind;
 use cib_model::input::FileKind;
 
 use super::archive::Archive;
-use super::exclude::Exclusions;
 use super::folder::{self, Discovery, Folder};
 use super::plays;
-use super::{Input, InputError, InputFile, named, node_folders, record, search, this_node};
-use crate::cli::args::LintArgs;
+use super::search_settings::SearchSettings;
+use super::{Input, InputError, InputFile, named, node_folders, record, search, this_node, whole};
+use crate::cli::args::{LintArgs, SettingsArgs};
 use crate::cli::{output, parallel};
 use crate::input::archive::{Cluster, has_same_settings, is_cib};
 use crate::input::{Note, host};
@@ -37,7 +37,7 @@ pub(in crate::cli) struct Inputs {
 
 /// What a command does with its input.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Extent {
+pub(in crate::cli) enum Extent {
     /// It reports on one cluster.
     One,
     /// It checks every file.
@@ -61,34 +61,23 @@ enum InputItem {
     Note(Note),
 }
 
-/// Reads the files of one cluster. At most `limit_gib` GiB of each archive are unpacked.
-pub(in crate::cli) fn read(paths: &[PathBuf], live: bool, limit_gib: u64) -> Inputs {
-    read_paths(
-        paths,
-        live,
-        limit_gib,
-        Extent::One,
-        &Exclusions::new(&LintArgs::default()),
-    )
+/// Reads the files of one cluster.
+pub(in crate::cli) fn read(paths: &[PathBuf], live: bool, settings: &SettingsArgs) -> Inputs {
+    let args = LintArgs::with_settings(settings);
+    read_paths(paths, live, Extent::One, &SearchSettings::new(&args, None))
 }
 
 /// Like [`read`], for any number of clusters, and with the scripts, playbooks and guides in folders.
 pub(in crate::cli) fn read_all(args: &LintArgs) -> Inputs {
-    read_paths(
-        &args.paths,
-        args.live,
-        args.settings.archive.unpack_limit,
-        Extent::All,
-        &Exclusions::new(args),
-    )
+    let settings = SearchSettings::new(args, None);
+    read_paths(&args.paths, args.live, Extent::All, &settings)
 }
 
-fn read_paths(
+pub(in crate::cli) fn read_paths(
     paths: &[PathBuf],
     live: bool,
-    limit_gib: u64,
     extent: Extent,
-    exclusions: &Exclusions<'_>,
+    settings: &SearchSettings<'_>,
 ) -> Inputs {
     record::named_inputs(paths, live);
 
@@ -99,11 +88,11 @@ fn read_paths(
         }
 
         if !path.is_dir() {
-            parts.push(InputItem::from_file(path));
+            add_file(path, settings, &mut parts);
         } else if let Some(archive) = Archive::from_folder(path) {
             parts.push(InputItem::Archive(archive, Discovery::Named));
         } else {
-            add_folder(path, extent, exclusions, &mut parts);
+            add_folder(path, extent, settings, &mut parts);
         }
     }
 
@@ -123,7 +112,25 @@ fn read_paths(
         parts.extend(node.notes.into_iter().map(InputItem::Note));
     }
     remove_files_of_plays(&mut parts);
+    let limit_gib = settings.args.settings.archive.unpack_limit;
     group_into_clusters(parts, limit_gib, extent)
+}
+
+/// Adds a named file, or the whole cluster of which it is a part.
+fn add_file(path: &Path, settings: &SearchSettings<'_>, parts: &mut Vec<InputItem>) {
+    let item = InputItem::from_file(path);
+    let InputItem::File(file) = &item else {
+        return parts.push(item);
+    };
+    let Some(joined) = whole::around(file, settings) else {
+        return parts.push(item);
+    };
+
+    let is_same =
+        |part: &InputItem| matches!(part, InputItem::File(other) if other.input == joined.input);
+    if !parts.iter().any(is_same) {
+        parts.insert(0, InputItem::File(joined));
+    }
 }
 
 /// Adds the plays, and returns whether there are any.
@@ -168,10 +175,10 @@ pub(in crate::cli) fn read_bytes(path: &Path, bytes: Vec<u8>, limit_gib: u64) ->
 fn add_folder(
     path: &Path,
     extent: Extent,
-    exclusions: &Exclusions<'_>,
+    settings: &SearchSettings<'_>,
     parts: &mut Vec<InputItem>,
 ) {
-    let is_wanted = |file: &PathBuf| extent == Extent::One || !exclusions.cover(path, file);
+    let is_wanted = |file: &PathBuf| extent == Extent::One || !settings.excludes(path, file);
     let mut paths: Vec<_> = match folder::files_in(path) {
         Ok(files) => files.into_iter().filter(is_wanted).collect(),
         Err(error) => {
@@ -179,6 +186,7 @@ fn add_folder(
         }
     };
     let mut folder = folder::read(paths.clone(), Discovery::Named);
+    whole::join_in(&mut folder, settings);
     let has_cib = folder.has_cib();
     if has_cib {
         node_folders::add_to(&mut folder, path);
@@ -229,6 +237,7 @@ fn add_folder(
         };
 
         folder.remove(&taken);
+        whole::join_in(&mut folder, settings);
         node_folders::add_to(&mut folder, path);
         taken.extend(folder.paths());
         if !folder.has_cib() && has_cib {
@@ -380,6 +389,25 @@ impl Inputs {
     /// Returns the files of all clusters, for a command that expects one.
     pub(in crate::cli) fn into_files(self) -> Vec<InputFile> {
         self.clusters.into_iter().flatten().collect()
+    }
+
+    /// Gives the files other names, also in the notes. `rename` gets texts that start with or contain a path.
+    pub(in crate::cli) fn rename(&mut self, rename: impl Fn(&str) -> String) {
+        for file in self.clusters.iter_mut().flatten() {
+            file.source = SourceFile::new(rename(file.source.name()), file.source.text());
+            if let Some(play) = &file.play {
+                plays::hide_secrets(&file.source, play);
+            }
+        }
+        for note in &mut self.notes {
+            match note {
+                Note::Choice(message) => *message = rename(message),
+                Note::NotChecked(entry) | Note::OtherVersion(entry) | Note::Copies(entry, _) => {
+                    entry.file = rename(&entry.file);
+                    entry.message = rename(&entry.message);
+                }
+            }
+        }
     }
 
     /// Prints the notes on stderr. A repository can have many skipped files: only the first ones get a line.

@@ -90,7 +90,7 @@ fn subfolders(path: &Path) -> Vec<PathBuf> {
     folders
 }
 
-pub(super) fn identity(source: &SourceFile) -> Identity {
+pub(in crate::cli) fn identity(source: &SourceFile) -> Identity {
     let translation = Translation::of(source);
     let parsed = translation
         .as_ref()

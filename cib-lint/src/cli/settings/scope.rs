@@ -128,10 +128,7 @@ impl SettingsScope {
         path: Option<&Path>,
         files: impl Iterator<Item = &'r SourceFile>,
     ) -> Result<Self, Box<dyn Error>> {
-        let args = LintArgs {
-            settings: settings.clone(),
-            ..LintArgs::default()
-        };
+        let args = LintArgs::with_settings(settings);
         Self::new(args, path, files.map(|file| (file, None)), true)
     }
 

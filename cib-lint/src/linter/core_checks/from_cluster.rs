@@ -105,11 +105,11 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
         return match fencing_members(cluster) {
             Some(members) => {
                 let names = list(&members.iter().map(|node| node.name.to_string()).collect());
-                let reason = format!("the nodes are not listed (assumed: {names})");
+                let reason = format!("{} (assumed: {names})", CoreOutcome::UNLISTED);
                 CoreOutcome::new(Status::NotChecked, reason).help(QUERY)
             }
             None if cluster.knows_fence_devices() && cluster.knows_options() => {
-                CoreOutcome::new(Status::NotChecked, "the nodes are not listed").help(QUERY)
+                CoreOutcome::new(Status::NotChecked, CoreOutcome::UNLISTED).help(QUERY)
             }
             None => CoreOutcome::excerpt(),
         };

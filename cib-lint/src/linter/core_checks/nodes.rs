@@ -18,6 +18,7 @@ const CHECKS_PER_OBJECT: usize = 32;
 /// The nodes of a cluster, by their verdict.
 #[derive(Default)]
 pub(in crate::linter) struct NodeSummary {
+    pub(in crate::linter) verdicts: Vec<NodeVerdict>,
     /// The number of nodes that can be fenced.
     pub(super) fenceable: usize,
     /// The nodes for which no device works.
@@ -88,9 +89,10 @@ impl NodeSummary {
                 record.breaks_no_node = true;
             }
         }
-        for verdict in verdicts {
+        for verdict in &verdicts {
             summary.add(verdict);
         }
+        summary.verdicts = verdicts;
 
         // One note says that the nodes are not listed.
         if cluster.nodes().is_none() {
@@ -99,7 +101,7 @@ impl NodeSummary {
         summary
     }
 
-    fn add(&mut self, node: NodeVerdict) {
+    fn add(&mut self, node: &NodeVerdict) {
         let names = match node.verdict {
             Fenceability::Unused => return,
             Fenceability::Fenceable => {
@@ -107,16 +109,16 @@ impl NodeSummary {
                 return;
             }
             Fenceability::Broken if node.is_decided_by_quorum => {
-                self.quorum_rules.extend(node.rules);
+                self.quorum_rules.extend(&node.rules);
                 &mut self.essential
             }
             Fenceability::Broken => &mut self.broken,
             Fenceability::Unknown => &mut self.unknown,
             Fenceability::Disputed => {
-                self.disputing_rules.extend(node.rules);
+                self.disputing_rules.extend(&node.rules);
                 &mut self.disputed
             }
         };
-        names.insert(node.node);
+        names.insert(node.node.clone());
     }
 }

@@ -13,8 +13,9 @@ mod judge;
 mod scopes;
 
 use cib_model::cluster::{FencingVerdict, NodeFencing, NodeKind};
+use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, truncated_list};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 pub(crate) use findings::FencingFindings;
 pub(in crate::linter) use judge::Judge;
@@ -23,7 +24,7 @@ pub(in crate::linter) use judge::Judge;
 const MAX_RULES: usize = 2;
 
 /// Whether the cluster can fence a node after it has failed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Fenceability {
@@ -62,6 +63,12 @@ pub struct NodeVerdict {
     /// Whether the verdict is `Broken` or `Disputed` only because of the votes.
     #[serde(skip)]
     pub(crate) is_decided_by_quorum: bool,
+    /// The ids of the devices that can stop the node, or may do so, as far as the model knows.
+    #[serde(skip)]
+    pub(crate) devices: Vec<String>,
+    /// The ids of the other devices that the fencer tries for the node.
+    #[serde(skip)]
+    pub(crate) other_devices: Vec<String>,
 }
 
 impl NodeVerdict {
@@ -73,13 +80,46 @@ impl NodeVerdict {
             Some(false) => Fenceability::Broken,
             None => Fenceability::Unknown,
         };
+        let mut result = Self::new(fencing.node.name.to_string(), verdict);
+        result.model = fencing.verdict;
+        for device in fencing.steps.iter().flat_map(|step| &step.devices) {
+            let may_stop = device.device.is_some()
+                && device.is_usable() != Some(false)
+                && !device.stops_nothing();
+            if may_stop {
+                result.devices.push(device.name.to_owned());
+            } else {
+                result.other_devices.push(device.name.to_owned());
+            }
+        }
+        result
+    }
+
+    /// Creates a verdict without rules and devices.
+    pub(crate) fn new(node: String, verdict: Fenceability) -> Self {
         Self {
-            node: fencing.node.name.to_string(),
+            node,
             verdict,
             rules: Vec::new(),
-            model: fencing.verdict,
+            model: FencingVerdict::Undecided,
             is_decided_by_quorum: false,
+            devices: Vec::new(),
+            other_devices: Vec::new(),
         }
+    }
+
+    /// Masks secrets that were entered as names by mistake.
+    pub(crate) fn redact(&mut self, secrets: &Secrets<'_>) {
+        let devices = self.devices.iter_mut().chain(&mut self.other_devices);
+        for name in devices.chain([&mut self.node]) {
+            secrets.hide_in_value(name);
+        }
+    }
+
+    /// Returns whether this is the name of the node, or the id of one of its devices.
+    pub(crate) fn involves(&self, id: &str) -> bool {
+        let mut devices = self.devices.iter().chain(&self.other_devices);
+        self.node == id || devices.any(|device| device == id)
     }
 
     /// Returns whether the node is broken although Pacemaker has a way to fence it.

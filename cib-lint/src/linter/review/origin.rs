@@ -4,10 +4,11 @@ use cib_model::internal::ReleaseOrigin;
 use cib_model::secrets::{Secrets, masked_text};
 use cib_model::text::Language;
 use cib_model::{SourceFile, Span, Version};
-use cib_rules::Area;
+use cib_rules::{Area, CoreCheck};
 
+use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::report::ReportedFinding;
-use crate::report::core_outcome::CoreOutcomes;
+use crate::report::core_outcome::{CoreOutcomes, Status};
 use crate::report::identity::Identity;
 use crate::report::record::Records;
 use crate::text::stable_hash;
@@ -30,6 +31,12 @@ pub(crate) struct Origin {
     pub(crate) records: Records,
     /// The results of the core checks, apart from the findings. `None` unless it is the main file.
     pub(crate) core: Option<CoreOutcomes>,
+    /// The verdict on each node. Empty unless it is the main file, and the nodes are listed or named.
+    pub(crate) verdicts: Vec<NodeVerdict>,
+    /// The nodes without a device, for which the settings accept or ignore `node-without-fencing`.
+    pub(crate) excused_nodes: Vec<(String, Excuse)>,
+    /// What a baseline says about the cluster. `None` unless it is the main file, and a baseline was applied.
+    pub(crate) past: Option<Past>,
     /// The areas that were checked in its cluster. Empty unless it is the main file.
     pub(crate) areas: Vec<Area>,
     /// The part of its cluster's budget that trials have used for this file.
@@ -42,6 +49,35 @@ pub(crate) struct Origin {
     pub(crate) release_and_fencing: Option<[String; 2]>,
     /// The hash of the text at each span with a finding, sorted by span.
     values: Vec<(Span, u64)>,
+}
+
+/// The entry of the settings, or the comment, because of which a finding does not fail the run.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Excuse {
+    /// An allow with this reason.
+    Allow(String),
+    Ignore,
+    Severity,
+}
+
+/// The state of a cluster in a baseline.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Past {
+    /// Whether the baseline has the cluster.
+    pub(crate) is_paired: bool,
+    /// Whether the baseline is a saved report, which lacks the files.
+    pub(crate) is_saved: bool,
+    /// The result of each core check, if the baseline has them.
+    pub(crate) checks: Option<[Status; 4]>,
+    /// The number of its findings that no longer occur.
+    pub(crate) solved: usize,
+}
+
+impl Past {
+    pub(crate) fn status(&self, check: CoreCheck) -> Option<Status> {
+        let index = CoreCheck::ALL.iter().position(|own| *own == check)?;
+        Some(self.checks?[index])
+    }
 }
 
 impl Origin {

@@ -1,4 +1,4 @@
-//! Moves the findings of an Ansible play, which is linted as one joined text, to its files.
+//! Moves the findings of an Ansible play or of several crm files, which are linted as one joined text, to their files.
 
 use cib_model::internal::{Play, part_of};
 use cib_model::secrets::Secrets;
@@ -88,6 +88,18 @@ impl Review {
             allowed.file = splitter.move_finding(&mut allowed.finding);
         }
 
+        // A finding in `corosync.conf` can point at a crm file.
+        let files = self.report.files.iter_mut().zip(&self.origins);
+        for (file, _) in files.filter(|(_, origin)| origin.main_file == owner) {
+            let findings = file.findings.iter_mut();
+            for location in findings.flat_map(|finding| &mut finding.related) {
+                if location.elsewhere.as_deref() == Some(joined.name()) {
+                    let home = splitter.move_location(location);
+                    location.elsewhere = Some(splitter.sources[home].name().to_owned());
+                }
+            }
+        }
+
         for source in &sources[self.report.files.len()..] {
             self.report.files.push(FileReport {
                 name: source.name().to_owned(),
@@ -111,6 +123,8 @@ impl Review {
                 // The record of a repeated finding stays with the playbook, whose core check it fails too.
                 let file = if is_repeated { owner } else { *home };
                 record.attach_to(&finding);
+                // Their places are in the joined text.
+                record.alone.clear();
                 self.origins[file].records.extend([record]);
             }
             if !is_repeated {
@@ -130,7 +144,9 @@ impl Review {
     /// Gives each part that was not checked its own file and line.
     pub(crate) fn locate_unchecked_tasks(&mut self, joined: &SourceFile, play: &Play) {
         for entry in &mut self.not_checked {
-            if let Some(position) = &mut entry.position {
+            if let Some(position) = &mut entry.position
+                && entry.file == joined.name()
+            {
                 let (name, file) = play.file_at(joined.offset(*position));
                 position.line -= joined.position(file.start()).line - 1;
                 entry.file.clone_from(name);
@@ -154,6 +170,9 @@ impl Splitter<'_> {
         }
         let home = self.move_location(&mut finding.primary);
         for location in &mut finding.related {
+            if location.elsewhere.is_some() {
+                continue;
+            }
             let file = self.move_location(location);
             location.elsewhere = (file != home).then(|| self.sources[file].name().to_owned());
         }

@@ -7,14 +7,19 @@ use std::collections::BTreeSet;
 use cib_model::SourceFile;
 use cib_model::internal::Play;
 use cib_model::secrets::Secrets;
-use cib_rules::finding::Finding;
+use cib_model::text::quote_value;
+use cib_rules::finding::{Affected, Finding};
+use cib_rules::internal::ids;
 use cib_rules::{Rule, Severity, Subject, reading};
 use foldhash::HashMap;
 use index::{CommentSweep, SettingsIndex};
 
 use crate::linter::Linter;
 use crate::linter::allow::{Allow, Directives};
-use crate::linter::review::{Allowed, Review};
+use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
+use crate::linter::review::{Allowed, Excuse, Review};
+use crate::report::not_checked::{Cause, NotChecked, Topic};
+use crate::report::objects::quoted_names;
 use crate::report::record::{Records, State};
 use crate::report::{FileReport, Report, ReportedFinding};
 use crate::text::mask::MaskedText;
@@ -79,7 +84,9 @@ impl Linter {
             for allowed in &filter.allowed[before..] {
                 origin.records.close(&allowed.finding, State::Accepted);
             }
+            origin.excused_nodes = filter.excuse_nodes(&origin.verdicts, self);
         }
+        review.not_checked.append(&mut filter.notes);
 
         let runs = |allow: &Allow| self.is_enabled(allow.rule.id);
         let unused = self
@@ -116,6 +123,8 @@ struct AllowFilter<'c> {
     /// Whether each of `allows` has matched a finding.
     used: Vec<bool>,
     allowed: Vec<Allowed>,
+    /// The entries about allows that accept more objects than they name.
+    notes: Vec<NotChecked>,
     /// The secrets of all files.
     secrets: Secrets<'c>,
 }
@@ -127,6 +136,7 @@ impl<'c> AllowFilter<'c> {
             index: SettingsIndex::new(allows),
             used: vec![false; allows.len()],
             allowed: Vec::new(),
+            notes: Vec::new(),
             secrets,
         }
     }
@@ -153,6 +163,9 @@ impl<'c> AllowFilter<'c> {
             let to_do = found.filter_map(|mut finding| {
                 let comment = mark_used(comments.covering(&finding), &mut used);
                 let setting = self.reason(&finding, records);
+                if setting.is_some() && comment.is_none() {
+                    self.note_unnamed_objects(source, &finding, records);
+                }
                 let reason = comment.map(|at| &*allows[at].reason).or(setting);
                 let reason = reason.or_else(|| self.accept_objects(&mut finding, records));
                 self.accept_or_return(file, finding, reason)
@@ -163,13 +176,13 @@ impl<'c> AllowFilter<'c> {
             .iter()
             .zip(used)
             .filter(|(allow, used)| !used && linter.is_enabled(allow.rule.id));
-        let mistakes: Vec<Finding> = mistakes
+        let mut mistakes: Vec<Finding> = mistakes
             .into_iter()
             .chain(unused.map(|(allow, _)| allow.unused_finding()))
             .collect();
         let rule = reading::ALLOW_WITHOUT_EFFECT;
-        if mistakes.is_empty() || !linter.is_enabled(rule.id) {
-            return;
+        if !linter.is_enabled(rule.id) {
+            mistakes.clear();
         }
 
         for mistake in mistakes {
@@ -180,6 +193,7 @@ impl<'c> AllowFilter<'c> {
             report.findings.extend(to_do);
         }
 
+        // A finding can have moved to the object that is not accepted.
         report
             .findings
             .sort_by_key(|finding| (finding.primary.span, finding.rule.id));
@@ -196,17 +210,90 @@ impl<'c> AllowFilter<'c> {
             return Some(finding);
         };
 
-        // A handwritten reason may contain a password, including one from the file.
-        let mut reason = MaskedText::of(&SourceFile::new("", reason))
-            .text()
-            .to_owned();
-        self.secrets.hide_in_value(&mut reason);
+        let reason = self.redact(reason);
         self.allowed.push(Allowed {
             file,
             finding,
             reason,
         });
         None
+    }
+
+    /// A handwritten reason may contain a password, including one from the file.
+    fn redact(&self, reason: &str) -> String {
+        let mut reason = MaskedText::of(&SourceFile::new("", reason))
+            .text()
+            .to_owned();
+        self.secrets.hide_in_value(&mut reason);
+        reason
+    }
+
+    /// Returns the nodes of a fragment that have no device, if the user accepts that. Only a baseline would report them.
+    fn excuse_nodes(&mut self, verdicts: &[NodeVerdict], linter: &Linter) -> Vec<(String, Excuse)> {
+        let Some(rule) = cib_rules::find(ids::NODE_WITHOUT_FENCING) else {
+            return Vec::new();
+        };
+
+        let mut excused = Vec::new();
+        for node in verdicts {
+            if node.verdict != Fenceability::Unknown || !node.devices.is_empty() {
+                continue;
+            }
+            let covering = self.index.covering(rule, &Subject::new("node", &node.node));
+            let excuse = match mark_used(covering, &mut self.used) {
+                _ if !linter.is_enabled(rule.id) => Excuse::Ignore,
+                Some(allow) => Excuse::Allow(self.redact(&self.allows[allow].reason)),
+                None if linter.configured_severity(rule) == Some(Severity::Info) => {
+                    Excuse::Severity
+                }
+                None => continue,
+            };
+            excused.push((node.node.clone(), excuse));
+        }
+        excused
+    }
+
+    /// An allow for the first object of a finding accepts all its objects. Records those that no allow names.
+    fn note_unnamed_objects(
+        &mut self,
+        source: &SourceFile,
+        finding: &ReportedFinding,
+        records: &Records,
+    ) {
+        let Some(record) = records.of(finding) else {
+            return;
+        };
+        if !record.has_arbitrary_subject(finding) {
+            return;
+        }
+
+        let mut unnamed = Vec::new();
+        for affected in &record.affected {
+            if mark_used(self.covering(finding.rule, affected), &mut self.used).is_none() {
+                unnamed.push(affected.object.id.clone());
+            }
+        }
+        if !unnamed.is_empty() {
+            let message = format!(
+                "the allow of `{}` for {} also accepts {}",
+                finding.rule.id,
+                quote_value(&finding.subject.id),
+                quoted_names(&unnamed)
+            );
+            self.notes.push(NotChecked {
+                help: Some("add an `[[allow]]` for each, or correct them".to_owned()),
+                ..NotChecked::new(Cause::Assumed, source.name(), message).about(Topic::WiderAllow)
+            });
+        }
+    }
+
+    /// Returns the allows that name one object of a finding.
+    fn covering(&self, rule: &Rule, affected: &Affected) -> Vec<usize> {
+        let names = affected.aliases.iter().chain([&affected.object.id]);
+        let subjects = names.map(|name| Subject::new(affected.object.kind, name));
+        subjects
+            .flat_map(|subject| self.index.covering(rule, &subject))
+            .collect()
     }
 
     /// Accepts single objects of a finding that stands for several. Returns a reason if none of them remains.
@@ -220,12 +307,7 @@ impl<'c> AllowFilter<'c> {
         let mut open = record.affected.clone();
         open.retain(|affected| {
             let before = covering.len();
-            for name in affected.aliases.iter().chain([&affected.object.id]) {
-                covering.extend(
-                    self.index
-                        .covering(finding.rule, &Subject::new(affected.object.kind, name)),
-                );
-            }
+            covering.extend(self.covering(finding.rule, affected));
             covering.len() == before
         });
 

@@ -1,24 +1,38 @@
 //! Findings that are known from an earlier report or configuration, so that only new ones are reported.
+//!
+//! | module | step |
+//! |---|---|
+//! | `saved` | reads a JSON report |
+//! | `renames` | gives the objects of the baseline the ids that they have now |
+//! | `known`, `wording` | decide whether two findings are the same |
+//! | `worse` | reports the nodes and checks that are worse, even if all findings are known |
+//! | `solved` | counts the findings that are gone |
 
 mod known;
-mod pairing;
+mod renames;
 mod saved;
 mod solved;
 mod wording;
+mod worse;
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use cib_model::SourceFile;
-use cib_model::input::Translation;
+use cib_model::input::{FileKind, Translation};
+use cib_model::internal::Play;
 use cib_rules::internal::ids;
 use foldhash::{HashMap, HashSet};
 use known::KnownFinding;
 
 use crate::linter::Linter;
-use crate::linter::review::{Origin, Review};
+use crate::linter::core_checks::changes::VerdictChanges;
+use crate::linter::core_checks::verdict::NodeVerdict;
+use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
+use crate::linter::review::{Origin, Past, Review};
+use crate::report::core_outcome::Status;
 use crate::report::identity::Identity;
 use crate::report::not_checked::Cause;
-use crate::report::objects::{KnownObjects, has_arbitrary_id};
+use crate::report::objects::{FencingGaps, KnownObjects, has_arbitrary_id};
 use crate::report::record::State;
 use crate::report::{Report, ReportedFinding};
 use crate::text::sanitize::plain;
@@ -28,8 +42,7 @@ use crate::text::sanitize::plain;
 pub struct Baseline {
     clusters: Vec<SavedCluster>,
     known: HashMap<FindingKey, VecDeque<KnownFinding>>,
-    /// Whether this run produced the findings, so that no message can have been reworded since.
-    is_fresh: bool,
+    side: OldSide,
     /// Whether a version wrote the findings that left out those of [`ONCE_IMPLIED`] if it reported their cause.
     lacks_consequences: bool,
 }
@@ -46,10 +59,37 @@ struct SavedCluster {
     /// `None` if its findings do not list their objects.
     #[serde(skip)]
     objects: Option<KnownObjects>,
+    /// Where its fencing did not work. This is computed when the cluster is paired.
+    #[serde(skip)]
+    gaps: FencingGaps,
+    /// `None` in a report of a version that did not save them, which matches as it did then.
+    #[serde(default, deserialize_with = "saved::verdicts")]
+    verdicts: Option<Vec<NodeVerdict>>,
+    /// The result of each core check.
+    #[serde(skip)]
+    checks: Option<[Status; 4]>,
+    /// The files themselves, if this run has read them.
+    #[serde(skip)]
+    sources: Vec<SourceFile>,
+    /// The ids of the resources that the change removes.
+    #[serde(skip)]
+    removed: HashSet<String>,
 }
 
+/// What a baseline needs to know about the run that it is applied to.
+pub(crate) struct Run<'r> {
+    /// Returns the names that the baseline may have for the file with this index and name. Empty for a file that has
+    /// another baseline.
+    pub(crate) names: &'r dyn Fn(usize, &str) -> Vec<String>,
+    /// Returns the files of the cluster with this main file, if they are at hand.
+    pub(crate) sources: &'r dyn Fn(usize) -> Vec<SourceFile>,
+}
+
+/// The old files of each cluster that a baseline has, by the index of its main file. Empty for a saved report.
+pub(crate) type OldFiles = BTreeMap<usize, Vec<SourceFile>>;
+
 /// The lookup key of a finding: its cluster, rule and object.
-#[derive(Debug, PartialEq, Eq, Hash)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 struct FindingKey {
     /// None for a finding about `cib-lint.toml`, which several clusters can share.
     cluster: Option<usize>,
@@ -117,26 +157,67 @@ impl Baseline {
     ///
     /// let old = "node 1: a\nnode 2: b\nproperty stonith-enabled=false\n";
     /// let linter = Linter::new(Config::standard());
-    /// let mut review = linter.review(&[SourceFile::new("cib.crm", format!("node 3: c\n{old}"))]);
+    /// let mut review = linter.review(&[SourceFile::new("cib.crm", format!("# moved down\n{old}"))]);
     /// Baseline::read(&[SourceFile::new("cib.crm", old)], &linter)?.apply(&mut review);
     /// assert_eq!((review.report.worst(), review.known), (None, 1));
     /// # Ok::<(), cib_lint::InvalidBaseline>(())
     /// ```
     pub fn read(files: &[SourceFile], linter: &Linter) -> Result<Self, InvalidBaseline> {
+        Self::read_for(files, &[], linter)
+    }
+
+    /// Like [`read`](Self::read), for a run on the `current` files.
+    pub(crate) fn read_for(
+        files: &[SourceFile],
+        current: &[SourceFile],
+        linter: &Linter,
+    ) -> Result<Self, InvalidBaseline> {
         if let [file] = files
             && let Some(saved) = Self::if_saved(file)
         {
             return saved;
         }
-        let review = linter.without_previews().review(files);
-        match review
-            .not_checked
+
+        let sources: Vec<_> = files
             .iter()
-            .find(|entry| entry.cause == Cause::Input)
-        {
+            .map(|file| file.with_text(file.text()))
+            .collect();
+        let review = Self::review_old(&sources, None, &Vec::from_iter(current), linter);
+        let mut entries = review.not_checked.iter();
+        match entries.find(|entry| entry.cause == Cause::Input) {
             Some(entry) => Err(InvalidBaseline::OtherFile(plain(&entry.file).into_owned())),
-            None => Ok(Self::from_review(&review)),
+            None => Ok(Self::from_sources(&review, sources, OldSide::Files)),
         }
+    }
+
+    /// Lints the old files of a cluster. A lone CIB is linted with the related files among the `current` ones. Findings in
+    /// those files may be new, so they are left out.
+    pub(crate) fn review_old(
+        old: &[SourceFile],
+        play: Option<&Play>,
+        current: &[&SourceFile],
+        linter: &Linter,
+    ) -> Review {
+        let linter = linter.without_previews();
+        let (cibs, related): (Vec<&SourceFile>, Vec<_>) = current
+            .iter()
+            .partition(|file| FileKind::is_read_as_cib(file));
+        let ([cib], [_], None) = (old, &cibs[..], play) else {
+            return linter.review_before_previews(old, play);
+        };
+
+        let all = [cib].into_iter().chain(related);
+        let sources: Vec<_> = all.map(|file| file.with_text(file.text())).collect();
+        let mut review = linter.review_before_previews(&sources, None);
+        // The findings in the related files still decide the core checks.
+        let records: Vec<_> = review.origins[1..]
+            .iter()
+            .flat_map(|origin| origin.records.iter().cloned())
+            .collect();
+        review.origins[0].records.extend(records);
+        review.report.files.truncate(1);
+        review.origins.truncate(1);
+        review
     }
 
     /// Reads a saved report. Returns `None` if the file may be a configuration, which pcs prints as JSON too.
@@ -170,12 +251,55 @@ impl Baseline {
 
     /// Creates a baseline from the review of an earlier configuration of one or several clusters.
     pub fn from_review(review: &Review) -> Self {
-        Self::from_files(&review.report, &review.origins)
+        let mut baseline = Self::from_files(&review.report, &review.origins);
+        let main_files = review.origins.iter().map(|origin| origin.main_file);
+        let mut seen = HashSet::default();
+        let main_files = main_files.filter(|file| seen.insert(*file));
+
+        let results = review.core_checks();
+        let statuses: HashMap<_, _> = results
+            .chunk_by(|one, next| one.file == next.file)
+            .map(|own| {
+                (
+                    own[0].file,
+                    own.iter()
+                        .map(|result| result.outcome.status)
+                        .collect::<Vec<_>>(),
+                )
+            })
+            .collect();
+        for (cluster, main_file) in baseline.clusters.iter_mut().zip(main_files) {
+            cluster.checks = statuses
+                .get(&main_file)
+                .and_then(|own| own[..].try_into().ok());
+            cluster.verdicts = Some(review.verdicts(main_file).to_vec());
+        }
+        baseline
+    }
+
+    /// Like [`from_review`](Self::from_review), with the files of the review in its order. They show what a change renames.
+    pub(crate) fn from_sources(review: &Review, sources: Vec<SourceFile>, side: OldSide) -> Self {
+        let mut baseline = Self {
+            side,
+            ..Self::from_review(review)
+        };
+        let mut indexes = HashMap::default();
+        for (source, origin) in sources.into_iter().zip(&review.origins) {
+            let next = indexes.len();
+            let index = *indexes.entry(origin.main_file).or_insert(next);
+            baseline.clusters[index].sources.push(source);
+        }
+        baseline
+    }
+
+    /// Returns whether this run produced the findings, so that no message can have been reworded since.
+    fn is_fresh(&self) -> bool {
+        self.side != OldSide::Report
     }
 
     fn from_files(report: &Report, origins: &[Origin]) -> Self {
         let mut baseline = Self {
-            is_fresh: true,
+            side: OldSide::Files,
             ..Self::default()
         };
 
@@ -220,7 +344,7 @@ impl Baseline {
 
     /// Identifies a finding by its message instead of an id that another tool would write differently.
     fn generalize(&self, key: &mut FindingKey, finding: &KnownFinding) {
-        if self.is_fresh && has_arbitrary_id(&key.kind) {
+        if self.is_fresh() && has_arbitrary_id(&key.kind) {
             key.id = finding.wording.values().collect();
         }
     }
@@ -229,71 +353,162 @@ impl Baseline {
     /// kind is new.
     ///
     /// A finding is known if its cluster, its rule, its object and the offending value are the same, and it is not more severe.
-    /// One that stands for several objects is known if it affects no further one.
+    /// One that stands for several objects is known if it affects no further one. A known finding stays if it now breaks a
+    /// further node. What becomes worse or unknown without a finding is among the [`Review::regressions`].
+    ///
+    /// [`ReviewedChange`](crate::ReviewedChange) also recognizes the findings about renamed objects.
     pub fn apply(self, review: &mut Review) {
-        self.apply_to(review, &|_| true, &|_| None);
+        let run = Run {
+            names: &|_, name| vec![name.to_owned()],
+            sources: &|_| Vec::new(),
+        };
+        self.apply_to(review, &run);
     }
 
-    /// Applies the baseline to the files of a review whose indexes are `wanted`. `alias` returns another name under which the
-    /// baseline may have a file. Returns the indexes of the files whose cluster the baseline does not have.
-    pub(crate) fn apply_to(
-        mut self,
-        review: &mut Review,
-        wanted: &dyn Fn(usize) -> bool,
-        alias: &dyn Fn(&str) -> Option<String>,
-    ) -> Vec<usize> {
-        let clusters = pairing::pair(&self, review, wanted, alias);
-        review.solved += solved::count(&self, review, &clusters);
-        let mut unpaired = Vec::new();
-        let files = review.report.files.iter_mut().zip(clusters).enumerate();
-        for (at, (file, cluster)) in files.filter(|(at, _)| wanted(*at)) {
-            let origin = review.origins.get(at);
-            let mut known = Vec::new();
-            // Identical findings first: a similar one must not use up their entry.
-            for is_exact in [true, false] {
-                let matches = |finding: &mut ReportedFinding| {
-                    self.remove_match(cluster, finding, origin, is_exact)
-                };
-                known.extend(file.findings.extract_if(.., matches));
-            }
-
-            if let Some(origin) = origin
-                && self.lacks_consequences
-            {
-                let records = known
-                    .iter()
-                    .filter_map(|finding| origin.records.of(finding));
-                let causes: HashSet<_> = records.map(|record| record.id).collect();
-                known.extend(file.findings.extract_if(.., |finding| {
-                    let cause = origin.records.of(finding).and_then(|record| record.cause);
-                    ONCE_IMPLIED.contains(&finding.rule.id)
-                        && cause.is_some_and(|id| causes.contains(&id))
-                }));
-            }
-            if let Some(origin) = review.origins.get_mut(at) {
-                for finding in &known {
-                    origin.records.close(finding, State::Known);
-                }
-                for finding in &mut file.findings {
-                    let all = origin
-                        .records
-                        .of(finding)
-                        .map_or(0, |record| record.affected.len());
-                    if let Some(new) = self.new_objects(cluster, finding, Some(origin))
-                        && new.len() < all
-                    {
-                        origin.records.name_open_objects(finding, "new for", &new);
-                    }
-                }
-            }
-            review.known += known.len();
-            if cluster.is_none() {
-                unpaired.push(at);
+    /// Applies the baseline to the files of a review for which the run has names.
+    pub(crate) fn apply_to(mut self, review: &mut Review, run: &Run<'_>) -> OldFiles {
+        let (wanted, clusters) = self.pair(review, run);
+        let is_main = |file: &&usize| {
+            let origin = review.origins.get(**file);
+            origin.is_some_and(|origin| origin.main_file == **file)
+        };
+        let main_files: Vec<_> = wanted.iter().filter(is_main).copied().collect();
+        let pairs: Vec<_> = main_files
+            .iter()
+            .filter_map(|file| Some((*file, clusters[*file]?)))
+            .collect();
+        for &(main_file, index) in &pairs {
+            if !self.clusters[index].sources.is_empty() {
+                renames::follow(&mut self, index, &(run.sources)(main_file));
             }
         }
+        self.find_gaps(review, &pairs);
+        let mut solved = solved::count(&self, review, &clusters);
 
+        // The findings that match are set aside, and come back if a node or a check is worse.
+        let mut known = BTreeMap::new();
+        for &file in &wanted {
+            known.insert(file, self.take_known(review, file, clusters[file]));
+        }
+        let declined = worse::report(&self, review, &pairs, &mut known);
+        for (file, findings) in known {
+            review.known += findings.len();
+            let open = &mut review.report.files[file].findings;
+            open.sort_by_key(|finding| (finding.primary.span, finding.rule.id));
+            if let Some(origin) = review.origins.get_mut(file) {
+                for finding in &findings {
+                    origin.records.close(finding, State::Known);
+                }
+            }
+        }
+        if self.side == OldSide::Revision {
+            worse::report_removed(&self, review, &clusters);
+        }
+
+        // A finding can disappear because something worse hides it.
+        solved.retain(|index, _| !declined.contains(index));
+        review.solved += solved.values().sum::<usize>();
+        for file in main_files {
+            review.origins[file].past = Some(Past {
+                is_paired: clusters[file].is_some(),
+                is_saved: !self.is_fresh(),
+                checks: clusters[file].and_then(|index| self.clusters[index].checks),
+                solved: clusters[file]
+                    .and_then(|index| solved.remove(&index))
+                    .unwrap_or_default(),
+            });
+        }
         review.pass_accepted_commands();
-        unpaired
+
+        let take_sources = |(file, index): (usize, usize)| {
+            (file, std::mem::take(&mut self.clusters[index].sources))
+        };
+        pairs.into_iter().map(take_sources).collect()
+    }
+
+    /// Returns the indexes of the files that the baseline applies to, and its cluster for each file of the review.
+    fn pair(&self, review: &Review, run: &Run<'_>) -> (Vec<usize>, Vec<Option<usize>>) {
+        let unknown = Identity::default();
+        let mut files = Vec::new();
+        for (at, file) in review.report.files.iter().enumerate() {
+            let origin = review.origins.get(at);
+            files.push(NewFile {
+                names: (run.names)(at, &file.name),
+                main_file: origin.map_or(0, |origin| origin.main_file),
+                identity: origin.map_or(&unknown, |origin| &origin.identity),
+            });
+        }
+
+        let old = self.clusters.iter().map(|cluster| OldCluster {
+            identity: &cluster.identity,
+            files: &cluster.files,
+        });
+        let wanted = (0..files.len()).filter(|at| !files[*at].names.is_empty());
+        (
+            wanted.collect(),
+            pairing::pair(&old.collect::<Vec<_>>(), &files, self.side),
+        )
+    }
+
+    /// Records where the fencing of each cluster did not work. Each pair has a main file and the index of its cluster.
+    fn find_gaps(&mut self, review: &Review, pairs: &[(usize, usize)]) {
+        for cluster in &mut self.clusters {
+            let estimate = cluster.objects.as_ref().map(KnownObjects::estimate_gaps);
+            cluster.gaps = estimate.unwrap_or_default();
+        }
+        for &(main_file, index) in pairs {
+            let cluster = &mut self.clusters[index];
+            let old = cluster.verdicts.as_deref().unwrap_or_default();
+            if let Some(gaps) = VerdictChanges::new(old, review.verdicts(main_file)).gaps() {
+                cluster.gaps = gaps;
+            }
+        }
+    }
+
+    /// Takes the findings that the baseline has out of one file, and says for which objects the others are new.
+    fn take_known(
+        &mut self,
+        review: &mut Review,
+        at: usize,
+        cluster: Option<usize>,
+    ) -> Vec<ReportedFinding> {
+        let file = &mut review.report.files[at];
+        let origin = review.origins.get(at);
+        let mut known = Vec::new();
+        // Identical findings first: a similar one must not use up their entry.
+        for is_exact in [true, false] {
+            let matches = |finding: &mut ReportedFinding| {
+                self.remove_match(cluster, finding, origin, is_exact)
+            };
+            known.extend(file.findings.extract_if(.., matches));
+        }
+        let Some(origin) = review.origins.get_mut(at) else {
+            return known;
+        };
+
+        if self.lacks_consequences {
+            let records = known
+                .iter()
+                .filter_map(|finding| origin.records.of(finding));
+            let causes: HashSet<_> = records.map(|record| record.id).collect();
+            known.extend(file.findings.extract_if(.., |finding| {
+                let cause = origin.records.of(finding).and_then(|record| record.cause);
+                ONCE_IMPLIED.contains(&finding.rule.id)
+                    && cause.is_some_and(|id| causes.contains(&id))
+            }));
+        }
+        for finding in &mut file.findings {
+            let all = origin
+                .records
+                .of(finding)
+                .map_or(0, |record| record.affected.len());
+            if let Some(new) = self.new_objects(cluster, finding, Some(origin))
+                && new.len() < all
+            {
+                origin.records.name_open_objects(finding, "new for", &new);
+            }
+        }
+        known
     }
 
     /// Returns the objects for which a finding is new. `None` unless both it and the baseline list their objects.
@@ -303,8 +518,9 @@ impl Baseline {
         finding: &ReportedFinding,
         origin: Option<&Origin>,
     ) -> Option<Vec<String>> {
-        let known = self.clusters[cluster?].objects.as_ref()?;
-        known.new_objects(finding, origin?.records.of(finding)?)
+        let cluster = &self.clusters[cluster?];
+        let known = cluster.objects.as_ref()?;
+        known.new_objects(finding, origin?.records.of(finding)?, &cluster.gaps)
     }
 
     fn remove_match(
@@ -323,6 +539,7 @@ impl Baseline {
         let current = KnownFinding::new(finding, origin);
         let mut key = FindingKey::from_finding(cluster, finding);
         self.generalize(&mut key, &current);
+        let is_fresh = self.is_fresh();
         let Some(known) = self.known.get_mut(&key) else {
             return false;
         };
@@ -333,7 +550,7 @@ impl Baseline {
             } else if is_exact {
                 known.is_identical(&current)
             } else {
-                known.matches(&current, self.is_fresh)
+                known.matches(&current, is_fresh)
             }
         });
         same.and_then(|at| known.remove(at)).is_some()

@@ -24,11 +24,23 @@ const WORST_FIRST: [Status; 5] = [
 pub(crate) struct Row {
     pub(crate) name: &'static str,
     pub(crate) outcome: CoreOutcome,
+    /// Whether the check fails in a cluster in which a baseline does not show that.
+    pub(crate) is_new_failure: bool,
     /// The clusters with this result, such as "in 1 of 14 clusters (a.xml)". `None` if there is only one.
     place: Option<String>,
 }
 
 impl Row {
+    /// Creates the row for one cluster.
+    pub(crate) fn of_result(result: &CoreResult) -> Self {
+        Self {
+            name: Words::of(result.check).id,
+            outcome: result.outcome.clone(),
+            is_new_failure: false,
+            place: None,
+        }
+    }
+
     /// Returns the evidence, or what to do. The reason for asking for something is optional.
     pub(crate) fn text(&self, has_reason: bool) -> String {
         let CoreOutcome {
@@ -107,7 +119,14 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
             .map(|result| &review.report.files[result.file].name);
         format!("{share} ({})", truncated_list(files, MAX_FILES))
     });
+    let failed_before = |result: &&CoreResult| {
+        let past = review.origins[result.file].past.as_ref();
+        past.is_none_or(|past| {
+            past.is_paired && past.status(check).is_none_or(|old| old == Status::Failed)
+        })
+    };
     Some(Row {
+        is_new_failure: status == Status::Failed && !worst.iter().all(failed_before),
         name: Words::of(check).id,
         outcome: common_outcome(&worst),
         place,

@@ -24,11 +24,10 @@ impl Fragments {
             .filter(|entry| is_about_missing_part(entry));
         let mut files: BTreeSet<_> = entries.filter_map(|entry| entry.main_file).collect();
 
-        let excerpt = CoreOutcome::excerpt();
         let results = review.core_checks().into_iter();
         files.extend(
             results
-                .filter(|result| result.outcome == excerpt)
+                .filter(|result| result.outcome.is_excerpt())
                 .map(|result| result.file),
         );
 
@@ -63,8 +62,15 @@ impl Fragments {
             names.len(),
             truncated_list(names.iter().copied(), MAX_FILES)
         );
+        let is_crm_file =
+            |result: &CoreResult| result.outcome.help.as_deref() == Some(CoreOutcome::DECLARE);
+        let help = if review.core_checks().iter().any(is_crm_file) {
+            CoreOutcome::DECLARE
+        } else {
+            CoreOutcome::QUERY
+        };
         Some(NotChecked {
-            help: CoreOutcome::excerpt().help,
+            help: Some(help.to_owned()),
             ..NotChecked::new(Cause::Excerpt, first, message)
         })
     }

@@ -69,7 +69,7 @@ impl Totals {
             return "Incomplete check: part of the input could not be read.".to_owned();
         }
 
-        let has_accepted = review.allowed.len() + review.known > 0;
+        let has_accepted = review.allowed.len() + review.known + review.regressions().count() > 0;
         let absent = match (has_accepted, self.0.is_empty()) {
             (true, true) => "new findings",
             (true, false) => "new errors or warnings",
@@ -77,6 +77,9 @@ impl Totals {
         };
         match caveat(&rows) {
             Some(caveat) => format!("No {absent} in {place}, but {caveat}."),
+            None if review.regressions().next().is_some() => {
+                format!("No {absent} in {place}, but there is a warning about the change.")
+            }
             None if has_accepted => format!("No {absent} in {place}."),
             None if self.0.is_empty() => self.in_place(&place),
             None => format!("Passed, with {}: {place}", self.describe()),
@@ -126,13 +129,15 @@ fn checks_in_brief(rows: &[Row]) -> String {
 
 /// Returns a clause about the core checks that have failed, or else about those that were not checked.
 fn caveat(rows: &[Row]) -> Option<String> {
+    let has_new_failure = rows.iter().any(|row| row.is_new_failure);
+    let when = if has_new_failure { "now" } else { "still" };
     Some(
         match (
             names_with(rows, &[Status::Failed]),
             names_with(rows, &[Status::NotChecked, Status::NotSelected]),
         ) {
-            ((1, name), _) => format!("the check of {name} still fails"),
-            ((2.., names), _) => format!("the checks of {names} still fail"),
+            ((1, name), _) => format!("the check of {name} {when} fails"),
+            ((2.., names), _) => format!("the checks of {names} {when} fail"),
             (_, (0, _)) => return None,
             (_, (1, name)) => format!("{name} was not checked"),
             (_, (4, _)) => "none of the four checks was made".to_owned(),

@@ -1,5 +1,6 @@
 //! The record of what was not checked, as notifications of the tool (SARIF 2.1.0, 3.20.21).
 
+use cib_rules::Severity;
 use serde::Serialize;
 
 use super::{ArtifactLocation, Message, message};
@@ -68,10 +69,10 @@ impl Notification {
             }),
         };
         Self {
-            level: if entry.cause.is_unread() {
-                "error"
-            } else {
-                "note"
+            level: match entry.cause.severity() {
+                Severity::Error => "error",
+                Severity::Warning => "warning",
+                Severity::Info => "note",
             },
             message: message(&entry.text()),
             locations: [Location { physical_location }],

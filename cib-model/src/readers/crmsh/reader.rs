@@ -10,7 +10,7 @@ use crate::readers::calls::{Call, Program, is_configure, is_reset};
 use crate::readers::draft::{
     Draft, DraftKind, Element, Repair, Repairs, SpannedText, unapplied, values,
 };
-use crate::readers::parts::{Outline, Part};
+use crate::readers::parts::{CrmContext, Outline, Part};
 use crate::readers::paste::lacks_backslash;
 use crate::readers::shell::words;
 use crate::text::{Span, SyntaxError, quote_value};
@@ -68,6 +68,10 @@ pub(in crate::readers) fn read(
     } else {
         has_calls && !is_output
     };
+
+    if !file.is_structured && !has_calls {
+        reader.complete(file.context);
+    }
 
     let mut alternatives = reader.builder.alternatives.take();
     let mut drafts = vec![reader.finish(is_excerpt)];
@@ -362,6 +366,28 @@ impl Reader<'_> {
             &mut self.draft.unread
         };
         errors.push(error);
+    }
+
+    /// Adds what the context says about a configuration file. All of it stands at the start of the file.
+    fn complete(&mut self, context: &CrmContext) {
+        let start = Span::new(0, 0);
+        if !self.builder.has(Section::Nodes) {
+            for name in &context.nodes {
+                let node = Element::new("node", start)
+                    .with("id", SpannedText::synthetic(name))
+                    .with("uname", SpannedText::replaced(name, start));
+                self.builder.store.add_to_section("nodes", node);
+            }
+        }
+
+        if context.is_whole {
+            self.has_complete_options = true;
+            for section in [Section::Options, Section::Resources, Section::Constraints] {
+                if !self.builder.has(section) {
+                    self.builder.store.section(section.tag(), start);
+                }
+            }
+        }
     }
 
     fn finish(mut self, is_excerpt: bool) -> Draft {

@@ -60,6 +60,8 @@ pub struct Play {
     pub doubts: BTreeSet<Doubt>,
     /// The files of variables at which Ansible stops with a syntax error.
     pub invalid_files: BTreeSet<String>,
+    /// Whether the files are the crm files of one cluster instead. Only `files` is then set.
+    pub is_crm: bool,
     /// The hosts that get a `corosync.conf`. Empty if there is no inventory.
     corosync_hosts: Option<Vec<SpannedText>>,
     /// Whether a task for the cluster runs only if one of the `doubts` overrides a variable.
@@ -106,6 +108,24 @@ impl Play {
             .collect();
         found.retain(|(source, _)| !included.contains(source.name()));
         found
+    }
+
+    /// Joins the crm files of one cluster. The result has the name of the first.
+    pub fn of_crm_files(files: &[SourceFile]) -> Option<(SourceFile, Self)> {
+        let mut text = String::new();
+        let mut play = Self {
+            is_crm: true,
+            ..Self::default()
+        };
+        for file in files {
+            let start = text.len();
+            text.push_str(file.text().trim_start_matches('\u{feff}'));
+            let span = Span::from_range(&(start..text.len()));
+            play.files.push((file.name().to_owned(), span));
+            // The blank line ends a last statement that has a backslash.
+            text.push_str("\n\n");
+        }
+        Some((SourceFile::new(files.first()?.name(), text), play))
     }
 
     /// Returns whether a source of variables makes values unknown.

@@ -335,6 +335,7 @@ fn read_parts(
     let has_later_steps = contents.is_structured && matches!(parts.last(), Some(Part::Call(_)));
     let (crm, pcs): (Vec<_>, Vec<_>) = parts.into_iter().partition(is_crm);
     let file = Outline {
+        context: &contents.context,
         is_guide: contents.is_guide,
         is_structured: contents.is_structured,
         call_texts: &contents.call_texts,

@@ -87,7 +87,8 @@ impl ObjectKind {
         )
     }
 
-    pub(crate) fn is_resource(self) -> bool {
+    /// Returns whether this is a primitive, or a resource that contains others.
+    pub fn is_resource(self) -> bool {
         matches!(
             self,
             Self::Primitive | Self::Group | Self::Clone | Self::Bundle

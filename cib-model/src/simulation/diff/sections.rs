@@ -2,9 +2,9 @@
 
 use super::{Change, ChangeKind, ObjectKind};
 use crate::cib::gap::Gap;
-use crate::cib::{Attr, Node, Parsed};
+use crate::cib::{Attr, Cib, Node, Parsed};
 use crate::cluster::Cluster;
-use crate::text::hash::HashMap;
+use crate::text::hash::{HashMap, HashSet};
 
 /// The error for a configuration that lacks a part of what the other one has.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -71,6 +71,7 @@ pub(crate) fn apply<'a>(old: &Parsed<'a>, new: &Parsed<'a>) -> Parsed<'a> {
     let mut cib = new.cib.clone();
     cib.status.clone_from(&old.cib.status);
     cib.dc_uuid.clone_from(&old.cib.dc_uuid);
+    add_joined_nodes(&mut cib, old, new);
     let configuration = cib.configuration.get_or_insert_default();
     let nodes = &mut configuration.nodes.get_or_insert_default().nodes;
 
@@ -134,13 +135,41 @@ pub(crate) fn apply<'a>(old: &Parsed<'a>, new: &Parsed<'a>) -> Parsed<'a> {
     }
 }
 
+/// Adds the state of the nodes that only the new export has, and shows as online. They have joined, so Pacemaker does not
+/// fence them as unseen. What they run is left to the prediction.
+fn add_joined_nodes<'a>(cib: &mut Cib<'a>, old: &Parsed<'a>, new: &Parsed<'a>) {
+    let (Some(status), Some(new_status)) = (&mut cib.status, &new.cib.status) else {
+        return;
+    };
+    if status.node_states.is_empty() {
+        return;
+    }
+
+    let listed = old.cib.nodes().map(|node| &node.uname);
+    let known: HashSet<_> = listed
+        .chain(status.node_states.iter().map(|state| &state.uname))
+        .flatten()
+        .map(|name| name.as_str().to_owned())
+        .collect();
+    for state in &new_status.node_states {
+        let name = state.uname.as_ref();
+        if name.is_some_and(|name| !known.contains(name.as_str()))
+            && state.is_controller_online() == Some(true)
+        {
+            let mut state = state.clone();
+            state.lrm.clear();
+            status.node_states.push(state);
+        }
+    }
+}
+
 /// Returns whether a configuration was translated from crm or pcs syntax. Both tools sort their output.
 pub(super) fn is_text(parsed: &Parsed<'_>) -> bool {
     parsed.has_gap(Gap::Ids)
 }
 
 /// Sorts the resources as in `old`, with new ones last, as `crm configure load update` does.
-fn keep_resource_order(old: &Parsed<'_>, cib: &mut crate::cib::Cib<'_>) {
+fn keep_resource_order(old: &Parsed<'_>, cib: &mut Cib<'_>) {
     let ids = old
         .cib
         .resources()

@@ -59,9 +59,13 @@ fn check(cx: &mut Context<'_>) {
     }
 
     let id = quote_value(first.id());
-    let agent = quote_value(&first.agent_name());
+    let describe = |primitive: &ResolvedPrimitive<'_>| {
+        let id = quote_value(primitive.id());
+        let agent = quote_value(&primitive.agent_name());
+        format!("the resource {id} runs no service: its agent {agent} is for tests")
+    };
     let message = match others.len() {
-        0 => format!("the resource {id} runs no service: its agent {agent} is for tests"),
+        0 => describe(first),
         1 => format!("{id} and another resource run no service: their agents are for tests"),
         more => {
             format!("{id} and {more} other resources run no service: their agents are for tests")
@@ -72,10 +76,10 @@ fn check(cx: &mut Context<'_>) {
         agent_span(first),
         message,
     )
-    .affects_all(
-        "primitive",
-        pretending.iter().map(|primitive| primitive.id()),
-    )
+    .affects(pretending.iter().map(|primitive| {
+        Affected::from(Subject::new("primitive", primitive.id()))
+            .alone_at(agent_span(primitive), describe(primitive))
+    }))
     .help("use the agents of the services, or remove the resources");
 
     for other in others {

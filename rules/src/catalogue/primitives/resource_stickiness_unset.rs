@@ -106,6 +106,7 @@ fn check(cx: &mut Context<'_>) {
     cx.report(
         Finding::new(subject, score.span(), message)
             .affects(strongest.iter().map(|(resource, _, location)| Affected {
+                alone: None,
                 degree: 0,
                 object: Subject::new("rsc_location", location.id()),
                 aliases: vec![resource.id().to_owned()],

@@ -156,6 +156,7 @@ fn finding(host: &Hypervisor<'_>, mut voters: Vec<String>, arbiter: Option<&str>
         prose_list(voters.into_iter(), "and")
     );
     let affected = Affected {
+        alone: None,
         degree: 0,
         object: Subject::new("host", host.host),
         aliases: host

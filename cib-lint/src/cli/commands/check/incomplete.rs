@@ -1,6 +1,7 @@
 //! Explains on stderr why a check is incomplete.
 
-use crate::cli::args::Format;
+use crate::cli::args::{Format, LintArgs};
+use crate::cli::output::Stream;
 use crate::cli::{EXIT_ERROR, output};
 use crate::linter::review::{Gate, Review};
 use crate::render;
@@ -23,8 +24,8 @@ pub(super) fn describe_strict_failure(
 /// Prints what was not checked, unless the report already shows it. Unread input is an error, so `--quiet` does not hide it.
 pub(super) fn print_not_checked(
     review: &Review,
-    format: Format,
-    is_quiet: bool,
+    args: &LintArgs,
+    stream: Stream,
     status: u8,
     strict_failure: Option<&str>,
 ) {
@@ -35,7 +36,10 @@ pub(super) fn print_not_checked(
             .filter(|entry| entry.cause == cause)
             .count()
     };
+    let (format, is_quiet) = (args.stream_format(stream), args.quiet);
     let is_in_report = format == Format::Fancy && !is_quiet;
+    let shows_regressions =
+        args.report.prints() && !args.statistics && (is_in_report || format != Format::Fancy);
 
     if !is_in_report {
         // If syntax errors are the reason for exit status 2, the log must show them even if findings report them too.
@@ -46,6 +50,11 @@ pub(super) fn print_not_checked(
         };
         entries.retain(|entry| entry.cause == Cause::Syntax);
         output::print_messages(&lines::unread_lines(entries));
+    }
+
+    // The statistics and a quiet terminal report have only findings.
+    if !shows_regressions {
+        output::print_messages(&review.regressions().collect::<Vec<_>>());
     }
 
     let commands = count_of(Cause::Command);

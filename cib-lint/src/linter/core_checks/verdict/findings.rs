@@ -71,7 +71,7 @@ impl FencingFindings {
         let mut verdicts = Vec::new();
         for node in fencing_nodes(cluster).unwrap_or_default() {
             let mut verdict = judge.verdict(&cluster.fencing_with(node, companions));
-            secrets.hide_in_value(&mut verdict.node);
+            verdict.redact(&secrets);
             verdicts.push(verdict);
         }
 

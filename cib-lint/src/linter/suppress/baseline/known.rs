@@ -72,6 +72,11 @@ impl KnownFinding {
 
     /// Returns whether a current finding matches this one. `is_fresh` means that no message can have been reworded.
     pub(super) fn matches(&self, current: &Self, is_fresh: bool) -> bool {
+        // The periods of a saved report have passed, and are not compared.
+        if is_fresh && !self.wording.covers_period(&current.wording) {
+            return false;
+        }
+
         let same_value = self.has_same_value(current);
         // A span such as the id of a resource stays the same when another parameter is missing. Only the message shows that.
         if is_fresh || self.wording.has_same_sentence(&current.wording) {

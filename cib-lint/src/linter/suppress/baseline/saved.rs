@@ -8,6 +8,8 @@ use serde::{Deserialize, Deserializer};
 use super::known::{Extent, KnownFinding};
 use super::wording::Wording;
 use super::{Baseline, BaselineError, FindingKey, SavedCluster};
+use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
+use crate::report::core_outcome::Status;
 
 #[derive(Deserialize)]
 struct SavedReport {
@@ -18,6 +20,37 @@ struct SavedReport {
     #[serde(default)]
     clusters: Vec<SavedCluster>,
     findings: Vec<SavedFinding>,
+    #[serde(default)]
+    core_checks: Vec<SavedCheck>,
+}
+
+#[derive(Deserialize)]
+struct SavedCheck {
+    file: String,
+    result: Status,
+}
+
+#[derive(Deserialize)]
+struct SavedVerdict {
+    node: String,
+    verdict: Fenceability,
+    rules: Vec<String>,
+    devices: Vec<String>,
+}
+
+pub(super) fn verdicts<'de, D: Deserializer<'de>>(
+    value: D,
+) -> Result<Option<Vec<NodeVerdict>>, D::Error> {
+    let mut verdicts = Vec::new();
+    for saved in Vec::<SavedVerdict>::deserialize(value)? {
+        let rules = saved.rules.iter().filter_map(|id| cib_rules::find(id));
+        verdicts.push(NodeVerdict {
+            rules: rules.map(|rule| rule.id).collect(),
+            devices: saved.devices,
+            ..NodeVerdict::new(saved.node, saved.verdict)
+        });
+    }
+    Ok(Some(verdicts))
 }
 
 #[derive(Deserialize)]
@@ -70,7 +103,7 @@ pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
         return Err(BaselineError::TooNew(report.schema));
     }
 
-    let clusters = if report.clusters.is_empty() {
+    let mut clusters = if report.clusters.is_empty() {
         guess_clusters(report.files)
     } else {
         report.clusters
@@ -79,6 +112,16 @@ pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
     let mut by_file = HashMap::default();
     for (at, cluster) in clusters.iter().enumerate() {
         by_file.extend(cluster.files.iter().map(|file| (file.clone(), at)));
+    }
+
+    for checks in report
+        .core_checks
+        .chunk_by(|one, next| one.file == next.file)
+    {
+        if let Some(index) = by_file.get(&checks[0].file) {
+            let results: Vec<_> = checks.iter().map(|check| check.result).collect();
+            clusters[*index].checks = results.try_into().ok();
+        }
     }
 
     let only = (clusters.len() == 1).then_some(0);

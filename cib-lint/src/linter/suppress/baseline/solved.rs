@@ -5,20 +5,31 @@ use std::collections::BTreeMap;
 use cib_rules::Severity;
 use foldhash::{HashMap, HashSet};
 
-use super::Baseline;
+use super::{Baseline, FindingKey};
 use crate::linter::review::Review;
 
-/// Returns how many fewer findings each rule has, in total. A finding that only changes, or that is accepted, is not solved.
+/// Returns how many fewer findings each rule has, in total for each cluster of the baseline. A finding that only changes, that
+/// is accepted, or whose resource is removed, is not solved.
 ///
 /// `clusters` has the baseline's cluster for each file of the review, to which the baseline is not applied yet.
-pub(super) fn count(baseline: &Baseline, review: &Review, clusters: &[Option<usize>]) -> usize {
+pub(super) fn count(
+    baseline: &Baseline,
+    review: &Review,
+    clusters: &[Option<usize>],
+) -> HashMap<usize, usize> {
+    let mut solved = HashMap::default();
     if !review.is_complete() {
-        return 0;
+        return solved;
     }
+    let is_removed = |key: &FindingKey| {
+        key.cluster
+            .is_some_and(|index| baseline.clusters[index].removed.contains(&key.id))
+    };
 
     let mut surplus = baseline
         .known
         .iter()
+        .filter(|(key, _)| !is_removed(key))
         .fold(BTreeMap::new(), |mut counts, (key, findings)| {
             *counts.entry((key.cluster, &*key.rule)).or_insert(0_usize) += findings.len();
             counts
@@ -62,5 +73,8 @@ pub(super) fn count(baseline: &Baseline, review: &Review, clusters: &[Option<usi
                 .get(rule)
                 .is_some_and(|area| !hidden_areas.contains(&(*cluster, *area)))
     });
-    surplus.values().sum()
+    for ((cluster, _), count) in surplus {
+        *solved.entry(cluster.unwrap_or_default()).or_default() += count;
+    }
+    solved
 }

@@ -2,6 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use foldhash::HashMap;
+
+use crate::linter::periods::{applies_now, split_period};
+
 /// Words that change with the length of a list, while the sentence stays the same.
 const VARIABLE_WORDS: [&str; 14] = [
     "a", "an", "and", "are", "do", "does", "has", "have", "is", "it", "more", "or", "them", "they",
@@ -14,10 +18,13 @@ pub(super) struct Wording {
     sentence: String,
     /// The names in backticks, and the numbers with a unit. A bare number counts other objects, and changes with them.
     values: BTreeSet<String>,
+    /// The times at which the finding applies, such as `until 2027-01-03 01:00:00Z`. `None` if it always does.
+    period: Option<String>,
 }
 
 impl Wording {
     pub(super) fn parse(message: &str) -> Self {
+        let (message, period) = split_period(message);
         let quoted = message.split('`').skip(1).step_by(2);
         let mut values: BTreeSet<_> = quoted.map(str::to_owned).collect();
         let mut sentence = String::new();
@@ -31,7 +38,30 @@ impl Wording {
                 sentence.push_str(word.trim_end_matches('s'));
             }
         }
-        Self { sentence, values }
+        Self {
+            sentence,
+            values,
+            period: period.map(str::to_owned),
+        }
+    }
+
+    /// Gives objects their new ids. Returns whether the message names one of them.
+    pub(super) fn rename(&mut self, renames: &HashMap<String, String>) -> bool {
+        let old = std::mem::take(&mut self.values);
+        self.values = old
+            .iter()
+            .map(|value| renames.get(value).unwrap_or(value).clone())
+            .collect();
+        self.values != old
+    }
+
+    /// Returns whether the other finding applies at no further time, as far as the periods show. Both are of one moment.
+    pub(super) fn covers_period(&self, other: &Self) -> bool {
+        match (&self.period, &other.period) {
+            (None, _) => true,
+            (Some(_), None) => false,
+            (Some(own), Some(other)) => own == other || (applies_now(own) && !applies_now(other)),
+        }
     }
 
     pub(super) fn values(&self) -> impl Iterator<Item = &str> {

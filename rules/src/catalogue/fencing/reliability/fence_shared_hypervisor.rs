@@ -111,7 +111,10 @@ fn check(cx: &mut Context<'_>) {
     for host in &hosts {
         for node in &host.dependents {
             let index = *indexes.entry(&*node.name).or_insert_with(|| {
-                affected.push(Affected::fencing_of(cluster, &node.name));
+                affected.push(
+                    Affected::fencing_of(cluster, &node.name)
+                        .alone_at(host.span, describe(&node.name, host)),
+                );
                 affected.len() - 1
             });
             affected[index].aliases.push(host.host.to_owned());
@@ -130,25 +133,19 @@ fn finding(cluster: &Cluster<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_
     let has_all = cluster
         .nodes()
         .is_none_or(|nodes| nodes.len() == host.guests.len());
-    let (message, advice) = if others.is_empty()
-        && has_all
-        && host.dependents.len() == host.guests.len()
-    {
-        let message = format!(
-            "all fence devices depend on the host {name}: if it fails, no node can be fenced"
-        );
-        (message, "distribute the nodes over several hosts, and add")
-    } else {
-        let node = host
-            .unfenceable_guests()
-            .next()
-            .unwrap_or(&host.dependents[0]);
-        let message = format!(
-            "the node {} cannot be fenced if its hypervisor {name} fails: its resources are then not recovered",
-            quote_value(&node.name)
-        );
-        (message, "add")
-    };
+    let (message, advice) =
+        if others.is_empty() && has_all && host.dependents.len() == host.guests.len() {
+            let message = format!(
+                "all fence devices depend on the host {name}: if it fails, no node can be fenced"
+            );
+            (message, "distribute the nodes over several hosts, and add")
+        } else {
+            let node = host
+                .unfenceable_guests()
+                .next()
+                .unwrap_or(&host.dependents[0]);
+            (describe(&node.name, host), "add")
+        };
 
     let mut finding = Finding::new(Subject::new("cluster", ""), host.span, message).help(format!(
         "{advice} a second fencing level that works without the hypervisor: its BMC or power outlet, or SBD"
@@ -161,6 +158,14 @@ fn finding(cluster: &Cluster<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_
         );
     }
     finding
+}
+
+fn describe(node: &str, host: &Hypervisor<'_>) -> String {
+    format!(
+        "the node {} cannot be fenced if its hypervisor {} fails: its resources are then not recovered",
+        quote_value(node),
+        quote_value(host.host)
+    )
 }
 
 /// Returns whether a node has fence devices, and none of them uses a hypervisor.

@@ -68,14 +68,17 @@ fn check(cx: &mut Context<'_>) {
     };
 
     let names = truncated_list(onboard.iter().map(|(node, _)| quote_value(&node.name)), 3);
-    let (noun, owner) = if others.is_empty() {
-        ("node", "its")
-    } else {
-        ("nodes", "their")
+    let describe = |names: &str, count: usize| {
+        let (noun, owner) = if count == 1 {
+            ("node", "its")
+        } else {
+            ("nodes", "their")
+        };
+        format!(
+            "the {noun} {names} can be fenced only through {owner} own BMC: without power, the BMC does not answer"
+        )
     };
-    let message = format!(
-        "the {noun} {names} can be fenced only through {owner} own BMC: without power, the BMC does not answer"
-    );
+    let message = describe(&names, onboard.len());
     let subject = Subject::new("node", node.name.as_ref());
 
     let mut finding = Finding::new(subject, board.span(), message).help(
@@ -85,8 +88,9 @@ fn check(cx: &mut Context<'_>) {
         let words = format!("the only way to fence {}", quote_value(&node.name));
         finding = finding.related(board.span(), words);
     }
-    let nodes = onboard
-        .iter()
-        .map(|(node, _)| Affected::fencing_of(cluster, &node.name));
+    let nodes = onboard.iter().map(|(node, board)| {
+        Affected::fencing_of(cluster, &node.name)
+            .alone_at(board.span(), describe(&quote_value(&node.name), 1))
+    });
     cx.report(finding.affects(nodes));
 }

@@ -78,13 +78,15 @@ fn check(cx: &mut Context<'_>) {
         if let Some((finding, limit)) = check_minimum_timeout(cluster, device) {
             // A cluster option is reported once, not for every device.
             let span = finding.primary.span;
+            let affected = Affected::from(Subject::new("primitive", device.id()))
+                .alone_at(device.span(), finding.message.clone());
             let finding = if let Some(first) = by_limit.remove(&span) {
                 first.related(device.span(), "has the same timeout")
             } else {
                 let advice = advice.get_or_insert_with(|| TimeoutAdvice::new(cx));
                 advice.raise_limit(finding, Some(device), Some(limit), advice.usual_limit)
             };
-            by_limit.insert(span, finding.affects_all("primitive", [device.id()]));
+            by_limit.insert(span, finding.affects([affected]));
             continue;
         }
         if !device.agent().starts_with("fence_") {

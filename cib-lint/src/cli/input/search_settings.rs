@@ -1,4 +1,4 @@
-//! `--exclude` and the setting `exclude`: the files that the search of a folder leaves out.
+//! The settings that decide which files are read: `exclude` and `whole-cluster`.
 
 use std::cell::RefCell;
 use std::collections::HashMap;
@@ -9,23 +9,38 @@ use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use crate::cli::args::LintArgs;
 use crate::cli::settings;
 use crate::settings::Settings;
+use crate::system::git::Checkout;
 
-pub(super) struct Exclusions<'a> {
-    args: &'a LintArgs,
+pub(in crate::cli) struct SearchSettings<'a> {
+    pub(super) args: &'a LintArgs,
+    /// Set if the files are a copy from git.
+    checkout: Option<&'a Checkout>,
     /// The patterns of each settings file.
     known: RefCell<HashMap<PathBuf, Gitignore>>,
 }
 
-impl<'a> Exclusions<'a> {
-    pub(super) fn new(args: &'a LintArgs) -> Self {
+impl<'a> SearchSettings<'a> {
+    pub(in crate::cli) fn new(args: &'a LintArgs, checkout: Option<&'a Checkout>) -> Self {
         Self {
             args,
+            checkout,
             known: RefCell::default(),
         }
     }
 
+    /// Returns whether the crm files beside this one are one whole cluster. For a copy from git, today's settings decide.
+    pub(in crate::cli) fn is_whole_cluster(&self, file: &Path) -> bool {
+        let original = self
+            .checkout
+            .and_then(|checkout| checkout.in_working_tree(file.parent()?));
+        let place = original.filter(|folder| folder.is_dir());
+        settings::find(&self.args.settings, place.as_deref().unwrap_or(file))
+            .and_then(|path| Settings::read(path).ok())
+            .is_some_and(|settings| settings.config.has_whole_crm_files)
+    }
+
     /// Returns whether a pattern matches a path, or one of its folders below `top`, which the user has named.
-    pub(super) fn cover(&self, top: &Path, path: &Path) -> bool {
+    pub(super) fn excludes(&self, top: &Path, path: &Path) -> bool {
         let file = if self.args.exclude.is_empty() {
             settings::find(&self.args.settings, path)
         } else {

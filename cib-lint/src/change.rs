@@ -1,0 +1,113 @@
+//! The review of a change: what it adds to the findings, and what applying it does.
+
+use std::collections::BTreeMap;
+
+use cib_model::SourceFile;
+use cib_model::input::FileKind;
+
+use crate::compare::DiffReport;
+use crate::compare::clusters::ClusterFiles;
+use crate::linter::Linter;
+use crate::linter::project::have_same_texts;
+use crate::linter::review::Review;
+use crate::linter::suppress::baseline::{Baseline, InvalidBaseline, Run};
+
+/// The comparison of each cluster whose files have changed, by the index of its main file.
+pub(crate) type Predictions = BTreeMap<usize, DiffReport>;
+
+/// The review of a change to one cluster, as `cib-lint --baseline` makes it.
+///
+/// ```
+/// use cib_lint::{Config, Gate, Linter, Outcome, ReviewedChange, SourceFile, render};
+///
+/// let old = "node 1: a\nnode 2: b\nprimitive st stonith:fence_xvm params pcmk_host_list=\"a b\"\n";
+/// let new = old.replace("a b", "a");
+/// let (old, new) = (SourceFile::new("cib.crm", old), SourceFile::new("cib.crm", new));
+/// let change = ReviewedChange::new(&[old], &[new], &Linter::new(Config::standard()))?;
+/// assert_eq!(change.review.outcome(Gate::default()), Outcome::Failed);
+///
+/// let mut summary = Vec::new();
+/// render::markdown_change(&change, Gate::default(), &mut summary)?;
+/// assert!(summary.starts_with(b"### cib-lint: failed."));
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct ReviewedChange {
+    /// The lint of the new files, without the findings that the old ones have too.
+    pub review: Review,
+    pub(crate) predictions: Predictions,
+}
+
+impl ReviewedChange {
+    /// Reviews the change from the `old` files of a cluster to the `new` ones.
+    ///
+    /// `old` can also be a saved JSON report, for which nothing is predicted. If it is a CIB alone, it is checked with the
+    /// related files of `new`.
+    pub fn new(
+        old: &[SourceFile],
+        new: &[SourceFile],
+        linter: &Linter,
+    ) -> Result<Self, InvalidBaseline> {
+        let baseline = Baseline::read_for(old, new, linter)?;
+        let mut review = linter.review_before_previews(new, None);
+        let main_files: Vec<_> = review
+            .origins
+            .iter()
+            .map(|origin| origin.main_file)
+            .collect();
+        let sources = |main_file: usize| -> Vec<_> {
+            let own = new
+                .iter()
+                .zip(&main_files)
+                .filter(|(_, main)| **main == main_file);
+            own.map(|(source, _)| source.with_text(source.text()))
+                .collect()
+        };
+        let run = Run {
+            names: &|_, name| vec![name.to_owned()],
+            sources: &sources,
+        };
+        let old_files = baseline.apply_to(&mut review, &run);
+        review.add_previews(linter.previews(&review, 0, new, None));
+
+        let mut predictions = Predictions::new();
+        for (main_file, old) in old_files {
+            let new = ClusterFiles {
+                sources: &sources(main_file),
+                play: None,
+            };
+            predictions.extend(predict(&old, new, linter).map(|report| (main_file, report)));
+        }
+        Ok(Self {
+            review,
+            predictions,
+        })
+    }
+
+    /// Returns what applying the change does, as `cib-lint diff` reports it. `None` if the files are the same, or if there
+    /// is no old configuration.
+    pub fn prediction(&self) -> Option<&DiffReport> {
+        self.predictions.values().next()
+    }
+}
+
+/// Compares the files of a cluster with its old ones. `None` if there are no old ones, or if they are the same.
+pub(crate) fn predict(
+    old: &[SourceFile],
+    new: ClusterFiles<'_>,
+    linter: &Linter,
+) -> Option<DiffReport> {
+    // A side that is only a CIB keeps the related files of the other.
+    let is_lone_cib = matches!(old, [cib] if FileKind::is_read_as_cib(cib));
+    let has_same_cib = || new.sources.iter().any(|file| file.text() == old[0].text());
+    if old.is_empty() || have_same_texts(old, new.sources) || (is_lone_cib && has_same_cib()) {
+        return None;
+    }
+
+    let old = ClusterFiles {
+        sources: old,
+        play: None,
+    };
+    Some(DiffReport::within_budget(old, new, linter))
+}

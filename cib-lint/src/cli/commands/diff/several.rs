@@ -1,0 +1,219 @@
+//! `cib-lint diff` for folders and revisions: one report for each cluster that the change touches.
+
+use std::io::{self, Write};
+
+use cib_model::SourceFile;
+use cib_model::input::FileKind;
+use cib_model::internal::Play;
+
+use super::sides::{Clusters, is_accessory};
+use super::{exit_status, report};
+use crate::cli::args::Color;
+use crate::cli::args::diff::{DiffArgs, DiffFormat};
+use crate::cli::input::{self, InputFile};
+use crate::cli::settings::scope::{self, SettingsScope};
+use crate::cli::{CommandResult, EXIT_ERROR, output};
+use crate::compare::clusters::ClusterFiles;
+use crate::compare::{self, DiffGate, DiffReport};
+use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
+use crate::linter::project::have_same_texts;
+use crate::render::TerminalOptions;
+use crate::report::identity::Identity;
+use crate::text::sanitize::plain;
+
+/// One cluster on one side.
+struct Cluster {
+    /// The CIB comes first.
+    sources: Vec<SourceFile>,
+    /// The names of these files; on the new side, the names that the old one may have for each.
+    names: Vec<Vec<String>>,
+    play: Option<Play>,
+    identity: Identity,
+    settings: Option<std::path::PathBuf>,
+    is_accessory: bool,
+}
+
+impl Cluster {
+    fn files(&self) -> ClusterFiles<'_> {
+        ClusterFiles {
+            sources: &self.sources,
+            play: self.play.as_ref(),
+        }
+    }
+}
+
+pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandResult {
+    let Clusters {
+        old,
+        new,
+        old_names,
+        is_history,
+    } = clusters;
+    new.print_notes();
+    output::print_messages(&Vec::from_iter(
+        old.notes.iter().filter(|note| note.is_unread()),
+    ));
+    if !old.is_complete() || !new.is_complete() {
+        return Ok(EXIT_ERROR);
+    }
+
+    let own_names = old
+        .clusters
+        .iter()
+        .flatten()
+        .map(|file| vec![file.source.name().to_owned()])
+        .collect();
+    let old = split(old.clusters, own_names, args);
+    let new = split(new.clusters, old_names, args);
+    if old.is_empty() && new.is_empty() {
+        return Err("found no cluster on either side".into());
+    }
+    let paired = pair(
+        &old,
+        &new,
+        if is_history {
+            OldSide::Revision
+        } else {
+            OldSide::Files
+        },
+    );
+
+    let mut reports = Vec::new();
+    for (new, index) in new.iter().zip(&paired) {
+        let old = index.map(|index| &old[index]);
+        if old.is_some_and(|old| have_same_texts(&old.sources, &new.sources)) {
+            continue;
+        }
+        if new.is_accessory {
+            let name = plain(new.sources[0].name());
+            output::print_message(&format_args!(
+                "not compared: `{name}` is a guide, or a script that sets up no cluster"
+            ));
+            continue;
+        }
+
+        let scope =
+            SettingsScope::for_report(&args.settings, new.settings.as_deref(), new.sources.iter())?
+                .with_rules()?;
+        let report = match old {
+            Some(old) => DiffReport::of_versions(old.files(), new.files(), &scope.linter)?,
+            None => DiffReport::of_added(new.files(), &scope.linter),
+        };
+        reports.push((report, args.strict || scope.args.strict));
+    }
+    for (index, old) in old.iter().enumerate() {
+        if !old.is_accessory && !paired.contains(&Some(index)) {
+            reports.push((DiffReport::of_removed(old.files()), args.strict));
+        }
+    }
+
+    report::write(
+        (&args.report, args.format),
+        (&args.paths, &args.settings),
+        color,
+        |format, terminal, out| write(&reports, format, terminal, out),
+    )?;
+    let status = |(report, strict): &(DiffReport, bool)| {
+        exit_status(
+            report,
+            args,
+            DiffGate {
+                strict: *strict,
+                ..DiffGate::default()
+            },
+        )
+    };
+    Ok(reports.iter().map(status).max().unwrap_or_default())
+}
+
+/// Makes a cluster of each CIB, as the lint does: of several CIBs in one folder, none has the related files. `names` has
+/// an entry for each file.
+fn split(groups: Vec<Vec<InputFile>>, names: Vec<Vec<String>>, args: &DiffArgs) -> Vec<Cluster> {
+    let mut names = names.into_iter();
+    let mut clusters = Vec::new();
+    for files in groups {
+        let is_accessory = is_accessory(&files);
+        let settings = scope::settings_path(&args.settings, &files);
+        let (mut cibs, related): (Vec<_>, Vec<_>) = files
+            .into_iter()
+            .zip(&mut names)
+            .partition(|(file, _)| file.play.is_some() || FileKind::is_read_as_cib(&file.source));
+        let parts = if cibs.len() > 1 {
+            cibs.into_iter()
+                .map(|cib| vec![cib])
+                .chain([related])
+                .collect()
+        } else {
+            cibs.extend(related);
+            vec![cibs]
+        };
+
+        for part in parts.into_iter().filter(|part| !part.is_empty()) {
+            let (mut files, names): (Vec<_>, Vec<_>) = part.into_iter().unzip();
+            clusters.push(Cluster {
+                identity: input::identity(&files[0].source),
+                play: files[0].play.take(),
+                sources: files.into_iter().map(|file| file.source).collect(),
+                names,
+                settings: settings.clone(),
+                is_accessory,
+            });
+        }
+    }
+    clusters
+}
+
+/// Returns the index of the old cluster for each new one.
+fn pair(old: &[Cluster], new: &[Cluster], side: OldSide) -> Vec<Option<usize>> {
+    let names: Vec<_> = old.iter().map(|cluster| cluster.names.concat()).collect();
+    let old: Vec<_> = old
+        .iter()
+        .zip(&names)
+        .map(|(cluster, files)| OldCluster {
+            identity: &cluster.identity,
+            files,
+        })
+        .collect();
+
+    let mut files = Vec::new();
+    let mut main_files = Vec::new();
+    for cluster in new {
+        let main_file = files.len();
+        main_files.push(main_file);
+        files.extend(cluster.names.iter().map(|names| NewFile {
+            names: names.clone(),
+            main_file,
+            identity: &cluster.identity,
+        }));
+    }
+    let paired = pairing::pair(&old, &files, side);
+    main_files.into_iter().map(|file| paired[file]).collect()
+}
+
+fn write(
+    reports: &[(DiffReport, bool)],
+    format: DiffFormat,
+    terminal: TerminalOptions,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    if reports.is_empty() {
+        return match format {
+            DiffFormat::Markdown => writeln!(out, "### cib-lint diff\n\n**No changes.**"),
+            _ => writeln!(out, "No changes."),
+        };
+    }
+
+    for (at, (report, _)) in reports.iter().enumerate() {
+        if at > 0 {
+            writeln!(out)?;
+        }
+        let name = report.new.trim_start_matches("./");
+        if format == DiffFormat::Markdown {
+            compare::markdown::with_title(&format!("cib-lint diff: {name}"), report, out)?;
+        } else {
+            writeln!(out, "==> {} <==\n", plain(name))?;
+            compare::text(report, terminal.color, terminal.width, out)?;
+        }
+    }
+    Ok(())
+}

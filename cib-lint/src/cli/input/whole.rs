@@ -1,0 +1,93 @@
+//! The setting `whole-cluster`: the crm files of a folder are read as one configuration.
+
+use std::path::Path;
+
+use cib_model::input::{OtherFormat, Translation};
+use cib_model::internal::Play;
+
+use super::folder::{self, Discovery, Folder};
+use super::search_settings::SearchSettings;
+use super::{Input, InputFile};
+use crate::input::{Note, is_document, names};
+use crate::text::sanitize::plain;
+
+/// Replaces the crm files of a folder by their joined text, if the settings say so.
+pub(super) fn join_in(folder: &mut Folder, settings: &SearchSettings<'_>) {
+    let all = folder.files.iter().chain(&folder.documents);
+    let mut crm_files = all.filter(|file| is_crm(file));
+    let first = crm_files.next().and_then(|file| file.input.path());
+    if crm_files.next().is_none() || !first.is_some_and(|path| settings.is_whole_cluster(path)) {
+        return;
+    }
+
+    let (parts, backups) = take_parts(folder);
+    for backup in backups {
+        let name = backup.source.name();
+        let message = format!("not checked: `{}` seems to be a backup", plain(name));
+        folder.notes.push(Note::skipped(name, message));
+    }
+    let joined = join(parts);
+    // Beside an exported CIB, the related files belong to that.
+    if folder.has_cib() {
+        folder.documents.extend(joined);
+    } else {
+        folder.files.splice(..0, joined);
+    }
+}
+
+/// Returns the joined text that a named file is a part of. A hook passes only the files that have changed.
+pub(super) fn around(file: &InputFile, settings: &SearchSettings<'_>) -> Option<InputFile> {
+    let path = file.input.path()?;
+    if !is_crm(file) || is_backup(file) || !settings.is_whole_cluster(path) {
+        return None;
+    }
+
+    let parent = path.parent()?;
+    let siblings = folder::files_in(&Path::new(".").join(parent)).ok()?;
+    let siblings = siblings
+        .iter()
+        .filter_map(|sibling| Some(parent.join(sibling.file_name()?)))
+        .filter(|sibling| sibling == path || !settings.excludes(parent, sibling));
+    let (parts, _) = take_parts(&mut folder::read(siblings.collect(), Discovery::Named));
+    if parts.len() < 2 {
+        return None;
+    }
+    join(parts)
+}
+
+fn is_crm(file: &InputFile) -> bool {
+    let source = &file.source;
+    OtherFormat::of(source) == Some(OtherFormat::Crm)
+        && Translation::reads(source)
+        && !is_document(source)
+}
+
+/// `20-backup.crm` is a part, and `cluster.crm.bak` is not.
+fn is_backup(file: &InputFile) -> bool {
+    let path = Path::new(file.source.name());
+    path.extension().is_none_or(|extension| extension != "crm") && names::is_backup(path)
+}
+
+/// Takes the crm files out of a folder. Returns the parts of the cluster, and the backups.
+fn take_parts(folder: &mut Folder) -> (Vec<InputFile>, Vec<InputFile>) {
+    let files = folder.files.extract_if(.., |file| is_crm(file));
+    let documents = folder.documents.extract_if(.., |file| is_crm(file));
+    files.chain(documents).partition(|file| !is_backup(file))
+}
+
+/// Joins files in the order of their names.
+fn join(mut parts: Vec<InputFile>) -> Option<InputFile> {
+    if parts.len() < 2 {
+        return parts.pop();
+    }
+
+    let mut sources: Vec<_> = parts.into_iter().map(|file| file.source).collect();
+    sources.sort_by(|one, other| one.name().cmp(other.name()));
+    let (source, play) = Play::of_crm_files(&sources)?;
+    Some(InputFile {
+        input: Input::Found(source.name().into()),
+        origin: source.name().into(),
+        source,
+        play: Some(play),
+    })
+}

@@ -1,0 +1,274 @@
+//! Finds the files of one side of a change, on disk or in git. `--baseline` and `cib-lint diff` both ask here.
+
+use std::collections::HashMap;
+use std::path::{Path, PathBuf};
+
+use super::args::LintArgs;
+use super::input::{self, Extent, Inputs, SearchSettings};
+use super::output;
+use crate::system::git::{Checkout, GitError, Rest, Revision};
+use crate::text::sanitize::plain;
+
+/// The reason why a side cannot be read from git.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum SideError {
+    #[error("there is no such file, and {0}")]
+    Git(#[from] GitError),
+    #[error("there is no such file, and the revision has no such path")]
+    NoPath,
+    #[error(
+        "it is both a git revision and a path of the checked files; write `{0}^0` for the revision, or `./{0}` for the path"
+    )]
+    Ambiguous(String),
+    #[error("in that revision, `{0}` is a link into the working tree; make the link relative")]
+    Link(String),
+}
+
+/// What an argument names.
+#[derive(Clone, Copy)]
+pub(super) enum Source<'a> {
+    /// A file, a folder, or standard input.
+    Path,
+    /// `REVISION:PATH`.
+    InRevision(&'a str, &'a Path),
+    /// The paths of the other side, as this revision has them.
+    Revision(&'a str),
+}
+
+impl<'a> Source<'a> {
+    /// Interprets an argument. A file or folder wins over a revision, unless it is among the `checked` paths.
+    pub(super) fn of(argument: &'a Path, checked: &[PathBuf]) -> Result<Self, SideError> {
+        let Some(name) = argument.to_str().filter(|name| *name != "-") else {
+            return Ok(Self::Path);
+        };
+        if argument.exists() {
+            if overlaps(argument, checked) && Revision::find(name, checked).is_ok() {
+                return Err(SideError::Ambiguous(plain(name).into_owned()));
+            }
+            return Ok(Self::Path);
+        }
+
+        let is_report = argument
+            .extension()
+            .is_some_and(|extension| extension == "json");
+        Ok(match name.split_once(':') {
+            Some((revision, path)) => Self::InRevision(revision, Path::new(path)),
+            None if argument.is_absolute() || is_report => Self::Path,
+            None => Self::Revision(name),
+        })
+    }
+}
+
+/// Returns whether a path is one of the others, or lies in or around one.
+fn overlaps(path: &Path, others: &[PathBuf]) -> bool {
+    let Ok(path) = path.canonicalize() else {
+        return false;
+    };
+    let mut others = others.iter().filter_map(|other| other.canonicalize().ok());
+    others.any(|other| other.starts_with(&path) || path.starts_with(&other))
+}
+
+/// Some paths of a git revision, copied to a temporary folder.
+pub(super) struct RevisionFiles {
+    pub(super) revision: Revision,
+    checkout: Checkout,
+    /// Each path in the copy, with the name that reports use for it.
+    paths: Vec<(PathBuf, String)>,
+    /// The name in this revision of each file of the other side that has been renamed since.
+    old_names: HashMap<String, String>,
+}
+
+/// The other side of a change, as far as it helps to find the files of this one.
+#[derive(Default, Clone, Copy)]
+pub(super) struct OtherSide<'o> {
+    /// The paths of the files that were read for it.
+    pub(super) files: &'o [String],
+    /// `None` for the working tree.
+    pub(super) revision: Option<&'o Revision>,
+}
+
+impl RevisionFiles {
+    /// Copies the paths that the other side names, and the files that have been moved into them. `prefix` starts each name.
+    pub(super) fn same_paths(
+        name: &str,
+        paths: &[PathBuf],
+        other: OtherSide<'_>,
+        prefix: &str,
+        args: &LintArgs,
+    ) -> Result<Self, SideError> {
+        let revision = Revision::find(name, paths)?;
+        let mut named = Vec::new();
+        for path in paths {
+            // `main:./corosync.conf` still ends with the name of the file.
+            let is_bare =
+                !prefix.is_empty() && path.components().count() == 1 && path != Path::new(".");
+            let shown = format!(
+                "{prefix}{}{}",
+                if is_bare { "./" } else { "" },
+                path.display()
+            );
+            named.extend(revision.path_of(path).map(|tracked| (tracked, shown)));
+        }
+
+        let settings = SearchSettings::new(args, None);
+        let stands_alone = |path: &PathBuf| {
+            path.is_file()
+                && !path.is_symlink()
+                && !input::is_yaml(path)
+                && !settings.is_whole_cluster(path)
+        };
+        // A folder, a link, a playbook or a part of a cluster can lead to other files of the repository.
+        let rest = if paths.iter().all(stands_alone) {
+            Rest::Nothing
+        } else {
+            Rest::Everything
+        };
+        Self::new(revision, named, other, prefix, rest)
+    }
+
+    /// Copies `REVISION:PATH`. The path is relative to the current folder or, as in git, to the root of the repository.
+    pub(super) fn one_path(
+        name: &str,
+        path: &Path,
+        other: OtherSide<'_>,
+    ) -> Result<Self, SideError> {
+        let revision = Revision::find(name, &[path.to_owned(), ".".into()])?;
+        let from_root = format!("./{}", path.display());
+        let mut candidates = revision.path_of(path).into_iter().chain([from_root]);
+        let tracked = candidates
+            .find(|tracked| revision.has(tracked))
+            .ok_or(SideError::NoPath)?;
+
+        let named = vec![(tracked, format!("{name}:{}", path.display()))];
+        let rest = if path.is_file()
+            && !input::is_yaml(path)
+            && path.extension().is_none_or(|extension| extension != "crm")
+        {
+            Rest::Nothing
+        } else {
+            Rest::Everything
+        };
+        let mut files = Self::new(revision, named, other, &format!("{name}:"), rest)?;
+        // The user has named what belongs to this side.
+        files.paths.truncate(1);
+        Ok(files)
+    }
+
+    /// `named` has each path from the root of the repository, with its name in reports.
+    fn new(
+        revision: Revision,
+        mut named: Vec<(String, String)>,
+        other: OtherSide<'_>,
+        prefix: &str,
+        rest: Rest,
+    ) -> Result<Self, SideError> {
+        let current: HashMap<_, _> = other
+            .files
+            .iter()
+            .filter_map(|name| Some((revision.path_of(Path::new(name))?, name)))
+            .collect();
+
+        let mut old_names = HashMap::new();
+        let renames = if current.is_empty() {
+            Vec::new()
+        } else {
+            revision.renames(other.revision)
+        };
+        for [old, new] in renames {
+            let Some(name) = current.get(&new) else {
+                continue;
+            };
+            let mut within = named.iter();
+            let shown = within.find_map(|(tracked, shown)| replace_start(&old, tracked, shown));
+            let shown = shown.unwrap_or_else(|| {
+                let shown = format!("{prefix}{old}");
+                named.push((old, shown.clone()));
+                shown
+            });
+            old_names.insert((*name).clone(), shown);
+        }
+
+        let tracked = named.iter().map(|(tracked, _)| tracked.clone());
+        let files: Vec<_> = tracked.chain(current.into_keys()).collect();
+        let checkout = revision.check_out(&files, rest)?;
+        let paths = named
+            .into_iter()
+            .map(|(tracked, shown)| (checkout.root.join(tracked), shown));
+        Ok(Self {
+            revision,
+            paths: paths.collect(),
+            checkout,
+            old_names,
+        })
+    }
+
+    /// Returns the copy of the first path.
+    pub(super) fn first_path(&self) -> Option<&Path> {
+        Some(&self.paths.first()?.0)
+    }
+
+    /// Returns the name that a file of the other side has here, if it has been renamed since.
+    pub(super) fn old_name(&self, name: &str) -> Option<String> {
+        self.old_names.get(name).cloned()
+    }
+
+    /// Reads the files. A path that the revision lacks has none.
+    pub(super) fn read(&self, args: &LintArgs, extent: Extent) -> Result<Inputs, SideError> {
+        let copies = self.paths.iter().map(|(copy, _)| copy.clone());
+        let copies: Vec<_> = copies.filter(|copy| copy.exists()).collect();
+        let settings = SearchSettings::new(args, Some(&self.checkout));
+        let mut inputs = input::read_paths(&copies, false, extent, &settings);
+
+        let read = inputs.paths();
+        if let Some(link) = read
+            .iter()
+            .find(|path| self.checkout.leads_into_working_tree(path))
+        {
+            return Err(SideError::Link(
+                plain(&self.shown(&link.to_string_lossy())).into_owned(),
+            ));
+        }
+
+        inputs.rename(|text| self.shown(text));
+        // The settings are those of the working tree.
+        for file in inputs.clusters.iter_mut().flatten() {
+            let original = self.checkout.in_working_tree(&file.origin);
+            file.origin = original
+                .filter(|path| path.exists())
+                .unwrap_or_else(|| ".".into());
+        }
+        Ok(inputs)
+    }
+
+    /// Replaces the paths of the copy in a name or a message.
+    fn shown(&self, text: &str) -> String {
+        let mut text = text.to_owned();
+        // An inner path comes first: `cib.xml` starts with `cib`.
+        let mut paths: Vec<_> = self.paths.iter().collect();
+        paths.sort_by_key(|(copy, _)| std::cmp::Reverse(copy.as_os_str().len()));
+        for (copy, shown) in paths {
+            let copy = copy.to_string_lossy();
+            text = text.replace(copy.trim_end_matches('/'), shown.trim_end_matches('/'));
+        }
+        // A playbook, or a part of a cluster, leads to files beside the named ones.
+        text.replace(&format!("{}/", self.checkout.root.display()), "")
+    }
+
+    /// Says so if the comparison with the working tree includes changes that this branch has not made.
+    pub(super) fn note_later_commits(&self, name: &str) {
+        if self.revision.is_ahead_of_head() {
+            let name = plain(name);
+            output::print_message(&format_args!(
+                "{name} has commits that HEAD lacks, whose changes appear to be undone; to compare with the merge base, write `{name}...`"
+            ));
+        }
+    }
+}
+
+/// Replaces the start of a path, if that is a whole file or folder.
+pub(super) fn replace_start(path: &str, start: &str, replacement: &str) -> Option<String> {
+    let rest = path.strip_prefix(start.trim_end_matches('/'))?;
+    // `!` follows the name of an archive.
+    (rest.is_empty() || rest.starts_with(['/', '!']))
+        .then(|| format!("{}{rest}", replacement.trim_end_matches('/')))
+}

@@ -1,0 +1,174 @@
+//! Compares one cluster of a change that can touch several, such as a pull request. Each gets a report, even if it is new,
+//! is deleted, or cannot be compared.
+
+use cib_model::SourceFile;
+use cib_model::internal::{Budget, Play};
+
+use super::build::Scripts;
+#[cfg(feature = "cli")]
+use super::{Change, ChangeKind, findings::Unmatched, regressions::describe_finding};
+use super::{CompareError, DiffReport};
+use crate::linter::Linter;
+use crate::linter::project::{Project, cibs};
+
+/// The files of a cluster on one side.
+#[derive(Clone, Copy)]
+pub(crate) struct ClusterFiles<'f> {
+    pub(crate) sources: &'f [SourceFile],
+    /// Set if the first source is joined from several files.
+    pub(crate) play: Option<&'f Play>,
+}
+
+impl ClusterFiles<'_> {
+    /// Returns the name of the CIB, or else that of the first file.
+    pub(crate) fn name(&self) -> &str {
+        let main = cibs(self.sources).chain(self.sources).next();
+        main.map_or("", SourceFile::name)
+    }
+}
+
+impl DiffReport {
+    /// Compares two versions of a cluster. Unlike in [`new`](Self::new), only unreadable input is an error, and a script is
+    /// never applied.
+    pub(crate) fn of_versions(
+        old: ClusterFiles<'_>,
+        new: ClusterFiles<'_>,
+        linter: &Linter,
+    ) -> Result<Self, CompareError> {
+        if new.play.is_some_and(|play| !play.is_crm) {
+            return Ok(Self::unpredicted(
+                old,
+                new,
+                "the configuration is an Ansible playbook or role",
+            ));
+        }
+
+        match Self::between(old.sources, new.sources, Scripts::Define, linter) {
+            Ok(mut report) => {
+                if old.play.or(new.play).is_some() {
+                    report.forget_lines();
+                }
+                Ok(report)
+            }
+            Err(error @ CompareError::Unreadable(_)) => Err(error),
+            Err(error) => Ok(Self::unpredicted(old, new, &error.to_string())),
+        }
+    }
+
+    /// Like [`of_versions`](Self::of_versions), for a report of the lint, whose budget a large cluster exceeds.
+    pub(crate) fn within_budget(
+        old: ClusterFiles<'_>,
+        new: ClusterFiles<'_>,
+        linter: &Linter,
+    ) -> Self {
+        let fits = |project: &Project<'_>| {
+            let cluster = project.cluster;
+            Budget::admits_events(
+                cluster,
+                cluster.known_nodes().len() + cluster.primitives().len(),
+            )
+        };
+        let is_too_large = |side: ClusterFiles<'_>| {
+            Project::load(side.sources, linter.config(), fits).is_ok_and(|fits| !fits)
+        };
+        if !linter.config().drill && (is_too_large(new) || is_too_large(old)) {
+            return Self::unpredicted(
+                old,
+                new,
+                "the cluster is too large for this report; run `cib-lint diff`",
+            );
+        }
+
+        Self::of_versions(old, new, linter).unwrap_or_else(|error| {
+            let reason = error.to_string();
+            Self::unpredicted(old, new, reason.lines().next().unwrap_or_default())
+        })
+    }
+
+    /// Describes a cluster that the change adds. Its findings are all new.
+    #[cfg(feature = "cli")]
+    pub(crate) fn of_added(new: ClusterFiles<'_>, linter: &Linter) -> Self {
+        let review = linter
+            .without_previews()
+            .review_before_previews(new.sources, new.play);
+        let findings = review.report.findings().map(|finding| {
+            describe_finding(Unmatched {
+                finding,
+                message: finding.message.clone(),
+                objects: None,
+            })
+        });
+        let mut report = Self::of_whole_cluster(new.name(), ChangeKind::Added);
+        report.worse = findings.collect();
+        report.not_checked.clone_from(&review.not_checked);
+        report
+    }
+
+    /// Describes a cluster whose files the change deletes.
+    #[cfg(feature = "cli")]
+    pub(crate) fn of_removed(old: ClusterFiles<'_>) -> Self {
+        Self::of_whole_cluster(old.name(), ChangeKind::Removed)
+    }
+
+    #[cfg(feature = "cli")]
+    fn of_whole_cluster(name: &str, change: ChangeKind) -> Self {
+        let mut report = Self::empty(name, name);
+        report.changes.push(Change {
+            change,
+            object: "cluster",
+            id: name.to_owned(),
+            old_id: None,
+            summary: String::new(),
+            line: None,
+            properties: Vec::new(),
+        });
+        report
+    }
+
+    fn unpredicted(old: ClusterFiles<'_>, new: ClusterFiles<'_>, reason: &str) -> Self {
+        Self {
+            known: false,
+            reason: Some(reason.to_owned()),
+            // Like a script, such files may change the cluster although no change is listed.
+            is_script: true,
+            ..Self::empty(old.name(), new.name())
+        }
+    }
+
+    fn empty(old: &str, new: &str) -> Self {
+        Self {
+            old: old.to_owned(),
+            new: new.to_owned(),
+            pacemaker: String::new(),
+            outdated: None,
+            warnings: Vec::new(),
+            known: true,
+            reason: None,
+            start: None,
+            changes: Vec::new(),
+            state: Vec::new(),
+            actions: Vec::new(),
+            fencing: Vec::new(),
+            after_maintenance: None,
+            traps: Vec::new(),
+            worse: Vec::new(),
+            better: Vec::new(),
+            notes: Vec::new(),
+            not_checked: Vec::new(),
+            unfollowed: Vec::new(),
+            has_assumptions: false,
+            is_script: false,
+            requested_outages: Vec::new(),
+        }
+    }
+
+    /// Removes the line numbers, which mean nothing in a text that is joined from several files.
+    pub(crate) fn forget_lines(&mut self) {
+        for change in self.changes.iter_mut().chain(&mut self.state) {
+            change.line = None;
+            for property in &mut change.properties {
+                property.line = None;
+            }
+        }
+    }
+}

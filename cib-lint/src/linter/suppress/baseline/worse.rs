@@ -1,0 +1,511 @@
+//! Reports the nodes and core checks that are worse than in a baseline.
+//!
+//! | the finding that explains it is | result |
+//! |---|---|
+//! | new | nothing is added |
+//! | known | it is reported again |
+//! | accepted, ignored or lowered to an info | a warning names that entry |
+//! | missing, as for a node of a fragment that loses its last device | `node-without-fencing` |
+//!
+//! What merely becomes unknown gets a warning.
+
+use std::collections::BTreeMap;
+
+use cib_model::secrets::Secrets;
+use cib_model::text::{Position, prose_list, quote_value};
+use cib_model::{SourceFile, Span};
+use cib_rules::finding::Finding;
+use cib_rules::internal::{CoreCheck, Impact, Words, ids};
+use cib_rules::{Rule, Severity, Subject};
+use foldhash::{HashMap, HashSet};
+
+use super::{Baseline, SavedCluster};
+use crate::linter::core_checks::CoreResult;
+use crate::linter::core_checks::changes::{VerdictChanges, WorseNode};
+use crate::linter::core_checks::verdict::NodeVerdict;
+use crate::linter::project::cibs;
+use crate::linter::review::{Excuse, Review};
+use crate::report::ReportedFinding;
+use crate::report::core_outcome::Status;
+use crate::report::not_checked::{Cause, NotChecked};
+use crate::report::objects::{self, quoted_names, with_open_objects};
+use crate::report::record::{FindingId, Record, State};
+use crate::text::sanitize::plain;
+
+/// The findings that match the baseline, by the index of their file.
+type Known = BTreeMap<usize, Vec<ReportedFinding>>;
+
+/// A finding of the cluster, whether or not the report shows it.
+struct Candidate<'r> {
+    record: &'r Record,
+    /// The index of its file, and the finding. `None` if its rule is ignored.
+    finding: Option<(usize, &'r ReportedFinding)>,
+    standing: Standing,
+}
+
+#[derive(PartialEq)]
+enum Standing {
+    New,
+    Known,
+    Excused(Excuse),
+}
+
+/// The entry because of which a regression does not fail the run, and where its finding is.
+struct Cover {
+    rule: &'static str,
+    excuse: Excuse,
+    place: Option<(usize, Position)>,
+}
+
+/// What one cluster adds to the review.
+#[derive(Default)]
+struct Additions {
+    /// The known findings that are reported again, with the nodes for which they are new.
+    reopened: HashMap<FindingId, Vec<String>>,
+    /// The devices that the node of a new finding has lost.
+    lost_devices: HashMap<FindingId, Vec<String>>,
+    findings: Vec<Finding>,
+    /// The rules whose allows or settings the warnings name.
+    covering_rules: Vec<&'static str>,
+    warnings: Vec<NotChecked>,
+}
+
+/// Compares each cluster, given as its main file and its index in the baseline. Returns the indexes of those in which
+/// something is worse or has become unknown.
+pub(super) fn report(
+    baseline: &Baseline,
+    review: &mut Review,
+    pairs: &[(usize, usize)],
+    known: &mut Known,
+) -> HashSet<usize> {
+    let results = review.core_checks();
+    let results: HashMap<_, _> = results
+        .chunk_by(|one, next| one.file == next.file)
+        .map(|own| (own[0].file, own))
+        .collect();
+
+    let mut declined = HashSet::default();
+    for &(main_file, index) in pairs {
+        let old = &baseline.clusters[index];
+        let (Some(verdicts), Some(results)) = (&old.verdicts, results.get(&main_file)) else {
+            continue;
+        };
+
+        let changes = VerdictChanges::new(verdicts, review.verdicts(main_file));
+        let mut comparison = Comparison::new(review, main_file, known);
+        let has_worse_node = comparison.compare_nodes(&changes, results);
+        let has_worse_check = comparison.compare_checks(old, results, has_worse_node);
+        if has_worse_node || has_worse_check {
+            declined.insert(index);
+            let additions = comparison.additions;
+            additions.add_to(review, main_file, known);
+        }
+    }
+    declined
+}
+
+/// Warns of the clusters of a revision that the run no longer has. `clusters` has the old cluster of each file.
+pub(super) fn report_removed(baseline: &Baseline, review: &mut Review, clusters: &[Option<usize>]) {
+    let paired: HashSet<_> = clusters.iter().flatten().collect();
+    for (index, cluster) in baseline.clusters.iter().enumerate() {
+        // A guide or a fragment without nodes is no cluster.
+        let has_nodes = cluster.verdicts.iter().flatten().next().is_some();
+        if has_nodes && !paired.contains(&index) {
+            let cib = cibs(&cluster.sources).next();
+            let file = cib.map_or(&*cluster.files[0], SourceFile::name);
+            let message = format!(
+                "the cluster of `{}` is no longer checked: the change deletes or replaces it, or `exclude` names it",
+                plain(file)
+            );
+            review
+                .not_checked
+                .push(NotChecked::new(Cause::Regression, file, message));
+        }
+    }
+}
+
+struct Comparison<'r> {
+    review: &'r Review,
+    main_file: usize,
+    /// The findings of the cluster, by rule.
+    candidates: BTreeMap<&'static str, Vec<Candidate<'r>>>,
+    additions: Additions,
+}
+
+impl<'r> Comparison<'r> {
+    fn new(review: &'r Review, main_file: usize, known: &'r Known) -> Self {
+        let mut candidates: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        let mut add = |record: Option<&'r Record>, finding, standing| {
+            if let Some(record) =
+                record.filter(|record| record.severity > Severity::Info && !record.is_later)
+            {
+                let own = candidates.entry(record.rule.id).or_default();
+                own.push(Candidate {
+                    record,
+                    finding,
+                    standing,
+                });
+            }
+        };
+
+        let origins = review.origins.iter().enumerate();
+        for (file, origin) in origins.filter(|(_, origin)| origin.main_file == main_file) {
+            let records = &origin.records;
+            let open = review.report.files[file]
+                .findings
+                .iter()
+                .map(|finding| (finding, Standing::New));
+            let known = known
+                .get(&file)
+                .into_iter()
+                .flatten()
+                .map(|finding| (finding, Standing::Known));
+            for (finding, mut standing) in open.chain(known) {
+                if finding.severity == Severity::Info {
+                    standing = Standing::Excused(Excuse::Severity);
+                }
+                add(records.of(finding), Some((file, finding)), standing);
+            }
+            for allowed in review.allowed.iter().filter(|allowed| allowed.file == file) {
+                let standing = Standing::Excused(Excuse::Allow(allowed.reason.clone()));
+                add(
+                    records.of(&allowed.finding),
+                    Some((file, &allowed.finding)),
+                    standing,
+                );
+            }
+            for record in records
+                .iter()
+                .filter(|record| record.state == State::Ignored)
+            {
+                add(Some(record), None, Standing::Excused(Excuse::Ignore));
+            }
+        }
+
+        Self {
+            review,
+            main_file,
+            candidates,
+            additions: Additions::default(),
+        }
+    }
+
+    /// Returns whether any node is worse, or has become unknown.
+    fn compare_nodes(&mut self, changes: &VerdictChanges<'_>, results: &[CoreResult]) -> bool {
+        let is_selected = results[0].outcome.status != Status::NotSelected;
+        let worse = changes.worse();
+        // One entry can cover many nodes.
+        let mut covered: BTreeMap<_, (Cover, Vec<String>)> = BTreeMap::new();
+        for node in &worse {
+            if let Some(cover) = self.report_node(node, is_selected) {
+                let key = (node.decline, cover.rule, cover.excuse.clone());
+                let (_, names) = covered.entry(key).or_insert((cover, Vec::new()));
+                names.push(node.new.node.clone());
+            }
+        }
+        for ((decline, ..), (cover, names)) in covered {
+            let message = format!(
+                "after this change, {} {}",
+                quoted_names(&names),
+                decline.predicate()
+            );
+            self.warn(message, Some(cover), None);
+        }
+
+        let lists_nodes = self.review.origins[self.main_file].identity.lists_nodes();
+        let unknown = changes.unknown(lists_nodes);
+        if !unknown.is_empty() {
+            let message = format!(
+                "after this change, the files do not show the fencing of {}",
+                quoted_names(&unknown)
+            );
+            let cause = results
+                .iter()
+                .find(|result| result.outcome.is_excerpt())
+                .unwrap_or(&results[0]);
+            self.warn(message, None, cause.outcome.help.clone());
+        }
+        !worse.is_empty() || !unknown.is_empty()
+    }
+
+    /// Makes sure that an open finding reports a node. Otherwise returns the entry that prevents that.
+    fn report_node(&mut self, node: &WorseNode<'_>, is_selected: bool) -> Option<Cover> {
+        let causes = causes(&self.candidates, node.new);
+        let mut is_reported = false;
+        for cause in &causes {
+            let id = cause.record.id;
+            match cause.standing {
+                Standing::New if cause.record.rule.id == ids::NODE_WITHOUT_FENCING => {
+                    self.additions.lost_devices.insert(id, node.lost_devices());
+                }
+                Standing::New => {}
+                Standing::Known => self
+                    .additions
+                    .reopened
+                    .entry(id)
+                    .or_default()
+                    .push(node.new.node.clone()),
+                Standing::Excused(_) => continue,
+            }
+            is_reported = true;
+        }
+        if is_reported {
+            return None;
+        }
+        if let Some(cover) = causes.into_iter().find_map(Candidate::cover) {
+            return Some(cover);
+        }
+
+        let mut excused = self.review.origins[self.main_file].excused_nodes.iter();
+        let excuse = match excused.find(|(name, _)| *name == node.new.node) {
+            Some((_, excuse)) => excuse.clone(),
+            None if !is_selected => Excuse::Ignore,
+            None => {
+                self.additions.findings.push(finding_for(node));
+                return None;
+            }
+        };
+        Some(Cover {
+            rule: ids::NODE_WITHOUT_FENCING,
+            excuse,
+            place: None,
+        })
+    }
+
+    /// Returns whether a check now fails, or is no longer possible. What a worse node already explains gets no second warning.
+    fn compare_checks(
+        &mut self,
+        old: &SavedCluster,
+        results: &[CoreResult],
+        has_worse_node: bool,
+    ) -> bool {
+        let origin = &self.review.origins[self.main_file];
+        let files = self
+            .review
+            .origins_of(self.main_file..self.main_file + 1)
+            .count();
+        let has_less_input = files < old.files.len()
+            || (old.identity.lists_nodes() && !origin.identity.lists_nodes());
+
+        let mut is_worse = false;
+        let mut unknown: Vec<&CoreResult> = Vec::new();
+        for (before, result) in old.checks.into_iter().flatten().zip(results) {
+            match (before, result.outcome.status) {
+                (Status::Failed, Status::Failed) => continue,
+                (_, Status::Failed) => self.report_check(result.check, has_worse_node),
+                // Otherwise a repair has only shown what the files never had.
+                (Status::Failed, Status::NotChecked) if !has_less_input => continue,
+                (Status::Passed | Status::NotApplicable | Status::Failed, Status::NotChecked) => {
+                    let is_explained = (has_worse_node && result.check == CoreCheck::Fencing)
+                        || self
+                            .about(result.check, Impact::LeavesOpen)
+                            .any(|cause| cause.standing == Standing::New);
+                    unknown.extend((!is_explained).then_some(result));
+                }
+                _ => continue,
+            }
+            is_worse = true;
+        }
+
+        for alike in unknown.chunk_by(|one, next| one.outcome == next.outcome) {
+            let names = alike.iter().map(|result| Words::of(result.check).id);
+            let verb = if alike.len() == 1 { "is" } else { "are" };
+            let mut message = format!(
+                "after this change, {} {verb} not checked",
+                prose_list(names, "and")
+            );
+            if let Some(reason) = &alike[0].outcome.reason {
+                message = format!("{message}: {reason}");
+            }
+            let cover = self
+                .about(alike[0].check, Impact::LeavesOpen)
+                .find_map(Candidate::cover);
+            self.warn(message, cover, alike[0].outcome.help.clone());
+        }
+        is_worse
+    }
+
+    /// Makes sure that a finding or a warning reports a check that now fails.
+    fn report_check(&mut self, check: CoreCheck, has_worse_node: bool) {
+        let causes: Vec<_> = self.about(check, Impact::Fails).collect();
+        if causes.iter().any(|cause| cause.standing == Standing::New) {
+            return;
+        }
+
+        let known = causes
+            .iter()
+            .filter(|cause| cause.standing == Standing::Known);
+        let known: Vec<_> = known.map(|cause| cause.record.id).collect();
+        let cover = causes.into_iter().find_map(Candidate::cover);
+        // A worse node may have been reported with the same finding.
+        let is_reported = !known.is_empty()
+            || (has_worse_node
+                && cover
+                    .as_ref()
+                    .is_none_or(|cover| self.additions.covering_rules.contains(&cover.rule)));
+        for id in known {
+            self.additions.reopened.entry(id).or_default();
+        }
+        if !is_reported {
+            let message = format!(
+                "after this change, the check of {} fails",
+                Words::of(check).id
+            );
+            self.warn(message, cover, None);
+        }
+    }
+
+    /// Returns the findings that have this impact on a check.
+    fn about(&self, check: CoreCheck, impact: Impact) -> impl Iterator<Item = &Candidate<'r>> {
+        let all = self.candidates.values().flatten();
+        all.filter(move |candidate| candidate.record.impact_on(check) == Some(impact))
+    }
+
+    fn warn(&mut self, mut message: String, cover: Option<Cover>, help: Option<String>) {
+        let place = cover.as_ref().and_then(|cover| cover.place);
+        if let Some(Cover { rule, excuse, .. }) = cover {
+            self.additions.covering_rules.push(rule);
+            message += &match excuse {
+                Excuse::Allow(reason) => format!(
+                    "; an allow accepts `{rule}`, with the reason {}",
+                    quote_value(&reason)
+                ),
+                Excuse::Ignore => format!("; `ignore` or `select` leaves out `{rule}`"),
+                Excuse::Severity => format!("; `severity` lowers `{rule}` to an info"),
+            };
+        }
+
+        let file = &self.review.report.files[place.map_or(self.main_file, |(file, _)| file)];
+        self.additions.warnings.push(NotChecked {
+            position: place.map(|(_, position)| position),
+            main_file: Some(self.main_file),
+            help,
+            ..NotChecked::new(Cause::Regression, &file.name, message)
+        });
+    }
+}
+
+/// Returns the findings that explain the verdict on a node.
+fn causes<'c, 'r>(
+    candidates: &'c BTreeMap<&'static str, Vec<Candidate<'r>>>,
+    node: &NodeVerdict,
+) -> Vec<&'c Candidate<'r>> {
+    let of_rule = |rule: &&str| candidates.get(*rule).into_iter().flatten();
+    let mut causes = Vec::new();
+    for rule in &node.rules {
+        // A rule can have findings about the devices of other nodes too. One about a template names no device.
+        let own: Vec<_> = of_rule(rule)
+            .filter(|candidate| candidate.concerns(node))
+            .collect();
+        if own.is_empty() {
+            causes.extend(of_rule(rule));
+        } else {
+            causes.extend(own);
+        }
+    }
+
+    // The model finds these itself, so the verdict does not list them.
+    causes.extend(
+        [ids::FENCING_DISABLED, ids::NO_FENCE_DEVICE]
+            .iter()
+            .flat_map(of_rule),
+    );
+    causes.extend(of_rule(&ids::NODE_WITHOUT_FENCING).filter(|candidate| candidate.concerns(node)));
+    causes
+}
+
+/// Creates the finding for a node that no rule reports. It stands at the start of the file.
+fn finding_for(node: &WorseNode<'_>) -> Finding {
+    let name = quote_value(&node.new.node);
+    let lost = node.lost_devices();
+    let mut message = format!(
+        "after this change, the node {name} {}",
+        node.decline.predicate()
+    );
+    if !lost.is_empty() {
+        message = format!("{message}: it loses {}", quoted_names(&lost));
+    }
+    Finding::new(Subject::new("node", &node.new.node), Span::new(0, 0), message).help(format!(
+        "keep a fence device for {name}; if another file has one, accept this with an `[[allow]]` for {name}"
+    ))
+}
+
+impl Candidate<'_> {
+    fn concerns(&self, node: &NodeVerdict) -> bool {
+        let Some((_, finding)) = self.finding else {
+            return true;
+        };
+        let objects = objects::affected(finding, Some(self.record));
+        node.involves(&finding.subject.id)
+            || objects.iter().any(|(object, _)| node.involves(&object.id))
+    }
+
+    fn cover(&self) -> Option<Cover> {
+        let Standing::Excused(excuse) = &self.standing else {
+            return None;
+        };
+        Some(Cover {
+            rule: self.record.rule.id,
+            excuse: excuse.clone(),
+            place: self
+                .finding
+                .map(|(file, finding)| (file, finding.primary.start)),
+        })
+    }
+}
+
+impl Additions {
+    fn add_to(mut self, review: &mut Review, main_file: usize, known: &mut Known) {
+        for (file, origin) in review.origins.iter_mut().enumerate() {
+            if origin.main_file != main_file {
+                continue;
+            }
+            let records = &mut origin.records;
+            let open = &mut review.report.files[file].findings;
+            if let Some(known) = known.get_mut(&file) {
+                open.extend(known.extract_if(.., |finding| {
+                    records
+                        .of(finding)
+                        .is_some_and(|record| self.reopened.contains_key(&record.id))
+                }));
+            }
+
+            for finding in open {
+                let Some(id) = records.of(finding).map(|record| record.id) else {
+                    continue;
+                };
+                for (label, names) in [
+                    ("new for", self.reopened.get(&id)),
+                    ("the node loses", self.lost_devices.get(&id)),
+                ] {
+                    if let Some(names) = names.filter(|names| !names.is_empty()) {
+                        records.edit(finding, |finding| {
+                            finding.message = with_open_objects(&finding.message, label, names)
+                        });
+                    }
+                }
+            }
+        }
+
+        if let Some(rule) = cib_rules::find(ids::NODE_WITHOUT_FENCING) {
+            let open = &mut review.report.files[main_file].findings;
+            open.extend(
+                self.findings
+                    .into_iter()
+                    .map(|finding| at_start(rule, finding)),
+            );
+        }
+        review.not_checked.append(&mut self.warnings);
+    }
+}
+
+/// Resolves a finding at the start of a file. Its names come from verdicts, which have no secrets.
+fn at_start(rule: &'static Rule, finding: Finding) -> ReportedFinding {
+    ReportedFinding::new(
+        rule,
+        finding,
+        &Secrets::of([]),
+        &SourceFile::new("", ""),
+        |_| None,
+    )
+}

@@ -1,0 +1,120 @@
+//! If a change makes the verdict on a node worse, `--baseline` and `diff` both fail. A repair or a rename passes both.
+
+use std::fs;
+use std::path::Path;
+
+use cib_tests::optimized::optimized;
+use cib_tests::run::{Invocation, RunOutput};
+use cib_tests::sample_size::{cluster_numbers, sample_or_full, sweep_size};
+
+use crate::cluster::{Cluster, SERVICE};
+use crate::command::{Report, elements, text, write_files};
+use crate::generator::{healthy, random_for};
+use crate::mistakes::Mistake;
+use crate::parallel;
+use crate::period::NOW;
+
+/// Returns a healthy cluster, the same with a mistake, and that with a second one, as far as mistakes fit.
+fn history(number: u64) -> Vec<Cluster> {
+    let mut random = random_for(number);
+    let mut states = vec![healthy(&mut random)];
+    let mut planted: Vec<Mistake> = Vec::new();
+    for _ in 0..20 {
+        let mistake = *random.pick(&Mistake::ALL);
+        let mut cluster = states[planted.len()].clone();
+        let fits = planted.len() < 2 && !planted.contains(&mistake) && !cluster.devices.is_empty();
+        if fits && mistake.plant(&mut cluster, &mut random) {
+            planted.push(mistake);
+            states.push(cluster);
+        }
+    }
+    states
+}
+
+/// Ranks the verdict of `cib-lint fencing` on each node: 2 if it is broken, 1 if it is disputed, and otherwise 0.
+fn ranks(folder: &Path) -> Vec<u8> {
+    let report = Report::of(&["fencing"], folder);
+    let verdicts = elements(&report.json["verdicts"]);
+    assert!(!verdicts.is_empty(), "{report:?}");
+    let rank = |node: &serde_json::Value| match text(&node["verdict"]) {
+        "broken" => 2,
+        "disputed" => 1,
+        _ => 0,
+    };
+    verdicts.iter().map(rank).collect()
+}
+
+fn both_gates(root: &Path, old: &str, new: &str) -> [RunOutput; 2] {
+    [&["--baseline"][..], &["diff", "--fail-on=regression"]].map(|command| {
+        Invocation::new(optimized(Path::new(env!("CARGO_BIN_EXE_cib-lint"))))
+            .args(command)
+            .args([old, new, "--no-config", "--now", NOW])
+            .current_dir(root)
+            .run()
+            .unwrap()
+    })
+}
+
+/// Returns the number of changes that make a node worse, and the wrong answers.
+fn check(number: u64) -> (usize, Vec<String>) {
+    let root = tempfile::tempdir().unwrap();
+    let root = root.path();
+    let states = history(number);
+    for (step, cluster) in states.iter().enumerate() {
+        write_files(cluster, &root.join(step.to_string()));
+    }
+
+    let mut wrong = Vec::new();
+    let mut expect = |old: &str, new: &str, code: i32| {
+        for ran in both_gates(root, old, new) {
+            if ran.code != code {
+                wrong.push(format!(
+                    "cluster {number}, from {old} to {new}: {}{}",
+                    ran.stdout, ran.stderr
+                ));
+            }
+        }
+    };
+
+    let ranks: Vec<_> = (0..states.len())
+        .map(|step| ranks(&root.join(step.to_string())))
+        .collect();
+    let mut harmful = 0;
+    for step in 1..states.len() {
+        if ranks[step]
+            .iter()
+            .zip(&ranks[step - 1])
+            .any(|(new, old)| new > old)
+        {
+            harmful += 1;
+            expect(&(step - 1).to_string(), &step.to_string(), 1);
+        }
+    }
+
+    let last = (states.len() - 1).to_string();
+    expect(&last, "0", 0);
+
+    write_files(&states[states.len() - 1], &root.join("renamed"));
+    let cib = fs::read_to_string(root.join("renamed/cib.xml")).unwrap();
+    let renamed = cib
+        .replace("\"fence-", "\"stonith-")
+        .replace(",fence-", ",stonith-")
+        .replace(&format!("\"{SERVICE}\""), "\"vip\"");
+    fs::write(root.join("renamed/cib.xml"), renamed).unwrap();
+    expect(&last, "renamed", 0);
+    (harmful, wrong)
+}
+
+#[test]
+fn both_gates_follow_the_verdicts() {
+    let numbers = cluster_numbers(sample_or_full(sweep_size(70).into(), 1000));
+    let results = parallel::map(parallel::processors(), &numbers, |number| check(*number));
+    let harmful: usize = results.iter().map(|(harmful, _)| harmful).sum();
+    let wrong: Vec<_> = results.into_iter().flat_map(|(_, wrong)| wrong).collect();
+    println!(
+        "{} clusters, {harmful} changes that make a node worse, {} wrong answers",
+        numbers.len(),
+        wrong.len()
+    );
+    assert!(harmful > 0 && wrong.is_empty(), "{}", wrong.join("\n"));
+}
