@@ -98,15 +98,25 @@ pub(crate) fn predict(
     new: ClusterFiles<'_>,
     linter: &Linter,
 ) -> Option<DiffReport> {
-    // A side that is only a CIB keeps the related files of the other.
-    let is_lone_cib = matches!(old, [cib] if FileKind::is_read_as_cib(cib));
-    let has_same_cib = || new.sources.iter().any(|file| file.text() == old[0].text());
-    if old.is_empty() || have_same_texts(old, new.sources) || (is_lone_cib && has_same_cib()) {
+    // A lone CIB was linted with the new related files.
+    let mut files: Vec<_> = old.iter().collect();
+    if matches!(old, [cib] if FileKind::is_read_as_cib(cib)) {
+        files.extend(
+            new.sources
+                .iter()
+                .filter(|file| !FileKind::is_read_as_cib(file)),
+        );
+    }
+    let sources: Vec<_> = files
+        .into_iter()
+        .map(|file| file.with_text(file.text()))
+        .collect();
+    if old.is_empty() || have_same_texts(&sources, new.sources) {
         return None;
     }
 
     let old = ClusterFiles {
-        sources: old,
+        sources: &sources,
         play: None,
     };
     Some(DiffReport::within_budget(old, new, linter))

@@ -178,7 +178,7 @@ impl ChangeReview {
         // Without a time, no failure has expired.
         let now = options.now.unwrap_or(DateTime::from_epoch_seconds(0));
 
-        build::load(old, new, build::Scripts::Apply, linter, |old, new| {
+        build::load(old, new, build::NewSide::Change, linter, |old, new| {
             let diff = old.compare(new, &old.with_files(new, options))?;
             let comparison = Comparison::new(old, new, diff, linter);
 

@@ -137,6 +137,7 @@ pub(super) struct SpecArguments {
 }
 
 #[derive(Debug, Args)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(super) struct GenerateArguments {
     #[command(flatten)]
     pub(super) source: SourceArguments,

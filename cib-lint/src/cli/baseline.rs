@@ -11,7 +11,7 @@ use super::args::LintArgs;
 use super::input::{self, Extent, Inputs};
 use super::results::LintResults;
 use super::settings::scope::SettingsScope;
-use super::sides::{OtherSide, RevisionFiles, SideError, Source, replace_start};
+use super::sides::{OtherSide, RevisionFiles, SideError, Source, ensure_apart, replace_start};
 use super::{output, parallel};
 use crate::change::{Predictions, predict};
 use crate::compare::clusters::ClusterFiles;
@@ -190,7 +190,10 @@ impl Reader<'_> {
         };
 
         match Source::of(path, &args.paths).map_err(|reason| self.failed(reason))? {
-            Source::Path => Ok((self.read_path(path, None)?, None)),
+            Source::Path => {
+                ensure_apart(path, self.checked.plays()).map_err(|reason| self.failed(reason))?;
+                Ok((self.read_path(path, None)?, None))
+            }
             Source::InRevision(revision, path) => {
                 let files = RevisionFiles::one_path(revision, path, other)
                     .map_err(|reason| self.failed(reason))?;

@@ -84,6 +84,10 @@ impl LintResults {
             .collect()
     }
 
+    pub(super) fn plays(&self) -> impl Iterator<Item = &Play> {
+        self.plays.iter().map(|split| &split.play)
+    }
+
     /// Returns the play whose first file this is.
     pub(super) fn play(&self, main_file: usize) -> Option<&Play> {
         let split = self.plays.iter().find(|split| split.owner == main_file)?;

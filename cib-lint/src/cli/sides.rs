@@ -3,13 +3,15 @@
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
+use cib_model::internal::Play;
+
 use super::args::LintArgs;
 use super::input::{self, Extent, Inputs, SearchSettings};
 use super::output;
 use crate::system::git::{Checkout, GitError, Rest, Revision};
 use crate::text::sanitize::plain;
 
-/// The reason why a side cannot be read from git.
+/// The reason why a side cannot be read.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum SideError {
     #[error("there is no such file, and {0}")]
@@ -22,6 +24,10 @@ pub(super) enum SideError {
     Ambiguous(String),
     #[error("in that revision, `{0}` is a link into the working tree; make the link relative")]
     Link(String),
+    #[error(
+        "with `whole-cluster`, it is a part of the cluster that it is compared with; move it to another folder"
+    )]
+    SameCluster,
 }
 
 /// What an argument names.
@@ -59,6 +65,22 @@ impl<'a> Source<'a> {
     }
 }
 
+/// Refuses an old file that lies among the crm files that make up a new cluster, because both sides would be the same.
+pub(super) fn ensure_apart<'p>(
+    old: &Path,
+    new: impl IntoIterator<Item = &'p Play>,
+) -> Result<(), SideError> {
+    let parts = new
+        .into_iter()
+        .filter(|play| play.is_crm)
+        .flat_map(|play| &play.files);
+    let parts: Vec<_> = parts.map(|(name, _)| PathBuf::from(name)).collect();
+    if old.is_file() && overlaps(old, &parts) {
+        return Err(SideError::SameCluster);
+    }
+    Ok(())
+}
+
 /// Returns whether a path is one of the others, or lies in or around one.
 fn overlaps(path: &Path, others: &[PathBuf]) -> bool {
     let Ok(path) = path.canonicalize() else {
@@ -74,6 +96,8 @@ pub(super) struct RevisionFiles {
     checkout: Checkout,
     /// Each path in the copy, with the name that reports use for it.
     paths: Vec<(PathBuf, String)>,
+    /// The folder of each of them, likewise. Both end with their separator.
+    folders: Vec<(PathBuf, String)>,
     /// The name in this revision of each file of the other side that has been renamed since.
     old_names: HashMap<String, String>,
 }
@@ -100,13 +124,11 @@ impl RevisionFiles {
         let mut named = Vec::new();
         for path in paths {
             // `main:./corosync.conf` still ends with the name of the file.
-            let is_bare =
-                !prefix.is_empty() && path.components().count() == 1 && path != Path::new(".");
-            let shown = format!(
-                "{prefix}{}{}",
-                if is_bare { "./" } else { "" },
-                path.display()
-            );
+            let is_bare = !prefix.is_empty()
+                && path.parent() == Some(Path::new(""))
+                && path != Path::new(".");
+            let folder = if is_bare { "./" } else { "" };
+            let shown = format!("{prefix}{folder}{}", path.display());
             named.extend(revision.path_of(path).map(|tracked| (tracked, shown)));
         }
 
@@ -168,6 +190,18 @@ impl RevisionFiles {
             .filter_map(|name| Some((revision.path_of(Path::new(name))?, name)))
             .collect();
 
+        // The files beside a named one get names like its own.
+        let folders: Vec<_> = named
+            .iter()
+            .filter_map(|(tracked, shown)| {
+                let name = Path::new(tracked).file_name()?.to_str()?;
+                Some((
+                    tracked.strip_suffix(name)?.to_owned(),
+                    shown.strip_suffix(name)?.to_owned(),
+                ))
+            })
+            .collect();
+
         let mut old_names = HashMap::new();
         let renames = if current.is_empty() {
             Vec::new()
@@ -178,10 +212,14 @@ impl RevisionFiles {
             let Some(name) = current.get(&new) else {
                 continue;
             };
-            let mut within = named.iter();
-            let shown = within.find_map(|(tracked, shown)| replace_start(&old, tracked, shown));
-            let shown = shown.unwrap_or_else(|| {
-                let shown = format!("{prefix}{old}");
+            let known = named
+                .iter()
+                .find_map(|(tracked, shown)| replace_start(&old, tracked, shown));
+            let shown = known.unwrap_or_else(|| {
+                let beside = folders.iter().find_map(|(tracked, shown)| {
+                    Some(format!("{shown}{}", old.strip_prefix(tracked)?))
+                });
+                let shown = beside.unwrap_or_else(|| format!("{prefix}{old}"));
                 named.push((old, shown.clone()));
                 shown
             });
@@ -194,9 +232,13 @@ impl RevisionFiles {
         let paths = named
             .into_iter()
             .map(|(tracked, shown)| (checkout.root.join(tracked), shown));
+        let folders = folders
+            .into_iter()
+            .map(|(tracked, shown)| (checkout.root.join(tracked), shown));
         Ok(Self {
             revision,
             paths: paths.collect(),
+            folders: folders.collect(),
             checkout,
             old_names,
         })
@@ -251,6 +293,9 @@ impl RevisionFiles {
             text = text.replace(copy.trim_end_matches('/'), shown.trim_end_matches('/'));
         }
         // A playbook, or a part of a cluster, leads to files beside the named ones.
+        for (copy, shown) in &self.folders {
+            text = text.replace(&*copy.to_string_lossy(), shown);
+        }
         text.replace(&format!("{}/", self.checkout.root.display()), "")
     }
 

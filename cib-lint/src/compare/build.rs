@@ -32,16 +32,16 @@ impl DiffReport {
         new: &[SourceFile],
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        Self::between(old, new, Scripts::Apply, linter)
+        Self::between(old, new, NewSide::Change, linter)
     }
 
     pub(super) fn between(
         old: &[SourceFile],
         new: &[SourceFile],
-        scripts: Scripts,
+        kind: NewSide,
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        load(old, new, scripts, linter, |old, new| {
+        load(old, new, kind, linter, |old, new| {
             let options = old.with_files(new, options(linter));
             let mut diff = old.compare(new, &options)?;
             verify_causes(
@@ -172,20 +172,20 @@ impl Comparison {
     }
 }
 
-/// What a script on the new side means.
+/// What the new side is to the old one.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Scripts {
-    /// It is applied to the old side, unless that is another version of it.
-    Apply,
-    /// It defines the new configuration.
-    Define,
+pub(crate) enum NewSide {
+    /// A script is applied to the old side, and a side without related files keeps those of the other.
+    Change,
+    /// Each side has all files of its version of the cluster, and a script defines its configuration.
+    Version,
 }
 
 /// Loads both sides.
 pub(crate) fn load<T>(
     old: &[SourceFile],
     new: &[SourceFile],
-    scripts: Scripts,
+    kind: NewSide,
     linter: &Linter,
     read: impl FnOnce(&Side<'_, '_>, &Side<'_, '_>) -> Result<T, CompareError>,
 ) -> Result<T, CompareError> {
@@ -207,7 +207,7 @@ pub(crate) fn load<T>(
         let is_script = Cell::new(false);
         let refusal = Cell::new(None);
         let translate = |source: &SourceFile, context: &CrmContext| {
-            if scripts == Scripts::Define || is_other_version(source, old_project) {
+            if kind == NewSide::Version || is_other_version(source, old_project) {
                 return read_alone(source, context);
             }
 
@@ -224,8 +224,8 @@ pub(crate) fn load<T>(
             applied.or_else(|| read_alone(source, context))
         };
         let report = loader(new, old).load(translate, |new_project| {
-            let old = Side::new(old_project, old, false);
-            read(&old, &Side::new(new_project, new, is_script.get()))
+            let old = Side::new(old_project, old, false, kind);
+            read(&old, &Side::new(new_project, new, is_script.get(), kind))
         });
         report.map_err(|error| {
             refusal

@@ -4,12 +4,12 @@
 use cib_model::SourceFile;
 use cib_model::internal::{Budget, Play};
 
-use super::build::Scripts;
+use super::build::NewSide;
 #[cfg(feature = "cli")]
 use super::{Change, ChangeKind, findings::Unmatched, regressions::describe_finding};
 use super::{CompareError, DiffReport};
 use crate::linter::Linter;
-use crate::linter::project::{Project, cibs};
+use crate::linter::project::{Project, cibs, unreadable_parts};
 
 /// The files of a cluster on one side.
 #[derive(Clone, Copy)]
@@ -43,16 +43,37 @@ impl DiffReport {
             ));
         }
 
-        match Self::between(old.sources, new.sources, Scripts::Define, linter) {
-            Ok(mut report) => {
-                if old.play.or(new.play).is_some() {
-                    report.forget_lines();
-                }
-                Ok(report)
+        match Self::of_files(old, new, NewSide::Version, linter) {
+            Err(error) if !matches!(error, CompareError::Unreadable(_)) => {
+                Ok(Self::unpredicted(old, new, &error.to_string()))
             }
-            Err(error @ CompareError::Unreadable(_)) => Err(error),
-            Err(error) => Ok(Self::unpredicted(old, new, &error.to_string())),
+            result => result,
         }
+    }
+
+    /// Like [`new`](Self::new), but names no line of a text that is joined from several files.
+    pub(crate) fn of_files(
+        old: ClusterFiles<'_>,
+        new: ClusterFiles<'_>,
+        kind: NewSide,
+        linter: &Linter,
+    ) -> Result<Self, CompareError> {
+        let result = Self::between(old.sources, new.sources, kind, linter);
+        if old.play.or(new.play).is_none() {
+            return result;
+        }
+
+        let mut report = result.map_err(|error| match error {
+            CompareError::Unreadable(_) => CompareError::Unreadable(unreadable_parts(new.name())),
+            other => other,
+        })?;
+        for change in report.changes.iter_mut().chain(&mut report.state) {
+            change.line = None;
+            for property in &mut change.properties {
+                property.line = None;
+            }
+        }
+        Ok(report)
     }
 
     /// Like [`of_versions`](Self::of_versions), for a report of the lint, whose budget a large cluster exceeds.
@@ -159,16 +180,6 @@ impl DiffReport {
             has_assumptions: false,
             is_script: false,
             requested_outages: Vec::new(),
-        }
-    }
-
-    /// Removes the line numbers, which mean nothing in a text that is joined from several files.
-    pub(crate) fn forget_lines(&mut self) {
-        for change in self.changes.iter_mut().chain(&mut self.state) {
-            change.line = None;
-            for property in &mut change.properties {
-                property.line = None;
-            }
         }
     }
 }

@@ -23,10 +23,7 @@ pub(super) fn failures(
         .iter()
         .filter(|node| node.verdict == Fenceability::Broken);
     let broken: HashSet<_> = broken.map(|node| &node.node).collect();
-    let places_services = diff
-        .changes
-        .iter()
-        .any(|change| may_place_service(change, clusters));
+    let places_services = may_place_services(&diff.changes, clusters);
     let counts = |event: &&EventChange| match event.harm {
         _ if event.is_worse != is_worse => false,
         // The simulation assumes that fencing works, but this node could not be fenced in any case.
@@ -42,30 +39,29 @@ pub(super) fn failures(
         .collect()
 }
 
-/// Returns false for a mere rename, and for a change to the fencing or to an option that places nothing.
-fn may_place_service(change: &Change, clusters: [&Cluster<'_>; 2]) -> bool {
+/// Returns false if the changes only rename objects, or concern the fencing or options that place nothing.
+fn may_place_services(changes: &[Change], clusters: [&Cluster<'_>; 2]) -> bool {
     let is_device = |id: &str| {
         clusters
             .iter()
             .any(|cluster| cluster.fence_device(id).is_some())
     };
-    match change.object {
+    let locations = clusters.iter().flat_map(|cluster| cluster.cib.locations());
+    let locations_of_devices: HashSet<_> = locations
+        .filter(|location| {
+            location
+                .rsc
+                .as_ref()
+                .is_some_and(|id| is_device(id.as_str()))
+        })
+        .filter_map(|location| Some(location.id.as_ref()?.as_str()))
+        .collect();
+
+    changes.iter().any(|change| match change.object {
         _ if change.kind == ChangeKind::Renamed && change.properties.is_empty() => false,
         ObjectKind::FencingLevel => false,
         ObjectKind::Primitive => !is_device(&change.id),
-        ObjectKind::Location => {
-            let mut locations = clusters.iter().flat_map(|cluster| cluster.cib.locations());
-            !locations.any(|location| {
-                location
-                    .id
-                    .as_ref()
-                    .is_some_and(|id| id.as_str() == change.id)
-                    && location
-                        .rsc
-                        .as_ref()
-                        .is_some_and(|id| is_device(id.as_str()))
-            })
-        }
+        ObjectKind::Location => !locations_of_devices.contains(&*change.id),
         ObjectKind::Options => change.properties.iter().any(|option| {
             matches!(
                 &*option.name,
@@ -73,7 +69,7 @@ fn may_place_service(change: &Change, clusters: [&Cluster<'_>; 2]) -> bool {
             )
         }),
         _ => true,
-    }
+    })
 }
 
 /// Describes the failures of one phase. Resources with the same outcome share a line.

@@ -12,19 +12,24 @@ use super::{Change, ChangeKind, Property};
 /// Returns the related files that differ. A side without any keeps those of the other.
 pub(super) fn changed_files(old: &Side<'_, '_>, new: &Side<'_, '_>) -> Vec<Change> {
     let secrets = &new.project.secrets;
-    let old = old.related_files();
-    let new = new.related_files();
     let mut changes = Vec::new();
-    if old.is_empty() || new.is_empty() {
+    // A file and the commands that write one have nothing but the votes in common.
+    let is_generated = new.has_generated_file();
+    if !old.has_own_files || !new.has_own_files || old.has_generated_file() != is_generated {
         return changes;
     }
 
+    let old = old.related_files();
+    let new = new.related_files();
     for name in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
         let mut properties = Vec::new();
         if let (Some(old), Some(new)) = (old.get(name), new.get(name)) {
             let is_corosync = name.ends_with("corosync.conf");
             if is_corosync {
                 properties = changed_settings(old, new, secrets);
+                for property in properties.iter_mut().filter(|_| is_generated) {
+                    property.line = None;
+                }
             }
             if (is_corosync && properties.is_empty())
                 || old.content().lines().eq(new.content().lines())

@@ -4,7 +4,7 @@ use cib_model::SourceFile;
 use cib_model::internal::{acts_on_cluster, add_review};
 use cib_model::plan::{Plan, PlanError, PlanFormat, PlanOptions};
 
-use super::build::Scripts;
+use super::build::NewSide;
 use super::files::changed_files;
 use super::{CompareError, DiffReport, build, damage, outdated, rows, script};
 use crate::linter::Linter;
@@ -35,7 +35,7 @@ pub(crate) fn reviewed_plan(
     format: PlanFormat,
     prune: bool,
 ) -> Result<(Plan, DiffReport), CompareError> {
-    build::load(old_files, new_files, Scripts::Apply, linter, |old, new| {
+    build::load(old_files, new_files, NewSide::Change, linter, |old, new| {
         if new.project.translation.is_some_and(acts_on_cluster) {
             return Err(PlanError::Refused(
                 "the script does more than change the configuration".to_owned(),

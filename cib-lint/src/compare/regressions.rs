@@ -14,6 +14,7 @@ use cib_rules::{Area, Severity};
 use foldhash::{HashMap, HashSet};
 
 use super::Consequence;
+use super::build::NewSide;
 use super::failures::failures;
 use super::fencing::{lost_fallbacks, repaired_nodes, unknown_nodes, worse_nodes};
 use super::findings::{Unmatched, only_in};
@@ -31,6 +32,8 @@ use crate::report::ReportedFinding;
 pub(crate) struct Side<'s, 'p> {
     pub(crate) project: &'s Project<'p>,
     related: Vec<&'s SourceFile>,
+    /// Whether the related files are those of this side. Otherwise it keeps those of the other.
+    pub(super) has_own_files: bool,
     /// The file to lint. For a script, this is the configuration that results from it.
     cib: &'s SourceFile,
     /// Whether `cib` is crm or pcs text, in which the rules see less than in XML.
@@ -42,12 +45,19 @@ impl<'s, 'p> Side<'s, 'p> {
         project: &'s Project<'p>,
         sources: &'s [SourceFile],
         is_script: bool,
+        kind: NewSide,
     ) -> Self {
-        let related = sources.iter().filter(|it| !FileKind::is_read_as_cib(it));
+        let related: Vec<_> = sources
+            .iter()
+            .filter(|it| !FileKind::is_read_as_cib(it))
+            .collect();
+        // `pcs cluster setup` implies a `corosync.conf`.
+        let has_files = !related.is_empty() || generated_corosync(project, &related).is_some();
         let result = project.cluster.parsed().source;
         Self {
             project,
-            related: related.collect(),
+            related,
+            has_own_files: has_files || kind == NewSide::Version,
             cib: if is_script { result } else { project.source },
             is_text: project.translation.is_some() && !is_script,
         }
@@ -55,7 +65,7 @@ impl<'s, 'p> Side<'s, 'p> {
 
     /// Returns each related file, by its path from the folder of the CIB.
     pub(super) fn related_files(&self) -> BTreeMap<&'s str, &'s SourceFile> {
-        // `!` follows the name of an archive, or of a folder in git.
+        // `!` follows the name of an archive.
         let name = self.project.source.name();
         let folder = name.trim_end_matches(|c| c != '!' && !std::path::is_separator(c));
         // The running votes are a state, and no part of a configuration.
@@ -69,16 +79,24 @@ impl<'s, 'p> Side<'s, 'p> {
                 let path = file.name().strip_prefix(folder).unwrap_or(file.name());
                 (path, *file)
             });
-        files.collect()
+        let generated = generated_corosync(self.project, &self.related);
+        files
+            .chain(generated.map(|file| (file.name(), file)))
+            .collect()
+    }
+
+    /// Returns whether the side has a file only because a command writes it, so that its lines mean nothing to the user.
+    pub(super) fn has_generated_file(&self) -> bool {
+        generated_corosync(self.project, &self.related).is_some()
     }
 
     /// Passes on what the related files add to this side and the `new` one.
     pub(crate) fn with_files(&self, new: &Side<'_, '_>, mut options: DiffOptions) -> DiffOptions {
         let before = self.project.cluster;
         let after = new.project.cluster;
-        match (self.related.is_empty(), new.related.is_empty()) {
-            (true, _) => options.use_files_of(after, after),
-            (_, true) => options.use_files_of(before, before),
+        match (self.has_own_files, new.has_own_files) {
+            (false, _) => options.use_files_of(after, after),
+            (_, false) => options.use_files_of(before, before),
             _ => options.use_files_of(before, after),
         }
         options
@@ -100,27 +118,27 @@ impl<'s, 'p> Side<'s, 'p> {
 
     /// Returns the votes. A side without related files has those of the other.
     fn quorum(&self, other: &Side<'s, '_>) -> Quorum<'s, 'p> {
-        if self.related.is_empty() {
-            Quorum::with_files_of(
-                self.project.cluster,
-                other.project.cluster,
-                other.project.companions,
-            )
-        } else {
-            Quorum::new(self.project.cluster, self.project.companions)
+        let Project {
+            cluster,
+            companions,
+            ..
+        } = self.project;
+        if self.has_own_files {
+            return Quorum::new(cluster, companions);
         }
+        Quorum::with_files_of(cluster, other.project.cluster, other.project.companions)
     }
 
     /// Returns the fencing and the findings. A side without related files, such as a script, keeps those of the other.
     fn check(&self, other: &Side<'_, '_>, old: &Cluster<'_>, linter: &Linter) -> SideState {
-        let (related, companions, hosts) = if self.related.is_empty() {
+        let (related, companions, hosts) = if self.has_own_files {
+            (&self.related, self.project.companions, self.project.hosts)
+        } else {
             (
                 &other.related,
                 other.project.companions,
                 other.project.hosts,
             )
-        } else {
-            (&self.related, self.project.companions, self.project.hosts)
         };
         let cluster = changed_cluster(old, self.project.cluster.parsed(), &linter.config().agents)
             .with_platform(linter.config().current_platform)
@@ -142,6 +160,16 @@ impl<'s, 'p> Side<'s, 'p> {
             review: linter.without_previews().open_findings(&sources),
         }
     }
+}
+
+/// Returns the `corosync.conf` that the commands of a script write, unless a file replaces it.
+fn generated_corosync<'p>(
+    project: &Project<'p>,
+    related: &[&SourceFile],
+) -> Option<&'p SourceFile> {
+    let source = project.companions.corosync.first()?.source;
+    let mut given = related.iter().chain([&project.source]);
+    (!given.any(|file| std::ptr::eq(*file, source))).then_some(source)
 }
 
 /// The fencing and the findings of one side.
@@ -224,9 +252,12 @@ pub(super) fn find(
     });
     let declining = nodes.worse();
     let unknown = nodes.unknown(new_state.fencing.is_some());
-    // A finding is not solved if its resource is gone or down, or if another finding or a worse node takes its place.
+    let lacks_file = new.has_own_files && new.related.len() < old.related.len();
+    // A finding is not solved if a file is missing, if its resource is gone or down, or if another finding or a worse node
+    // takes its place.
     solved.retain(|Unmatched { finding, .. }| {
-        !removed.contains(finding.subject.id.as_str())
+        !lacks_file
+            && !removed.contains(finding.subject.id.as_str())
             && ((declining.is_empty() && unknown.is_empty()) || !is_core(finding))
             && !appeared.iter().any(|new| may_hide(new.finding, finding))
     });
@@ -302,7 +333,7 @@ fn may_hide(new: &ReportedFinding, gone: &ReportedFinding) -> bool {
     match new.severity {
         Severity::Error => is_same_object || is_same_area,
         Severity::Warning => is_same_object && gone.severity <= Severity::Warning,
-        Severity::Info => false,
+        Severity::Info => new.rule.area == gone.rule.area && gone.severity == Severity::Info,
     }
 }
 

@@ -31,10 +31,6 @@ pub(crate) enum OldSide {
     /// Other files.
     Files,
     /// The same paths in a git revision.
-    #[cfg_attr(
-        not(feature = "cli"),
-        expect(dead_code, reason = "only the command reads git")
-    )]
     Revision,
 }
 

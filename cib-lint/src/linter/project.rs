@@ -8,6 +8,7 @@ use cib_model::{Cluster, SourceFile, Span, parse};
 use super::Config;
 use super::related::RelatedFiles;
 use crate::report::not_checked::{Cause, NotChecked, lines, syntax, unjudged};
+use crate::text::sanitize::plain;
 
 /// A cluster with its related files, interpreted as a [`Config`] specifies. See [`Project::load`].
 #[derive(Debug)]
@@ -76,7 +77,7 @@ impl Project<'_> {
         Self::load_each_with_play(sources, None, config, read)
     }
 
-    /// Like [`Self::load_each`]. With a play, the only source is its joined text.
+    /// Like [`Self::load_each`]. With a play, the first source is its joined text.
     pub(crate) fn load_each_with_play<T>(
         sources: &[SourceFile],
         play: Option<&Play>,
@@ -235,8 +236,16 @@ pub(crate) fn cibs(sources: &[SourceFile]) -> impl Iterator<Item = &SourceFile> 
 /// Returns whether two clusters have files with the same content, whatever their names and their order.
 pub(crate) fn have_same_texts(old: &[SourceFile], new: &[SourceFile]) -> bool {
     let [mut old, mut new] =
-        [old, new].map(|files| Vec::from_iter(files.iter().map(SourceFile::text)));
+        [old, new].map(|files| files.iter().map(SourceFile::text).collect::<Vec<_>>());
     old.sort_unstable();
     new.sort_unstable();
     old == new
+}
+
+/// Returns the error for crm files that are joined, whose line numbers only the lint can resolve.
+pub(crate) fn unreadable_parts(first: &str) -> String {
+    format!(
+        "`{}` or a file beside it cannot be read completely; run `cib-lint` on their folder to see where",
+        plain(first)
+    )
 }

@@ -170,7 +170,11 @@ impl Section<'_> {
         self.prediction.is_some()
             || !self.problems.is_empty()
             || !self.entries.is_empty()
-            || self.past().is_none_or(|past| past.solved > 0)
+            || self
+                .origin()
+                .past
+                .as_ref()
+                .is_some_and(|past| !past.is_paired || past.solved > 0)
             || self.results.iter().any(|result| self.has_changed(result))
     }
 
@@ -191,6 +195,7 @@ impl Section<'_> {
             .collect();
 
         let predicate = match self.past() {
+            None if self.origin().past.is_none() => "has no baseline".to_owned(),
             None if has_alarm => "is new, and has problems".to_owned(),
             None => "is new".to_owned(),
             Some(_) if has_alarm || has_failure => "gets worse".to_owned(),
@@ -202,6 +207,13 @@ impl Section<'_> {
                 )
             }
             Some(past) if past.solved > 0 => format!("solves {}", count(past.solved, "finding")),
+            Some(_)
+                if self
+                    .prediction
+                    .is_some_and(|report| report.known && !report.has_changes()) =>
+            {
+                "keeps its settings".to_owned()
+            }
             Some(_) => "changes".to_owned(),
         };
         format!("`{name}` {predicate}")

@@ -1,5 +1,7 @@
 //! Decides for which objects a finding is new, if it stands for several. A baseline and `cib-lint diff` both ask here.
 
+use std::collections::BTreeMap;
+
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_rules::finding::Affected;
 use cib_rules::internal::{ids, traits};
@@ -73,7 +75,7 @@ pub(crate) struct FencingGaps {
 
 /// The objects that the findings of one cluster affect, by rule and id.
 #[derive(Debug, Default)]
-pub(crate) struct KnownObjects(HashMap<String, HashMap<String, Mentions>>);
+pub(crate) struct KnownObjects(BTreeMap<String, HashMap<String, Mentions>>);
 
 /// The worst severity and degree with which a rule has reported an object, for each subject of its findings.
 type Mentions = HashMap<String, (Severity, u64)>;
@@ -101,13 +103,13 @@ impl KnownObjects {
     pub(crate) fn rename(&mut self, renames: &HashMap<String, String>) {
         let new_id = |id: String| renames.get(&id).cloned().unwrap_or(id);
         for objects in self.0.values_mut() {
-            let renamed = std::mem::take(objects).into_iter().map(|(id, mentions)| {
+            let entries = std::mem::take(objects).into_iter().map(|(id, mentions)| {
                 let mentions = mentions
                     .into_iter()
                     .map(|(subject, worst)| (new_id(subject), worst));
                 (new_id(id), mentions.collect())
             });
-            *objects = renamed.collect();
+            *objects = entries.collect();
         }
     }
 

@@ -1,5 +1,6 @@
 //! `cib-lint diff`: shows what a change does to the running cluster.
 
+mod clusters;
 mod several;
 mod sides;
 
@@ -14,6 +15,7 @@ use crate::cli::output;
 use crate::cli::parallel;
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR};
+use crate::compare::clusters::ClusterFiles;
 use crate::compare::{self, DiffGate, DiffReport};
 use crate::linter::Linter;
 use crate::report::not_checked::lines;
@@ -27,11 +29,16 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         .report
         .formats(args.format)
         .all(|format| matches!(format, DiffFormat::Text | DiffFormat::Markdown));
-    if has_prose_formats && let Some(clusters) = sides.read_clusters(args)? {
-        return several::run(args, clusters, color);
-    }
-
-    let [old, new] = sides.read_one(args)?;
+    let clusters = if has_prose_formats {
+        sides.read_clusters(args)?
+    } else {
+        None
+    };
+    let [old, new] = match clusters {
+        Some(clusters) if clusters.is_one_cluster() => clusters.without_accessories(),
+        Some(clusters) => return several::run(args, clusters, color),
+        None => sides.read_one(args)?,
+    };
     old.print_notes();
     new.print_notes();
     if !old.is_complete() || !new.is_complete() {
@@ -40,9 +47,10 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
 
     let not_checked = [old.not_checked(), new.not_checked()].concat();
     report::print_assumptions(&not_checked);
-    let [old, new] = [old, new].map(Inputs::into_files);
+    let [mut old, mut new] = [old, new].map(Inputs::into_files);
     let path = scope::settings_path(&args.settings, &new);
-    let is_joined = old.iter().chain(&new).any(|file| file.play.is_some());
+    let plays =
+        [&mut old, &mut new].map(|files| files.iter_mut().find_map(|file| file.play.take()));
     let [old, new] =
         [old, new].map(|files| files.into_iter().map(|it| it.source).collect::<Vec<_>>());
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), old.iter().chain(&new))?;
@@ -74,11 +82,15 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         return print_plan(args, &plan, &report);
     }
 
-    let mut report = parallel::with_progress("comparing", || DiffReport::new(&old, &new, &linter))?;
+    let [old, new] = [(&old, &plays[0]), (&new, &plays[1])].map(|(sources, play)| ClusterFiles {
+        sources,
+        play: play.as_ref(),
+    });
+    let kind = sides.kind();
+    let mut report = parallel::with_progress("comparing", || {
+        DiffReport::of_files(old, new, kind, &linter)
+    })?;
     report.not_checked.splice(..0, not_checked);
-    if is_joined {
-        report.forget_lines();
-    }
 
     report::write(
         (&args.report, args.format),

@@ -12,7 +12,7 @@ use crate::cli::input::Inputs;
 use crate::cli::output::{Stream, overwrite};
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR, input, output};
-use crate::linter::project::Project;
+use crate::linter::project::{LoadError, Project, unreadable_parts};
 use crate::render::TerminalOptions;
 use crate::report::not_checked::{Cause, NotChecked, lines};
 use crate::report::outcome::Outcome;
@@ -53,6 +53,8 @@ pub(super) fn load<T>(
     let mut not_checked = inputs.not_checked();
     let files = inputs.into_files();
     let path = scope::settings_path(&args.settings, &files);
+    let joined = files.iter().find(|file| file.play.is_some());
+    let joined = joined.map(|file| unreadable_parts(file.source.name()));
     let sources: Vec<_> = files.into_iter().map(|it| it.source).collect();
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), sources.iter())?;
     Project::load(&sources, scope.linter.config(), |project| {
@@ -65,6 +67,10 @@ pub(super) fn load<T>(
             output::print_message(entry);
         }
         read(project, not_checked, &scope)
+    })
+    .map_err(|error| match (error, joined) {
+        (LoadError::Unreadable(_), Some(message)) => message,
+        (error, _) => error.to_string(),
     })?
 }
 

@@ -20,10 +20,13 @@ pub(super) fn join_in(folder: &mut Folder, settings: &SearchSettings<'_>) {
         return;
     }
 
-    let (parts, backups) = take_parts(folder);
-    for backup in backups {
-        let name = backup.source.name();
-        let message = format!("not checked: `{}` seems to be a backup", plain(name));
+    let (parts, others) = take_parts(folder);
+    for other in others {
+        let name = other.source.name();
+        let message = format!(
+            "not checked: `{}` is not among the `*.crm` files of its cluster",
+            plain(name)
+        );
         folder.notes.push(Note::skipped(name, message));
     }
     let joined = join(parts);
@@ -38,7 +41,7 @@ pub(super) fn join_in(folder: &mut Folder, settings: &SearchSettings<'_>) {
 /// Returns the joined text that a named file is a part of. A hook passes only the files that have changed.
 pub(super) fn around(file: &InputFile, settings: &SearchSettings<'_>) -> Option<InputFile> {
     let path = file.input.path()?;
-    if !is_crm(file) || is_backup(file) || !settings.is_whole_cluster(path) {
+    if !is_crm(file) || !settings.is_whole_cluster(path) {
         return None;
     }
 
@@ -49,7 +52,7 @@ pub(super) fn around(file: &InputFile, settings: &SearchSettings<'_>) -> Option<
         .filter_map(|sibling| Some(parent.join(sibling.file_name()?)))
         .filter(|sibling| sibling == path || !settings.excludes(parent, sibling));
     let (parts, _) = take_parts(&mut folder::read(siblings.collect(), Discovery::Named));
-    if parts.len() < 2 {
+    if parts.len() < 2 || !parts.iter().any(|part| part.input.path() == Some(path)) {
         return None;
     }
     join(parts)
@@ -62,17 +65,22 @@ fn is_crm(file: &InputFile) -> bool {
         && !is_document(source)
 }
 
-/// `20-backup.crm` is a part, and `cluster.crm.bak` is not.
-fn is_backup(file: &InputFile) -> bool {
-    let path = Path::new(file.source.name());
-    path.extension().is_none_or(|extension| extension != "crm") && names::is_backup(path)
-}
-
-/// Takes the crm files out of a folder. Returns the parts of the cluster, and the backups.
+/// Takes the crm files out of a folder. Returns the parts of the cluster, and the others, such as `fencing.crm.disabled`.
 fn take_parts(folder: &mut Folder) -> (Vec<InputFile>, Vec<InputFile>) {
-    let files = folder.files.extract_if(.., |file| is_crm(file));
-    let documents = folder.documents.extract_if(.., |file| is_crm(file));
-    files.chain(documents).partition(|file| !is_backup(file))
+    let mut files: Vec<_> = folder.files.extract_if(.., |file| is_crm(file)).collect();
+    files.extend(folder.documents.extract_if(.., |file| is_crm(file)));
+
+    let has_extension = |file: &InputFile| {
+        Path::new(file.source.name())
+            .extension()
+            .is_some_and(|extension| extension == "crm")
+    };
+    if files.iter().any(has_extension) {
+        return files.into_iter().partition(has_extension);
+    }
+    files
+        .into_iter()
+        .partition(|file| !names::is_backup(Path::new(file.source.name())))
 }
 
 /// Joins files in the order of their names.

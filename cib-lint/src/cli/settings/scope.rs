@@ -32,7 +32,7 @@ pub(in crate::cli) struct SettingsScope {
 pub(in crate::cli) struct ClusterJob<F> {
     pub(in crate::cli) scope: usize,
     pub(in crate::cli) files: Vec<F>,
-    /// The play whose joined text is the only file.
+    /// The play whose joined text is the first file.
     pub(in crate::cli) play: Option<Play>,
 }
 

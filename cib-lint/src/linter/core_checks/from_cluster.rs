@@ -141,7 +141,7 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
         return too_large();
     }
     if cluster.switched_on("maintenance-mode").is_some() {
-        let reason = "no node is fenced in it";
+        let reason = "no node is fenced during the maintenance";
         return CoreOutcome::new(Status::NotChecked, reason)
             .help("check again after maintenance mode");
     }

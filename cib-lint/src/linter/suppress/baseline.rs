@@ -2,13 +2,14 @@
 //!
 //! | module | step |
 //! |---|---|
-//! | `saved` | reads a JSON report |
+//! | `reading`, `saved` | create it from a configuration, or from a JSON report |
 //! | `renames` | gives the objects of the baseline the ids that they have now |
 //! | `known`, `wording` | decide whether two findings are the same |
 //! | `worse` | reports the nodes and checks that are worse, even if all findings are known |
 //! | `solved` | counts the findings that are gone |
 
 mod known;
+mod reading;
 mod renames;
 mod saved;
 mod solved;
@@ -18,24 +19,19 @@ mod worse;
 use std::collections::{BTreeMap, VecDeque};
 
 use cib_model::SourceFile;
-use cib_model::input::{FileKind, Translation};
-use cib_model::internal::Play;
 use cib_rules::internal::ids;
 use foldhash::{HashMap, HashSet};
 use known::KnownFinding;
 
-use crate::linter::Linter;
 use crate::linter::core_checks::changes::VerdictChanges;
 use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
 use crate::linter::review::{Origin, Past, Review};
+use crate::report::ReportedFinding;
 use crate::report::core_outcome::Status;
 use crate::report::identity::Identity;
-use crate::report::not_checked::Cause;
 use crate::report::objects::{FencingGaps, KnownObjects, has_arbitrary_id};
 use crate::report::record::State;
-use crate::report::{Report, ReportedFinding};
-use crate::text::sanitize::plain;
 
 /// The findings of an earlier run. They are recognized even if they have moved in the file.
 #[derive(Debug, Default)]
@@ -150,179 +146,9 @@ pub enum InvalidBaseline {
 }
 
 impl Baseline {
-    /// Reads either kind of baseline, like `--baseline`: a saved JSON report, or the earlier files of one cluster.
-    ///
-    /// ```
-    /// use cib_lint::{Baseline, Config, Linter, SourceFile};
-    ///
-    /// let old = "node 1: a\nnode 2: b\nproperty stonith-enabled=false\n";
-    /// let linter = Linter::new(Config::standard());
-    /// let mut review = linter.review(&[SourceFile::new("cib.crm", format!("# moved down\n{old}"))]);
-    /// Baseline::read(&[SourceFile::new("cib.crm", old)], &linter)?.apply(&mut review);
-    /// assert_eq!((review.report.worst(), review.known), (None, 1));
-    /// # Ok::<(), cib_lint::InvalidBaseline>(())
-    /// ```
-    pub fn read(files: &[SourceFile], linter: &Linter) -> Result<Self, InvalidBaseline> {
-        Self::read_for(files, &[], linter)
-    }
-
-    /// Like [`read`](Self::read), for a run on the `current` files.
-    pub(crate) fn read_for(
-        files: &[SourceFile],
-        current: &[SourceFile],
-        linter: &Linter,
-    ) -> Result<Self, InvalidBaseline> {
-        if let [file] = files
-            && let Some(saved) = Self::if_saved(file)
-        {
-            return saved;
-        }
-
-        let sources: Vec<_> = files
-            .iter()
-            .map(|file| file.with_text(file.text()))
-            .collect();
-        let review = Self::review_old(&sources, None, &Vec::from_iter(current), linter);
-        let mut entries = review.not_checked.iter();
-        match entries.find(|entry| entry.cause == Cause::Input) {
-            Some(entry) => Err(InvalidBaseline::OtherFile(plain(&entry.file).into_owned())),
-            None => Ok(Self::from_sources(&review, sources, OldSide::Files)),
-        }
-    }
-
-    /// Lints the old files of a cluster. A lone CIB is linted with the related files among the `current` ones. Findings in
-    /// those files may be new, so they are left out.
-    pub(crate) fn review_old(
-        old: &[SourceFile],
-        play: Option<&Play>,
-        current: &[&SourceFile],
-        linter: &Linter,
-    ) -> Review {
-        let linter = linter.without_previews();
-        let (cibs, related): (Vec<&SourceFile>, Vec<_>) = current
-            .iter()
-            .partition(|file| FileKind::is_read_as_cib(file));
-        let ([cib], [_], None) = (old, &cibs[..], play) else {
-            return linter.review_before_previews(old, play);
-        };
-
-        let all = [cib].into_iter().chain(related);
-        let sources: Vec<_> = all.map(|file| file.with_text(file.text())).collect();
-        let mut review = linter.review_before_previews(&sources, None);
-        // The findings in the related files still decide the core checks.
-        let records: Vec<_> = review.origins[1..]
-            .iter()
-            .flat_map(|origin| origin.records.iter().cloned())
-            .collect();
-        review.origins[0].records.extend(records);
-        review.report.files.truncate(1);
-        review.origins.truncate(1);
-        review
-    }
-
-    /// Reads a saved report. Returns `None` if the file may be a configuration, which pcs prints as JSON too.
-    pub(crate) fn if_saved(file: &SourceFile) -> Option<Result<Self, InvalidBaseline>> {
-        let text = file.content();
-        if !text.starts_with('{') {
-            return None;
-        }
-        match Self::from_json(text) {
-            Ok(baseline) => Some(Ok(baseline)),
-            // A damaged report can quote crm and pcs commands.
-            Err(_) if !text.contains("\"schema\"") && Translation::reads(file) => None,
-            Err(reason) => Some(Err(InvalidBaseline::Report(
-                plain(file.name()).into_owned(),
-                reason,
-            ))),
-        }
-    }
-
-    /// Reads a saved JSON report.
-    pub fn from_json(text: &str) -> Result<Self, BaselineError> {
-        saved::read(text)
-    }
-
-    /// Creates a baseline from the report of an earlier configuration of one cluster.
-    ///
-    /// A report does not have the offending values, so only messages are compared. Prefer [`from_review`](Self::from_review).
-    pub fn from_report(report: &Report) -> Self {
-        Self::from_files(report, &[])
-    }
-
-    /// Creates a baseline from the review of an earlier configuration of one or several clusters.
-    pub fn from_review(review: &Review) -> Self {
-        let mut baseline = Self::from_files(&review.report, &review.origins);
-        let main_files = review.origins.iter().map(|origin| origin.main_file);
-        let mut seen = HashSet::default();
-        let main_files = main_files.filter(|file| seen.insert(*file));
-
-        let results = review.core_checks();
-        let statuses: HashMap<_, _> = results
-            .chunk_by(|one, next| one.file == next.file)
-            .map(|own| {
-                (
-                    own[0].file,
-                    own.iter()
-                        .map(|result| result.outcome.status)
-                        .collect::<Vec<_>>(),
-                )
-            })
-            .collect();
-        for (cluster, main_file) in baseline.clusters.iter_mut().zip(main_files) {
-            cluster.checks = statuses
-                .get(&main_file)
-                .and_then(|own| own[..].try_into().ok());
-            cluster.verdicts = Some(review.verdicts(main_file).to_vec());
-        }
-        baseline
-    }
-
-    /// Like [`from_review`](Self::from_review), with the files of the review in its order. They show what a change renames.
-    pub(crate) fn from_sources(review: &Review, sources: Vec<SourceFile>, side: OldSide) -> Self {
-        let mut baseline = Self {
-            side,
-            ..Self::from_review(review)
-        };
-        let mut indexes = HashMap::default();
-        for (source, origin) in sources.into_iter().zip(&review.origins) {
-            let next = indexes.len();
-            let index = *indexes.entry(origin.main_file).or_insert(next);
-            baseline.clusters[index].sources.push(source);
-        }
-        baseline
-    }
-
     /// Returns whether this run produced the findings, so that no message can have been reworded since.
     fn is_fresh(&self) -> bool {
         self.side != OldSide::Report
-    }
-
-    fn from_files(report: &Report, origins: &[Origin]) -> Self {
-        let mut baseline = Self {
-            side: OldSide::Files,
-            ..Self::default()
-        };
-
-        let mut by_main_file = HashMap::default();
-        for (at, file) in report.files.iter().enumerate() {
-            let origin = origins.get(at);
-            let main_file = origin.map_or(0, |it| it.main_file);
-            let cluster = *by_main_file.entry(main_file).or_insert_with(|| {
-                let identity = origins.get(main_file).map(|it| it.identity.clone());
-                baseline.clusters.push(SavedCluster {
-                    identity: identity.unwrap_or_default(),
-                    ..SavedCluster::default()
-                });
-                baseline.clusters.len() - 1
-            });
-            baseline.clusters[cluster].files.push(file.name.clone());
-
-            for finding in &file.findings {
-                let key = FindingKey::from_finding(Some(cluster), finding);
-                baseline.add(finding.rule.id, key, KnownFinding::new(finding, origin));
-            }
-        }
-        baseline
     }
 
     fn add(&mut self, rule: &str, mut key: FindingKey, finding: KnownFinding) {
@@ -401,7 +227,8 @@ impl Baseline {
                 }
             }
         }
-        if self.side == OldSide::Revision {
+        // A cluster that has another baseline is not paired, but still there.
+        if self.side == OldSide::Revision && wanted.len() == clusters.len() {
             worse::report_removed(&self, review, &clusters);
         }
 

@@ -148,3 +148,34 @@ fn nodes_of_corosync_hide_no_attribute_of_an_export() {
     let ran = sandbox.run(&["diff", "old.xml", "new"]);
     assert!(ran.code <= 1 && !ran.stdout.contains("rack"), "{ran:?}");
 }
+
+#[test]
+fn two_parts_of_a_cluster_are_not_two_sides() {
+    let sandbox = Sandbox::new(&[("cib-lint.toml", WHOLE.as_bytes())]);
+    write_split(&sandbox, "db", &typed());
+    for command in ["diff", "--baseline"] {
+        let ran = sandbox.run(&[command, "db/1-services.crm", "db/2-fencing.crm"]);
+        assert!(
+            ran.code == 2 && ran.stderr.contains("another folder"),
+            "{ran:?}"
+        );
+    }
+}
+
+#[test]
+fn fragment_shows_no_outcome_of_a_split() {
+    let pair = COROSYNC
+        .replace(
+            " node {\n name: c\n nodeid: 3\n ring0_addr: 198.51.100.3\n }\n",
+            "",
+        )
+        .replace("votequorum", "votequorum\n two_node: 1");
+    let sandbox = change("", &without(&typed(), "fence-"));
+    sandbox.write("new/corosync.conf", pair);
+    let ran = sandbox.run(&["fencing", "new"]);
+    assert!(
+        ran.stdout.contains("2 unknown") && ran.stdout.contains("unknown  fencing the node"),
+        "{ran:?}"
+    );
+    assert!(!ran.stdout.contains("neither"), "{ran:?}");
+}

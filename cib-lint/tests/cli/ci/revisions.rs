@@ -97,6 +97,11 @@ fn harm_in_any_file_fails_both_gates() {
             "web/2-fencing.crm web/corosync.conf",
         ),
         ("cp -r db copy", "."),
+        ("git mv web/2-fencing.crm web/2-fencing.crm.disabled", "."),
+        (
+            "sed -i 's/setup erp e1 e2 e3/& quorum auto_tie_breaker=1 last_man_standing=2/' erp/setup.sh",
+            "erp",
+        ),
     ] {
         for ran in both_gates(&repository(change), "main...", paths) {
             assert_eq!(ran.code, 1, "{change} {paths}: {ran:?}");
@@ -262,4 +267,57 @@ fn action_shows_a_restart_and_only_diff_from_fails() {
             .read("bin/summary")
             .contains("| **restart** | vip on ")
     );
+}
+
+#[test]
+#[ignore = "offline: needs git"]
+fn diff_lists_what_changes_and_nothing_else() {
+    let playbook = "printf -- '- hosts: a,b\\n  roles: [ha_cluster]\\n  vars:\\n    ha_cluster_cluster_name: one\\n' >play.yml";
+    for (change, paths, expected) in [
+        (
+            "echo note >README",
+            "web/2-fencing.crm web/corosync.conf",
+            "No changes.",
+        ),
+        (
+            "git mv db/cib.crm db/shop.crm",
+            "db/shop.crm db/corosync.conf",
+            "No changes.",
+        ),
+        ("git rm -q db/corosync.conf", "db", "- file corosync.conf"),
+        (
+            "sed -i 's/setup erp e1 e2 e3/& totem token=30000/' erp/setup.sh",
+            ".",
+            "totem.token",
+        ),
+        (
+            "sed -i '/cluster setup/d' erp/setup.sh",
+            ".",
+            "==> erp/setup.sh",
+        ),
+        (
+            &format!("{playbook}; {COMMIT}; git branch -f main; sed -i s/one/two/ play.yml"),
+            ".",
+            "==> play.yml",
+        ),
+        (
+            &format!(
+                "echo \"exclude = ['erp', 'web']\" >cib-lint.toml; {COMMIT}; git branch -f main; sed -i s/2.10/2.11/ db/cib.crm"
+            ),
+            ".",
+            "restart  vip",
+        ),
+        (
+            "echo 'primitive vip IPaddr2 params ip=192.0.2.7' >>web/2-fencing.crm",
+            "web",
+            "run `cib-lint` on their folder",
+        ),
+    ] {
+        let [_, diff] = both_gates(&repository(change), "main...", paths);
+        assert!(!diff.stdout.contains("solved"), "{change}: {diff:?}");
+        assert!(
+            diff.stdout.contains(expected) || diff.stderr.contains(expected),
+            "{change}: {diff:?}"
+        );
+    }
 }

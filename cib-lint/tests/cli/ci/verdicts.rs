@@ -334,3 +334,15 @@ fn node_that_has_joined_is_not_fenced() {
         assert_eq!(ran.stdout.contains("d is fenced"), is_fenced, "{ran:?}");
     }
 }
+
+#[test]
+fn finding_that_another_replaces_is_not_solved() {
+    let sandbox = change(CLUSTER, CLUSTER);
+    let plain = without(COROSYNC, "crypto_").replace("version: 2", "version: 2\n transport: udpu");
+    sandbox.write("new/corosync.conf", plain);
+    let ran = review(&sandbox, "text");
+    assert!(
+        ran.stdout.contains("corosync-transport-outdated") && !ran.stdout.contains("solves"),
+        "{ran:?}"
+    );
+}

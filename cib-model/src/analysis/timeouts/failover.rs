@@ -78,7 +78,11 @@ fn fencing_time<'c>(
         .steps
         .iter()
         .flat_map(|step| &step.devices)
-        .filter(|it| it.is_usable() != Some(false));
+        .filter(|it| it.is_usable() != Some(false))
+        .peekable();
+    if fencing.verdict == FencingVerdict::Undecided && devices.peek().is_none() {
+        return None;
+    }
     devices.try_fold(cluster.priority_fencing_delay(), |sum, device| {
         let time = if device.is_watchdog {
             watchdog?

@@ -76,6 +76,11 @@ impl<'c> Cluster<'c> {
         };
 
         let can = any(stopping_steps(&steps).map(|step| step.works_for_subset(by, self)));
+        // A fragment may lack the device.
+        if can == Some(false) && !self.knows_fence_devices() {
+            return (None, None);
+        }
+
         let first =
             stopping_steps(&steps).find(|step| step.works_for_subset(by, self) == Some(true));
         let delay = first.and_then(|step| {

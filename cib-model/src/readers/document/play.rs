@@ -45,6 +45,7 @@ const MAX_SWITCHES: usize = 12;
 
 /// What is known about a source that joins the files of a playbook or role. That source means nothing without it.
 #[derive(Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "the facts are independent")]
 pub struct Play {
     /// The name and span of each file, in order. The first is the playbook, or the main file of the role.
     pub files: Vec<(String, Span)>,

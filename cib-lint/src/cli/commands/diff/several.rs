@@ -6,7 +6,7 @@ use cib_model::SourceFile;
 use cib_model::input::FileKind;
 use cib_model::internal::Play;
 
-use super::sides::{Clusters, is_accessory};
+use super::clusters::{Clusters, describe_accessory, is_accessory};
 use super::{exit_status, report};
 use crate::cli::args::Color;
 use crate::cli::args::diff::{DiffArgs, DiffFormat};
@@ -50,9 +50,8 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
         is_history,
     } = clusters;
     new.print_notes();
-    output::print_messages(&Vec::from_iter(
-        old.notes.iter().filter(|note| note.is_unread()),
-    ));
+    let unread = old.notes.iter().filter(|note| note.is_unread());
+    output::print_messages(&unread.collect::<Vec<_>>());
     if !old.is_complete() || !new.is_complete() {
         return Ok(EXIT_ERROR);
     }
@@ -84,11 +83,8 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
         if old.is_some_and(|old| have_same_texts(&old.sources, &new.sources)) {
             continue;
         }
-        if new.is_accessory {
-            let name = plain(new.sources[0].name());
-            output::print_message(&format_args!(
-                "not compared: `{name}` is a guide, or a script that sets up no cluster"
-            ));
+        if new.is_accessory && old.is_none_or(|old| old.is_accessory) {
+            output::print_message(&describe_accessory(new.sources[0].name()));
             continue;
         }
 
@@ -131,8 +127,11 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
 fn split(groups: Vec<Vec<InputFile>>, names: Vec<Vec<String>>, args: &DiffArgs) -> Vec<Cluster> {
     let mut names = names.into_iter();
     let mut clusters = Vec::new();
-    for files in groups {
-        let is_accessory = is_accessory(&files);
+    let accessories: Vec<_> = groups
+        .iter()
+        .map(|files| is_accessory(files, &groups))
+        .collect();
+    for (files, is_accessory) in groups.into_iter().zip(accessories) {
         let settings = scope::settings_path(&args.settings, &files);
         let (mut cibs, related): (Vec<_>, Vec<_>) = files
             .into_iter()

@@ -3,14 +3,14 @@
 use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
-use cib_model::input::{FileKind, Translation};
-use cib_model::internal::sets_up_cluster;
+use cib_model::input::Translation;
 
+use super::clusters::Clusters;
 use crate::cli::args::LintArgs;
 use crate::cli::args::diff::DiffArgs;
 use crate::cli::input::{self, Extent, Input, InputFile, Inputs, SearchSettings};
-use crate::cli::sides::{OtherSide, RevisionFiles, SideError, Source, replace_start};
-use crate::input::is_document;
+use crate::cli::sides::{OtherSide, RevisionFiles, SideError, Source, ensure_apart, replace_start};
+use crate::compare::build::NewSide;
 use crate::system::git::Revision;
 use crate::text::sanitize::plain;
 
@@ -23,15 +23,6 @@ pub(super) struct Sides<'a> {
     paths: Vec<PathBuf>,
     /// The new side, if it is in git, and its argument.
     in_git: Option<(&'a Path, RevisionFiles)>,
-}
-
-/// All clusters of both sides.
-pub(super) struct Clusters {
-    pub(super) old: Inputs,
-    pub(super) new: Inputs,
-    /// The names that the old side may have for each new file.
-    pub(super) old_names: Vec<Vec<String>>,
-    pub(super) is_history: bool,
 }
 
 impl<'a> Sides<'a> {
@@ -85,7 +76,16 @@ impl<'a> Sides<'a> {
         Ok([old, new])
     }
 
-    /// Reads all clusters, if the arguments are folders or a revision, and not one cluster that both sides have.
+    /// Returns `Version` if the sides are the same paths in two revisions, so that a missing file was deleted.
+    pub(super) fn kind(&self) -> NewSide {
+        match self.old {
+            Some((_, Source::Revision(_))) => NewSide::Version,
+            Some((_, Source::InRevision(_, path))) if self.paths == [path] => NewSide::Version,
+            _ => NewSide::Change,
+        }
+    }
+
+    /// Reads all clusters, if the arguments are folders or a revision.
     pub(super) fn read_clusters(&self, args: &DiffArgs) -> Result<Option<Clusters>, String> {
         let is_folder = match &self.in_git {
             Some((_, files)) => files.first_path().is_some_and(Path::is_dir),
@@ -100,14 +100,6 @@ impl<'a> Sides<'a> {
 
         let new = self.read_new(args, Extent::All)?;
         let (old, in_git) = self.read_old(args, Extent::All, &new)?;
-        let is_one_cib = |inputs: &Inputs| {
-            let mut clusters = inputs.clusters.iter().filter(|files| !is_accessory(files));
-            matches!((clusters.next(), clusters.next()), (Some(files), None) if is_plain_cluster(files))
-        };
-        if is_one_cib(&old) && is_one_cib(&new) {
-            return Ok(None);
-        }
-
         self.note_later_commits(in_git.as_ref());
         let files = new.clusters.iter().flatten();
         let old_names = files
@@ -182,7 +174,15 @@ impl<'a> Sides<'a> {
             revision: self.in_git.as_ref().map(|(_, files)| &files.revision),
         };
         let files = match source {
-            Source::Path => return Ok((read(&[argument.to_owned()]), None)),
+            Source::Path => {
+                let plays = new
+                    .clusters
+                    .iter()
+                    .flatten()
+                    .filter_map(|file| file.play.as_ref());
+                ensure_apart(argument, plays).map_err(failed(argument))?;
+                return Ok((read(&[argument.to_owned()]), None));
+            }
             Source::InRevision(revision, path) => RevisionFiles::one_path(revision, path, other),
             Source::Revision(name) => {
                 RevisionFiles::same_paths(name, &self.paths, other, &format!("{name}:"), &lint_args)
@@ -248,27 +248,6 @@ fn failed(argument: &Path) -> impl Fn(SideError) -> String {
             plain(&argument.to_string_lossy())
         )
     }
-}
-
-/// Returns whether these files are a guide, or a script that sets up no cluster, such as a runbook beside a CIB.
-pub(super) fn is_accessory(files: &[InputFile]) -> bool {
-    let [file] = files else {
-        return false;
-    };
-    let is_script = Translation::is_shell_script(&file.source);
-    let sets_up = || Translation::of(&file.source).is_some_and(|text| sets_up_cluster(&text));
-    file.play.is_none()
-        && matches!(file.input, Input::Found(_))
-        && is_document(&file.source)
-        && !(is_script && sets_up())
-}
-
-/// Returns whether these are the files that the search for one cluster finds too: a CIB, and neither a script nor a playbook.
-fn is_plain_cluster(files: &[InputFile]) -> bool {
-    let mut cibs = files
-        .iter()
-        .filter(|file| FileKind::is_read_as_cib(&file.source));
-    matches!((cibs.next(), cibs.next()), (Some(cib), None) if !is_document(&cib.source))
 }
 
 /// Reads a shell script. Unlike the lint, this accepts one that only changes objects, such as `pcs node standby a`.

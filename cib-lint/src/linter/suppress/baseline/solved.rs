@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use cib_rules::Severity;
-use foldhash::{HashMap, HashSet};
+use foldhash::HashMap;
 
 use super::{Baseline, FindingKey};
 use crate::linter::review::Review;
@@ -26,12 +26,22 @@ pub(super) fn count(
             .is_some_and(|index| baseline.clusters[index].removed.contains(&key.id))
     };
 
+    // For each cluster and rule: the number of findings, and their lowest severity.
     let mut surplus = baseline
         .known
         .iter()
         .filter(|(key, _)| !is_removed(key))
         .fold(BTreeMap::new(), |mut counts, (key, findings)| {
-            *counts.entry((key.cluster, &*key.rule)).or_insert(0_usize) += findings.len();
+            let (count, mildest) = counts
+                .entry((key.cluster, &*key.rule))
+                .or_insert((0_usize, Severity::Error));
+            *count += findings.len();
+            for extent in findings
+                .iter()
+                .filter_map(|finding| finding.extent.as_ref())
+            {
+                *mildest = extent.severity.min(*mildest);
+            }
             counts
         });
 
@@ -42,17 +52,17 @@ pub(super) fn count(
         .allowed
         .iter()
         .map(|allowed| (allowed.file, &allowed.finding));
-    let mut hidden_areas = HashSet::default();
+    let mut worst_new: HashMap<_, Severity> = HashMap::default();
     for (file, finding) in open.chain(allowed) {
         let cluster = clusters.get(file).copied().flatten();
-        if let Some(count) = surplus.get_mut(&(cluster, finding.rule.original_id())) {
+        if let Some((count, _)) = surplus.get_mut(&(cluster, finding.rule.original_id())) {
             *count = count.saturating_sub(1);
         }
-        // A new error can hide other findings, as disabled fencing ends a fence race.
-        if finding.severity == Severity::Error
-            && !surplus.contains_key(&(cluster, finding.rule.original_id()))
-        {
-            hidden_areas.insert((cluster, finding.rule.area));
+        if !surplus.contains_key(&(cluster, finding.rule.original_id())) {
+            let worst = worst_new
+                .entry((cluster, finding.rule.area))
+                .or_insert(finding.severity);
+            *worst = finding.severity.max(*worst);
         }
     }
 
@@ -67,13 +77,14 @@ pub(super) fn count(
     for cluster in clusters.iter().flatten() {
         files[*cluster] += 1;
     }
-    surplus.retain(|(cluster, rule), _| {
+    // A new finding can hide one that is no more severe, as disabled fencing ends a fence race.
+    surplus.retain(|&(cluster, rule), (_, severity)| {
         cluster.is_some_and(|index| files[index] >= baseline.clusters[index].files.len())
             && areas
                 .get(rule)
-                .is_some_and(|area| !hidden_areas.contains(&(*cluster, *area)))
+                .is_some_and(|area| worst_new.get(&(cluster, *area)) < Some(&*severity))
     });
-    for ((cluster, _), count) in surplus {
+    for ((cluster, _), (count, _)) in surplus {
         *solved.entry(cluster.unwrap_or_default()).or_default() += count;
     }
     solved

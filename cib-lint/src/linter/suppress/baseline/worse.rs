@@ -9,53 +9,30 @@
 //!
 //! What merely becomes unknown gets a warning.
 
+mod candidates;
+
 use std::collections::BTreeMap;
 
+use candidates::{Candidate, Candidates, Cover, Known, Standing};
 use cib_model::secrets::Secrets;
-use cib_model::text::{Position, prose_list, quote_value};
+use cib_model::text::{prose_list, quote_value};
 use cib_model::{SourceFile, Span};
 use cib_rules::finding::Finding;
 use cib_rules::internal::{CoreCheck, Impact, Words, ids};
-use cib_rules::{Rule, Severity, Subject};
+use cib_rules::{Rule, Subject};
 use foldhash::{HashMap, HashSet};
 
 use super::{Baseline, SavedCluster};
 use crate::linter::core_checks::CoreResult;
 use crate::linter::core_checks::changes::{VerdictChanges, WorseNode};
-use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::linter::project::cibs;
 use crate::linter::review::{Excuse, Review};
 use crate::report::ReportedFinding;
 use crate::report::core_outcome::Status;
 use crate::report::not_checked::{Cause, NotChecked};
-use crate::report::objects::{self, quoted_names, with_open_objects};
-use crate::report::record::{FindingId, Record, State};
+use crate::report::objects::{quoted_names, with_open_objects};
+use crate::report::record::FindingId;
 use crate::text::sanitize::plain;
-
-/// The findings that match the baseline, by the index of their file.
-type Known = BTreeMap<usize, Vec<ReportedFinding>>;
-
-/// A finding of the cluster, whether or not the report shows it.
-struct Candidate<'r> {
-    record: &'r Record,
-    /// The index of its file, and the finding. `None` if its rule is ignored.
-    finding: Option<(usize, &'r ReportedFinding)>,
-    standing: Standing,
-}
-
-#[derive(PartialEq)]
-enum Standing {
-    New,
-    Known,
-    Excused(Excuse),
-}
-
-/// The entry because of which a regression does not fail the run, and where its finding is.
-struct Cover {
-    rule: &'static str,
-    excuse: Excuse,
-    place: Option<(usize, Position)>,
-}
 
 /// What one cluster adds to the review.
 #[derive(Default)]
@@ -92,7 +69,12 @@ pub(super) fn report(
         };
 
         let changes = VerdictChanges::new(verdicts, review.verdicts(main_file));
-        let mut comparison = Comparison::new(review, main_file, known);
+        let mut comparison = Comparison {
+            review,
+            main_file,
+            candidates: Candidates::new(review, main_file, known),
+            additions: Additions::default(),
+        };
         let has_worse_node = comparison.compare_nodes(&changes, results);
         let has_worse_check = comparison.compare_checks(old, results, has_worse_node);
         if has_worse_node || has_worse_check {
@@ -127,69 +109,11 @@ pub(super) fn report_removed(baseline: &Baseline, review: &mut Review, clusters:
 struct Comparison<'r> {
     review: &'r Review,
     main_file: usize,
-    /// The findings of the cluster, by rule.
-    candidates: BTreeMap<&'static str, Vec<Candidate<'r>>>,
+    candidates: Candidates<'r>,
     additions: Additions,
 }
 
-impl<'r> Comparison<'r> {
-    fn new(review: &'r Review, main_file: usize, known: &'r Known) -> Self {
-        let mut candidates: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        let mut add = |record: Option<&'r Record>, finding, standing| {
-            if let Some(record) =
-                record.filter(|record| record.severity > Severity::Info && !record.is_later)
-            {
-                let own = candidates.entry(record.rule.id).or_default();
-                own.push(Candidate {
-                    record,
-                    finding,
-                    standing,
-                });
-            }
-        };
-
-        let origins = review.origins.iter().enumerate();
-        for (file, origin) in origins.filter(|(_, origin)| origin.main_file == main_file) {
-            let records = &origin.records;
-            let open = review.report.files[file]
-                .findings
-                .iter()
-                .map(|finding| (finding, Standing::New));
-            let known = known
-                .get(&file)
-                .into_iter()
-                .flatten()
-                .map(|finding| (finding, Standing::Known));
-            for (finding, mut standing) in open.chain(known) {
-                if finding.severity == Severity::Info {
-                    standing = Standing::Excused(Excuse::Severity);
-                }
-                add(records.of(finding), Some((file, finding)), standing);
-            }
-            for allowed in review.allowed.iter().filter(|allowed| allowed.file == file) {
-                let standing = Standing::Excused(Excuse::Allow(allowed.reason.clone()));
-                add(
-                    records.of(&allowed.finding),
-                    Some((file, &allowed.finding)),
-                    standing,
-                );
-            }
-            for record in records
-                .iter()
-                .filter(|record| record.state == State::Ignored)
-            {
-                add(Some(record), None, Standing::Excused(Excuse::Ignore));
-            }
-        }
-
-        Self {
-            review,
-            main_file,
-            candidates,
-            additions: Additions::default(),
-        }
-    }
-
+impl Comparison<'_> {
     /// Returns whether any node is worse, or has become unknown.
     fn compare_nodes(&mut self, changes: &VerdictChanges<'_>, results: &[CoreResult]) -> bool {
         let is_selected = results[0].outcome.status != Status::NotSelected;
@@ -230,7 +154,7 @@ impl<'r> Comparison<'r> {
 
     /// Makes sure that an open finding reports a node. Otherwise returns the entry that prevents that.
     fn report_node(&mut self, node: &WorseNode<'_>, is_selected: bool) -> Option<Cover> {
-        let causes = causes(&self.candidates, node.new);
+        let causes = self.candidates.causes(node.new);
         let mut is_reported = false;
         for cause in &causes {
             let id = cause.record.id;
@@ -298,6 +222,7 @@ impl<'r> Comparison<'r> {
                 (Status::Passed | Status::NotApplicable | Status::Failed, Status::NotChecked) => {
                     let is_explained = (has_worse_node && result.check == CoreCheck::Fencing)
                         || self
+                            .candidates
                             .about(result.check, Impact::LeavesOpen)
                             .any(|cause| cause.standing == Standing::New);
                     unknown.extend((!is_explained).then_some(result));
@@ -318,6 +243,7 @@ impl<'r> Comparison<'r> {
                 message = format!("{message}: {reason}");
             }
             let cover = self
+                .candidates
                 .about(alike[0].check, Impact::LeavesOpen)
                 .find_map(Candidate::cover);
             self.warn(message, cover, alike[0].outcome.help.clone());
@@ -327,7 +253,7 @@ impl<'r> Comparison<'r> {
 
     /// Makes sure that a finding or a warning reports a check that now fails.
     fn report_check(&mut self, check: CoreCheck, has_worse_node: bool) {
-        let causes: Vec<_> = self.about(check, Impact::Fails).collect();
+        let causes: Vec<_> = self.candidates.about(check, Impact::Fails).collect();
         if causes.iter().any(|cause| cause.standing == Standing::New) {
             return;
         }
@@ -355,24 +281,19 @@ impl<'r> Comparison<'r> {
         }
     }
 
-    /// Returns the findings that have this impact on a check.
-    fn about(&self, check: CoreCheck, impact: Impact) -> impl Iterator<Item = &Candidate<'r>> {
-        let all = self.candidates.values().flatten();
-        all.filter(move |candidate| candidate.record.impact_on(check) == Some(impact))
-    }
-
     fn warn(&mut self, mut message: String, cover: Option<Cover>, help: Option<String>) {
         let place = cover.as_ref().and_then(|cover| cover.place);
         if let Some(Cover { rule, excuse, .. }) = cover {
             self.additions.covering_rules.push(rule);
-            message += &match excuse {
+            let entry = match excuse {
                 Excuse::Allow(reason) => format!(
-                    "; an allow accepts `{rule}`, with the reason {}",
+                    "an allow accepts `{rule}`, with the reason {}",
                     quote_value(&reason)
                 ),
-                Excuse::Ignore => format!("; `ignore` or `select` leaves out `{rule}`"),
-                Excuse::Severity => format!("; `severity` lowers `{rule}` to an info"),
+                Excuse::Ignore => format!("`ignore` or `select` leaves out `{rule}`"),
+                Excuse::Severity => format!("`severity` lowers `{rule}` to an info"),
             };
+            message = format!("{message}; {entry}");
         }
 
         let file = &self.review.report.files[place.map_or(self.main_file, |(file, _)| file)];
@@ -383,35 +304,6 @@ impl<'r> Comparison<'r> {
             ..NotChecked::new(Cause::Regression, &file.name, message)
         });
     }
-}
-
-/// Returns the findings that explain the verdict on a node.
-fn causes<'c, 'r>(
-    candidates: &'c BTreeMap<&'static str, Vec<Candidate<'r>>>,
-    node: &NodeVerdict,
-) -> Vec<&'c Candidate<'r>> {
-    let of_rule = |rule: &&str| candidates.get(*rule).into_iter().flatten();
-    let mut causes = Vec::new();
-    for rule in &node.rules {
-        // A rule can have findings about the devices of other nodes too. One about a template names no device.
-        let own: Vec<_> = of_rule(rule)
-            .filter(|candidate| candidate.concerns(node))
-            .collect();
-        if own.is_empty() {
-            causes.extend(of_rule(rule));
-        } else {
-            causes.extend(own);
-        }
-    }
-
-    // The model finds these itself, so the verdict does not list them.
-    causes.extend(
-        [ids::FENCING_DISABLED, ids::NO_FENCE_DEVICE]
-            .iter()
-            .flat_map(of_rule),
-    );
-    causes.extend(of_rule(&ids::NODE_WITHOUT_FENCING).filter(|candidate| candidate.concerns(node)));
-    causes
 }
 
 /// Creates the finding for a node that no rule reports. It stands at the start of the file.
@@ -428,30 +320,6 @@ fn finding_for(node: &WorseNode<'_>) -> Finding {
     Finding::new(Subject::new("node", &node.new.node), Span::new(0, 0), message).help(format!(
         "keep a fence device for {name}; if another file has one, accept this with an `[[allow]]` for {name}"
     ))
-}
-
-impl Candidate<'_> {
-    fn concerns(&self, node: &NodeVerdict) -> bool {
-        let Some((_, finding)) = self.finding else {
-            return true;
-        };
-        let objects = objects::affected(finding, Some(self.record));
-        node.involves(&finding.subject.id)
-            || objects.iter().any(|(object, _)| node.involves(&object.id))
-    }
-
-    fn cover(&self) -> Option<Cover> {
-        let Standing::Excused(excuse) = &self.standing else {
-            return None;
-        };
-        Some(Cover {
-            rule: self.record.rule.id,
-            excuse: excuse.clone(),
-            place: self
-                .finding
-                .map(|(file, finding)| (file, finding.primary.start)),
-        })
-    }
 }
 
 impl Additions {
@@ -480,7 +348,7 @@ impl Additions {
                 ] {
                     if let Some(names) = names.filter(|names| !names.is_empty()) {
                         records.edit(finding, |finding| {
-                            finding.message = with_open_objects(&finding.message, label, names)
+                            finding.message = with_open_objects(&finding.message, label, names);
                         });
                     }
                 }
