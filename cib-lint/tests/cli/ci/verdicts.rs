@@ -269,7 +269,7 @@ fn kdump_is_no_fallback() {
 
 #[test]
 fn mistake_in_a_service_excuses_no_weak_fencing() {
-    let guests = |host_of_b: &str| {
+    let guests = |host_of_b: &str, host_of_c: &str| {
         let device = |node: &str, host: &str| {
             format!(
                 "primitive fence-{node} stonith:external/libvirt params hostlist={node} hypervisor_uri=\"qemu+ssh://root@{host}/system\" op monitor interval=60\n"
@@ -277,9 +277,9 @@ fn mistake_in_a_service_excuses_no_weak_fencing() {
         };
         let rest = without(CLUSTER, "fence_redfish")
             + "primitive data Filesystem params device=/dev/vg/data op monitor interval=20s\n";
-        rest + &device("a", "kvm1") + &device("b", host_of_b) + &device("c", "kvm1")
+        rest + &device("a", "kvm1") + &device("b", host_of_b) + &device("c", host_of_c)
     };
-    let sandbox = change(&guests("kvm1"), &guests("kvm2"));
+    let sandbox = change(&guests("kvm1", "kvm1"), &guests("kvm2", "kvm3"));
     assert_eq!([review(&sandbox, "text").code, diff(&sandbox).code], [1, 1]);
 }
 
