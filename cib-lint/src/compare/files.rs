@@ -13,14 +13,18 @@ use super::{Change, ChangeKind, Property};
 pub(super) fn changed_files(old: &Side<'_, '_>, new: &Side<'_, '_>) -> Vec<Change> {
     let secrets = &new.project.secrets;
     let mut changes = Vec::new();
-    // A file and the commands that write one have nothing but the votes in common.
-    let is_generated = new.has_generated_file();
-    if !old.has_own_files || !new.has_own_files || old.has_generated_file() != is_generated {
+    if !old.has_own_files || !new.has_own_files {
         return changes;
     }
 
+    let is_generated = new.has_generated_file();
+    let is_mixed = old.has_generated_file() != is_generated;
     let old = old.related_files();
     let new = new.related_files();
+    // A file and the commands that write one have nothing but the votes in common.
+    if is_mixed && !old.is_empty() && !new.is_empty() {
+        return changes;
+    }
     for name in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
         let mut properties = Vec::new();
         if let (Some(old), Some(new)) = (old.get(name), new.get(name)) {

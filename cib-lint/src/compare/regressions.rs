@@ -252,7 +252,7 @@ pub(super) fn find(
     });
     let declining = nodes.worse();
     let unknown = nodes.unknown(new_state.fencing.is_some());
-    let lacks_file = new.has_own_files && new.related.len() < old.related.len();
+    let lacks_file = new.has_own_files && new.related_files().len() < old.related_files().len();
     // A finding is not solved if a file is missing, if its resource is gone or down, or if another finding or a worse node
     // takes its place.
     solved.retain(|Unmatched { finding, .. }| {

@@ -353,7 +353,7 @@ fn reads_git_revision() {
     );
     let missing = sandbox.run(&["diff", "HEAD~1:cib.crm", "cib.crm"]);
     assert!(
-        missing.code == 2 && missing.stderr.contains("git reports"),
+        missing.code == 2 && missing.stderr.contains("git has no such revision"),
         "{}",
         missing.stderr
     );
