@@ -1,6 +1,6 @@
 //! Follows a help text that has neither a fix nor a command, as an administrator would.
 
-use crate::cluster::{BAN, Cluster, Delay, Node};
+use crate::cluster::{Algorithm, BAN, Cluster, Delay, Node};
 use crate::period::Period;
 
 /// One help text.
@@ -64,6 +64,9 @@ fn change_votes(help: &Help<'_>, cluster: &mut Cluster) {
     }
     if help.says("remove `expected_votes`") {
         corosync.expected_votes = None;
+    }
+    if help.says("add a quorum device") || help.says("set `votes: 1`") {
+        corosync.device = Some(Algorithm::Ffsplit);
     }
     if help.says("remove the quorum device") {
         corosync.device = None;

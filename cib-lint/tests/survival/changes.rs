@@ -22,7 +22,9 @@ fn history(number: u64) -> Vec<Cluster> {
     for _ in 0..20 {
         let mistake = *random.pick(&Mistake::ALL);
         let mut cluster = states[planted.len()].clone();
-        let fits = planted.len() < 2 && !planted.contains(&mistake) && !cluster.devices.is_empty();
+        let fits = planted.len() < 2
+            && !planted.contains(&mistake)
+            && (!cluster.devices.is_empty() || cluster.has_diskless_sbd());
         if fits && mistake.plant(&mut cluster, &mut random) {
             planted.push(mistake);
             states.push(cluster);

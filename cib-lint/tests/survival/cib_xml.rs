@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use crate::cluster::{Agent, Cluster, Delay, Device, Location, Node, SERVICE};
+use crate::cluster::{Agent, Cluster, Delay, Device, Location, Node, Priority, REMOTE, SERVICE};
 use crate::period::Period;
 
 type Pair = (&'static str, String);
@@ -14,7 +14,11 @@ pub(crate) fn cib(cluster: &Cluster) -> String {
         format!(r#"<node id="{}" uname="{node}"/>"#, node.0)
     });
     let devices = lines(&cluster.devices, |device| primitive(cluster, device));
-    let service = service(cluster);
+    let services = services(cluster);
+    let mut defaults = String::new();
+    if cluster.priority == Some(Priority::InDefaults) {
+        defaults = format!("<rsc_defaults>{}</rsc_defaults>\n", priority("defaults"));
+    }
     let locations = lines(&cluster.locations, location);
     let topology = topology(cluster);
     format!(
@@ -25,11 +29,10 @@ pub(crate) fn cib(cluster: &Cluster) -> String {
 <nodes>
 {nodes}</nodes>
 <resources>
-{devices}{service}
-</resources>
+{devices}{services}</resources>
 <constraints>
 {locations}</constraints>
-{topology}</configuration>
+{topology}{defaults}</configuration>
 <status/>
 </cib>
 "#
@@ -191,20 +194,52 @@ fn delay_parameter(cluster: &Cluster, delay: Delay) -> Option<Pair> {
     }
 }
 
-fn service(cluster: &Cluster) -> String {
-    let parameters = [
-        ("ip", "192.0.2.100".to_owned()),
-        ("cidr_netmask", "24".to_owned()),
-    ];
-    let mut sets = nvset("instance_attributes", "address-params", &parameters);
-    if cluster.has_priority {
-        let priority = ("priority", "10".to_owned());
-        sets += &nvset("meta_attributes", "address-meta", &[priority]);
+fn services(cluster: &Cluster) -> String {
+    let address = |id: &str, ip: &str| {
+        let parameters = [("ip", ip.to_owned()), ("cidr_netmask", "24".to_owned())];
+        let mut sets = nvset("instance_attributes", &format!("{id}-params"), &parameters);
+        if matches!(
+            cluster.priority,
+            Some(Priority::OnService | Priority::OnTwoServices)
+        ) {
+            sets += &priority(id);
+        }
+        ocf_primitive(id, "heartbeat", "IPaddr2", &sets)
+    };
+
+    let mut xml = address(SERVICE, "192.0.2.100");
+    match cluster.priority {
+        Some(Priority::OnTwoServices) => xml += &address("second", "192.0.2.101"),
+        Some(Priority::OnClone) => {
+            let worker = ocf_primitive("worker", "heartbeat", "Dummy", "");
+            let _ = writeln!(
+                xml,
+                r#"<clone id="workers">{}{worker}</clone>"#,
+                priority("workers")
+            );
+        }
+        _ => {}
     }
+    if cluster.has_remote {
+        xml += &ocf_primitive(&REMOTE.to_string(), "pacemaker", "remote", "");
+    }
+    xml
+}
+
+fn priority(id: &str) -> String {
+    nvset(
+        "meta_attributes",
+        &format!("{id}-meta"),
+        &[("priority", "10".to_owned())],
+    )
+}
+
+fn ocf_primitive(id: &str, provider: &str, agent: &str, sets: &str) -> String {
     format!(
-        r#"<primitive id="{SERVICE}" class="ocf" provider="heartbeat" type="IPaddr2">
-{sets}<operations><op id="{SERVICE}-monitor" name="monitor" interval="10s" timeout="20s"/></operations>
-</primitive>"#
+        r#"<primitive id="{id}" class="ocf" provider="{provider}" type="{agent}">
+{sets}<operations><op id="{id}-monitor" name="monitor" interval="10s" timeout="30s"/></operations>
+</primitive>
+"#
     )
 }
 
@@ -235,14 +270,27 @@ fn topology(cluster: &Cluster) -> String {
     if cluster.levels.is_empty() {
         return String::new();
     }
-    let mut xml = "<fencing-topology>\n".to_owned();
-    for node in cluster.nodes() {
+    let levels_of = |node| -> Vec<_> {
         let levels = cluster.levels.iter().filter(|level| level.target == node);
-        for (index, level) in (1..).zip(levels) {
-            let devices = level.devices.join(",");
+        levels.map(|level| level.devices.join(",")).collect()
+    };
+    let has_pattern = cluster.prefers_pattern
+        && cluster
+            .nodes()
+            .into_iter()
+            .all(|node| levels_of(node) == levels_of(Node(1)));
+
+    let mut xml = "<fencing-topology>\n".to_owned();
+    for node in cluster.targets() {
+        let target = match node {
+            _ if !has_pattern || node == REMOTE => format!(r#"target="{node}""#),
+            Node(1) => r#"target-pattern="^node[1-5]$""#.to_owned(),
+            _ => continue,
+        };
+        for (index, devices) in (1..).zip(levels_of(node)) {
             let _ = writeln!(
                 xml,
-                r#"<fencing-level id="level-{node}-{index}" target="{node}" index="{index}" devices="{devices}"/>"#
+                r#"<fencing-level id="level-{node}-{index}" {target} index="{index}" devices="{devices}"/>"#
             );
         }
     }

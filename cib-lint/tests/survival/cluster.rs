@@ -21,11 +21,29 @@ pub(crate) struct Cluster {
     pub(crate) devices: Vec<Device>,
     pub(crate) levels: Vec<Level>,
     pub(crate) locations: Vec<Location>,
-    /// Whether the only service has a `priority`.
-    pub(crate) has_priority: bool,
+    pub(crate) priority: Option<Priority>,
+    /// Whether the cluster has the node [`REMOTE`].
+    pub(crate) has_remote: bool,
+    /// Whether the levels are written with a `target-pattern` if all cluster nodes have the same.
+    pub(crate) prefers_pattern: bool,
 }
 
-/// The id of the only service.
+/// The place of the meta-attribute `priority`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Priority {
+    OnService,
+    /// A second service has the same.
+    OnTwoServices,
+    /// Only a clone has one, which runs on all nodes.
+    OnClone,
+    /// The fence devices have it too.
+    InDefaults,
+}
+
+/// A remote node. It has no vote, and runs nothing.
+pub(crate) const REMOTE: Node = Node(9);
+
+/// The id of the main service.
 pub(crate) const SERVICE: &str = "address";
 
 /// The nodes and the quorum settings.
@@ -55,6 +73,8 @@ pub(crate) enum TieBreaker {
 pub(crate) enum Algorithm {
     Ffsplit,
     Lms,
+    /// `ffsplit` without `votes`, with which the daemon exits.
+    FfsplitWithoutVotes,
 }
 
 /// A cluster option. One with a date rule overrides one without.
@@ -154,6 +174,22 @@ impl Cluster {
 
     pub(crate) fn nodes_except(&self, excluded: &[Node]) -> Vec<Node> {
         self.corosync.nodes_except(excluded)
+    }
+
+    /// Returns the cluster nodes and the remote node.
+    pub(crate) fn targets(&self) -> Vec<Node> {
+        let mut nodes = self.nodes();
+        nodes.extend(self.has_remote.then_some(REMOTE));
+        nodes
+    }
+
+    pub(crate) fn has_diskless_sbd(&self) -> bool {
+        self.has_option("stonith-watchdog-timeout", "70s")
+    }
+
+    pub(crate) fn add_diskless_sbd(&mut self) {
+        self.set_option("have-watchdog", "true", Period::Always);
+        self.set_option("stonith-watchdog-timeout", "70s", Period::Always);
     }
 
     pub(crate) fn device(&self, id: &str) -> &Device {

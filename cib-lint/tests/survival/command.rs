@@ -27,11 +27,16 @@ pub(crate) fn write_files(cluster: &Cluster, folder: &Path) {
     fs::write(folder.join("corosync.conf"), conf).unwrap();
 }
 
-/// Runs cib-lint on both files of a folder.
+/// Runs cib-lint on the files of a folder.
 pub(crate) fn cib_lint(folder: &Path, arguments: &[&str]) -> RunOutput {
     let ran = Invocation::new(optimized(Path::new(env!("CARGO_BIN_EXE_cib-lint"))))
         .args(arguments)
-        .args(["--no-config", "--now", NOW, "cib.xml", "corosync.conf"])
+        .args(["--no-config", "--now", NOW])
+        .args(
+            ["cib.xml", "corosync.conf"]
+                .iter()
+                .filter(|name| folder.join(name).exists()),
+        )
         // The test already runs one cluster on each processor.
         .env("RAYON_NUM_THREADS", "1")
         .current_dir(folder)

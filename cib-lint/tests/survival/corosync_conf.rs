@@ -54,6 +54,7 @@ fn quorum_settings(corosync: &Corosync) -> String {
     let (votes, algorithm) = match corosync.device {
         None => return settings,
         Some(Algorithm::Ffsplit) => ("    votes: 1\n", "ffsplit"),
+        Some(Algorithm::FfsplitWithoutVotes) => ("", "ffsplit"),
         Some(Algorithm::Lms) if corosync.first_node_votes.is_none() => ("", "lms"),
         Some(Algorithm::Lms) => panic!("corosync cannot compute the votes of this device"),
     };

@@ -3,7 +3,8 @@
 use cib_tests::sample_size::seed;
 
 use crate::cluster::{
-    Agent, Algorithm, BAN, Cluster, Corosync, Delay, Device, Level, Node, SERVICE, TieBreaker,
+    Agent, Algorithm, BAN, Cluster, Corosync, Delay, Device, Level, Node, Priority, REMOTE,
+    SERVICE, TieBreaker,
 };
 use crate::mistakes::Mistake;
 use crate::period::Period;
@@ -41,7 +42,9 @@ pub(crate) fn healthy(random: &mut Random) -> Cluster {
         devices: Vec::new(),
         levels: Vec::new(),
         locations: Vec::new(),
-        has_priority: false,
+        priority: None,
+        has_remote: false,
+        prefers_pattern: random.once_in(2),
     };
     if size > 1 && random.once_in(3) {
         let policy = random.pick(&["stop", "freeze", "demote", "suicide"]);
@@ -51,7 +54,21 @@ pub(crate) fn healthy(random: &mut Random) -> Cluster {
         cluster.set_option("symmetric-cluster", "false", Period::Always);
     }
 
+    if size > 1 && random.once_in(10) {
+        use_only_watchdogs(&mut cluster);
+        add_locations(&mut cluster, random);
+        return cluster;
+    }
+
     add_devices(&mut cluster, random);
+    // A device without a host list would claim the remote node too.
+    let has_lists = cluster
+        .devices
+        .iter()
+        .all(|device| device.host_list.is_some());
+    if size > 1 && has_lists && random.once_in(6) {
+        add_remote(&mut cluster);
+    }
     // A single node has to run its own device.
     if size > 1 {
         add_locations(&mut cluster, random);
@@ -81,6 +98,38 @@ fn healthy_votes(size: usize, random: &mut Random) -> Corosync {
         _ => {}
     }
     corosync
+}
+
+fn use_only_watchdogs(cluster: &mut Cluster) {
+    cluster.add_diskless_sbd();
+    let corosync = &mut cluster.corosync;
+    if corosync.can_tie() {
+        *corosync = Corosync {
+            size: corosync.size,
+            device: Some(Algorithm::Lms),
+            ..Corosync::default()
+        };
+    }
+}
+
+fn add_remote(cluster: &mut Cluster) {
+    cluster.has_remote = true;
+    let mut bmc = device("fence-remote", Agent::Ipmi, &[REMOTE]);
+    bmc.machine = Some(REMOTE);
+    if !cluster.levels.is_empty() {
+        cluster.levels.push(Level {
+            target: REMOTE,
+            devices: vec![bmc.id.clone()],
+        });
+    }
+    cluster.devices.push(bmc);
+
+    cluster.locate(SERVICE, REMOTE, BAN, Period::Always);
+    if cluster.is_opt_in() {
+        for node in cluster.nodes() {
+            cluster.locate(&REMOTE.to_string(), node, "0", Period::Always);
+        }
+    }
 }
 
 fn add_devices(cluster: &mut Cluster, random: &mut Random) {
@@ -206,7 +255,7 @@ fn prevent_race(cluster: &mut Cluster, random: &mut Random) {
     match random.below(4) {
         0 => {
             cluster.set_option("priority-fencing-delay", "15s", Period::Always);
-            cluster.has_priority = true;
+            cluster.priority = Some(Priority::OnService);
         }
         1 => {
             for device in &mut cluster.devices {

@@ -203,7 +203,7 @@ impl Grading<'_> {
         let grade = Grade::of(answer, expected, self.fencing_evidence());
         self.add(Question::FencingOutcome, grade, outcome.to_owned());
 
-        for node in self.cluster.nodes() {
+        for node in self.cluster.targets() {
             let verdict = verdict_on(node, fencing.list("verdicts"));
             let grade = self.grade_node(node, verdict_answer(verdict));
             self.add(Question::FencingVerdict, grade, verdict.to_string());
@@ -281,7 +281,8 @@ impl Grading<'_> {
         let corosync = &self.cluster.corosync;
         let has_arbiter = corosync.device.is_some() || corosync.tie_breaker.is_some();
         let is_explained = matches!(real, Split::Only(_)) || !self.truth.broken.is_empty();
-        has_arbiter && !self.truth.ignores_quorum && is_explained
+        let needs_quorum = !self.truth.ignores_quorum || self.cluster.has_diskless_sbd();
+        has_arbiter && needs_quorum && is_explained
     }
 }
 

@@ -12,7 +12,9 @@
 //! | [`command`], [`evidence`], [`grading`], [`tally`] | what cib-lint says, and whether that is right |
 //! | [`comparison`] | runs all that on many clusters |
 //! | [`advice`], [`by_hand`] | follows the advice for each kind of mistake |
+//! | [`assumptions`] | checks that a cluster passes with what the lint assumes |
 //! | [`changes`] | checks that both gates of a review notice a node that gets worse |
+//! | [`damage`] | checks that nothing passes which corosync or an agent refuses |
 //! | [`maintenance`] | checks that maintenance mode hides no harm from `--fix` and cib-gen |
 //! | [`real_corosync`] | checks [`votes`] against corosync |
 
@@ -24,6 +26,7 @@
 )]
 
 mod advice;
+mod assumptions;
 mod by_hand;
 mod changes;
 mod cib_xml;
@@ -31,6 +34,7 @@ mod cluster;
 mod command;
 mod comparison;
 mod corosync_conf;
+mod damage;
 mod evidence;
 mod fencer;
 mod generator;

@@ -1,6 +1,6 @@
 //! Plants mistakes in a healthy cluster. Whether one does harm is for the truth to decide: a second level may cover it.
 
-use crate::cluster::{Agent, Algorithm, BAN, Cluster, Delay, Device, Node, TieBreaker};
+use crate::cluster::{Agent, Algorithm, BAN, Cluster, Delay, Device, Node, Priority, TieBreaker};
 use crate::period::Period;
 use crate::random::Random;
 
@@ -23,6 +23,9 @@ pub(crate) enum Votes {
     DeviceRemoved,
     TooFewExpected,
     FfsplitForOddSize,
+    DeviceExits,
+    /// sbd runs without a disk, with or without fence devices.
+    TwoNodeWithSbd,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,11 +60,13 @@ pub(crate) enum Race {
     NoDelay,
     EqualDelays,
     NoPriority,
+    /// The priorities may add up to the same total on both nodes.
+    SpreadPriority,
 }
 
 impl Mistake {
-    /// Every kind. Those that can have a date rule are listed twice, to make them more frequent.
-    pub(crate) const ALL: [Self; 31] = [
+    /// Every kind. Those with several forms, such as a date rule, are listed twice, to make them more frequent.
+    pub(crate) const ALL: [Self; 35] = [
         Self::Votes(Votes::TwoNodeMissing),
         Self::Votes(Votes::TwoNodeInLargerCluster),
         Self::Votes(Votes::TieBreakerForTwoNodes),
@@ -93,6 +98,10 @@ impl Mistake {
         Self::Race(Race::NoDelay),
         Self::Race(Race::EqualDelays),
         Self::Race(Race::NoPriority),
+        Self::Race(Race::SpreadPriority),
+        Self::Race(Race::SpreadPriority),
+        Self::Votes(Votes::DeviceExits),
+        Self::Votes(Votes::TwoNodeWithSbd),
     ];
 
     /// Returns whether a cluster can have both mistakes. Two of one family could undo each other.
@@ -116,8 +125,9 @@ impl Mistake {
                 mistake.plant(cluster, random);
                 true
             }
+            Self::Device(_) | Self::Race(_) if cluster.devices.is_empty() => false,
             Self::Device(mistake) => mistake.plant(cluster, random),
-            Self::Race(mistake) => mistake.plant(cluster),
+            Self::Race(mistake) => mistake.plant(cluster, random),
         }
     }
 }
@@ -132,6 +142,10 @@ fn any_period(random: &mut Random) -> Period {
 
 impl Votes {
     fn plant(self, cluster: &mut Cluster, random: &mut Random) -> bool {
+        let has_disk = cluster
+            .devices
+            .iter()
+            .any(|device| device.agent == Agent::Sbd);
         let corosync = &mut cluster.corosync;
         let size = corosync.size;
         let is_plain = corosync.device.is_none()
@@ -163,6 +177,13 @@ impl Votes {
             Self::TooFewExpected if is_plain && size > 2 => corosync.expected_votes = Some(1),
             Self::FfsplitForOddSize if is_plain && size % 2 == 1 => {
                 corosync.device = Some(Algorithm::Ffsplit);
+            }
+            Self::DeviceExits if corosync.device.is_some() && size.is_multiple_of(2) => {
+                corosync.device = Some(Algorithm::FfsplitWithoutVotes);
+            }
+            Self::TwoNodeWithSbd if size == 2 && !has_disk => {
+                (corosync.two_node, corosync.device) = (true, None);
+                cluster.add_diskless_sbd();
             }
             _ => return false,
         }
@@ -201,7 +222,7 @@ impl BadDevice {
                 }
                 cluster
                     .options
-                    .retain(|option| option.name != "have-watchdog");
+                    .retain(|option| !option.name.contains("watchdog"));
             }
             Self::NodeForgotten if device.host_list.is_some() && device.machine.is_some() => {
                 remove_device(cluster, &device.id);
@@ -321,12 +342,12 @@ fn use_for_other_node(cluster: &mut Cluster, device: &Device) -> bool {
 }
 
 impl Race {
-    fn plant(self, cluster: &mut Cluster) -> bool {
+    fn plant(self, cluster: &mut Cluster, random: &mut Random) -> bool {
         if cluster.size() != 2 {
             return false;
         }
         if self == Self::NoPriority {
-            return std::mem::take(&mut cluster.has_priority);
+            return cluster.priority.take().is_some();
         }
 
         cluster
@@ -335,8 +356,23 @@ impl Race {
         for device in &mut cluster.devices {
             device.delay = match self {
                 Self::EqualDelays => Delay::Fixed,
-                Self::NoDelay | Self::NoPriority => Delay::None,
+                Self::NoDelay | Self::NoPriority | Self::SpreadPriority => Delay::None,
             };
+        }
+        if self == Self::SpreadPriority {
+            let places = [
+                Priority::InDefaults,
+                Priority::OnTwoServices,
+                Priority::OnClone,
+            ];
+            // Further services would need location constraints there.
+            let count = if cluster.is_opt_in() || cluster.has_remote {
+                1
+            } else {
+                3
+            };
+            cluster.priority = Some(*random.pick(&places[..count]));
+            cluster.set_option("priority-fencing-delay", "15s", Period::Always);
         }
         true
     }

@@ -41,7 +41,7 @@ start_node() {
         mount -t tmpfs none /run && mkdir /run/corosync-qdevice
         corosync -f &
         until corosync-cmapctl >/dev/null; do sleep 0.2; done
-        if [[ '$has_device' ]]; then corosync-qdevice -f; fi
+        if [[ '$has_device' ]]; then corosync-qdevice -f || touch device-exited; fi
         wait" >"node$1.log" 2>&1 &
 }
 
@@ -78,7 +78,7 @@ await_whole_cluster() {
     local node
     await_members "${nodes[@]}"
     for node in "${nodes[@]}"; do
-        while [[ $has_device && $(field "$node" Flags) != *Qdevice* ]]; do sleep 0.3; done
+        while [[ $has_device && ! -e device-exited && $(field "$node" Flags) != *Qdevice* ]]; do sleep 0.3; done
     done
     sleep "$settle"
 }

@@ -17,7 +17,7 @@ use crate::votes::Others;
 const WHAT: &str = "the counting of votes with corosync";
 
 /// The settings that corosync needs in a container.
-const UNPRIVILEGED: &str = "system {\n  move_to_root_cgroup: no\n  sched_rr: no\n}\nlogging {\n  to_stderr: yes\n  to_syslog: no\n}\n";
+pub(crate) const UNPRIVILEGED: &str = "system {\n  move_to_root_cgroup: no\n  sched_rr: no\n}\nlogging {\n  to_stderr: yes\n  to_syslog: no\n}\n";
 
 /// Makes the quorum device notice a lost node in seconds, and work without certificates.
 const QUICK_DEVICE: &str = "    timeout: 4000\n    net {\n      tls: off\n";

@@ -1,6 +1,7 @@
 //! Asks `crm_simulate` what Pacemaker does in one state of a cluster.
 
 use std::collections::BTreeMap;
+use std::fs;
 
 use cib_tests::run::Invocation;
 
@@ -98,6 +99,39 @@ pub(crate) fn schedule(cluster: &Cluster, time: &str, state: State<'_>) -> Trans
         }
     }
     transition
+}
+
+/// Starts a pair, lets a node fail, and returns whether the graph delays its fencing because of its priority.
+pub(crate) fn has_priority_delay(cluster: &Cluster, time: &str, lost: Node) -> bool {
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("cib.xml"), cib(cluster)).unwrap();
+    for arguments in [
+        &[
+            "--xml-file=cib.xml",
+            "--node-up=node1",
+            "--node-up=node2",
+            "--simulate",
+            "--save-output=started.xml",
+        ][..],
+        &[
+            "--xml-file=started.xml",
+            "--run",
+            "--save-graph=graph.xml",
+            "--node-fail",
+            &lost.to_string(),
+        ],
+    ] {
+        let ran = Invocation::new("crm_simulate")
+            .args(["--quorum=1", "--set-datetime", time])
+            .args(arguments)
+            .env("TZ", "UTC")
+            .current_dir(folder.path())
+            .run()
+            .unwrap();
+        assert_eq!(ran.code, 0, "{ran:?}");
+    }
+    let graph = fs::read_to_string(folder.path().join("graph.xml")).unwrap();
+    graph.contains(r#"priority_fencing_delay="15""#)
 }
 
 fn status(cluster: &Cluster, state: State<'_>) -> String {

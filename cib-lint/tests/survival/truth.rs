@@ -1,8 +1,8 @@
 //! Derives what really happens to a cluster at one time, from the votes, the scheduler and the fencer.
 
-use crate::cluster::{Agent, Cluster, Device, Node};
+use crate::cluster::{Agent, Cluster, Device, Node, REMOTE};
 use crate::fencer::{Wait, fence};
-use crate::scheduler::{State, Transition, schedule};
+use crate::scheduler::{State, Transition, has_priority_delay, schedule};
 use crate::votes::Others;
 
 #[derive(Debug)]
@@ -31,7 +31,7 @@ pub(crate) enum Split {
     Race,
     /// Both halves fence, after random delays.
     ByRandomDelay,
-    /// Both halves fence, and the one without the service waits.
+    /// Both halves fence, and the one with the lower priority waits.
     ByPriority,
     /// Both halves fence, and the half with this index is faster.
     Faster(usize),
@@ -50,6 +50,9 @@ impl Truth {
         if cluster.size() > 1 {
             broken = cluster.nodes();
             broken.retain(|node| fence_all(cluster, time, &[*node], Others::Down).is_none());
+            if cluster.has_remote && !fences_remote(cluster, time) {
+                broken.push(REMOTE);
+            }
             fails = Checks {
                 fencing: !broken.is_empty() || skips_startup_fencing(cluster, time),
                 self_fencing: depends_on_target(cluster, &without_quorum),
@@ -84,13 +87,23 @@ impl Checks {
 }
 
 /// Returns the wait until the other nodes have fenced the `lost` ones, or `None` if they may not or cannot.
-fn fence_all(cluster: &Cluster, time: &str, lost: &[Node], state: Others) -> Option<Wait> {
+fn fence_all(cluster: &Cluster, time: &str, lost: &[Node], others: Others) -> Option<Wait> {
     let survivors = cluster.nodes_except(lost);
     let state = State {
         lost,
         unseen: None,
-        has_quorum: cluster.corosync.has_quorum(&survivors, state),
+        has_quorum: cluster.corosync.has_quorum(&survivors, others),
     };
+    // sbd accepts neither a lack of quorum, nor the quorum that `two_node` gives a single node.
+    let is_reset = |nodes: &[Node], has_quorum: bool| {
+        cluster.has_diskless_sbd()
+            && (!has_quorum || (cluster.corosync.two_node && nodes.len() == 1))
+    };
+    if is_reset(&survivors, state.has_quorum) {
+        return None;
+    }
+    let lost_have_quorum = others == Others::Running && cluster.corosync.has_quorum(lost, others);
+    let by_watchdog = is_reset(lost, lost_have_quorum).then_some(Wait::Fixed(0));
     let transition = schedule(cluster, time, state);
 
     // Only clusters of two nodes have delays, so the targets of one half wait equally long.
@@ -99,9 +112,21 @@ fn fence_all(cluster: &Cluster, time: &str, lost: &[Node], state: Others) -> Opt
         if !transition.fences(target) {
             return None;
         }
-        wait = Some(fence(cluster, &transition, &survivors, target)?);
+        wait = Some(fence(cluster, &transition, &survivors, target).or(by_watchdog)?);
     }
     wait
+}
+
+/// Returns whether fencing is enabled, and a cluster node can use a device for the remote node.
+fn fences_remote(cluster: &Cluster, time: &str) -> bool {
+    let state = State {
+        lost: &[Node(2)],
+        unseen: None,
+        has_quorum: true,
+    };
+    let scores = schedule(cluster, time, State::default());
+    let has_device = fence(cluster, &scores, &cluster.nodes(), REMOTE).is_some();
+    schedule(cluster, time, state).fences(Node(2)) && (has_device || cluster.has_diskless_sbd())
 }
 
 fn even_split(cluster: &Cluster, time: &str) -> Option<Split> {
@@ -111,13 +136,14 @@ fn even_split(cluster: &Cluster, time: &str) -> Option<Split> {
     let nodes = cluster.nodes();
     let (first, second) = nodes.split_at(nodes.len() / 2);
     let waits = [second, first].map(|targets| fence_all(cluster, time, targets, Others::Running));
-    let has_priority_delay =
-        cluster.has_priority && cluster.has_option("priority-fencing-delay", "15s");
+    let is_delayed = |node| has_priority_delay(cluster, time, node);
     Some(match waits {
         [None, None] => Split::Nobody,
         [Some(_), None] => Split::Only(0),
         [None, Some(_)] => Split::Only(1),
-        _ if has_priority_delay => Split::ByPriority,
+        _ if cluster.priority.is_some() && is_delayed(Node(1)) != is_delayed(Node(2)) => {
+            Split::ByPriority
+        }
         [Some(Wait::Fixed(first)), Some(Wait::Fixed(second))] if first == second => Split::Race,
         [Some(Wait::Fixed(first)), Some(Wait::Fixed(second))] => {
             Split::Faster(usize::from(second < first))
@@ -157,14 +183,17 @@ fn has_bad_votes(cluster: &Cluster) -> bool {
     let corosync = &cluster.corosync;
     let loses_quorum =
         |lost: Node| !corosync.has_quorum(&corosync.nodes_except(&[lost]), Others::Down);
-    corosync.nodes().into_iter().any(loses_quorum) || corosync.has_unfit_setting()
+    corosync.nodes().into_iter().any(loses_quorum)
+        || corosync.has_unfit_setting()
+        || (cluster.has_diskless_sbd() && corosync.can_tie())
 }
 
 /// Returns whether a node can be fenced only by itself, or a device is tied to its only target.
 fn depends_on_target(cluster: &Cluster, scores: &Transition) -> bool {
     let only_by_itself = |node: Node| {
         let others = cluster.nodes_except(&[node]);
-        fence(cluster, scores, &[node], node).is_some()
+        !cluster.has_diskless_sbd()
+            && fence(cluster, scores, &[node], node).is_some()
             && fence(cluster, scores, &others, node).is_none()
     };
     let mut devices = cluster.devices.iter();

@@ -54,6 +54,11 @@ impl Corosync {
             || (self.two_node && listed > 2)
     }
 
+    /// Returns whether two partitions can have the same votes, and nothing decides between them.
+    pub(crate) fn can_tie(&self) -> bool {
+        self.device.is_none() && self.tie_breaker.is_none() && self.listed_votes().is_multiple_of(2)
+    }
+
     /// Returns these settings for a cluster in which the node of the stale entry runs. The files cannot rule that out.
     pub(crate) fn with_all_listed_nodes(&self) -> Self {
         Self {
@@ -92,7 +97,7 @@ impl Corosync {
         match self.device {
             None => 0,
             Some(Algorithm::Ffsplit) => 1,
-            Some(Algorithm::Lms) => self.listed_nodes().len() - 1,
+            Some(Algorithm::Lms | Algorithm::FfsplitWithoutVotes) => self.listed_nodes().len() - 1,
         }
     }
 
@@ -105,7 +110,7 @@ impl Corosync {
         let is_best =
             partition.len() > rivals || (partition.len() == rivals && partition.contains(&Node(1)));
         match self.device {
-            None => false,
+            None | Some(Algorithm::FfsplitWithoutVotes) => false,
             Some(Algorithm::Ffsplit) => is_best && partition.len() * 2 >= self.listed_nodes().len(),
             Some(Algorithm::Lms) => is_best,
         }
