@@ -50,6 +50,10 @@ use crate::report::not_checked::NotChecked;
 /// The differences between two configurations, and their consequences. The JSON schema is `diff-v1.schema.json`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "the properties are independent"
+)]
 pub struct DiffReport {
     /// The name of the old configuration.
     pub old: String,
@@ -96,6 +100,9 @@ pub struct DiffReport {
     /// Whether a script may do more than the changes and actions show.
     #[serde(skip)]
     has_assumptions: bool,
+    /// Whether the outcome of some failures could not be simulated.
+    #[serde(skip)]
+    has_unknown_failures: bool,
     /// Whether the new side is a script.
     #[serde(skip)]
     is_script: bool,

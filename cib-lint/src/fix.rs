@@ -83,7 +83,8 @@ impl Linter {
     ///
     /// A fix is kept only if the text stays well-formed, its finding is gone, and it causes only milder findings, of any
     /// rule of the catalogue. It must not fence a node, take a service down, or cost a node its fencing or a service its
-    /// failover. With [`Safety::Safe`], the fixes together must also leave every service alone, and so must the fix of
+    /// failover. If the simulation does not cover a whole configuration, a fix that can act on a service is rejected.
+    /// With [`Safety::Safe`], the fixes together must also leave every service alone, and so must the fix of
     /// an info whose rule is not in [`Config::selected`](crate::Config::selected).
     ///
     /// In crm and pcs text, only literal names and values are replaced. Never fails: a text that cannot be parsed or

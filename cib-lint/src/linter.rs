@@ -187,7 +187,7 @@ impl Linter {
         if self.config.drill {
             Budget::UNLIMITED
         } else {
-            Budget::after_rules(cluster, other_work)
+            Budget::after(cluster, other_work)
         }
     }
 

@@ -14,14 +14,16 @@
 
 mod command;
 mod conflicts;
+pub(crate) mod empty;
 mod file;
-mod host;
+pub(crate) mod host;
 mod number;
 pub(crate) mod placeholders;
 mod settings;
 pub(crate) mod types;
 mod uri;
 
+use std::cell::LazyCell;
 use std::ops::Range;
 
 use host::HostSyntax;
@@ -29,6 +31,7 @@ use host::HostSyntax;
 use crate::facts::{self, Agent, ConnectionType};
 use crate::libvirt::LibvirtUri;
 use crate::libvirt::uri::parse_hypervisor_uri;
+use crate::text::hash::HashSet;
 use crate::text::quote_value;
 
 /// A mistake in a connection parameter of a fence device.
@@ -136,15 +139,34 @@ pub(crate) fn defects_with(
     all_names: Option<&[&str]>,
 ) -> Vec<Defect> {
     let checks: Vec<_> = facts::fence_values::setting_checks(agent).collect();
+    let unquoted = |value| metadata.map_or(value, |metadata| metadata.unquoted(value));
+    let filled = LazyCell::new(|| {
+        let empty = parameters
+            .iter()
+            .filter(|(_, value)| unquoted(value).trim().is_empty());
+        let empty: HashSet<_> = empty.map(|(name, _)| *name).collect();
+        let mut names = all_names?.to_vec();
+        names.retain(|name| !empty.contains(name));
+        Some(names)
+    });
     let mut defects = Vec::new();
-    for (parameter, (name, value)) in parameters.iter().enumerate() {
+    for (parameter, (name, written)) in parameters.iter().enumerate() {
+        let value = unquoted(written);
+        let offset = (written.len() - value.len()) / 2;
         let found = if agent == "external/libvirt" && *name == "hypervisor_uri" {
             parse_hypervisor_uri(value).map_or_else(|_| Vec::new(), |uri| uri::check(&uri))
+        } else if value.trim().is_empty() {
+            Vec::from_iter(
+                metadata.and_then(|metadata| empty::check(metadata, name, filled.as_deref())),
+            )
         } else {
             let defect = check_value(agent, metadata, name, value);
             Vec::from_iter(defect.or_else(|| settings::check(&checks, name, value, all_names)))
         };
-        defects.extend(found.into_iter().map(|it| Defect { parameter, ..it }));
+        defects.extend(found.into_iter().map(|it| Defect {
+            parameter,
+            ..it.shifted(offset)
+        }));
     }
 
     defects.extend(conflicts::check(agent, parameters));
@@ -160,9 +182,6 @@ fn check_value(agent: &str, metadata: Option<&Agent>, name: &str, value: &str) -
     let parameter = |name| metadata.and_then(|metadata| metadata.parameter(name));
     let text = value.trim();
     let offset = value.len() - value.trim_start().len();
-    if text.is_empty() {
-        return None;
-    }
 
     let defect = match kind {
         // net-snmp accepts a transport before the host: `udp6:[2001:db8::1]`.

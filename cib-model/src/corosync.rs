@@ -13,11 +13,13 @@
 
 mod nodes;
 mod parse;
+pub(crate) mod qdevice;
 pub(crate) mod quorum;
 mod release;
 pub(crate) mod running;
 mod totem;
 pub(crate) mod unloaded;
+pub(crate) mod values;
 pub(crate) mod votes;
 
 use std::collections::HashMap;

@@ -7,7 +7,7 @@ pub use crate::analysis::dependencies::disks::{
 pub use crate::analysis::dependencies::infrastructure::{
     Consumer, InfrastructureNeed, Provided, infrastructure_needs,
 };
-pub use crate::analysis::dependencies::unordered_within_limit;
+pub use crate::analysis::dependencies::{needs_within_limit, unordered_within_limit};
 pub use crate::analysis::timeouts::repair::TimeoutRepair;
 pub use crate::analysis::upgrade::rolling::RollingUpgrade;
 pub use crate::cib::gap::{
@@ -21,7 +21,8 @@ pub use crate::cluster::arguments::{
 };
 #[cfg(feature = "simulation")]
 pub use crate::cluster::changed::changed_cluster;
-pub use crate::cluster::clock::{Periods, periods};
+pub use crate::cluster::clock::{Periods, depends_on_time_zone, periods};
+pub use crate::cluster::colocations::are_truncated;
 pub use crate::cluster::durations::exceeded_timeout;
 pub use crate::cluster::fencing::coverage::depends_on_itself;
 pub use crate::cluster::fencing::expired_bans::{
@@ -38,6 +39,7 @@ pub use crate::cluster::machines::{
 pub use crate::cluster::management::{Management, ManagementSwitch, management};
 pub use crate::cluster::node_files::{with_files_of, with_votes, with_votes_of};
 pub use crate::cluster::nodes::corosync::link_address;
+pub use crate::cluster::options::repeated_watchdog_timeout;
 pub use crate::cluster::platform::set_corosync_release;
 #[cfg(feature = "readers")]
 pub use crate::cluster::platform::tool_releases;
@@ -46,11 +48,12 @@ pub use crate::cluster::plug_conflict::{
 };
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::quorum::{
-    Quorum, QuorumAid, cannot_join, is_in_membership, voting_members,
+    Quorum, QuorumAid, cannot_join, is_in_membership, sbd::has_diskless_sbd, voting_members,
 };
 pub use crate::cluster::recorded_failures::ignored_failures;
 pub use crate::cluster::release::{ReleaseOrigin, known_release, release_of};
 pub use crate::cluster::replication::{broken_replication, doubtful_drbd_score};
+pub use crate::cluster::shared_storage::dlm;
 pub use crate::cluster::shipping::{
     MissingAgent, missing_agent, missing_cluster_glue, unlisted_agents,
 };
@@ -58,9 +61,12 @@ pub use crate::cluster::status::fencing_history::{FencingResult, fencing_results
 pub use crate::cluster::status::history::has_run_agent;
 pub use crate::cluster::status::promotion_scores::{PromotionScores, ScoreOwner, promotion_scores};
 pub use crate::cluster::tickets::is_held_by_other_site;
-pub use crate::corosync::quorum::heuristics_commands;
+pub use crate::connection::empty::is_needed;
+pub use crate::corosync::qdevice::{DeviceFault, device_faults};
+pub use crate::corosync::quorum::{heuristics_commands, heuristics_mode};
 pub use crate::corosync::running::{DeviceState, RunningMember, RunningVotes};
 pub use crate::corosync::unloaded::Unloaded;
+pub use crate::corosync::values::{has_invalid_host, has_invalid_value};
 pub use crate::facts::agent::catalogue::newest_package_of_agent;
 pub use crate::facts::agent::corrections::tolerates_frequent_monitors;
 pub use crate::facts::agent::suggestion::similar_fence_agents;
@@ -129,7 +135,7 @@ pub use crate::simulation::diff::{
     manual_stops::{ManualStop, manual_stops},
     normal_operation::{has_maintenance, without_maintenance},
     objects::placement_summaries,
-    phases::{Phase, Prediction, predictions},
+    phases::{Phase, Prediction, predictions, unknown_failures},
     unmanaged::{Unmanaged, left_unmanaged},
 };
 #[cfg(feature = "simulation")]
@@ -137,11 +143,13 @@ pub use crate::simulation::drill::{
     budget::{Budget, has_too_many_instances},
     judgement::{Judgement, Loss, Shortfall},
     model::setters::attribute_setter,
-    simulator::quorum::acts_without,
+    simulator::{count_runs, quorum::acts_without},
 };
 #[cfg(feature = "simulation")]
 pub use crate::simulation::plan::{causes::verify_causes, header::add_review};
+#[cfg(feature = "simulation")]
+pub use crate::simulation::priorities::with_priorities;
 pub use crate::text::quote::escape_unprintable;
 pub use crate::text::suggest::suggest_name;
-pub use crate::value::placeholder::{is_description, is_omission, is_unknown};
+pub use crate::value::placeholder::{is_description, is_omission, is_stand_in, is_unknown};
 pub use crate::xml::recovery::without_surrounding_text;

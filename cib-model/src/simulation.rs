@@ -4,3 +4,4 @@ pub mod change;
 pub mod diff;
 pub mod drill;
 pub mod plan;
+pub(crate) mod priorities;

@@ -30,6 +30,8 @@ pub struct Skip {
     pub reason: String,
     /// What would let the rule run.
     pub help: &'static str,
+    /// Whether a limit of this program is the reason, and not the input.
+    pub is_limit: bool,
 }
 
 /// The input of a rule's check function, and the collector of its findings.
@@ -108,7 +110,21 @@ impl<'c> Context<'c> {
     /// Records that the rule gives up, so that the report does not count it as passed.
     pub(crate) fn skip(&mut self, reason: impl Into<String>, help: &'static str) {
         let reason = reason.into();
-        self.skips.push(Skip { reason, help });
+        self.skips.push(Skip {
+            reason,
+            help,
+            is_limit: false,
+        });
+    }
+
+    /// Like [`Self::skip`], for a search that has reached its limit. The whole run then does not count as passed.
+    pub(crate) fn skip_at_limit(&mut self, reason: impl Into<String>, help: &'static str) {
+        let reason = reason.into();
+        self.skips.push(Skip {
+            reason,
+            help,
+            is_limit: true,
+        });
     }
 
     /// Calls `find` for each operation in use, and records its findings. Whether `find` returns a finding may depend

@@ -17,6 +17,11 @@ pub fn traits(rule: &Rule) -> &'static Traits {
     declared_traits(rule).unwrap_or(&Traits::NOT_CORE)
 }
 
+/// Returns the share of the report's budget that the rules have used.
+pub fn simulated_work(context: &Context<'_>) -> usize {
+    context.simulated_work()
+}
+
 /// Removes and returns the reasons why the last rule gave up.
 pub fn take_skips(context: &mut Context<'_>) -> Vec<Skip> {
     std::mem::take(&mut context.skips)

@@ -73,7 +73,7 @@ pub enum FencingEffect {
     DeviceFails,
     /// The device may report success while the node keeps running. The fencer then tries no other.
     FalseSuccess,
-    /// The fencing level that the finding points to does not stop its targets.
+    /// The fencing level that the finding points to does not stop the nodes that it points to, or else any target.
     LevelFails,
     /// Every device that uses libvirt may fail.
     HypervisorFails,
@@ -81,6 +81,8 @@ pub enum FencingEffect {
     SbdFails,
     /// The nodes that the finding is about, or points to, may not be fenced. If there are none, this applies to all.
     NodeUnfenced,
+    /// Corosync does not start, so that no node has quorum to fence another. Only an error has this effect.
+    CorosyncFails,
 }
 
 impl FencingEffect {
@@ -152,6 +154,10 @@ impl Traits {
         explains_lost_quorum: true,
         ..Self::core(CoreCheck::Quorum, FencingEffect::None)
     };
+
+    /// The traits of a rule whose errors keep corosync from starting.
+    pub(crate) const STOPS_COROSYNC: Self =
+        Self::core(CoreCheck::Quorum, FencingEffect::CorosyncFails);
 
     /// Returns the traits of a rule that belongs to a core check.
     pub(crate) const fn core(check: CoreCheck, effect: FencingEffect) -> Self {

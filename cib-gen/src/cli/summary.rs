@@ -142,10 +142,10 @@ fn table(reviewed: &Reviewed, context: &ClusterContext<'_>, knows_votes: bool) -
     let mut lines = vec![("changes", describe_changes(plan, context.base))];
     if let Some(report) = &reviewed.fencing {
         lines.push(("fencing", report.summary()));
-        if !knows_votes && assumes_two_node(reviewed) {
+        if !knows_votes && let Some(aid) = assumed_aid(reviewed) {
             lines.push((
                 "quorum",
-                "assumes `two_node` or a quorum device; `--corosync FILE` checks that".to_owned(),
+                format!("assumes {aid}; `--corosync FILE` checks that"),
             ));
         }
         lines.extend(
@@ -159,14 +159,13 @@ fn table(reviewed: &Reviewed, context: &ClusterContext<'_>, knows_votes: bool) -
     lines
 }
 
-/// Whether the result is a pair whose survivor needs quorum.
-fn assumes_two_node(reviewed: &Reviewed) -> bool {
+/// Describes what the survivor needs for its quorum, if the result is a pair.
+fn assumed_aid(reviewed: &Reviewed) -> Option<&'static str> {
     let generated = &reviewed.generated;
     let source = SourceFile::new("the result", generated.configuration.as_str());
-    parse(&source).is_ok_and(|parsed| {
-        let cluster = Cluster::new(&parsed, Some(generated.plan.version));
-        Quorum::new(&cluster, &Companions::default()).assumes_two_node()
-    })
+    let parsed = parse(&source).ok()?;
+    let cluster = Cluster::new(&parsed, Some(generated.plan.version));
+    Quorum::new(&cluster, &Companions::default()).assumed_aid()
 }
 
 fn describe_changes(plan: &Plan, base: Option<&SourceFile>) -> String {

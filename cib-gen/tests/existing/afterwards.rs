@@ -159,8 +159,11 @@ fn refuses_to_leave_the_survivor_without_quorum() {
         error.problem.help().unwrap().contains("two_node: 1"),
         "{error}"
     );
+    let with_network = "two_node: 1\n}\nnodelist {\nnode {\nnodeid: 1\nring0_addr: a\n}\nnode {\nnodeid: 2\nring0_addr: b\n}";
     for (policy, quorum, safety) in [
-        ("ignore", Some("two_node: 1"), Safety::Harmless),
+        ("ignore", Some(with_network), Safety::Harmless),
+        // Corosync does not start without an address.
+        ("ignore", Some("two_node: 1"), Safety::NeedsAttention),
         ("ignore", None, Safety::NeedsAttention),
         ("stop", Some(""), Safety::NeedsAttention),
         ("stop", None, Safety::Harmless),

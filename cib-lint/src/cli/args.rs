@@ -150,7 +150,7 @@ pub(super) struct LintArgs {
     /// Exit with 2 if a core check or a custom check was not checked
     ///
     /// The core checks are: fencing of every node, self-fencing, connections and URIs, votes and quorum. The last one needs
-    /// corosync.conf. A Pacemaker release that is newer than cib-lint fails too.
+    /// corosync.conf. A Pacemaker release that is newer than cib-lint fails too, and so does a search that reaches its limit.
     #[arg(long, help_heading = REPORT)]
     pub(super) strict: bool,
     /// Report only what has become worse since this git revision, earlier JSON report or configuration, or REVISION:PATH

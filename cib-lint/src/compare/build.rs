@@ -4,7 +4,9 @@ use std::cell::Cell;
 
 use cib_model::diff::{self, ActionKind, Diff, DiffOptions, PropertyKind};
 use cib_model::input::Translation;
-use cib_model::internal::{CrmContext, Phase, predictions, translate_in_context, verify_causes};
+use cib_model::internal::{
+    CrmContext, Phase, predictions, translate_in_context, unknown_failures, verify_causes,
+};
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
 
@@ -158,6 +160,7 @@ impl Comparison {
                 .iter()
                 .map(|it| builder.redact(it))
                 .collect(),
+            has_unknown_failures: unknown_failures(&diff).is_some(),
             has_assumptions: !diff.assumptions.is_empty(),
             not_checked: [&old.unread[..], &new.unread, &skipped].concat(),
             unfollowed,
@@ -276,6 +279,11 @@ fn notes(diff: &Diff) -> Vec<String> {
                 "not checked: the failover with all nodes back, because {reason}"
             ));
         }
+    }
+    if let Some(reason) = unknown_failures(diff) {
+        notes.push(format!(
+            "not checked: the outcome of some failures, because {reason}"
+        ));
     }
     if diff.changes.iter().any(|it| it.is_state) {
         notes.push("replacing the whole CIB overwrites the state; a plan (--format pcs, crm or patch) keeps it".to_owned());

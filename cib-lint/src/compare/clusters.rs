@@ -177,6 +177,7 @@ impl DiffReport {
             notes: Vec::new(),
             not_checked: Vec::new(),
             unfollowed: Vec::new(),
+            has_unknown_failures: false,
             has_assumptions: false,
             is_script: false,
             requested_outages: Vec::new(),

@@ -54,7 +54,7 @@ impl DiffReport {
 
         let outcome = if gate.fail_on.iter().any(|result| self.may_have(*result)) {
             Outcome::Failed
-        } else if has_open_commands || !self.is_predicted() {
+        } else if has_open_commands || self.has_unknown_failures || !self.is_predicted() {
             Outcome::Unknown
         } else {
             Outcome::Passed

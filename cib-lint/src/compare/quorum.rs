@@ -3,7 +3,7 @@
 use std::fmt;
 
 use cib_model::Cluster;
-use cib_model::internal::Quorum;
+use cib_model::internal::{Quorum, has_diskless_sbd};
 use cib_model::text::{prose_list, quote_value};
 
 /// A change for the worse in what the survivors of a failure may do.
@@ -25,7 +25,7 @@ impl QuorumChange {
         new: &Quorum<'_, '_>,
         running: &Cluster<'_>,
     ) -> Option<Self> {
-        if old.is_ignored() && new.assumes_two_node() {
+        if old.is_ignored() && old.assumed_aid().is_none() && new.assumed_aid().is_some() {
             return Some(Self::Unknown);
         }
 
@@ -43,7 +43,11 @@ impl QuorumChange {
             let mut failing = Vec::new();
             for node in &present {
                 let lost = [&offline[..], &[node]].concat();
-                if old.may_act_without(&lost) != Some(true) {
+                let could_act = old.may_act_without(&lost).unwrap_or_else(|| {
+                    // sbd may have a disk. A certain loss is worse than that doubt.
+                    has_diskless_sbd(running).is_none() && new.may_act_without(&lost) == Some(false)
+                });
+                if !could_act {
                     continue;
                 }
                 // An unknown answer can depend on a node of `corosync.conf` that has never joined, and so has no vote today.

@@ -12,7 +12,7 @@ use cib_model::cluster::{
 };
 use cib_model::facts::Through;
 use cib_model::input::Companions;
-use cib_model::internal::{Quorum, QuorumAid, fencing_nodes, voting_members};
+use cib_model::internal::{Quorum, QuorumAid, fencing_nodes, voting_members, with_priorities};
 use cib_model::secrets::password_in_uri;
 use cib_model::value::Duration;
 use cib_model::{Cluster, SourceFile, Version};
@@ -116,7 +116,7 @@ impl FencingReport {
             }
         }
 
-        let mut split = split(cluster, &Quorum::new(cluster, companions));
+        let mut split = split(cluster, &with_priorities(Quorum::new(cluster, companions)));
         // Delays decide a split only between devices that work.
         let is_doubtful = |(node, judged): (&FencedNode, &NodeVerdict)| {
             node.kind == Kind::Member
@@ -518,7 +518,7 @@ fn unused_devices(cluster: &Cluster<'_>, nodes: &[FencedNode]) -> Vec<IdleDevice
 fn split(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> Option<Split> {
     let members = voting_members(cluster)?;
     let is_even = members.len().is_multiple_of(2);
-    if cluster.fencing_enabled() == Some(false) || !(is_even || quorum.is_ignored()) {
+    if cluster.fencing_enabled() == Some(false) || !(is_even || quorum.is_optional()) {
         return None;
     }
 
@@ -536,7 +536,7 @@ fn split(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> Option<Split> {
     let is_decided = matches!(tie, Some(Tie::TieBreaker | Tie::QuorumDevice))
         && split.outcome != SplitOutcome::NobodyFences
         && quorum.absent_nodes().next().is_none()
-        && !quorum.is_ignored();
+        && !quorum.is_optional();
     // Equal delays do not always make a race: a disk lets only one node remove the key of the other.
     let is_fixed = |half: &Partition<'_, '_>| half.delay.is_some_and(|(min, max)| min == max);
     let avoids_race = members.len() == 2

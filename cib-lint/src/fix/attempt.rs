@@ -80,6 +80,8 @@ pub enum FixRejection {
     NotLiteral,
     /// The cluster is too large to try the fix.
     NotVerified,
+    /// The fix can act on a service, and the simulation does not cover the cluster. See [`Attempt::effect`].
+    EffectUnknown,
 }
 
 impl fmt::Display for FixRejection {
@@ -99,6 +101,7 @@ impl fmt::Display for FixRejection {
             Self::NotVerified => {
                 "it was not verified, because the cluster is too large to simulate"
             }
+            Self::EffectUnknown => "it was not verified, and can act on a service",
             Self::NoEffect => "the problem would remain",
             Self::Endless => "each fix leads to another one",
             Self::Harmful => "it would harm the running cluster",

@@ -35,6 +35,38 @@ impl Linter {
         }
     }
 
+    /// Counts the unsafe fixes that remain after the safe ones. `None` if that needs over a quarter of a budget.
+    #[cfg(feature = "cli")]
+    pub(crate) fn count_unsafe_fixes<'f>(
+        &self,
+        fixed: &super::Fixed,
+        files: impl IntoIterator<Item = &'f SourceFile>,
+    ) -> Option<usize> {
+        let source = &fixed.source;
+        let related = related_files(source, files);
+        let Some(budget) = self.with_original(source, &related, |original, _| {
+            Some(self.budget(original.cluster, 0))
+        }) else {
+            return Some(0);
+        };
+        let rounds = Rounds::new(self, source, &related, Safety::Unsafe);
+        let more = rounds
+            .limited_to(Severity::Info, budget.half().half())
+            .run();
+
+        let count = |refused: &[(Attempt, FixRejection)], wanted| {
+            refused
+                .iter()
+                .filter(|(_, reason)| *reason == wanted)
+                .count()
+        };
+        if count(&more.refused, FixRejection::NotVerified) > 0 {
+            return None;
+        }
+        let by_hand = |refused| count(refused, FixRejection::NotLiteral);
+        Some(more.applied.len() + by_hand(&more.refused).saturating_sub(by_hand(&fixed.refused)))
+    }
+
     /// Tries the fixes that the output shows for one file of a review. `None` if it shows none.
     pub(crate) fn refused_fixes(
         &self,

@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use cib_model::change::Commands;
+use cib_model::change::{Commands, Impact};
 use cib_model::diff::{PropertyKind, changes_between};
 use cib_model::input::Translation;
 use cib_model::internal::{Budget, has_too_many_instances, literal_edit};
@@ -162,8 +162,9 @@ impl FixVerifier<'_, '_> {
             // Nobody reads a fix before it is applied, so it may not trade its finding for an equal one.
             Purpose::Repair | Purpose::Tidying => Some(new.severity()) >= mildest,
         };
-        if let Some(rule) = trial.rule_with_more_findings(is_caused) {
-            return Err((FixRejection::MoreFindings(rule), None));
+        if let Some(new) = trial.further_finding(is_caused) {
+            let effect = format!("leads to: {}", new.finding.message);
+            return Err((FixRejection::MoreFindings(new.rule().id), Some(effect)));
         }
 
         // The setting may be years old, and has never had an effect.
@@ -196,7 +197,7 @@ impl FixVerifier<'_, '_> {
             return Ok(());
         };
 
-        let harm = review.hazards.into_iter().find(|hazard| match hazard.kind {
+        let harm = review.hazards.iter().find(|hazard| match hazard.kind {
             // A corrected parameter needs a restart. Outages were rejected before.
             HazardKind::ServiceStops => false,
             HazardKind::FenceRace => purpose != Purpose::Revival,
@@ -205,13 +206,26 @@ impl FixVerifier<'_, '_> {
             }
             kind => kind.is_harm(),
         });
-        match harm {
-            Some(harm) => Err((
-                FixRejection::Harmful,
-                Some(format!("is your decision: {}", harm.message)),
-            )),
-            None => Ok(()),
+        if let Some(harm) = harm {
+            let effect = format!("is your decision: {}", harm.message);
+            return Err((FixRejection::Harmful, Some(effect)));
         }
+
+        let cluster = self.original.cluster;
+        let is_whole =
+            cluster.knows_options() && cluster.knows_resources() && cluster.knows_constraints();
+        let mut hazards = review.hazards.iter();
+        if let Some(unknown) = hazards.find(|hazard| hazard.kind == HazardKind::Unpredicted)
+            && is_whole
+            && can_act_on_service(cluster, trial.copy)
+        {
+            let effect = format!(
+                "was not verified: {}; try it with `crm_simulate`",
+                unknown.message
+            );
+            return Err((FixRejection::EffectUnknown, Some(effect)));
+        }
+        Ok(())
     }
 
     /// Checks that the user has allowed the actions on services.
@@ -283,6 +297,17 @@ fn only_changes_operations(old: &Cluster<'_>, new: &Cluster<'_>, effect: Option<
         .iter()
         .flat_map(|change| &change.properties)
         .all(|changed| changed.property == PropertyKind::Operation)
+}
+
+/// Returns whether a change is of a kind that can start, stop or move a service.
+fn can_act_on_service(old: &Cluster<'_>, new: &Cluster<'_>) -> bool {
+    changes_between(old, new).iter().any(|change| {
+        let is_service =
+            old.resource(&change.id).is_some() && old.fence_device(&change.id).is_none();
+        let mut properties = change.properties.iter();
+        (is_service && properties.any(|changed| changed.property != PropertyKind::Operation))
+            || !Impact::of_difference(old, change).is_empty()
+    })
 }
 
 /// Maps the edits of a translation to its text.

@@ -1,7 +1,7 @@
 //! Finds the hazards that show only when a node fails, or the cluster splits.
 
 use cib_model::Cluster;
-use cib_model::internal::{cannot_join, lost_failover, predictions};
+use cib_model::internal::{cannot_join, lost_failover, predictions, unknown_failures};
 use cib_model::text::{quote_value, truncated_list};
 use cib_rules::internal::{absent_node_advice, ids};
 
@@ -54,6 +54,10 @@ pub(super) fn find(comparison: &Comparison, old: &Cluster<'_>) -> Vec<Hazard> {
         );
         Some(HazardKind::FailoverLost.with_message(prediction.phase.qualify(&message)))
     }));
+    if let Some(reason) = unknown_failures(&comparison.diff) {
+        let message = format!("the failover is not checked, because {reason}");
+        hazards.push(HazardKind::Unpredicted.with_message(message));
+    }
     hazards
 }
 

@@ -60,9 +60,11 @@ impl Original<'_, '_> {
             return None;
         }
         log::debug!("limit: the rules with dates have too many periods");
+        self.add_possible_findings(found, budget);
         let skip = Skip {
             reason: "rules with dates have too many later periods".to_owned(),
             help: "check later times with --now",
+            is_limit: true,
         };
         let mut rules = self.linter.config.rules.iter();
         let rule = rules.find(|rule| rule.id == ids::NODE_WITHOUT_FENCING)?;
@@ -85,7 +87,7 @@ impl Original<'_, '_> {
                 continue;
             }
 
-            let by_rule = self.core_findings_at(time, budget);
+            let by_rule = self.core_findings_at(Some(time), budget);
             let mut new = HashSet::default();
             for finding in by_rule.iter().flatten() {
                 variants.entry(key(finding)).or_default().insert(variant);
@@ -106,13 +108,27 @@ impl Original<'_, '_> {
         variants
     }
 
+    /// Adds what the rules find without a time, such as fencing that is disabled "while a rule applies". A search that has
+    /// ended early cannot rule that out.
+    fn add_possible_findings(self, found: &mut [Diagnostics], budget: &mut Budget) {
+        for (possible, all) in self.core_findings_at(None, budget).into_iter().zip(found) {
+            let reported: HashSet<_> = all.iter().map(key).collect();
+            for finding in possible {
+                if !reported.contains(&key(&finding)) && finding.rule().category != Category::State
+                {
+                    all.push(postponed(finding, &HashSet::default()));
+                }
+            }
+        }
+    }
+
     /// Returns the warnings and errors of each enabled rule at a time, with their causes. Only the rules about a core check
     /// or the maintenance mode run.
-    fn core_findings_at(self, time: DateTime, budget: &mut Budget) -> Vec<Diagnostics> {
+    fn core_findings_at(self, time: Option<DateTime>, budget: &mut Budget) -> Vec<Diagnostics> {
         let config = &self.linter.config;
         let cluster = config
             .cluster(self.cluster.parsed(), &self.related.companions)
-            .at(Some(time))
+            .at(time)
             .with_hosts(&self.related.hosts);
         let then = Original {
             cluster: &cluster,

@@ -109,7 +109,8 @@ impl Project<'_> {
         let assumed = unjudged::assumed(file, self.cluster);
         let plug_order =
             unjudged::plug_order(file, self.cluster).filter(|_| agent_classes.contains(&"stonith"));
-        [status, agents, assumed, plug_order]
+        let time_zone = unjudged::time_zone(file, self.cluster);
+        [status, agents, assumed, plug_order, time_zone]
             .into_iter()
             .flatten()
             .collect()

@@ -6,7 +6,8 @@ use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
 use cib_model::{Cluster, Parsed, Span};
 use cib_rules::internal::{
-    Meaning, Skip, ids, lower_in_guide, may_concern_core_check, meaning, take_skips, traits,
+    Meaning, Skip, ids, lower_in_guide, may_concern_core_check, meaning, simulated_work,
+    take_skips, traits,
 };
 use cib_rules::{Category, Context, Rule, Severity, reading};
 use foldhash::HashSet;
@@ -112,7 +113,8 @@ impl Linter {
             cluster: &cluster,
             related,
         };
-        let mut budget = self.budget(&cluster, 0).half();
+        let of_rules = simulated_work(&context);
+        let mut budget = self.budget(&cluster, of_rules).half();
         if options.links_causes && self.needs_causes(&cluster, &by_rule) {
             link_causes(original, &mut by_rule, &mut budget);
         }
@@ -120,7 +122,7 @@ impl Linter {
 
         // The present is checked even if there are too many later periods, so this skip decides no core check.
         let skipped_periods = original.add_periods(&mut by_rule, &mut budget);
-        info.work += budget.take_spent();
+        info.work += of_rules + budget.take_spent();
         info.add_skips(file, skipped_periods.as_slice());
 
         // Keep the suggested changes for the previews.

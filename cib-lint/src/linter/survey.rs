@@ -129,6 +129,7 @@ impl CibInfo {
         }
         self.unjudged.extend(unjudged::assumed(file, cluster));
         self.unjudged.extend(unjudged::plug_order(file, cluster));
+        self.unjudged.extend(unjudged::time_zone(file, cluster));
         self.unjudged.extend(unjudged::script(file, cluster));
         self.unjudged.extend(unjudged::constraints(file, cluster));
         self.unjudged.extend(unjudged::set_order(file, cluster));
@@ -190,12 +191,12 @@ impl CibInfo {
             log::debug!("{file}: the rule {} gave up", rule.id);
             self.areas.retain(|area| *area != rule.area);
             by_reason
-                .entry((&skip.reason, skip.help))
+                .entry((&skip.reason, skip.help, skip.is_limit))
                 .or_default()
                 .insert(rule.id);
         }
 
-        for ((reason, help), rules) in by_reason {
+        for ((reason, help, is_limit), rules) in by_reason {
             let mut entry = if rules.contains(ids::SCHEMA_UNKNOWN) {
                 NotChecked::new(
                     Cause::Rule,
@@ -207,6 +208,9 @@ impl CibInfo {
                 let rules = prose_list(rules.into_iter().map(quote_value), "and");
                 NotChecked::new(Cause::Rule, file, format!("{rules}, because {reason}"))
             };
+            if is_limit {
+                entry.topic = Topic::Limit;
+            }
             entry.help = Some(help.to_owned());
             entry.skip_reason = Some(reason.clone());
             self.unjudged.push(entry);

@@ -1,6 +1,6 @@
 //! Tries edits on a copy of a CIB, with the same settings and related files, and decides whether they do harm.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use cib_model::input::{Companions, Translation};
@@ -159,8 +159,8 @@ impl Trial<'_, '_, '_> {
         if harm.is_some() || severity == Severity::Error {
             return harm;
         }
-        self.rule_with_more_findings(|new| new.severity() > severity)
-            .map(Objection::Findings)
+        self.further_finding(|new| new.severity() > severity)
+            .map(|new| Objection::Findings(new.rule().id))
     }
 
     /// Like [`harm`](Self::harm), but ignores new findings.
@@ -194,11 +194,11 @@ impl Trial<'_, '_, '_> {
             .map(|found| found.rule())
     }
 
-    /// Returns the id of a rule that has more findings afterwards, among those that `counts` selects.
-    pub(crate) fn rule_with_more_findings(
+    /// Returns a new finding of a rule that has more afterwards, among those that `counts` selects.
+    pub(crate) fn further_finding(
         &self,
         counts: impl Fn(&Diagnostic) -> bool,
-    ) -> Option<&'static str> {
+    ) -> Option<Diagnostic> {
         let clusters = [self.original.cluster, self.copy];
         let compare = |clusters: [&Cluster<'_>; 2]| self.compare_findings(clusters, &counts);
         let found = compare(clusters);
@@ -213,32 +213,38 @@ impl Trial<'_, '_, '_> {
         &self,
         [old, new]: [&Cluster<'_>; 2],
         counts: impl Fn(&Diagnostic) -> bool,
-    ) -> Option<&'static str> {
+    ) -> Option<Diagnostic> {
         let Original {
             linter, related, ..
         } = self.original;
-        let count_by_rule = |findings: Diagnostics| {
-            let mut numbers = BTreeMap::<_, usize>::new();
-            for found in findings.iter().filter(|found| counts(found)) {
-                *numbers.entry(found.rule().id).or_default() += 1;
+        let group_by_rule = |findings: Diagnostics| {
+            let mut by_rule = BTreeMap::<_, Diagnostics>::new();
+            for found in findings.into_iter().filter(&counts) {
+                by_rule.entry(found.rule().id).or_default().push(found);
             }
-            numbers
+            by_rule
         };
         // A disabled rule reports harm just as well.
         let mut rules = [cib_rules::ALL, &linter.config.rules].concat();
         rules.sort_by_key(|rule| rule.id);
         rules.dedup_by_key(|rule| rule.id);
-        let after = count_by_rule(linter.rerun(new, related, &rules));
+        let after = group_by_rule(linter.rerun(new, related, &rules));
         if after.is_empty() {
             return None;
         }
 
         rules.retain(|rule| after.contains_key(rule.id));
-        let before = count_by_rule(linter.rerun(old, related, &rules));
-        after
-            .keys()
-            .copied()
-            .find(|id| after.get(id) > before.get(id))
+        let before = group_by_rule(linter.rerun(old, related, &rules));
+        for (id, findings) in after {
+            let earlier = before.get(id).map_or(&[][..], Vec::as_slice);
+            if findings.len() > earlier.len() {
+                let known: BTreeSet<_> = earlier.iter().map(|old| &old.finding.message).collect();
+                return findings
+                    .into_iter()
+                    .min_by_key(|new| known.contains(&new.finding.message));
+            }
+        }
+        None
     }
 }
 

@@ -85,6 +85,8 @@ pub(crate) enum Topic {
     Upgrade,
     /// A release or schema that is newer than this program.
     NewerRelease,
+    /// A search or a simulation that has reached its limit.
+    Limit,
     Template,
     QuotedFile,
     ShippedAgent,

@@ -39,7 +39,7 @@ fn json(text: &str, flags: &[&str]) -> Vec<Value> {
 #[test]
 fn command_beyond_the_budget_is_withheld_until_drill() {
     // Each trial places all these instances.
-    let text = cluster(40) + "primitive job Dummy\nclone jobs job meta clone-max=600\n";
+    let text = cluster(70) + "primitive job Dummy\nclone jobs job meta clone-max=600\n";
     let findings = json(&text, &[]);
     assert!(findings[0]["command"].is_string());
     let last = findings.last().unwrap();

@@ -37,6 +37,7 @@ fn fix_applies_safe_fixes_and_reports_what_remains() {
     assert_eq!(
         result.other_messages(),
         "cib-lint: fixed cib.xml:4: remove the second entry in `f` (hostlist-duplicate)\n\
+         cib-lint: cib.xml: the effect was not simulated, because the configuration lists no nodes\n\
          cib-lint: cib.xml: fixed 1 finding; --unsafe-fixes has fixes for 1 more\n"
     );
     let rules = ["hostlist-upper-case", "hypervisor-uri-alias"];
@@ -56,7 +57,7 @@ fn applies_unsafe_fixes_on_request() {
     // One fix repairs the whole list.
     assert_eq!(
         result.other_messages().lines().count(),
-        2,
+        3,
         "{}",
         result.stderr
     );

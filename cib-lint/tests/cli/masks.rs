@@ -216,3 +216,23 @@ fn unit_takes_no_word_from_a_help() {
         assert_eq!(help, "`stop`, `loss-policy=\"stop\"`, `login ****`");
     }
 }
+
+#[test]
+fn masks_password_in_mistyped_uri() {
+    for uri in [
+        "qemu+ssh:/root:Sesame77/kvm/system",
+        "qemu+ssh://root;Sesame77@kvm/system",
+    ] {
+        let cib = format!(
+            "node 1: n1\nprimitive f stonith:external/libvirt params hostlist=n1 hypervisor_uri=\"{uri}\"\n"
+        );
+        let sandbox = Sandbox::new(&[("cib.crm", cib.as_bytes())]);
+        for command in ["export", "--format=html"] {
+            let text = sandbox.run(&[command, "cib.crm"]).stdout;
+            assert!(
+                text.contains("qemu+ssh") && !text.contains("Sesame77"),
+                "{command} {uri}"
+            );
+        }
+    }
+}

@@ -95,7 +95,15 @@ fn file_decides_if_it_is_worse() {
 #[test]
 fn device_counts_only_where_it_votes() {
     let members = "1 1 A,V,NMW n1 (local)\n2 1 NR n2\n0 1 Qdevice";
-    let sandbox = node(DEVICE, &votes(3, "Quorate Qdevice", members));
+    let tools = votes(3, "Quorate Qdevice", members);
+    // With this file, the device would not start again.
+    let unnamed = run_live(&node(DEVICE, &tools), &["fencing"], &[]).stdout;
+    assert!(unnamed.contains("0 of 2 nodes"), "{unnamed}");
+
+    let sandbox = node(
+        &format!("{DEVICE}\n}}\ntotem {{\ncluster_name: lab"),
+        &tools,
+    );
     let output = run_live(&sandbox, &["fencing"], &[]).stdout;
     assert!(
         output.contains("n1    CANNOT BE FENCED") && output.contains("n2    can be fenced"),

@@ -113,7 +113,9 @@ fn html_table_matches_text_output() {
     let mut html = Vec::new();
     drill::html(reports[0].as_ref().unwrap(), &mut html).unwrap();
     let html = String::from_utf8(html).unwrap();
-    let output = one_line(&stdout(&run(&[EXAMPLE])));
+    let conf = tempfile::NamedTempFile::new().unwrap();
+    fs::write(&conf, "totem {\n}\n").unwrap();
+    let output = one_line(&stdout(&run(&[EXAMPLE, conf.path().to_str().unwrap()])));
     let mut texts = html.split('<').filter_map(|tag| tag.split_once('>'));
     assert!(texts.clone().count() > 30, "{html}");
     let missing = texts.find(|(_, text)| !output.contains(&one_line(text)));

@@ -326,7 +326,7 @@ fn other_name_in_corosync_disputes_the_node() {
 fn level_names_the_target_of_a_bmc() {
     for (levels, verdict) in [
         ("fencing_topology n1: f1 n2: f2", Fenceable),
-        ("fencing_topology n2: f2", Broken),
+        ("fencing_topology n2: f2", Disputed),
     ] {
         let text = cluster(2, levels).text().replace("pcmk_host_list=n1", "");
         let (verdicts, _) = answers(&[SourceFile::new("cib.crm", text)]);

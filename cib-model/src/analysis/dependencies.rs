@@ -132,15 +132,19 @@ impl<'v, 'c> Need<'v, 'c> {
 /// Returns the dependencies between resources in document order. The list is empty if the resources or constraints
 /// are incomplete.
 pub fn needs<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Need<'v, 'c>> {
-    checked_needs(cluster)
-        .into_iter()
-        .map(|(need, _)| need)
-        .collect()
+    needs_within_limit(cluster).0
+}
+
+/// Like [`needs`], and also returns whether a chain of constraints was too long to follow.
+pub fn needs_within_limit<'v, 'c>(cluster: &'v Cluster<'c>) -> (Vec<Need<'v, 'c>>, bool) {
+    let checked = checked_needs(cluster);
+    let needs = checked.needs.into_iter().map(|(need, _)| need);
+    (needs.collect(), checked.is_over_limit)
 }
 
 /// Returns the pairs of resources that should run on the same node, whether or not constraints ensure that.
 pub fn partners<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Partners<'v, 'c>> {
-    let (needs, are_local): (Vec<_>, Vec<_>) = checked_needs(cluster).into_iter().unzip();
+    let (needs, are_local): (Vec<_>, Vec<_>) = checked_needs(cluster).needs.into_iter().unzip();
     let local = needs
         .iter()
         .zip(are_local)
@@ -177,15 +181,21 @@ fn knows_dependencies(cluster: &Cluster<'_>) -> bool {
     cluster.knows_relations() && !cluster.resources().iter().any(has_unknown_children)
 }
 
+#[derive(Default)]
+struct CheckedNeeds<'v, 'c> {
+    needs: Vec<(Need<'v, 'c>, bool)>,
+    is_over_limit: bool,
+}
+
 /// Returns each need, and whether it requires this very provider on the dependent's node.
-fn checked_needs<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<(Need<'v, 'c>, bool)> {
+fn checked_needs<'v, 'c>(cluster: &'v Cluster<'c>) -> CheckedNeeds<'v, 'c> {
     if !knows_dependencies(cluster) {
-        return Vec::new();
+        return CheckedNeeds::default();
     }
 
     let supplies = supplies(cluster);
     if supplies.is_empty() {
-        return Vec::new();
+        return CheckedNeeds::default();
     }
 
     let requirements = requirements(cluster);
@@ -239,7 +249,10 @@ fn checked_needs<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<(Need<'v, 'c>, bool)> 
     }
 
     needs.sort_by_key(|(it, _)| it.dependent().at);
-    needs
+    CheckedNeeds {
+        is_over_limit: !needs.is_empty() && checker.has_given_up(),
+        needs,
+    }
 }
 
 /// Returns the cluster addresses that a service has in a parameter, but is not ordered with. The service may not

@@ -1,18 +1,24 @@
 //! The time at which rules with dates are evaluated, and the later times at which their results change.
 
+mod recurring;
+
 use std::collections::BTreeSet;
+
+use recurring::Recurring;
 
 use super::Cluster;
 use super::options::index_by_alias;
-use crate::cib::{Condition, DateExpression, DateParts, Rule};
-use crate::value::{DAY, DateTime};
+use super::rules::evaluate::{AttributeValue, Environment, Subject};
+use crate::cib::{Condition, DateExpression, Rule};
+use crate::text::hash::HashMap;
+use crate::value::DateTime;
 
-/// The number of changes of a recurring date expression that are followed, from now and from each fixed date.
-const CHANGES_OF_RECURRING: usize = 16;
-/// The number of days, hours, minutes or seconds in which these changes are sought. A year has 8,784 hours.
-const MAX_STEPS: i64 = 10_000;
-/// The maximum number of fixed dates, and of recurring expressions.
-const MAX_DATES: usize = 16;
+/// The maximum number of fixed dates.
+const MAX_DATES: usize = 64;
+/// The maximum number of recurring expressions.
+const MAX_RECURRING: usize = 16;
+/// The maximum number of times at which the rules are evaluated.
+const MAX_TIMES: usize = 2_000;
 
 /// The periods in which the cluster options and the location constraints of fence devices stay the same.
 #[derive(Debug, Default)]
@@ -45,9 +51,9 @@ impl Cluster<'_> {
         self.now
     }
 
-    /// Returns the date expressions on which the options and the placement of fence devices depend, unless they have
+    /// Returns the rules on which the options and the placement of fence devices depend, if they have a date that has not
     /// expired.
-    fn current_core_dates(&self, now: DateTime) -> Vec<&DateExpression<'_>> {
+    fn dated_core_rules(&self, now: DateTime) -> Vec<DatedRule<'_>> {
         let mut rules = Vec::new();
         for set in self.cib.property_sets() {
             rules.extend(&self.references.set(set).rules);
@@ -63,41 +69,63 @@ impl Cluster<'_> {
             }
         }
 
-        let mut dates = Vec::new();
+        let mut found = Vec::new();
         for rule in rules {
-            collect_dates(self.resolved_rule(rule), &mut dates);
-        }
-        dates.retain(|date| self.span_of_date(date).until >= now);
-        dates.sort_by_key(|date| date.place.tag);
-        dates.dedup_by_key(|date| date.place.tag);
-        dates
-    }
-
-    /// Returns the next times at which the result of a `date_spec` changes.
-    fn changes_of_spec(
-        &self,
-        date: &DateExpression<'_>,
-        spec: &DateParts<'_>,
-        from: DateTime,
-    ) -> Vec<DateTime> {
-        let units = spec.spec_parts().into_iter().map(|part| part.fact.seconds);
-        let step = units.fold(DAY, i64::min);
-        let first = from.epoch_seconds().div_euclid(step);
-
-        let mut changes = Vec::new();
-        let mut held = self.date_holds(date, from, 0);
-        for number in first + 1..first + MAX_STEPS {
-            let time = DateTime::from_epoch_seconds(number * step);
-            if self.date_holds(date, time, 0) != held {
-                held = !held;
-                changes.push(time);
-            }
-            if changes.len() == CHANGES_OF_RECURRING {
-                break;
+            let rule = self.resolved_rule(rule);
+            let mut dates = Vec::new();
+            collect_dates(rule, &mut dates);
+            dates.retain(|date| self.span_of_date(date).until >= now);
+            if !dates.is_empty() {
+                found.push(DatedRule { rule, dates });
             }
         }
-        changes
+        found.sort_by_key(|dated| dated.rule.place.tag);
+        found.dedup_by_key(|dated| dated.rule.place.tag);
+        found
     }
+}
+
+/// A rule, with its date expressions at any depth.
+struct DatedRule<'c> {
+    rule: &'c Rule<'c>,
+    dates: Vec<&'c DateExpression<'c>>,
+}
+
+/// What the time makes of a rule.
+#[derive(PartialEq, Eq, Hash)]
+enum RuleState {
+    Decided(bool),
+    /// The rule also depends on the node. These are the results of its dates.
+    Open(Vec<bool>),
+}
+
+impl DatedRule<'_> {
+    fn state(&self, cluster: &Cluster<'_>, time: DateTime, zone: i64) -> RuleState {
+        let environment = Environment {
+            clock: Some((time, zone)),
+            subject: Subject::Node(&|_| AttributeValue::Unknown),
+        };
+        if let Ok(holds) = cluster.evaluate(self.rule, environment) {
+            return RuleState::Decided(holds);
+        }
+        let dates = self.dates.iter();
+        RuleState::Open(
+            dates
+                .map(|date| cluster.date_holds(date, time, zone))
+                .collect(),
+        )
+    }
+}
+
+/// Returns whether an option or the placement of a fence device could differ now if the nodes did not use UTC.
+pub fn depends_on_time_zone(cluster: &Cluster<'_>) -> bool {
+    let Some(now) = cluster.now else {
+        return false;
+    };
+    cluster.dated_core_rules(now).iter().any(|rule| {
+        let in_utc = rule.state(cluster, now, 0);
+        (-12..=14).any(|hours| rule.state(cluster, now, hours * 3600) != in_utc)
+    })
 }
 
 /// Returns the periods of a cluster from its time on. There are none if it has no time, or nothing changes.
@@ -105,41 +133,55 @@ pub fn periods(cluster: &Cluster<'_>) -> Periods {
     let Some(now) = cluster.now else {
         return Periods::default();
     };
-    let dates = cluster.current_core_dates(now);
+    let rules = cluster.dated_core_rules(now);
+    let (times, is_partial) = times_of_change(cluster, &rules, now);
 
-    let mut fixed = BTreeSet::from([now]);
-    let mut recurring = Vec::new();
-    for date in &dates {
-        match date.date_specs.first() {
-            Some(spec) if date.is_date_spec() => recurring.push((date, spec)),
-            _ => fixed.extend(cluster.changes_of_range(date).filter(|time| *time > now)),
-        }
-    }
-    let is_partial = fixed.len() > MAX_DATES || recurring.len() > MAX_DATES;
-
-    let mut times = BTreeSet::new();
-    for start in fixed.into_iter().take(MAX_DATES) {
-        times.insert(start);
-        for (date, spec) in recurring.iter().take(MAX_DATES) {
-            times.extend(cluster.changes_of_spec(date, spec, start));
-        }
-    }
-    if times.len() == 1 {
-        return Periods::default();
-    }
-
-    let mut states: Vec<Vec<bool>> = Vec::new();
+    let mut numbers = HashMap::default();
     let mut starts = Vec::new();
     for time in times {
-        let results = dates.iter().map(|date| cluster.date_holds(date, time, 0));
-        let state: Vec<_> = results.collect();
-        let known = states.iter().position(|earlier| *earlier == state);
-        starts.push((time, known.unwrap_or(states.len())));
-        if known.is_none() {
-            states.push(state);
-        }
+        let states: Vec<_> = rules
+            .iter()
+            .map(|rule| rule.state(cluster, time, 0))
+            .collect();
+        let next = numbers.len();
+        starts.push((time, *numbers.entry(states).or_insert(next)));
+    }
+    if numbers.len() == 1 {
+        starts.clear();
     }
     Periods { starts, is_partial }
+}
+
+/// Returns `now` and the later times at which a rule can change, and whether a limit has left some out.
+fn times_of_change(
+    cluster: &Cluster<'_>,
+    rules: &[DatedRule<'_>],
+    now: DateTime,
+) -> (Vec<DateTime>, bool) {
+    let mut fixed = BTreeSet::from([now, DateTime::LATEST]);
+    let mut specs = Vec::new();
+    for date in rules.iter().flat_map(|rule| &rule.dates) {
+        match date.date_specs.first() {
+            Some(spec) if date.is_date_spec() => {
+                specs.push(spec.spec_parts());
+                // Its `years` can lie beyond one cycle of the calendar.
+                let span = cluster.span_of_date(date);
+                fixed.extend([span.from, span.until]);
+            }
+            _ => fixed.extend(cluster.changes_of_range(date)),
+        }
+    }
+    let fixed: Vec<_> = fixed.range(now..).copied().collect();
+    let intervals = fixed.windows(2);
+    let has_too_many = intervals.len() > MAX_DATES || specs.len() > MAX_RECURRING;
+
+    specs.truncate(MAX_RECURRING);
+    let recurring = Recurring::new(specs);
+    let mut all = intervals
+        .take(MAX_DATES)
+        .flat_map(|ends| std::iter::once(ends[0]).chain(recurring.changes(ends[0], ends[1])));
+    let times = all.by_ref().take(MAX_TIMES).collect();
+    (times, has_too_many || all.next().is_some())
 }
 
 fn collect_dates<'r, 'c>(rule: &'r Rule<'c>, dates: &mut Vec<&'r DateExpression<'c>>) {

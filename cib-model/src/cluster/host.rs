@@ -56,6 +56,8 @@ impl<'c> Cluster<'c> {
     #[must_use]
     pub fn with_hosts(mut self, hosts: &HostFiles<'_>) -> Self {
         self.node_files.lacks_sbd_timeout = hosts.sbd.iter().any(|it| it.lacks_timeout_variable());
+        self.node_files.has_diskless_sbd =
+            hosts.sbd.iter().map(|sbd| sbd.depends_on_quorum()).max();
         self.node_files.running_votes = hosts.running_votes.as_deref().cloned();
         for guest in &hosts.guests {
             let entries = guest

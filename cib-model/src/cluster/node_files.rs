@@ -1,4 +1,4 @@
-//! What the files of the nodes add to a CIB for a simulation: the votes, and whether SBD has a timeout.
+//! What the files of the nodes add to a CIB for a simulation: the votes, and the settings of SBD.
 
 use super::Cluster;
 #[cfg(feature = "simulation")]
@@ -14,6 +14,8 @@ use crate::input::Companions;
 pub(crate) struct NodeFiles {
     /// Whether a node's SBD settings give Pacemaker no watchdog timeout.
     pub(super) lacks_sbd_timeout: bool,
+    /// Whether the SBD settings of a node leave its watchdog to quorum alone. `None` without such a file.
+    pub(super) has_diskless_sbd: Option<bool>,
     /// The votes of each different `corosync.conf`.
     pub(super) votes: Vec<Votes>,
     pub(super) running_votes: Option<RunningVotes>,

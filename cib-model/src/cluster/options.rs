@@ -8,7 +8,7 @@ use super::index::references::References;
 use super::rules::evaluate::{Environment, Subject};
 use super::settings::{LayeredSets, SettingsByName};
 use super::{Cluster, read};
-use crate::cib::{AttributeSet, Cib, Setting};
+use crate::cib::{AttributeSet, Cib, NvPair, Setting};
 use crate::facts::{self, ClusterOption};
 use crate::text::hash::HashMap;
 use crate::value::{Boolean, DateTime, Duration, Scalar as _, Score, Version};
@@ -267,12 +267,14 @@ impl<'c> Cluster<'c> {
             && !self.has_watchdog()
     }
 
-    /// Returns whether watchdog fencing is active: SBD is running, and the watchdog timeout is not zero. An automatic
-    /// timeout is zero on a node without `SBD_WATCHDOG_TIMEOUT`.
+    /// Returns whether watchdog fencing is active: SBD is running, and the watchdog timeout is set once, and not zero. An
+    /// automatic timeout is zero on a node without `SBD_WATCHDOG_TIMEOUT`.
     pub fn has_watchdog_fencing(&self) -> bool {
         let is_zero =
             |timeout| timeout == WatchdogTimeout::Automatic && self.node_files.lacks_sbd_timeout;
-        self.has_watchdog() && self.watchdog_timeout().is_some_and(|it| !is_zero(it.0))
+        self.has_watchdog()
+            && self.watchdog_timeout().is_some_and(|it| !is_zero(it.0))
+            && repeated_watchdog_timeout(self).is_none()
     }
 
     /// Returns whether `stonith-watchdog-timeout` is positive or automatic, so that the cluster relies on watchdogs.
@@ -402,4 +404,12 @@ pub(crate) fn ordered_property_sets<'c>(
     references: &References<'c>,
 ) -> LayeredSets<'c> {
     LayeredSets::new(cib.property_sets(), Some(BOOTSTRAP_OPTIONS), references)
+}
+
+/// Returns a second pair with the name of the watchdog timeout. The fencer then reads neither, whatever their rules and
+/// scores: it searches the CIB for a single match (`fenced_cib.c`).
+pub fn repeated_watchdog_timeout<'c>(cluster: &Cluster<'c>) -> Option<&'c NvPair<'c>> {
+    let (_, setting) = cluster.watchdog_timeout()?;
+    let mut pairs = cluster.cib.property_sets().flat_map(|set| &set.pairs);
+    pairs.find(|pair| pair.is_named(setting.name) && !std::ptr::eq(*pair, setting.pair))
 }

@@ -1,10 +1,13 @@
 //! Decides whether the nodes that remain after a failure or a split may act. All commands ask here.
 
+pub(crate) mod sbd;
 mod tally;
 
 use std::borrow::Cow;
 use std::cmp::Reverse;
+use std::ops::Not as _;
 
+use sbd::has_diskless_sbd;
 use tally::{CibNodes, Tally};
 
 use super::fencing::logic::{all, any};
@@ -18,14 +21,18 @@ use crate::input::Companions;
 /// The votes of a cluster, matched with the nodes of the CIB.
 ///
 /// The copies of `corosync.conf` and the running corosync can differ. Nodes then have quorum only if they have it with
-/// each of these. Without any, each node is assumed to have one vote, and a pair to have `two_node`.
+/// each of these. Without any, each node is assumed to have one vote, and a pair to have `two_node`, or a quorum
+/// device if sbd runs without a disk.
 #[derive(Debug)]
 pub struct Quorum<'v, 'c> {
-    pub(super) cluster: &'v Cluster<'c>,
+    pub(crate) cluster: &'v Cluster<'c>,
     /// The votes with which the fewest failures are survived. Reports describe these.
     worst: Tally<'v>,
     others: Vec<Tally<'v>>,
     is_assumed: bool,
+    has_diskless_sbd: Option<bool>,
+    /// Whether the resources on both nodes of a pair have the same total priority. Only a simulation knows that.
+    pub(crate) has_equal_priorities: Option<bool>,
 }
 
 /// The setting that gives quorum to nodes that have no majority.
@@ -82,15 +89,21 @@ impl<'v, 'c> Quorum<'v, 'c> {
         // Among equals, `two_node` is the worse, because both halves of a split then fence.
         tallies.sort_by_cached_key(|tally| Reverse((tally.survival(), !tally.votes.two_node)));
         let is_assumed = tallies.is_empty();
+        let has_diskless_sbd = has_diskless_sbd(cluster);
         let worst = tallies.pop().unwrap_or_else(|| {
-            let has_two_node = nodes.count() == 2 && !is_openais(cluster);
-            Tally::new(&nodes, Cow::Owned(Votes::plain(has_two_node)))
+            let needs_aid = nodes.count() == 2 && !is_openais(cluster);
+            let needs_device = needs_aid && has_diskless_sbd == Some(true);
+            let mut votes = Votes::plain(needs_aid && !needs_device);
+            votes.device = needs_device.into();
+            Tally::new(&nodes, Cow::Owned(votes))
         });
         Self {
             cluster,
             worst,
             others: tallies,
             is_assumed,
+            has_diskless_sbd,
+            has_equal_priorities: None,
         }
     }
 
@@ -99,12 +112,27 @@ impl<'v, 'c> Quorum<'v, 'c> {
         self.is_assumed
     }
 
-    /// Returns whether a node of a pair is taken to have quorum alone, which only `corosync.conf` could show.
-    pub fn assumes_two_node(&self) -> bool {
-        self.is_assumed
-            && self.worst.votes.two_node
-            && !self.is_ignored()
-            && !self.cluster.is_before_corosync_2()
+    /// Describes what `corosync.conf` is assumed to have, so that a node of a pair can continue alone.
+    pub fn assumed_aid(&self) -> Option<&'static str> {
+        if !self.is_assumed || self.aid().is_none() || self.cluster.is_before_corosync_2() {
+            None
+        } else if self.has_diskless_sbd != Some(false) {
+            Some(
+                "a quorum device with a `sync_timeout` below the watchdog timeout, instead of `two_node`",
+            )
+        } else if self.is_ignored() {
+            None
+        } else {
+            Some("`two_node` or a quorum device")
+        }
+    }
+
+    /// Returns whether sbd resets either node of a pair when the other is gone.
+    pub fn resets_survivor(&self) -> Option<bool> {
+        let has_two_node = !self.is_assumed
+            && self.voting_nodes() == 2
+            && self.tallies().any(|tally| tally.votes.two_node);
+        all([Some(has_two_node), self.has_diskless_sbd])
     }
 
     /// Returns whether the running corosync of one node was asked. It does not show what the others have loaded.
@@ -169,14 +197,30 @@ impl<'v, 'c> Quorum<'v, 'c> {
             return self.may_act(None);
         }
         let answers = self.tallies().map(|tally| tally.has_quorum_without(hosts));
-        self.may_act(all(answers))
+        match all(answers) {
+            // No vote is lost, so sbd sees no change.
+            Some(true) if self.worst.voters(hosts).is_empty() => Some(true),
+            has_quorum => self.may_act(has_quorum),
+        }
     }
 
-    /// Returns whether nodes may fence and recover resources, given whether they have quorum.
+    /// Returns whether the nodes that remain after a loss stay alive and may fence, given whether they have quorum.
     pub(super) fn may_act(&self, has_quorum: Option<bool>) -> Option<bool> {
         let setting = self.cluster.option("no-quorum-policy");
         let is_open = setting.is_some_and(|setting| setting.conditional || setting.is_hidden());
-        any([has_quorum, (!is_open).then(|| self.is_ignored())])
+        let needs_no_quorum = all([
+            (!is_open).then(|| self.is_ignored()),
+            self.has_diskless_sbd.map(bool::not),
+        ]);
+        all([
+            any([has_quorum, needs_no_quorum]),
+            self.resets_survivor().map(bool::not),
+        ])
+    }
+
+    /// Returns whether nodes without quorum may continue: the policy is `ignore`, and sbd is not known to reset them.
+    pub fn is_optional(&self) -> bool {
+        self.is_ignored() && self.has_diskless_sbd != Some(true)
     }
 
     /// Returns whether `no-quorum-policy` is `ignore`.
@@ -193,10 +237,11 @@ impl<'v, 'c> Quorum<'v, 'c> {
         self.worst.has_quorum_in_split(own, others)
     }
 
-    /// Returns whether the `online` nodes keep quorum without the `lost` hosts.
+    /// Returns whether the `online` nodes keep a quorum that sbd accepts without the `lost` hosts.
     #[cfg(feature = "simulation")]
     pub(super) fn keeps_quorum(&self, online: &[&str], lost: &[&str]) -> bool {
-        self.tallies().all(|tally| tally.keeps_quorum(online, lost))
+        let is_reset = self.resets_survivor() == Some(true) && !self.worst.voters(lost).is_empty();
+        !is_reset && self.tallies().all(|tally| tally.keeps_quorum(online, lost))
     }
 
     /// Returns whether exactly half of four or more nodes are lost, so that only `corosync.conf` can tell.

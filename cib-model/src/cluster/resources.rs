@@ -11,7 +11,7 @@ pub(super) mod parameters;
 pub(crate) mod paths;
 pub(super) mod requirements;
 pub(super) mod sap;
-pub(super) mod shared_storage;
+pub(crate) mod shared_storage;
 mod tags;
 pub(super) mod tree;
 

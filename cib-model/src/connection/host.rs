@@ -33,6 +33,13 @@ pub(super) fn check(text: &str, syntax: HostSyntax) -> Option<Defect> {
     }
 }
 
+/// Returns whether a resolver can take a text for a host name or an IP address.
+pub(crate) fn is_host(text: &str) -> bool {
+    let without_zone = text.split_once('%').map_or(text, |(address, _)| address);
+    without_zone.parse::<IpAddr>().is_ok()
+        || check_bare_host(text).is_none_or(|defect| !defect.is_fatal)
+}
+
 /// Removes the port from `host:8443`. Agents split a value only if it has exactly one colon.
 pub(super) fn without_port(text: &str) -> &str {
     match text.split_once(':') {

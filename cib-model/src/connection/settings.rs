@@ -10,10 +10,6 @@ pub(super) fn check(
     value: &str,
     all_names: Option<&[&str]>,
 ) -> Option<Defect> {
-    if value.is_empty() {
-        return None;
-    }
-
     let may_have_one_of = |names: &[&str]| match all_names {
         Some(all_names) => all_names.iter().any(|name| is_among(name, names)),
         None => !names.is_empty(),

@@ -167,7 +167,7 @@ impl<'c> Parser<'c> {
         if content.is_empty() || content.starts_with('#') {
             return true;
         }
-        if is_omission(content) || is_marker(content) {
+        if is_omission(content) || is_marker(content) || self.is_bare_marker(content) {
             self.conf.is_excerpt = true;
             return true;
         }
@@ -186,6 +186,19 @@ impl<'c> Parser<'c> {
             self.report(ProblemKind::Neither, line_range);
         }
         true
+    }
+
+    /// Returns whether a word in capitals stands for the lines that a script inserts. Outside a template, only one such as
+    /// `NODES` does: a stray `TODO` is a mistake.
+    fn is_bare_marker(&self, line: &str) -> bool {
+        const TEMPLATE_SUFFIXES: [&str; 4] = [".in", ".template", ".tmpl", ".tpl"];
+        let name = self.conf.source.name();
+        let is_template = TEMPLATE_SUFFIXES
+            .iter()
+            .any(|suffix| name.ends_with(suffix));
+        let is_capitals =
+            line.len() > 3 && line.chars().all(|c| c.is_ascii_uppercase() || c == '_');
+        is_capitals && (is_template || line.contains("NODE"))
     }
 
     fn open_section(&mut self, line_range: Range<usize>, brace: usize) -> bool {

@@ -109,3 +109,13 @@ pub fn heuristics_commands<'a, 'c>(
                 .is_some_and(|section| section.path == "quorum.device.heuristics")
     })
 }
+
+/// Returns the `mode` of the quorum device's heuristics, if that turns them on.
+pub fn heuristics_mode<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Option<&'a Entry<'c>> {
+    let mode = conf.value("quorum.device.heuristics.mode")?;
+    matches!(
+        &*mode.value.to_ascii_lowercase(),
+        "on" | "yes" | "1" | "sync"
+    )
+    .then_some(mode)
+}

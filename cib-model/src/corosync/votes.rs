@@ -1,15 +1,22 @@
 //! Counts the votes of a partition, as `calculate_quorum` and `are_we_quorate` in corosync's `exec/votequorum.c` do.
 
+use super::qdevice::device_faults;
 use super::running::{DeviceState, Flag, RunningMember, RunningVotes};
 use super::{CorosyncConf, EvenSplit, Member};
 
 /// The votes of a cluster, independent of the text of `corosync.conf`.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "the properties are independent"
+)]
 pub(crate) struct Votes {
     /// The nodes of the `nodelist`. Empty if there is none, as with multicast.
     pub(crate) voters: Vec<Voter>,
     /// The votes of the quorum device.
     pub(crate) device: u64,
+    /// Whether the settings of the quorum device keep it from voting. Corosync expects its votes all the same.
+    is_device_broken: bool,
     /// The host that runs the quorum device.
     pub(crate) device_host: Option<String>,
     /// The value of `expected_votes`, or 0. It can exceed the votes of the listed nodes.
@@ -91,6 +98,7 @@ impl Votes {
         Self {
             voters: Vec::new(),
             device: 0,
+            is_device_broken: false,
             device_host: None,
             stated: 0,
             two_node,
@@ -104,6 +112,7 @@ impl Votes {
     pub(crate) fn as_running(&self, running: &RunningVotes) -> Self {
         let mut votes = self.clone();
         votes.device = running.device_votes;
+        votes.is_device_broken = false;
         votes.two_node = running.has(Flag::TwoNode);
         votes.shrinks &= running.has(Flag::LastManStanding);
         votes.waits_for_all = running.has(Flag::WaitForAll);
@@ -172,7 +181,7 @@ impl Votes {
         let mut votes = before.votes.saturating_sub(self.sum(lost.iter().copied()));
         let all_have_device = before.without_device == self.count_without_device(lost)
             && !lost.iter().any(|at| self.voters[*at].hosts_device);
-        if device == DeviceVote::Given && all_have_device {
+        if device == DeviceVote::Given && all_have_device && !self.is_device_broken {
             votes = votes.saturating_add(self.device);
         }
 
@@ -204,8 +213,20 @@ impl Votes {
 }
 
 impl<'c> CorosyncConf<'c> {
-    /// Returns the votes, or `None` if the file is not complete or does not use votequorum.
+    /// Returns the votes, or `None` if the file is not complete, has a placeholder for them, or does not use votequorum.
     pub(crate) fn votes(&self) -> Option<Votes> {
+        const DECIDING_KEYS: [&str; 5] = [
+            "algorithm",
+            "auto_tie_breaker",
+            "model",
+            "two_node",
+            "votes",
+        ];
+        let mut entries = self.entries().iter();
+        if entries.any(|entry| DECIDING_KEYS.contains(&entry.key) && entry.is_hidden()) {
+            return None;
+        }
+
         let device = match self.even_split()? {
             EvenSplit::Device if self.members().is_empty() => {
                 self.quorum_device()?.votes().unwrap_or(1)
@@ -237,6 +258,7 @@ impl<'c> CorosyncConf<'c> {
         Some(Votes {
             voters,
             device,
+            is_device_broken: !device_faults(self).is_empty(),
             device_host: host.map(str::to_owned),
             stated: self
                 .positive_number("quorum.expected_votes")
@@ -251,7 +273,8 @@ impl<'c> CorosyncConf<'c> {
     /// Returns the nodes whose failure alone leaves the others without quorum, even if the quorum device votes for them.
     /// Returns `None` if this cannot be determined from the file.
     pub fn essential_members(&self) -> Option<Vec<Member<'_, 'c>>> {
-        let votes = self.votes().filter(|votes| !votes.voters.is_empty())?;
+        let mut votes = self.votes().filter(|votes| !votes.voters.is_empty())?;
+        votes.is_device_broken = false;
         let all = votes.membership(&(0..votes.voters.len()).collect::<Vec<_>>());
         let mut essential = Vec::new();
         for (at, member) in self.members().into_iter().enumerate() {

@@ -135,6 +135,11 @@ impl<'c> SbdConfig<'c> {
         }
     }
 
+    /// Returns whether sbd has no disk, and feeds the watchdog only while the node has quorum.
+    pub(crate) fn depends_on_quorum(&self) -> bool {
+        self.devices().is_empty() && self.pacemaker_off().is_none()
+    }
+
     /// Returns the watchdog timeout that applies without a disk, and its setting. `None` if the value is invalid.
     pub fn watchdog_timeout(&self) -> Option<(Duration, Option<Word<'c>>)> {
         match self

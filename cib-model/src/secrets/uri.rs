@@ -11,8 +11,8 @@ use super::tag;
 /// Returns the byte range of a value that is or may be a URI password. If `closed` is false, the value may be
 /// truncated.
 pub(super) fn password(value: &str, closed: bool) -> Option<Range<usize>> {
-    // Fast path: without these characters, the value has no `@` or `//`, even in encoded form.
-    if !has_any(value, ['@', '&', '%']) && !value.contains("//") {
+    // Fast path: without these characters, the value has no `@` and no authority, even in encoded form.
+    if !has_any(value, ['@', '&', '%']) && !value.contains("//") && !value.contains(":/") {
         return None;
     }
     if closed && (!has_any(value, [':', '&', '%']) || is_xpath(value)) {
@@ -74,9 +74,12 @@ fn is_xpath(value: &str) -> bool {
 /// passwords often contain URI delimiters.
 fn password_before_at(value: &str) -> Option<Range<usize>> {
     let at = last_at_sign(value)?;
-    let mut rest =
-        decoded_chars(value, scheme_end(value)).take_while(|(_, range)| range.start < at);
-    let colon = rest.find_map(|(c, range)| (c == ':').then_some(range.end))?;
+    let start = scheme_end(value);
+    // `;` is on the key of `:`. Other schemes than libvirt's use it, as in `smb://domain;user@host`.
+    let is_libvirt = ends_with_transport(&value[..start]);
+    let mut rest = decoded_chars(value, start).take_while(|(_, range)| range.start < at);
+    let colon =
+        rest.find_map(|(c, range)| (c == ':' || (c == ';' && is_libvirt)).then_some(range.end))?;
     Some(colon..at)
 }
 
@@ -88,11 +91,17 @@ fn scheme_end(value: &str) -> usize {
         return 0;
     };
     let mut after = decoded_chars(value, colon.end).map(|(c, _)| c);
-    let has_transport = ["+ssh", "+tcp", "+tls", "+libssh", "+libssh2"]
-        .iter()
-        .any(|transport| value[..colon.start].ends_with(transport));
+    let has_transport = ends_with_transport(&value[..colon.start]);
     let slashes = after.next() == Some('/') && (has_transport || after.next() == Some('/'));
     if slashes { colon.end } else { 0 }
+}
+
+/// Returns whether a text ends with a transport of libvirt, with or without its colon.
+fn ends_with_transport(text: &str) -> bool {
+    let text = text.strip_suffix(':').unwrap_or(text);
+    ["+ssh", "+tcp", "+tls", "+libssh", "+libssh2"]
+        .iter()
+        .any(|transport| text.ends_with(transport))
 }
 
 fn password_without_at(value: &str, closed: bool) -> Option<Range<usize>> {
@@ -132,7 +141,7 @@ pub(super) fn passwords_in_words(text: &str, offset: usize, found: &mut Vec<Rang
     let mut last = b' ';
     let is_sign = |byte: u8| {
         let before = std::mem::replace(&mut last, byte);
-        matches!(byte, b'@' | b'&') || (byte == b'/' && before == b'/')
+        matches!(byte, b'@' | b'&') || (byte == b'/' && matches!(before, b'/' | b':'))
     };
     if !text.bytes().any(is_sign) {
         return;
@@ -156,7 +165,10 @@ fn has_any<const COUNT: usize>(text: &str, characters: [char; COUNT]) -> bool {
 fn next_authority(value: &str, from: usize) -> Option<Range<usize>> {
     let mut last = '\0';
     let start = decoded_chars(value, from).find_map(|(c, range)| {
-        let found = last == '/' && c == '/';
+        // `qemu+ssh:/host` lacks a slash.
+        let is_single =
+            || ends_with_transport(&value[..range.start]) && !value[range.end..].starts_with('/');
+        let found = c == '/' && (last == '/' || is_single());
         last = c;
         found.then_some(range.end)
     })?;

@@ -142,6 +142,7 @@ pub struct Diff {
     pub assumptions: Vec<&'static str>,
     /// The further consequences after a maintenance, and with all nodes back.
     later: Vec<phases::LaterPhase>,
+    unknown_failures: Option<NotPredicted>,
 }
 
 /// Returns the objects that differ between two configurations. Unlike [`Diff::new`], this predicts nothing.
@@ -199,6 +200,7 @@ impl Diff {
             events: Vec::new(),
             traps: Vec::new(),
             later: Vec::new(),
+            unknown_failures: None,
             not_compared: comparison.not_compared,
             assumptions: script.map(|it| it.assumptions.clone()).unwrap_or_default(),
         };
@@ -267,13 +269,14 @@ impl Diff {
                     let relations = operations
                         .is_empty()
                         .then(|| Relations::new([&old_cluster, &applied], &diff.changes));
-                    diff.events = resilience::compare(
+                    let failures = resilience::compare(
                         &reconfiguration,
                         &old_cluster,
                         &diff.changes,
                         relations.as_ref(),
                         options,
                     );
+                    (diff.events, diff.unknown_failures) = (failures.changed, failures.unknown);
                 }
                 diff.effects = Ok(effects);
             }
@@ -287,7 +290,7 @@ impl Diff {
             diff.effects.as_ref().ok(),
         );
         if !options.skips_failures && !diff.changes.is_empty() {
-            diff.add_later_phases([&old_cluster, &applied], &operations, options);
+            diff.add_later_phases([&old_cluster, &applied], steps, options);
         }
         Ok(diff)
     }
@@ -311,6 +314,12 @@ impl Diff {
         }
         if !self.changes.is_empty() && (assumption(old).is_some() || assumption(new).is_some()) {
             self.assumptions.push("assumed: there is no second set of options or parameters, which pcs would not print");
+        }
+        let is_refresh = |operation: &&Operation| matches!(operation, Operation::Cleanup(cleanup) if cleanup.is_refresh);
+        if !self.changes.is_empty() && operations.iter().any(is_refresh) {
+            self.assumptions.push(
+                "assumed: a refresh finds each resource running as it is then defined; otherwise Pacemaker starts it, and the old one keeps running unmanaged",
+            );
         }
         self.assumptions.extend(
             operations

@@ -91,6 +91,23 @@ pub(crate) fn is_redacted(value: &str) -> bool {
             .eq_ignore_ascii_case("redacted")
 }
 
+/// Returns whether a host, login or path, or a part of a URI, only stands for the real one.
+pub fn is_stand_in(value: &str) -> bool {
+    const REMINDERS: [&str; 6] = [
+        "CHANGEME",
+        "CHANGE_ME",
+        "REPLACEME",
+        "REPLACE_ME",
+        "FIXME",
+        "TODO",
+    ];
+    let is_reminder = |part: &str| REMINDERS.iter().any(|word| word.eq_ignore_ascii_case(part));
+    is_leftover(value)
+        || value
+            .split(['/', '@', ':'])
+            .any(|part| is_redacted(part) || is_reminder(part))
+}
+
 fn is_redacted_address(value: &str) -> bool {
     value.matches('.').count() == 3
         && value.contains(['x', 'X'])
@@ -118,11 +135,10 @@ pub fn is_omission(line: &str) -> bool {
     WORDS.iter().any(|known| known.eq_ignore_ascii_case(word))
 }
 
-/// Returns whether a line is a marker that an install script replaces: `@NODES@`, `%NODES%`, `__NODES__` or `NODES`.
+/// Returns whether a line is a marker that an install script replaces: `@NODES@`, `%NODES%` or `__NODES__`.
 pub(crate) fn is_marker(line: &str) -> bool {
     let name = line.trim_matches(['@', '%', '_']);
-    let is_capitals = name.len() > 3 && name.chars().all(|c| c.is_ascii_uppercase() || c == '_');
-    is_capitals || (is_word(name) && name.len() + 2 <= line.len())
+    is_word(name) && name.len() + 2 <= line.len()
 }
 
 /// Returns whether a text has the conditions or loops of a Jinja or ERB template.

@@ -26,3 +26,5 @@ pub const RULE_EXPIRED: &str = rules::rule_expired::RULE.id;
 pub const SCHEMA_MISSING: &str = schema::schema_missing::RULE.id;
 pub const SCHEMA_UNKNOWN: &str = schema::schema_unknown::RULE.id;
 pub const SERVICE_WITHOUT_FAILOVER: &str = location::service_without_failover::RULE.id;
+pub const WATCHDOG_FENCING_WITHOUT_TIE_BREAKER: &str =
+    quorum::watchdog_fencing_without_tie_breaker::RULE.id;

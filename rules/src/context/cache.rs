@@ -13,7 +13,10 @@ use cib_model::connection::Defect;
 use cib_model::drill::Drill;
 use cib_model::facts::AgentSuggestion;
 use cib_model::internal::has_run_agent;
-use cib_model::internal::{InfrastructureNeed, infrastructure_needs, similar_fence_agents};
+use cib_model::internal::{
+    Budget, InfrastructureNeed, count_runs, infrastructure_needs, needs_within_limit,
+    similar_fence_agents,
+};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::context::Context;
@@ -47,7 +50,7 @@ pub(crate) struct QueryCache<'c> {
     pub(super) host_lists: OnceLock<Arc<Diagnoses<'c>>>,
     core_parts: OnceLock<CoreParts>,
     has_unfenceable_node: OnceLock<bool>,
-    needs: OnceLock<SharedList<Need<'c, 'c>>>,
+    needs: OnceLock<(SharedList<Need<'c, 'c>>, bool)>,
     infrastructure_needs: OnceLock<SharedList<InfrastructureNeed<'c, 'c>>>,
     uncolocated: OnceLock<SharedList<Uncolocated<'c, 'c>>>,
     unmet_requirements: OnceLock<SharedList<UnmetRequirement<'c, 'c>>>,
@@ -145,8 +148,16 @@ impl<'c> Context<'c> {
 
     /// Returns the cached result of [`analysis::needs`].
     pub(crate) fn needs(&self) -> SharedList<Need<'c, 'c>> {
-        let known = &self.cache.needs;
-        Arc::clone(known.get_or_init(|| analysis::needs(self.cluster).into()))
+        self.needs_within_limit().0
+    }
+
+    /// Returns the cached result of [`needs_within_limit`].
+    pub(crate) fn needs_within_limit(&self) -> (SharedList<Need<'c, 'c>>, bool) {
+        let find = || {
+            let (needs, is_over_limit) = needs_within_limit(self.cluster);
+            (needs.into(), is_over_limit)
+        };
+        self.cache.needs.get_or_init(find).clone()
     }
 
     /// Returns the cached result of [`analysis::uncolocated`].
@@ -177,6 +188,13 @@ impl<'c> Context<'c> {
     pub(crate) fn drill(&self) -> Arc<Drill<'c, 'c>> {
         let known = &self.cache.drill;
         Arc::clone(known.get_or_init(|| Arc::new(Drill::new(self.cluster))))
+    }
+
+    /// Returns the work of the simulations so far.
+    pub(crate) fn simulated_work(&self) -> usize {
+        self.cache.drill.get().map_or(0, |drill| {
+            Budget::used_by_rules(self.cluster, count_runs(drill))
+        })
     }
 
     /// Returns [`Cluster::known_parameters`] for each primitive that sets a parameter under a deprecated name.

@@ -36,7 +36,13 @@ impl Activation {
         } else {
             "; then"
         };
-        let step = if self.needs_restart { RESTART } else { RELOAD };
+        // sbd reads its timeout only at its start. With the old one, it resets the node as soon as there is a quorum device.
+        let changes_sbd = advice.contains("SBD_WATCHDOG_TIMEOUT");
+        let step = if self.needs_restart || changes_sbd {
+            RESTART
+        } else {
+            RELOAD
+        };
         let text = format!("{advice}{joint} copy corosync.conf to all nodes, and {step}");
         if self.concerns_device {
             return format!("{text}; {DEVICE}");

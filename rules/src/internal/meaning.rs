@@ -1,6 +1,7 @@
 //! Decides which core check a finding belongs to, and what it does to that check.
 
 use cib_model::input::FileId;
+use cib_model::internal::{fencing_nodes, running_votes};
 
 use super::traits;
 use crate::context::Context;
@@ -9,20 +10,22 @@ use crate::rule::{Area, Category, Rule};
 use crate::severity::Severity;
 use crate::traits::{CoreCheck, FencingEffect, Impact, Meaning};
 
-/// Returns what a finding means: what its rule declares, unless the rule has marked this finding. That of a general rule
-/// belongs to the core check of the setting that it points to.
+/// Returns what a finding means: what its rule declares, unless the rule has marked this finding. That of a general rule,
+/// or about a device that fails, belongs to the core check of the setting that it points to.
 pub fn meaning(cx: &Context<'_>, rule: &Rule, finding: &Finding) -> Meaning {
     let severity = finding.severity.unwrap_or(rule.severity);
     if severity == Severity::Info {
         return Meaning::NOT_CORE;
     }
 
+    let (declared_check, effect) = declaration(cx, rule, finding);
     let mut by_location = None;
-    if is_general(rule) && finding.primary.file == FileId::Cib {
+    if (is_general(rule) || effect == FencingEffect::DeviceFails)
+        && finding.primary.file == FileId::Cib
+    {
         by_location = cx.core_parts().check_at(cx.cluster, finding.primary.span);
     }
 
-    let (declared_check, effect) = declaration(cx, rule, finding);
     let (check, impact) = match (declared_check, by_location) {
         (None, None) => return Meaning::NOT_CORE,
         (None, Some(check)) => (check, general_impact(check, severity)),
@@ -64,6 +67,16 @@ fn declaration(
         && (subject.kind != "primitive" || cx.cluster.fence_device(&subject.id).is_none())
     {
         return (None, FencingEffect::None);
+    }
+
+    if traits.effect == FencingEffect::CorosyncFails && finding.meaning.is_none() {
+        // A running corosync keeps the settings that it has loaded, and a single node has nothing to fence.
+        let ends_fencing = finding.severity.unwrap_or(rule.severity) == Severity::Error
+            && running_votes(cx.hosts).is_none()
+            && fencing_nodes(cx.cluster).is_some_and(|nodes| nodes.len() > 1);
+        if !ends_fencing {
+            return (traits.core_check, FencingEffect::None);
+        }
     }
 
     finding

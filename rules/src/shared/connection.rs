@@ -26,7 +26,11 @@ pub(crate) fn report_defects(cx: &mut Context<'_>, kind: DefectKind) {
         } else {
             Severity::Warning
         };
-        let mut finding = Finding::for_device(device, setting.value.part(&defect.range), message)
+        let span = match &setting.pair.name {
+            Some(name) if setting.value.as_str().trim_matches([' ', '"']).is_empty() => name.span(),
+            _ => setting.value.part(&defect.range),
+        };
+        let mut finding = Finding::for_device(device, span, message)
             .severity(severity)
             .help(&defect.help);
         if let Some(replacement) = &defect.replacement {

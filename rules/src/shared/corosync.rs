@@ -1,16 +1,24 @@
 //! Helpers for the rules about `corosync.conf`.
 
 use cib_model::cluster::{Endpoint, NoQuorumPolicy};
-use cib_model::corosync::{CorosyncConf, Entry, Member};
-use cib_model::facts::{CorosyncValue, FenceAgent, Through};
+use cib_model::corosync::{CorosyncConf, Entry, Generation, Member};
+use cib_model::facts::{CorosyncValue, FenceAgent};
 use cib_model::input::{FileId, InFile};
-use cib_model::internal::{FenceRace, Quorum, heuristics_commands, link_address, running_votes};
+use cib_model::internal::{
+    FenceRace, Quorum, has_diskless_sbd, heuristics_commands, heuristics_mode, link_address,
+    running_votes, with_priorities,
+};
 use cib_model::text::{prose_list, quote_value};
 use cib_model::{Cluster, Span};
 
 use crate::context::Context;
 use crate::finding::{Finding, Subject};
 use crate::severity::Severity;
+use crate::traits::FencingEffect;
+
+/// The help for a value that is no host.
+pub(crate) const HOST_HELP: &str =
+    "write one valid IP address or host name, without quotes, port or prefix length";
 
 /// A parsed `corosync.conf` and the id of its file.
 pub(crate) type ConfFile<'c> = InFile<CorosyncConf<'c>>;
@@ -61,12 +69,19 @@ pub(crate) fn has_quorum_device(cx: &Context<'_>) -> bool {
     respects_quorum && votes && devices.any(|device| device.is_some())
 }
 
-/// Returns whether a node must reset itself when it loses quorum, which `two_node` prevents. With a shared SBD disk, the
-/// nodes can fence each other regardless of the votes.
+/// Returns whether the watchdogs may depend on quorum, which rules out `two_node`. With a shared SBD disk, the nodes can
+/// fence each other regardless of the votes.
 pub(crate) fn relies_on_watchdog(cluster: &Cluster<'_>) -> bool {
-    let is_sbd = |agent: &FenceAgent| agent.through == Some(Through::Disk) && !agent.storage;
-    let mut devices = cluster.fence_devices().iter();
-    cluster.has_watchdog_fencing() && !devices.any(|device| device.known.is_some_and(is_sbd))
+    has_diskless_sbd(cluster) != Some(false)
+        || (cluster.has_watchdog_fencing() && !cluster.has_fence_agent(FenceAgent::leaves_message))
+}
+
+/// Returns the effect of a watchdog that expires while corosync waits for quorum. A disk would keep the survivors alive.
+pub(crate) fn effect_of_early_watchdog(cluster: &Cluster<'_>) -> FencingEffect {
+    match has_diskless_sbd(cluster) {
+        Some(true) => FencingEffect::NodeUnfenced,
+        _ => FencingEffect::None,
+    }
 }
 
 /// Returns whether a fence device connects to a node, by its name or by one of its addresses in `corosync.conf`.
@@ -77,8 +92,7 @@ pub(crate) fn is_node(cx: &Context<'_>, endpoint: &Endpoint<'_>, node: &str) -> 
 
 /// Returns the heuristics commands that `corosync-qdevice` runs.
 pub(crate) fn active_heuristics<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Vec<&'a Entry<'c>> {
-    let mode = conf.value("quorum.device.heuristics.mode");
-    if !mode.is_some_and(|mode| matches!(mode.value, "on" | "sync")) {
+    if heuristics_mode(conf).is_none() {
         return Vec::new();
     }
     heuristics_commands(conf).collect()
@@ -86,20 +100,27 @@ pub(crate) fn active_heuristics<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Vec<&'a E
 
 /// Returns the fence race of a two-node cluster, if it has one.
 pub(crate) fn fence_race<'c>(cx: &Context<'c>) -> Option<FenceRace<'c, 'c>> {
-    Quorum::new(cx.cluster, cx.companions).fence_race()
+    with_priorities(Quorum::new(cx.cluster, cx.companions)).fence_race()
+}
+
+impl Context<'_> {
+    /// Records a finding that applies only to corosync 3. If the release is not known, it is an info, and the check stays open.
+    pub(crate) fn report_for_corosync_3(&mut self, conf: &ConfFile<'_>, finding: Finding) {
+        match conf.is_read_by_corosync_3() {
+            Some(true) => self.report(finding),
+            Some(false) => {}
+            None => self.report(finding.severity(Severity::Info)),
+        }
+        if conf.generation() == Generation::Unknown {
+            self.skip(
+                "the release of corosync is not known",
+                "name the distribution with --platform",
+            );
+        }
+    }
 }
 
 impl Finding {
-    /// Adapts a finding that applies only to corosync 3: drops it for older releases, and makes it an info if the
-    /// release is not known.
-    pub(crate) fn only_for_corosync_3(self, conf: &ConfFile<'_>) -> Option<Self> {
-        match conf.is_read_by_corosync_3() {
-            Some(true) => Some(self),
-            Some(false) => None,
-            None => Some(self.severity(Severity::Info)),
-        }
-    }
-
     /// Creates a finding at `span` about a corosync setting such as `totem.token`.
     pub(crate) fn for_corosync_setting(
         file: FileId,

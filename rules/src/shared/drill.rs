@@ -10,20 +10,21 @@ use cib_model::{Cluster, facts};
 
 use crate::context::Context;
 
-/// Returns whether the cluster has too many nodes and primitives to simulate failures in this run.
-pub(crate) fn is_too_large(cx: &Context<'_>) -> bool {
-    if cx.drills_all || Budget::admits_rules(cx.cluster) {
+/// Returns whether the cluster has too many nodes and primitives to simulate this many events.
+pub(crate) fn is_too_large(cx: &Context<'_>, events: usize) -> bool {
+    if cx.drills_all || Budget::admits_rule(cx.cluster, events) {
         return false;
     }
     log::debug!("limit: without --drill, rules simulate only within the budget of the report");
     true
 }
 
-/// Returns the failure simulator, or records why the rule cannot simulate. Call it once the configuration is suspect.
+/// Returns the failure simulator, or records why the rule cannot simulate its number of events. Call it once the
+/// configuration is suspect.
 ///
 /// Also returns `None` if missing fencing prevents all starts, since no constraint is at fault then.
-pub(crate) fn drill<'c>(cx: &mut Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
-    let drill = simulator(cx)?;
+pub(crate) fn drill<'c>(cx: &mut Context<'c>, events: usize) -> Option<Arc<Drill<'c, 'c>>> {
+    let drill = simulator(cx, events)?;
     if let Err(unknown) = drill.placement_after(&Event::Now) {
         skip_unknown(cx, unknown);
     }
@@ -31,7 +32,7 @@ pub(crate) fn drill<'c>(cx: &mut Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
 }
 
 /// Like [`drill`], but leaves it to the caller to record a first placement that is not known.
-pub(crate) fn simulator<'c>(cx: &mut Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
+pub(crate) fn simulator<'c>(cx: &mut Context<'c>, events: usize) -> Option<Arc<Drill<'c, 'c>>> {
     let cluster = cx.cluster;
     if cluster.lacks_fencing() {
         return None;
@@ -43,14 +44,19 @@ pub(crate) fn simulator<'c>(cx: &mut Context<'c>) -> Option<Arc<Drill<'c, 'c>>> 
         );
         return None;
     }
-    if is_too_large(cx) {
-        cx.skip(
+    if is_too_large(cx, events) {
+        cx.skip_at_limit(
             "the cluster is too large to simulate failures by default",
             "add `--drill`",
         );
         return None;
     }
     Some(cx.drill())
+}
+
+/// Returns the number of events for a cold start and the failure of each cluster node.
+pub(crate) fn count_node_events(cluster: &Cluster<'_>) -> usize {
+    1 + cluster.members().map_or(0, |members| members.len())
 }
 
 /// Records that the rule gives up, because a placement is not known.
@@ -76,12 +82,16 @@ pub(crate) fn is_true_for_all_scores<'c>(
         .all(|it| is_true(&it.after))
 }
 
-/// Returns the placement after `event` with the assumed promotion scores, if it can be computed.
+/// Returns the placement after `event` with the assumed promotion scores, or records why it is not known.
 pub(crate) fn placement_after<'c>(
+    cx: &mut Context<'c>,
     drill: &Drill<'c, '_>,
     event: &Event<'c>,
 ) -> Option<Placement<'c>> {
-    drill.placement_after(event).ok()
+    drill
+        .placement_after(event)
+        .map_err(|unknown| skip_unknown(cx, unknown))
+        .ok()
 }
 
 /// Returns the nodes and roles of a primitive's running instances, promoted ones first. In a bundle, the node is the
@@ -102,8 +112,16 @@ pub(crate) fn running_instances<'c>(
 }
 
 /// Returns the harms of one kind that an event does whatever the promotion scores are, with their causes.
-pub(crate) fn harms<'c>(drill: &Drill<'c, '_>, event: &Event<'c>, kind: HarmKind) -> Vec<Harm<'c>> {
+pub(crate) fn harms<'c>(
+    cx: &mut Context<'c>,
+    drill: &Drill<'c, '_>,
+    event: &Event<'c>,
+    kind: HarmKind,
+) -> Vec<Harm<'c>> {
     let outcome = drill.simulate(event);
+    if let Err(unknown) = &outcome.after {
+        skip_unknown(cx, unknown.clone());
+    }
     let mut harms: Vec<_> = outcome
         .certain_harms()
         .filter(|it| it.kind == kind)

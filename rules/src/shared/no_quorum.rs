@@ -3,8 +3,8 @@
 use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Setting;
-use cib_model::cluster::{NoQuorumPolicy, ResolvedPrimitive};
-use cib_model::internal::voting_members;
+use cib_model::cluster::NoQuorumPolicy;
+use cib_model::internal::{dlm, voting_members};
 
 use crate::context::Context;
 use crate::shared::single_node::has_one_vote;
@@ -46,12 +46,6 @@ pub(crate) fn quorum_risk<'c>(cx: &Context<'c>) -> Option<(QuorumRisk, Setting<'
         _ => return None,
     };
     Some((risk, setting))
-}
-
-/// Returns the resource that runs DLM, which needs the policy `freeze`.
-pub(crate) fn dlm<'c>(cluster: &'c Cluster<'c>) -> Option<&'c ResolvedPrimitive<'c>> {
-    let mut primitives = cluster.primitives().iter();
-    primitives.find(|primitive| primitive.is_agent("ocf", Some("pacemaker"), "controld"))
 }
 
 /// Returns the advice and the change that replace the policy `ignore`.

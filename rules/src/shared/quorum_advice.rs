@@ -8,9 +8,10 @@ use crate::shared::corosync::{ConfFile, relies_on_watchdog};
 
 /// Returns the step that lets one of two nodes keep quorum, with the delay that it makes necessary.
 pub(crate) fn two_node_advice(cluster: &Cluster<'_>) -> &'static str {
-    // With `two_node`, both nodes keep quorum in a split, so neither watchdog resets its node.
-    if relies_on_watchdog(cluster) {
-        // Corosync waits 30 seconds for the device, which the watchdog must outlast.
+    // With `two_node`, sbd resets the survivor. Corosync waits 30 seconds for a device, which the watchdog must outlast.
+    if relies_on_watchdog(cluster) && !cluster.sets_watchdog_timeout() {
+        "add a quorum device, with `SBD_WATCHDOG_TIMEOUT=35` or more"
+    } else if relies_on_watchdog(cluster) {
         "add a quorum device, with `SBD_WATCHDOG_TIMEOUT=35`, `stonith-watchdog-timeout=70` and `stonith-timeout=84` or more"
     } else if lacks_delay(cluster) {
         "set `two_node: 1` in the section `quorum`, and a fencing delay"

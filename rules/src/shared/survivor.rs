@@ -17,7 +17,7 @@ pub(crate) fn has_services_on_second(cx: &Context<'_>, nodes: [&str; 2]) -> bool
             .as_ref()
             .is_none_or(|id| is_service(id.as_str()))
     });
-    if (cluster.node_statuses().is_empty() && !has_preference) || is_too_large(cx) {
+    if (cluster.node_statuses().is_empty() && !has_preference) || is_too_large(cx, 0) {
         return false;
     }
     let Ok(placement) = cx.drill().placement_after(&Event::Now) else {

@@ -12,13 +12,16 @@ use std::path::{Path, PathBuf};
 const LAYERS: [(&str, &str); 7] = [
     (
         "cib-model/src",
-        "text value xml facts cib schema corosync libvirt host connection readers input secrets cluster analysis resolved simulation internal compat",
+        "text value xml facts cib schema libvirt connection corosync host readers input secrets cluster analysis resolved simulation internal compat",
     ),
     (
         "cib-model/src/readers",
         "draft yaml store shell paste calls corosync_setup skipped parts crmsh embedded pcs ansible other_formats document script translation comments",
     ),
-    ("cib-model/src/simulation", "drill diff change plan"),
+    (
+        "cib-model/src/simulation",
+        "drill diff priorities change plan",
+    ),
     (
         "cib-model/src/simulation/drill",
         "budget index scores assumptions outcome release model on_fail definitions state scheduler transition steps simulator what_if explain judgement harm simulate plan reconfigure",

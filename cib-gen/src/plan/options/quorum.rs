@@ -2,6 +2,7 @@
 
 use cib_model::cluster::NoQuorumPolicy;
 use cib_model::corosync::{CorosyncConf, EvenSplit};
+use cib_model::internal::dlm;
 use cib_model::{Cluster, Version, facts};
 
 use super::ClusterOption;
@@ -72,11 +73,9 @@ fn policy_name_in_release(policy: &Policy, version: Version) -> Result<&'static 
     }
 }
 
-/// Returns the id of the DLM resource (`ocf:pacemaker:controld`), if any.
+/// Returns the id of the DLM resource, if any.
 fn dlm_resource_id(cluster: &Cluster<'_>) -> Option<String> {
-    let mut primitives = cluster.primitives().iter();
-    let dlm = primitives.find(|own| own.is_agent("ocf", Some("pacemaker"), "controld"))?;
-    Some(dlm.id().to_owned())
+    Some(dlm(cluster)?.id().to_owned())
 }
 
 /// Returns a note that lists the hosts whose failure loses quorum, if there are several hosts and no quorum device.

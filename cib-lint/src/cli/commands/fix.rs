@@ -133,6 +133,7 @@ fn describe_rejection(attempt: &Attempt, refusal: FixRejection) -> String {
         (_, Some(effect), Some(command)) => {
             format!("{refusal}, to match `{command}` (this {effect})")
         }
+        (FixRejection::MoreFindings(_), Some(effect), _) => format!("{refusal} (this {effect})"),
         (FixRejection::Disruptive, Some(effect), _) => {
             format!("this {effect}; it needs --{UNSAFE_FIXES}")
         }
@@ -190,7 +191,8 @@ pub(in crate::cli) fn diff(
             output::print_messages(&lines::unread_lines(&review.not_checked));
             is_complete &= review.is_complete();
             is_same &= before.text() == fixed.source.text();
-            has_unsafe |= !is_quiet && count_unsafe_fixes(&fixed, job, &scopes[job.scope]) > 0;
+            has_unsafe |=
+                !is_quiet && count_unsafe_fixes(&fixed, job, &scopes[job.scope]) != Some(0);
             cibs += usize::from(FileKind::is_read_as_cib(before));
             if !is_quiet {
                 effects.extend(describe_effect(&fixed));
@@ -215,30 +217,19 @@ pub(in crate::cli) fn diff(
     })
 }
 
-/// Counts the further fixes that `--unsafe-fixes` would apply to a file, or tell how to make.
+/// Counts the further fixes that `--unsafe-fixes` would apply to a file, or tell how to make. `None` if there are too
+/// many to try.
 pub(in crate::cli) fn count_unsafe_fixes(
     fixed: &Fixed,
     job: &ClusterJob<InputFile>,
     scope: &SettingsScope,
-) -> usize {
+) -> Option<usize> {
     if scope.args.fixes.min_safety() != Safety::Safe {
-        return 0;
+        return Some(0);
     }
 
     let files = job.files.iter().map(|file| &file.source);
-    let by_hand = |fixed: &Fixed| {
-        fixed
-            .refused
-            .iter()
-            .filter(|(_, reason)| *reason == FixRejection::NotLiteral)
-            .count()
-    };
-    scope
-        .linter
-        .fix_in_cluster(&fixed.source, files, Safety::Unsafe)
-        .map_or(0, |more| {
-            more.applied.len() + by_hand(&more).saturating_sub(by_hand(fixed))
-        })
+    scope.linter.count_unsafe_fixes(fixed, files)
 }
 
 /// Describes what all fixes of a file do to the running cluster.

@@ -1,6 +1,6 @@
 //! Decides which nodes a change makes worse. A baseline and `cib-lint diff` both ask here.
 
-use cib_rules::internal::traits;
+use cib_rules::internal::{ids, traits};
 use foldhash::{HashMap, HashSet};
 
 use super::verdict::{Fenceability, NodeVerdict};
@@ -169,7 +169,11 @@ fn had_gap(node: &NodeVerdict) -> bool {
         |id: &&str| cib_rules::find(id).is_some_and(|rule| traits(rule).explains_lost_quorum);
     let is_decided_by_quorum = node.is_decided_by_quorum
         || (!node.rules.is_empty() && node.rules.iter().all(is_about_votes));
-    is_faulty(node) && !is_decided_by_quorum
+    // A watchdog that resets the survivor is no fallback, although it hides the weak points of the devices.
+    let has_broken_watchdog = node
+        .rules
+        .contains(&ids::WATCHDOG_FENCING_WITHOUT_TIE_BREAKER);
+    is_faulty(node) && (!is_decided_by_quorum || has_broken_watchdog)
 }
 
 fn is_faulty(node: &NodeVerdict) -> bool {

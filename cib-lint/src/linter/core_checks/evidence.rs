@@ -28,10 +28,13 @@ pub(super) fn fencing(
         .conditions
         .iter()
         .copied()
-        .map(describe_condition)
+        .map(|condition| describe_condition(condition).to_owned())
         .collect();
-    if quorum.assumes_two_node() {
-        assumptions.push("corosync.conf has `two_node` or a quorum device");
+    if let Some(aid) = quorum.assumed_aid() {
+        assumptions.push(format!("corosync.conf has {aid}"));
+    }
+    if quorum.assumes_different_priorities() {
+        assumptions.push("the total priorities of the nodes differ".to_owned());
     }
 
     let mut outcome = CoreOutcome::passed(evidence);
@@ -93,12 +96,21 @@ pub(super) fn connections(cluster: &Cluster<'_>, devices: &[&FenceDevice<'_>]) -
         .hypervisor_uris()
         .map(|uri| uri.device.id())
         .collect();
-    CoreOutcome::passed(match (devices.len(), with_uri.len() == devices.len()) {
+    let mut outcome = CoreOutcome::passed(match (devices.len(), with_uri.len() == devices.len()) {
         (1, true) => format!("the hypervisor URI of {first} is valid"),
         (count, true) => format!("{count} hypervisor URIs are valid"),
         (1, false) => format!("the settings of {first} are valid"),
         (count, false) => format!("the settings of {count} devices are valid"),
-    })
+    });
+
+    // crmsh and the support tools always mask passwords, and no file shows whether one is right.
+    let mut settings = devices
+        .iter()
+        .flat_map(|device| cluster.parameters_of(device));
+    if settings.any(|setting| setting.is_hidden() && !setting.name.starts_with("pcmk_")) {
+        outcome.reason = Some("hidden passwords were not checked".to_owned());
+    }
+    outcome
 }
 
 /// Says why the other nodes keep quorum when one fails.

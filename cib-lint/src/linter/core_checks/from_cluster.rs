@@ -1,12 +1,16 @@
 //! Decides whether a configuration lets the core checks pass. A finding can still fail them.
 
+mod connections;
+
 use std::collections::BTreeSet;
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, OnOwnTarget, Targets};
-use cib_model::facts::{self, Through};
+use cib_model::corosync::CorosyncConf;
 use cib_model::input::Companions;
-use cib_model::internal::{Quorum, fencing_members, has_one_machine};
+use cib_model::internal::{
+    Quorum, fencing_members, has_diskless_sbd, has_one_machine, with_priorities,
+};
 use cib_model::text::quote_value;
 use cib_model::value::{Scalar as _, Score};
 use cib_rules::internal::{CoreCheck, Skip, traits};
@@ -21,6 +25,7 @@ use crate::report::core_outcome::{CoreOutcome, CoreOutcomes, Status};
 use crate::report::not_checked::unjudged::list;
 
 const QUERY: &str = CoreOutcome::QUERY;
+const SURVIVOR_RESET: &str = "sbd resets the surviving node";
 const SEE_FENCING: &str = "run `cib-lint fencing` for details";
 
 /// Returns the checks of which the user has selected a rule. A check of an upgrade selects none.
@@ -45,7 +50,7 @@ pub(in crate::linter) fn outcomes(
     linter: &Linter,
 ) -> CoreOutcomes {
     let selected = selected(linter);
-    let votes = Quorum::new(cluster, companions);
+    let votes = with_priorities(Quorum::new(cluster, companions));
     CoreOutcomes(CoreCheck::ALL.map(|check| {
         if linter.config.target_release().is_some() {
             return CoreOutcome::new(Status::NotSelected, "--target checks only the upgrade")
@@ -64,7 +69,7 @@ pub(in crate::linter) fn outcomes(
         let outcome = match check {
             CoreCheck::Fencing => fencing(cluster, &votes, nodes),
             CoreCheck::SelfFencing => self_fencing(cluster, nodes),
-            CoreCheck::Connections => connections(cluster),
+            CoreCheck::Connections => connections::outcome(cluster),
             CoreCheck::Quorum => quorum(cluster, companions, &votes),
             _ => CoreOutcome::unread(),
         };
@@ -96,7 +101,11 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
     }
     if !nodes.essential.is_empty() {
         let names = list(&nodes.essential);
-        let reason = format!("{names} cannot be fenced: the other nodes lose quorum");
+        let cause = match votes.resets_survivor() {
+            Some(true) => SURVIVOR_RESET,
+            _ => "the other nodes lose quorum",
+        };
+        let reason = format!("{names} cannot be fenced: {cause}");
         return CoreOutcome::new(Status::Failed, reason).help(refer_to("fix", &nodes.quorum_rules));
     }
 
@@ -121,6 +130,9 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
     }
     if cluster.fencing_enabled().is_none() && !cluster.knows_options() {
         return CoreOutcome::excerpt();
+    }
+    if votes.resets_survivor().is_none() {
+        return unknown_sbd();
     }
     if !nodes.unknown.is_empty() {
         if cluster.fence_devices().is_empty() {
@@ -223,48 +235,6 @@ fn device_with_unknown_score<'c>(cluster: &Cluster<'c>) -> Option<&'c str> {
     None
 }
 
-fn connections(cluster: &Cluster<'_>) -> CoreOutcome {
-    if let Some(outcome) = without_devices(cluster) {
-        return outcome;
-    }
-
-    let devices: Vec<_> = cluster
-        .fence_devices()
-        .iter()
-        .filter(|device| may_connect(device))
-        .collect();
-    if devices.is_empty() {
-        return CoreOutcome::new(Status::NotApplicable, "no fence device connects to a host");
-    }
-
-    let mut unknown_agents = BTreeSet::new();
-    let mut unknown_values = BTreeSet::new();
-    for device in &devices {
-        if device.resource.known_agent().is_none() {
-            unknown_agents.insert(device.agent().to_owned());
-        }
-
-        for setting in &cluster.parameters_given_to(&device.resource) {
-            // crmsh masks every name that starts like this, also `password_script`.
-            let is_secret = facts::is_secret(setting.name) || setting.name.starts_with("passw");
-            if setting.is_hidden() && !is_secret && !setting.name.starts_with("pcmk_") {
-                unknown_values.insert(setting.name.to_owned());
-            }
-        }
-    }
-
-    if !unknown_agents.is_empty() {
-        let reason = format!("the parameters of {} are not known", list(&unknown_agents));
-        return CoreOutcome::new(Status::NotChecked, reason)
-            .help("run `cib-lint --installed-agents` on a node");
-    }
-    if !unknown_values.is_empty() {
-        let reason = format!("the value of {} is not known", list(&unknown_values));
-        return CoreOutcome::new(Status::NotChecked, reason).help(QUERY);
-    }
-    evidence::connections(cluster, &devices)
-}
-
 fn quorum(
     cluster: &Cluster<'_>,
     companions: &Companions<'_>,
@@ -291,7 +261,10 @@ fn quorum(
     // The running corosync can show this without its file.
     let essential = nodes_with(Some(false));
     if !essential.is_empty() && !votes.is_assumed() {
-        let reason = format!("quorum depends on {}", list(&essential));
+        let reason = match votes.resets_survivor() {
+            Some(true) => SURVIVOR_RESET.to_owned(),
+            _ => format!("quorum depends on {}", list(&essential)),
+        };
         return CoreOutcome::new(Status::Failed, reason).help("correct the votes in corosync.conf");
     }
 
@@ -300,15 +273,17 @@ fn quorum(
             .help("also pass corosync.conf");
     }
     if companions.corosync.is_empty() {
-        let is_pair = fencing_members(cluster).is_some_and(|members| members.len() == 2);
-        let reason = if is_pair && !cluster.is_before_corosync_2() {
-            "only `no-quorum-policy` was checked, and two nodes need `two_node` or a quorum device"
-        } else {
-            "only `no-quorum-policy` was checked"
+        let reason = match votes.assumed_aid() {
+            Some(aid) => format!("only `no-quorum-policy` was checked, and two nodes need {aid}"),
+            None => "only `no-quorum-policy` was checked".to_owned(),
         };
         return CoreOutcome::new(Status::NotChecked, reason).help("also pass corosync.conf");
     }
-    if companions.corosync.iter().all(|conf| conf.is_excerpt()) {
+    if companions
+        .corosync
+        .iter()
+        .all(|conf| conf.is_excerpt() || has_unknown_value(conf))
+    {
         return CoreOutcome::new(
             Status::NotChecked,
             "some settings of corosync are left out or computed",
@@ -321,12 +296,29 @@ fn quorum(
     }
 
     if !nodes_with(None).is_empty() {
+        if votes.absent_nodes().next().is_none() && has_diskless_sbd(cluster).is_none() {
+            return unknown_sbd();
+        }
         let absent = list(&votes.absent_nodes().map(str::to_owned).collect());
         let reason = format!("quorum after a failure depends on {absent}, which the CIB lacks");
         return CoreOutcome::new(Status::NotChecked, reason)
             .help("start the missing nodes, or remove them from corosync.conf");
     }
     evidence::quorum(votes)
+}
+
+/// Returns whether a setting that corosync can refuse has a placeholder or a redacted value.
+fn has_unknown_value(conf: &CorosyncConf<'_>) -> bool {
+    conf.entries().iter().any(|entry| {
+        let takes_any_text = matches!(entry.key, "key" | "cluster_name" | "cluster_uuid")
+            || entry.key.starts_with("exec_");
+        entry.is_hidden() && !takes_any_text
+    })
+}
+
+fn unknown_sbd() -> CoreOutcome {
+    let help = format!("also pass /etc/sysconfig/sbd: without a disk, {SURVIVOR_RESET}");
+    CoreOutcome::with_help_only(Status::NotChecked, help)
 }
 
 /// Returns the outcome of a check of the devices if the document has none.
@@ -341,14 +333,6 @@ fn without_devices(cluster: &Cluster<'_>) -> Option<CoreOutcome> {
     } else {
         Some(CoreOutcome::excerpt())
     }
-}
-
-fn may_connect(device: &FenceDevice<'_>) -> bool {
-    device.known.is_none_or(|agent| {
-        agent
-            .through
-            .is_some_and(|through| through != Through::Disk)
-    })
 }
 
 fn too_large() -> CoreOutcome {

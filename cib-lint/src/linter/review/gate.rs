@@ -73,7 +73,8 @@ impl Review {
 
         for entry in &self.not_checked {
             if let Some(file) = entry.main_file
-                && (entry.cause == Cause::Check || entry.topic == Topic::NewerRelease)
+                && (entry.cause == Cause::Check
+                    || matches!(entry.topic, Topic::NewerRelease | Topic::Limit))
             {
                 undecided.push((file, entry.to_string()));
             }

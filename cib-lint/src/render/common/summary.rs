@@ -8,6 +8,7 @@ use super::problems::Problem;
 use crate::linter::review::Review;
 use crate::report::Report;
 use crate::report::core_outcome::Status;
+use crate::report::not_checked::Topic;
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
@@ -79,6 +80,13 @@ impl Totals {
             Some(caveat) => format!("No {absent} in {place}, but {caveat}."),
             None if review.regressions().next().is_some() => {
                 format!("No {absent} in {place}, but there is a warning about the change.")
+            }
+            None if review
+                .not_checked
+                .iter()
+                .any(|entry| entry.topic == Topic::Limit) =>
+            {
+                format!("No {absent} in {place}, but a search has reached its limit.")
             }
             None if has_accepted => format!("No {absent} in {place}."),
             None if self.0.is_empty() => self.in_place(&place),

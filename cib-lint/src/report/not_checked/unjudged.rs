@@ -7,8 +7,8 @@ use cib_model::cluster::{Membership, ResolvedPrimitive};
 use cib_model::facts::{self, Platform};
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::internal::{
-    Quorum, assumes_current_glib, assumption, fencing_members, hides_set_order, sets_up_cluster,
-    status_line,
+    Quorum, assumes_current_glib, assumption, depends_on_time_zone, fencing_members,
+    hides_set_order, sets_up_cluster, status_line,
 };
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::DateTime;
@@ -55,12 +55,19 @@ pub(crate) fn two_node(
     cluster: &Cluster<'_>,
     companions: &Companions<'_>,
 ) -> Option<NotChecked> {
-    if !Quorum::new(cluster, companions).assumes_two_node() {
-        return None;
-    }
-    let message = "either node has quorum alone, with `two_node` or a quorum device".to_owned();
+    let aid = Quorum::new(cluster, companions).assumed_aid()?;
+    let message = format!("either node has quorum alone, with {aid}");
     let help = "also pass corosync.conf";
     Some(entry(file, cluster, Cause::Assumed, message, help).about(Topic::Quorum))
+}
+
+/// Returns an entry if a rule with a date has another result on nodes that do not use UTC.
+pub(crate) fn time_zone(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    let message =
+        "the nodes use UTC; in another time zone, a rule with a date has another result now";
+    let help = "give their local time to --now, without an offset";
+    depends_on_time_zone(cluster)
+        .then(|| entry(file, cluster, Cause::Assumed, message.to_owned(), help))
 }
 
 /// Returns an entry for the devices that work only if the fencer sends `plug` after `port`, on an unknown system.

@@ -265,6 +265,11 @@ fn corosync_conf_determines_quorum_after_split() {
         ),
         (
             "device {\n model: net\n}",
+            1,
+            "corosync gives quorum to neither partition",
+        ),
+        (
+            "device {\n model: net\n votes: 1\n net {\n host: arbiter\n}\n}",
             0,
             "only the partition that the quorum device votes for",
         ),

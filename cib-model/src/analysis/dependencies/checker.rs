@@ -26,6 +26,11 @@ impl<'v, 'c> DependencyChecker<'v, 'c> {
         }
     }
 
+    /// Returns whether a search has reached its limit, so that a need only counts as met.
+    pub(super) fn has_given_up(&self) -> bool {
+        self.colocations.has_given_up.get() || self.orders.has_given_up.get()
+    }
+
     /// Returns the dependency on the first of several providers for which the constraints are sufficient.
     pub(super) fn first_met_need(
         &self,

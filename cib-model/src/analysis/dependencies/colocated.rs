@@ -1,6 +1,7 @@
 //! Finds the resources that run on the same node as a given resource, through any chain of colocations, groups and
 //! clones.
 
+use std::cell::Cell;
 use std::collections::VecDeque;
 
 use super::{MAX_STEPS, NeedPlace, is_collective, is_promoted};
@@ -18,6 +19,8 @@ pub(super) struct ColocationGraph<'v, 'c> {
     pairs: Vec<ColocatedPair<'v, 'c>>,
     /// For each resource, the indexes of the pairs that it is part of, on either side.
     by_resource: HashMap<usize, Vec<usize>>,
+    /// Whether a search has reached its limit.
+    pub(super) has_given_up: Cell<bool>,
 }
 
 impl<'v, 'c> ColocationGraph<'v, 'c> {
@@ -39,6 +42,7 @@ impl<'v, 'c> ColocationGraph<'v, 'c> {
             cluster,
             pairs,
             by_resource,
+            has_given_up: Cell::new(false),
         }
     }
 
@@ -130,6 +134,7 @@ impl<'v, 'c> ColocationGraph<'v, 'c> {
                 break;
             }
             if there.len() > MAX_STEPS {
+                self.has_given_up.set(true);
                 log::debug!("limit: colocations are followed through {MAX_STEPS} resources");
                 return None;
             }

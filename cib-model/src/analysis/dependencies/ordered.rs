@@ -1,5 +1,6 @@
 //! Finds the actions that complete before a resource starts or stops, through any chain of orders, groups and clones.
 
+use std::cell::Cell;
 use std::collections::{BTreeSet, VecDeque};
 
 use super::MAX_STEPS;
@@ -18,6 +19,8 @@ pub(super) struct OrderGraph<'v, 'c> {
     before: HashMap<ResourceAction, Vec<usize>>,
     /// For each member of an ordered group, the previous and the next member.
     group_neighbours: HashMap<usize, [Option<usize>; 2]>,
+    /// Whether a search has reached its limit.
+    pub(super) has_given_up: Cell<bool>,
 }
 
 /// The state of a breadth-first search from an action to its predecessors.
@@ -59,6 +62,7 @@ impl<'v, 'c> OrderGraph<'v, 'c> {
             orderings,
             before,
             group_neighbours: neighbours_in_groups(cluster),
+            has_given_up: Cell::new(false),
         }
     }
 
@@ -121,6 +125,7 @@ impl<'v, 'c> OrderGraph<'v, 'c> {
                 break;
             }
             if search.seen.len() > MAX_STEPS {
+                self.has_given_up.set(true);
                 log::debug!("limit: orders are followed through {MAX_STEPS} actions");
                 return None;
             }

@@ -271,3 +271,9 @@ fn parse_role(role: Option<&Attr<'_, Role>>) -> Option<Role> {
     let role = role.and_then(|role| Role::read(role.as_str()).ok());
     role.filter(|role| *role != Role::Started)
 }
+
+/// Returns whether the sets of a constraint have more pairs than [`Cluster::colocations`] has listed.
+pub fn are_truncated(pairs: &[ColocatedPair<'_, '_>]) -> bool {
+    let mut constraints = pairs.chunk_by(|one, next| std::ptr::eq(one.colocation, next.colocation));
+    constraints.any(|own| own.len() >= MAX_PAIRS && !own[0].colocation.resource_sets.is_empty())
+}

@@ -126,7 +126,8 @@ impl<'c> Cluster<'c> {
             && (self.target_condition(device).is_some()
                 || self.asks_for_mapped_plug(device, &node.name)
                 || self.is_bmc_of(device, node));
-        let is_target = can_fence.or(is_presumed.then_some(true));
+        let is_target =
+            can_fence.or(is_presumed.then(|| !self.switches_other_instance(device, &node.name)));
         let has_open_role = self.parsed().is_script
             && self
                 .meta(&device.resource, "target-role")

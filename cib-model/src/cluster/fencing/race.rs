@@ -34,13 +34,35 @@ struct Attempt<'v, 'c> {
 impl<'v, 'c> Quorum<'v, 'c> {
     /// Returns the fence race of a two-node cluster, if it has one.
     pub fn fence_race(&self) -> Option<FenceRace<'v, 'c>> {
+        if self.is_decided_by_priority() {
+            return None;
+        }
+        self.race_of_devices()
+    }
+
+    /// Returns whether only `priority-fencing-delay` prevents a race, and the totals of the nodes are not known.
+    pub fn assumes_different_priorities(&self) -> bool {
+        self.has_equal_priorities.is_none()
+            && self.is_decided_by_priority()
+            && self.race_of_devices().is_some()
+    }
+
+    /// Returns whether `priority-fencing-delay` makes one partition wait.
+    pub(crate) fn is_decided_by_priority(&self) -> bool {
+        has_priority_delay(self.cluster) && self.has_equal_priorities != Some(true)
+    }
+
+    /// Returns the race that the delays of the devices leave.
+    fn race_of_devices(&self) -> Option<FenceRace<'v, 'c>> {
         let cluster = self.cluster;
-        let [one, other] = cluster.split_of_two()?;
+        let [one, other] = cluster.fencing_pair()?;
 
         // With a quorum device or a tie breaker, only one node may fence, and without `two_node` neither.
         for (own, peer) in [(one, other), (other, one)] {
             let has_quorum = self.has_quorum_in_split(&[&own.name], &[&peer.name]);
-            if self.may_act(has_quorum) != Some(true) {
+            // If sbd has a disk, the nodes race, and otherwise it resets both.
+            let depends_on_sbd = has_quorum == Some(true) && self.resets_survivor().is_none();
+            if self.may_act(has_quorum) != Some(true) && !depends_on_sbd {
                 return None;
             }
         }
@@ -77,19 +99,24 @@ impl<'c> Cluster<'c> {
     /// Returns the nodes of a two-node cluster in which only the device delays decide a fence race: fencing is enabled,
     /// and no `priority-fencing-delay` is in effect. If the document lists no nodes, uses those that it names.
     pub fn split_of_two(&self) -> Option<[&ClusterNode<'c>; 2]> {
+        self.fencing_pair().filter(|_| !has_priority_delay(self))
+    }
+
+    /// Returns the nodes of a two-node cluster that fences, unless its `priority-fencing-delay` is hidden.
+    fn fencing_pair(&self) -> Option<[&ClusterNode<'c>; 2]> {
         // A script that creates fence devices would also set these options.
         let has_default = self.parsed().is_script && self.option("fencing-enabled").is_none();
         let is_enabled = has_default || self.fencing_enabled() == Some(true);
         let delay = self.option("priority-fencing-delay");
-        if !is_enabled || delay.is_some_and(|delay| delay.is_hidden()) || has_priority_delay(self) {
+        if !is_enabled || delay.is_some_and(|delay| delay.is_hidden()) {
             return None;
         }
         voting_members(self)?.try_into().ok()
     }
 }
 
-/// Returns whether `priority-fencing-delay` makes one partition wait.
-pub(super) fn has_priority_delay(cluster: &Cluster<'_>) -> bool {
+/// Returns whether `priority-fencing-delay` is set, and has priorities to compare.
+fn has_priority_delay(cluster: &Cluster<'_>) -> bool {
     cluster.priority_fencing_delay() > Duration::ZERO && !lacks_priorities(cluster)
 }
 

@@ -3,7 +3,6 @@
 use super::attempt::stopping_steps;
 use super::executors::MemberSubset;
 use super::logic::{all, any};
-use super::race::has_priority_delay;
 use crate::cluster::quorum::{Quorum, voting_members};
 use crate::cluster::{Cluster, ClusterNode};
 use crate::input::Companions;
@@ -119,38 +118,6 @@ impl<'c> Cluster<'c> {
             has_quorum.map(|has_quorum| !has_quorum),
         ])
     }
-
-    fn outcome(&self, halves: &[Partition<'_, 'c>; 2]) -> SplitOutcome {
-        let shoots = halves
-            .each_ref()
-            .map(|half| all([half.may_fence, half.can_fence_other]));
-        match shoots {
-            [Some(true), Some(true)] => self.race_outcome(halves),
-            [Some(true), Some(false)] => SplitOutcome::OnlyOne(0),
-            [Some(false), Some(true)] => SplitOutcome::OnlyOne(1),
-            [Some(false), Some(false)] => SplitOutcome::NobodyFences,
-            _ => SplitOutcome::Undecided,
-        }
-    }
-
-    /// Decides the fence race when both partitions fence.
-    fn race_outcome(&self, halves: &[Partition<'_, 'c>; 2]) -> SplitOutcome {
-        if has_priority_delay(self) {
-            let [one, other] = halves.each_ref().map(|half| half.nodes.len());
-            // A partition with the majority does not wait (`node_priority_fencing_delay`).
-            return if one == other {
-                SplitOutcome::ByPriority
-            } else {
-                SplitOutcome::Undecided
-            };
-        }
-        match halves.each_ref().map(|half| half.delay) {
-            [Some((_, most)), Some((least, _))] if most < least => SplitOutcome::FirstWins(0),
-            [Some((least, _)), Some((_, most))] if most < least => SplitOutcome::FirstWins(1),
-            [Some(_), Some(_)] => SplitOutcome::Either,
-            _ => SplitOutcome::Undecided,
-        }
-    }
 }
 
 impl<'v, 'c> Quorum<'v, 'c> {
@@ -176,8 +143,40 @@ impl<'v, 'c> Quorum<'v, 'c> {
                 half.delay = Some((race.delay, race.delay));
             }
         }
-        let outcome = self.cluster.outcome(&halves);
+        let outcome = self.outcome(&halves);
         Some(Split { halves, outcome })
+    }
+
+    fn outcome(&self, halves: &[Partition<'_, 'c>; 2]) -> SplitOutcome {
+        let shoots = halves
+            .each_ref()
+            .map(|half| all([half.may_fence, half.can_fence_other]));
+        match shoots {
+            [Some(true), Some(true)] => self.race_outcome(halves),
+            [Some(true), Some(false)] => SplitOutcome::OnlyOne(0),
+            [Some(false), Some(true)] => SplitOutcome::OnlyOne(1),
+            [Some(false), Some(false)] => SplitOutcome::NobodyFences,
+            _ => SplitOutcome::Undecided,
+        }
+    }
+
+    /// Decides the fence race when both partitions fence.
+    fn race_outcome(&self, halves: &[Partition<'_, 'c>; 2]) -> SplitOutcome {
+        if self.is_decided_by_priority() {
+            let [one, other] = halves.each_ref().map(|half| half.nodes.len());
+            // A partition with the majority does not wait (`node_priority_fencing_delay`).
+            return if one == other {
+                SplitOutcome::ByPriority
+            } else {
+                SplitOutcome::Undecided
+            };
+        }
+        match halves.each_ref().map(|half| half.delay) {
+            [Some((_, most)), Some((least, _))] if most < least => SplitOutcome::FirstWins(0),
+            [Some((least, _)), Some((_, most))] if most < least => SplitOutcome::FirstWins(1),
+            [Some(_), Some(_)] => SplitOutcome::Either,
+            _ => SplitOutcome::Undecided,
+        }
     }
 
     fn analyze_partition(

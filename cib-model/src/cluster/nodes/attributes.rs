@@ -76,12 +76,13 @@ impl<'c> Cluster<'c> {
             .filter_map(|pair| Some((pair.name.as_ref()?.as_str(), pair.value.as_ref()?.as_str())))
     }
 
-    /// Returns whether the node has a permanent `#health` attribute.
+    /// Returns whether the node has a permanent `#health` attribute that can have a score other than 0.
     pub(crate) fn has_health_attribute(&self, node: &ClusterNode<'_>) -> bool {
-        self.permanent_nvpairs(node).any(|pair| {
-            let name = pair.name.as_ref();
-            name.is_some_and(|name| name.as_str().starts_with("#health"))
-        })
+        let is_neutral = |value| {
+            value == "0" || (value == "green" && self.option("node-health-green").is_none())
+        };
+        let mut attributes = self.permanent_attributes(node);
+        attributes.any(|(name, value)| name.starts_with("#health") && !is_neutral(value))
     }
 
     fn permanent_nvpairs(&self, node: &ClusterNode<'_>) -> impl Iterator<Item = &'c NvPair<'c>> {

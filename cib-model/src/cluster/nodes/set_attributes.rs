@@ -10,9 +10,6 @@ use crate::facts::replication::states;
 use crate::text::hash::HashSet;
 use crate::text::suggest::suggest;
 
-/// The maximum number of unused attributes to compare with each attribute in a rule.
-const MAX_UNUSED: usize = 16;
-
 /// An attribute in a location rule that nothing sets, next to a similar one that an agent sets and no rule uses.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
@@ -138,7 +135,6 @@ impl<'c> Cluster<'c> {
             .filter_map(|it| Some((self.published_attribute(it)?, it)));
         let unused: Vec<_> = setters
             .filter(|(name, _)| !in_rules.contains(name.as_str()))
-            .take(MAX_UNUSED)
             .collect();
         if unused.is_empty() {
             return Vec::new();
@@ -154,7 +150,10 @@ impl<'c> Cluster<'c> {
                     .iter()
                     .all(|node| self.node_attribute(node, name).is_none())
         };
-        let misnamed = self.location_attributes().filter_map(|used| {
+        let unset = self
+            .location_attributes()
+            .filter(|used| is_unset(used.as_str()));
+        let misnamed = unset.filter_map(|used| {
             let name = used.as_str();
             let (set, setter) = unused.iter().find(|(set, setter)| {
                 let agent = setter.agent().map_or("", Attr::as_str);
@@ -163,7 +162,7 @@ impl<'c> Cluster<'c> {
                     || stem(name) == stem(agent)
                     || suggest(name, std::iter::once(set.as_str())).is_some()
             })?;
-            is_unset(name).then(|| MisnamedAttribute {
+            Some(MisnamedAttribute {
                 used,
                 set: set.clone(),
                 setter,

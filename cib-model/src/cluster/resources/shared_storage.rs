@@ -40,3 +40,14 @@ impl<'c> Cluster<'c> {
         (drbd && most().is_some_and(|most| most > 1)).then_some(SharedStorage::DualPrimary)
     }
 }
+
+/// Returns the resource that runs DLM, through its agent or as a service of the system.
+pub fn dlm<'v, 'c>(cluster: &'v Cluster<'c>) -> Option<&'v ResolvedPrimitive<'c>> {
+    cluster.primitives().iter().find(|primitive| {
+        let is_service = matches!(primitive.class(), "systemd" | "service" | "lsb");
+        let is_dlm_unit = primitive
+            .agent()
+            .is_some_and(|agent| matches!(agent.as_str(), "dlm" | "dlm.service"));
+        (is_service && is_dlm_unit) || primitive.is_agent("ocf", Some("pacemaker"), "controld")
+    })
+}

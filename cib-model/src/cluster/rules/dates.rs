@@ -95,7 +95,7 @@ impl SpecPart<'_, '_> {
         })
     }
 
-    fn matches(&self, value: i64) -> bool {
+    pub(in crate::cluster) fn matches(&self, value: i64) -> bool {
         self.range.is_none_or(|range| range.contains(value))
     }
 }

@@ -4,6 +4,7 @@ use super::evaluate::{AttributeValue, Environment, Subject};
 use crate::cib::gap::hides_node_attributes;
 use crate::cib::{Attr, NodeState, Rule};
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
+use crate::facts;
 use crate::value::DateTime;
 
 /// The node attributes that a rule is evaluated with.
@@ -85,7 +86,7 @@ impl<'c> Cluster<'c> {
         node: &'s ClusterNode<'_>,
         attributes: AttributeScope,
     ) -> AttributeValue<'s> {
-        let is_missing = !name.starts_with('#')
+        let is_missing = !is_built_in(name)
             && match attributes {
                 AttributeScope::All => false,
                 AttributeScope::Permanent => {
@@ -113,7 +114,7 @@ impl<'c> Cluster<'c> {
         node: &'s ClusterNode<'_>,
         attributes: AttributeScope,
     ) -> Option<&'s str> {
-        if attribute.starts_with('#') {
+        if is_built_in(attribute) {
             return node.built_in_attribute(attribute);
         }
         let setting = match attributes {
@@ -161,6 +162,13 @@ impl<'c> Cluster<'c> {
             pairs.any(|pair| pair.is_named(attribute))
         })
     }
+}
+
+/// Returns whether Pacemaker provides an attribute. Other names with `#`, such as `#health-azure`, are ordinary ones.
+fn is_built_in(name: &str) -> bool {
+    facts::node_attributes()
+        .iter()
+        .any(|known| known.name == name)
 }
 
 fn text<'a>(attr: Option<&'a Attr<'_>>) -> Option<&'a str> {

@@ -158,7 +158,7 @@ impl Agent {
     }
 
     /// Returns whether the agent parses its parameters with `fencing.py`, unlike the fence agents written in C.
-    fn uses_fencing_library(&self) -> bool {
+    pub(crate) fn uses_fencing_library(&self) -> bool {
         // The library defines this parameter for every agent that uses it.
         self.class() == "stonith" && self.parameter("power_timeout").is_some()
     }

@@ -42,7 +42,7 @@ impl Agent {
     /// assert_eq!(agent.unfit(delay, "15s"), Some(ParameterValueError::Seconds));
     /// ```
     pub fn unfit(&self, parameter: &AgentParameter, value: &str) -> Option<ParameterValueError> {
-        let value = value.trim();
+        let value = self.unquoted(value).trim();
         if value.is_empty() {
             return None;
         }
@@ -62,6 +62,16 @@ impl Agent {
             ParameterValueError::Boolean(_) => false,
         };
         parameter.refuses || (is_checked && self.kind().starts_with("fence_"))
+    }
+
+    /// Removes the double quotes around a value if the agent does so (`fencing.py`, `_parse_input_stdin`; tested).
+    pub(crate) fn unquoted<'v>(&self, value: &'v str) -> &'v str {
+        let inside = value
+            .strip_prefix('"')
+            .and_then(|rest| rest.strip_suffix('"'));
+        inside
+            .filter(|_| self.uses_fencing_library())
+            .unwrap_or(value)
     }
 
     fn type_error(&self, parameter: &AgentParameter, value: &str) -> Option<ParameterValueError> {

@@ -37,12 +37,12 @@ pub fn without_maintenance<'a>(parsed: &Parsed<'a>) -> Parsed<'a> {
 }
 
 /// Returns whether a node is in standby, or is not online.
-pub(super) fn lacks_nodes(cluster: &Cluster<'_>) -> bool {
+pub(in crate::simulation) fn lacks_nodes(cluster: &Cluster<'_>) -> bool {
     is_on_for_any_node(cluster, "standby") || has_absent_node(cluster)
 }
 
 /// Returns a copy without maintenance, in which all nodes can run resources.
-pub(super) fn with_all_nodes<'c>(cluster: &Cluster<'c>) -> Parsed<'c> {
+pub(in crate::simulation) fn with_all_nodes<'c>(cluster: &Cluster<'c>) -> Parsed<'c> {
     let mut copy = without_maintenance(cluster.parsed());
     overwrite(node_attributes(&mut copy.cib), "standby", "false");
 

@@ -5,14 +5,15 @@ use std::collections::BTreeSet;
 
 use super::causes::relations::Relations;
 use super::normal_operation::{has_maintenance, lacks_nodes, with_all_nodes, without_maintenance};
+use super::resilience::Failures;
 use super::{
-    ActionKind, Change, Diff, DiffOptions, Effects, EventChange, NotPredicted, outages, resilience,
+    Change, Diff, DiffOptions, Effects, EventChange, NotPredicted, outages, resilience, script,
 };
 use crate::cib::Parsed;
 use crate::cluster::Cluster;
 use crate::cluster::changed::changed_cluster;
 use crate::cluster::node_files::with_files_of;
-use crate::readers::Operation;
+use crate::readers::{Cleanup, Operation, Step};
 use crate::simulation::drill::Drill;
 use crate::simulation::drill::reconfigure::Reconfiguration;
 
@@ -54,7 +55,7 @@ pub struct Prediction<'d> {
 pub(super) struct LaterPhase {
     phase: Phase,
     effects: Result<Effects, NotPredicted>,
-    events: Vec<EventChange>,
+    failures: Failures,
 }
 
 /// Returns the prediction for the present, followed by one for each later phase that the cluster has.
@@ -67,17 +68,26 @@ pub fn predictions(diff: &Diff) -> impl Iterator<Item = Prediction<'_>> {
     let later = diff.later.iter().map(|later| Prediction {
         phase: later.phase,
         effects: &later.effects,
-        events: &later.events,
+        events: &later.failures.changed,
     });
     std::iter::once(now).chain(later)
 }
 
+/// Returns the reason why some failures were not compared in a phase whose actions are known.
+pub fn unknown_failures(diff: &Diff) -> Option<&NotPredicted> {
+    let later = diff
+        .later
+        .iter()
+        .find_map(|later| later.failures.unknown.as_ref());
+    diff.unknown_failures.as_ref().or(later)
+}
+
 impl Diff {
-    /// Adds the phases that the clusters before and after the change have. `operations` are those of a script.
+    /// Adds the phases that the clusters before and after the change have. `steps` are those of a script.
     pub(super) fn add_later_phases<'c>(
         &mut self,
         clusters: [&'c Cluster<'c>; 2],
-        operations: &[&Operation],
+        steps: &[Step],
         options: &DiffOptions,
     ) {
         let [old, new] = clusters;
@@ -88,24 +98,18 @@ impl Diff {
                 Phase::AfterMaintenance,
                 &copies,
                 clusters,
+                steps,
                 &self.changes,
                 options,
             );
-            if let Ok(effects) = &mut later.effects
-                && operations.iter().any(|operation| is_refresh(operation))
-            {
-                // After a refresh, Pacemaker assumes that the resource runs with its new parameters.
-                effects.actions.retain(|action| {
-                    !matches!(action.kind, ActionKind::Restart | ActionKind::Reload)
-                });
-            }
-
             self.remove_known(&mut later);
             if stays_in_maintenance {
                 self.later.push(later);
             } else if self.effects.is_ok() {
                 // The change itself ends the maintenance. Only the failures needed an old side that reacts to them.
-                self.events.append(&mut later.events);
+                self.events.append(&mut later.failures.changed);
+                let unknown = later.effects.err().or(later.failures.unknown);
+                self.unknown_failures = self.unknown_failures.take().or(unknown);
             }
         }
 
@@ -115,6 +119,7 @@ impl Diff {
                 Phase::WithAllNodes,
                 &copies,
                 clusters,
+                &[],
                 &self.changes,
                 options,
             );
@@ -143,7 +148,7 @@ impl Diff {
                     )
                 })
                 .collect();
-            later.events.retain(|event| {
+            later.failures.changed.retain(|event| {
                 !events.contains(&(
                     event.is_worse,
                     &event.scenario,
@@ -191,6 +196,7 @@ impl LaterPhase {
         phase: Phase,
         copies: &[Parsed<'_>; 2],
         originals: [&Cluster<'_>; 2],
+        steps: &[Step],
         changes: &[Change],
         options: &DiffOptions,
     ) -> Self {
@@ -198,25 +204,36 @@ impl LaterPhase {
             let copy = changed_cluster(originals[side], &copies[side], &options.agents);
             with_files_of(copy, originals[side])
         });
-        let (effects, events) = match simulate([&old, &new], changes, options) {
-            Ok((effects, events)) => (Ok(effects), events),
-            Err(reason) => (Err(reason), Vec::new()),
+        let numbers = refreshes(steps).map(|(number, _)| number);
+        let parsed = script::parse_steps(originals[0].parsed(), steps, numbers);
+        let at_refresh = script::interpret(&parsed, originals[0], options);
+        let refreshed: Vec<_> = refreshes(steps)
+            .filter_map(|(number, cleanup)| Some((cleanup, at_refresh.get(&number)?)))
+            .collect();
+
+        let (effects, failures) = match simulate([&old, &new], &refreshed, changes, options) {
+            Ok((effects, failures)) => (Ok(effects), failures),
+            Err(reason) => (Err(reason), Failures::default()),
         };
         Self {
             phase,
             effects,
-            events,
+            failures,
         }
     }
 }
 
 fn simulate<'c>(
     clusters: [&'c Cluster<'c>; 2],
+    refreshed: &[(&Cleanup, &'c Cluster<'c>)],
     changes: &'c [Change],
     options: &DiffOptions,
-) -> Result<(Effects, Vec<EventChange>), NotPredicted> {
+) -> Result<(Effects, Failures), NotPredicted> {
     let [old, new] = clusters;
     let mut reconfiguration = Reconfiguration::start(old, options.now)?;
+    for (cleanup, cluster) in refreshed {
+        reconfiguration.refresh(cleanup, cluster);
+    }
     reconfiguration.apply(new, None)?;
 
     let mut effects = Effects::new(&reconfiguration, clusters, changes);
@@ -230,12 +247,12 @@ fn simulate<'c>(
         effects.outages = outages::find(&judgements, new, changes, &[]);
     }
 
-    let mut events = Vec::new();
+    let mut failures = Failures::default();
     if options.needs_failures(clusters, changes) {
         let relations = Relations::new(clusters, changes);
-        events = resilience::compare(&reconfiguration, old, changes, Some(&relations), options);
+        failures = resilience::compare(&reconfiguration, old, changes, Some(&relations), options);
     }
-    Ok((effects, events))
+    Ok((effects, failures))
 }
 
 /// Returns the resources on which only the old configuration would act. For example, a ban that is added and removed in
@@ -261,6 +278,12 @@ fn spared_resources<'v>(reconfiguration: &Reconfiguration<'v, '_>) -> BTreeSet<&
     }
 }
 
-fn is_refresh(operation: &Operation) -> bool {
-    matches!(operation, Operation::Cleanup(cleanup) if cleanup.is_refresh)
+/// Returns the refreshes of a script, each with the number of its step.
+fn refreshes(steps: &[Step]) -> impl Iterator<Item = (usize, &Cleanup)> {
+    (1..)
+        .zip(steps)
+        .filter_map(|(number, step)| match &step.operation {
+            Some(Operation::Cleanup(cleanup)) if cleanup.is_refresh => Some((number, cleanup)),
+            _ => None,
+        })
 }

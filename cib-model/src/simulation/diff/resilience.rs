@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::causes::relations::Relations;
-use super::{Change, ChangeKind, DiffOptions};
+use super::{Change, ChangeKind, DiffOptions, NotPredicted};
 use crate::cluster::Cluster;
 use crate::simulation::drill::reconfigure::Reconfiguration;
 use crate::simulation::drill::{self, Drill, Event, HarmCause, HarmKind, InstanceRole, Placement};
@@ -93,6 +93,14 @@ struct Expected<'v> {
     pairs: Vec<(&'v str, &'v str, bool)>,
 }
 
+/// The comparison of all failures.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Failures {
+    pub(super) changed: Vec<EventChange>,
+    /// The reason why some could not be compared.
+    pub(super) unknown: Option<NotPredicted>,
+}
+
 /// Without `relations`, the failures of all resources are simulated.
 pub(super) fn compare<'v>(
     reconfiguration: &Reconfiguration<'v, '_>,
@@ -100,7 +108,7 @@ pub(super) fn compare<'v>(
     changes: &'v [Change],
     relations: Option<&Relations<'v>>,
     options: &DiffOptions,
-) -> Vec<EventChange> {
+) -> Failures {
     let renamed = changes.iter().filter(|it| it.kind == ChangeKind::Renamed);
     let before = Side {
         drill: &reconfiguration.before,
@@ -140,15 +148,22 @@ pub(super) fn compare<'v>(
     });
 
     let mut found = Vec::new();
+    let mut unknown = None;
     for (scenario, old_event) in before.events() {
         let Some(new_event) = new_events.get(&scenario) else {
             continue;
         };
-        let (Some(old_result), Some(new_result)) = (
+        let (old_result, new_result) = match (
             before.result(&old_event, &expected),
             after.result(new_event, &expected),
-        ) else {
-            continue;
+        ) {
+            (Ok(old), Ok(new)) => (old, new),
+            // A result without harm cannot be worse.
+            (Err(_), Ok((_, harms))) if harms.is_empty() => continue,
+            (_, Err(reason)) | (Err(reason), _) => {
+                unknown.get_or_insert(reason);
+                continue;
+            }
         };
         if old_result.1 == new_result.1 {
             continue;
@@ -182,7 +197,10 @@ pub(super) fn compare<'v>(
             }
         }
     }
-    without_repetitions(found)
+    Failures {
+        changed: without_repetitions(found),
+        unknown,
+    }
 }
 
 /// Returns the hypervisors whose failure both sides can simulate. The first device of a node reveals its hypervisor, but
@@ -310,11 +328,11 @@ impl<'v> Side<'_, 'v, '_> {
         &self,
         event: &Event<'v>,
         expected: &Expected<'v>,
-    ) -> Option<(Locations<'v>, Harms<'v>)> {
+    ) -> Result<(Locations<'v>, Harms<'v>), NotPredicted> {
         let (after, harms) = self.drill.assumed_result(event)?;
         let locations = self.locations(&after);
         let harms = self.harms(event, &locations, &harms, expected);
-        Some((locations, harms))
+        Ok((locations, harms))
     }
 
     /// Returns the harms of an event for each set of promotion scores that leads to another outcome.

@@ -8,8 +8,8 @@ use crate::value::{Integer, Scalar as _};
 
 /// The work of one report, which takes about a second.
 const TOTAL: usize = 128_000;
-/// The usual number of scheduler runs of all rules.
-const RULE_RUNS: usize = 32;
+/// In a cluster with this work for one run, a rule may simulate any number of events.
+const SMALL_RUN: usize = 2_000;
 /// The work of a trial in the smallest cluster.
 const MIN_TRIAL: usize = 1_000;
 /// The number of bytes that are parsed and checked in one unit.
@@ -38,9 +38,16 @@ impl Budget {
         spent: 0,
     };
 
-    /// Returns whether the rules may simulate failures. They get up to half of the budget.
-    pub fn admits_rules(cluster: &Cluster<'_>) -> bool {
-        rule_work(run_work(cluster)).is_some()
+    /// Returns whether a rule may simulate the first placement and this many events.
+    pub fn admits_rule(cluster: &Cluster<'_>, events: usize) -> bool {
+        let run = run_work(cluster);
+        run <= SMALL_RUN
+            || (!has_too_many_instances(cluster) && drill_work(run, events) <= TOTAL / 2)
+    }
+
+    /// Returns the work of the runs that the rules have made. It takes at most half of the budget.
+    pub fn used_by_rules(cluster: &Cluster<'_>, runs: usize) -> usize {
+        drill_work(run_work(cluster), runs).min(TOTAL / 2)
     }
 
     /// Returns whether a report may have a drill with this many events.
@@ -48,11 +55,11 @@ impl Budget {
         run_work(cluster).saturating_mul(events) / EVENTS_PER_RUN <= TOTAL
     }
 
-    /// Returns what is left after the rules and other work.
-    pub fn after_rules(cluster: &Cluster<'_>, other_work: usize) -> Self {
+    /// Returns what is left after some work.
+    pub fn after(cluster: &Cluster<'_>, work: usize) -> Self {
         let run = run_work(cluster);
         Self {
-            left: (TOTAL - rule_work(run).unwrap_or_default()).saturating_sub(other_work),
+            left: TOTAL.saturating_sub(work),
             per_trial: run.max(cluster.parsed().source.text().len() / BYTES_PER_UNIT),
             spent: 0,
         }
@@ -93,8 +100,8 @@ impl Budget {
     }
 }
 
-fn rule_work(run: usize) -> Option<usize> {
-    Some(run.saturating_mul(RULE_RUNS)).filter(|work| *work <= TOTAL / 2)
+fn drill_work(run: usize, events: usize) -> usize {
+    run.saturating_mul(events + EVENTS_PER_RUN) / EVENTS_PER_RUN
 }
 
 /// Estimates the work of one scheduler run, without creating an instance.

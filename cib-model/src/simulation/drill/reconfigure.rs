@@ -12,6 +12,7 @@ mod unfencing;
 use std::collections::BTreeSet;
 
 use super::definitions::{Definitions, Difference};
+use super::index::{NodeId, UnitId};
 use super::model::{Clock, Model, ModelNode};
 use super::outcome::NotKnown;
 use super::plan::FencingReason;
@@ -258,47 +259,44 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         model: &Model<'v>,
         state: &mut ClusterState,
     ) -> Result<(), NotKnown<'v>> {
-        let wanted = cleanup
-            .resource
-            .as_deref()
-            .and_then(|id| cluster.resource(id));
-        let wanted = wanted.map(|it| cluster.outermost(it).id());
         let failures =
             cluster.recorded_failures(self.now.unwrap_or(DateTime::from_epoch_seconds(0)));
 
-        for (index, unit) in model.units.indexed() {
-            let mut parents = std::iter::successors(Some(index), |it| model.units[*it].parent);
-            if wanted.is_some_and(|id| parents.all(|it| model.units[it].id != id)) {
-                continue;
+        for (index, at) in cleaned_up(cleanup, cluster, model) {
+            let unit = &model.units[index];
+            let place = (unit.id, model.nodes[at].name);
+            let condition = state.running[index]
+                .filter(|it| it.node == at)
+                .map(|it| it.condition);
+            let mut own = failures.iter().filter(|it| (it.resource, it.node) == place);
+            if condition.is_some_and(|it| it == Condition::Blocked || it.is_failed())
+                || own.any(|it| it.reaction == Some(OnFail::Standby) && !it.is_expired)
+            {
+                let reason = format!(
+                    "the failure of `{}` still blocks it or its node, and a cleanup depends on what the agent finds",
+                    unit.id
+                );
+                return Err(NotKnown::new(reason).of(unit.id));
             }
 
-            let nodes = model.nodes.indexed();
-            for (at, node) in
-                nodes.filter(|(_, it)| cleanup.node.as_ref().is_none_or(|name| name == it.name))
-            {
-                let place = (unit.id, node.name);
-                let condition = state.running[index]
-                    .filter(|it| it.node == at)
-                    .map(|it| it.condition);
-                let mut own = failures.iter().filter(|it| (it.resource, it.node) == place);
-                if condition.is_some_and(|it| it == Condition::Blocked || it.is_failed())
-                    || own.any(|it| it.reaction == Some(OnFail::Standby) && !it.is_expired)
-                {
-                    let reason = format!(
-                        "the failure of `{}` still blocks it or its node, and a cleanup depends on what the agent finds",
-                        unit.id
-                    );
-                    return Err(NotKnown::new(reason).of(unit.id));
-                }
-
-                self.cleared.insert(place);
-                if cleanup.is_refresh && condition.is_some() {
-                    self.deferred.remove(&place);
-                    state.set_condition(index, Condition::Healthy);
-                }
+            self.cleared.insert(place);
+            if cleanup.is_refresh && condition.is_some() {
+                self.deferred.remove(&place);
+                state.set_condition(index, Condition::Healthy);
             }
         }
         Ok(())
+    }
+
+    /// Records a refresh during a maintenance. Pacemaker then takes the resources to run as `cluster` defines them.
+    pub(crate) fn refresh(&mut self, cleanup: &Cleanup, cluster: &'v Cluster<'c>) {
+        let Ok(model) = &self.before.model else {
+            return;
+        };
+        for (unit, node) in cleaned_up(cleanup, cluster, model) {
+            let place = (model.units[unit].id, model.nodes[node].name);
+            self.deferred.insert(place, cluster);
+        }
     }
 
     /// Marks the instances that must restart or reload because of their definition.
@@ -363,6 +361,33 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         let mut actions = self.actions.iter();
         actions.any(|it| matches!(it.kind, ActionKind::Move | ActionKind::Migrate))
     }
+}
+
+/// Returns the pairs of resource and node that a cleanup or a refresh applies to.
+fn cleaned_up(
+    cleanup: &Cleanup,
+    cluster: &Cluster<'_>,
+    model: &Model<'_>,
+) -> Vec<(UnitId, NodeId)> {
+    let wanted = cleanup
+        .resource
+        .as_deref()
+        .and_then(|id| cluster.resource(id));
+    let wanted = wanted.map(|resource| cluster.outermost(resource).id());
+
+    let mut places = Vec::new();
+    for unit in model.units.ids() {
+        let mut parents = std::iter::successors(Some(unit), |it| model.units[*it].parent);
+        if wanted.is_some_and(|id| parents.all(|it| model.units[it].id != id)) {
+            continue;
+        }
+        for (at, node) in model.nodes.indexed() {
+            if cleanup.node.as_ref().is_none_or(|name| name == node.name) {
+                places.push((unit, at));
+            }
+        }
+    }
+    places
 }
 
 /// Creates a drill, unless a group has settings that change which of its running members restart.

@@ -27,11 +27,9 @@ impl<'v> Drill<'v, '_> {
     pub(crate) fn assumed_result(
         &self,
         event: &Event<'v>,
-    ) -> Option<(Placement<'v>, Vec<Harm<'v>>)> {
-        let model = self.model.as_ref().ok()?;
-        let after = &self
-            .settled_after(model, event, &TracedResources::default())
-            .ok()?;
+    ) -> Result<(Placement<'v>, Vec<Harm<'v>>), NotKnown<'v>> {
+        let model = self.model.as_ref().map_err(Clone::clone)?;
+        let after = &self.settled_after(model, event, &TracedResources::default())?;
         let unforced = &self.avoidable_moves(model, event, Assumptions::default(), after);
         let judge = Judge {
             drill: self,
@@ -40,7 +38,7 @@ impl<'v> Drill<'v, '_> {
             after,
             unforced,
         };
-        Some((placement(model, &after.state), judge.harms()))
+        Ok((placement(model, &after.state), judge.harms()))
     }
 
     /// Returns whether the cluster has resources, but manages none, as in maintenance mode. It then fences no node.

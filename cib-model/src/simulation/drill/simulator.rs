@@ -7,6 +7,7 @@ pub(super) mod placement;
 pub(crate) mod quorum;
 
 use std::sync::OnceLock;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use dependents::Dependents;
 
@@ -30,6 +31,7 @@ pub struct Drill<'v, 'c> {
     pub(super) model: Result<Model<'v>, NotKnown<'v>>,
     pub(super) initial_state: OnceLock<Result<ClusterState, NotKnown<'v>>>,
     pub(super) agent_scores_cache: AgentScoresCache,
+    runs: AtomicUsize,
     assignment_cache: OnceLock<AssignmentCache>,
     dependents: OnceLock<Dependents>,
     hypervisors: OnceLock<Vec<Hypervisor<'v>>>,
@@ -64,6 +66,7 @@ impl<'v, 'c> Drill<'v, 'c> {
             ),
             model,
             initial_state: OnceLock::new(),
+            runs: AtomicUsize::new(0),
             assignment_cache: OnceLock::new(),
             dependents: OnceLock::new(),
             hypervisors: OnceLock::new(),
@@ -110,9 +113,15 @@ impl<'v, 'c> Drill<'v, 'c> {
         traced: &TracedResources,
         observe: &mut dyn FnMut(&ClusterState, &Transition),
     ) -> Result<Settled<'v>, NotKnown<'v>> {
+        self.runs.fetch_add(1, Ordering::Relaxed);
         transition::settle(model, self.assignment_cache(model), from, traced, observe)
             .map_err(|error| explain_unsettled(model, error))
     }
+}
+
+/// Returns the number of times that a drill has let its cluster settle.
+pub fn count_runs(drill: &Drill<'_, '_>) -> usize {
+    drill.runs.load(Ordering::Relaxed)
 }
 
 fn explain_unsettled<'v>(model: &Model<'v>, error: SettleError) -> NotKnown<'v> {

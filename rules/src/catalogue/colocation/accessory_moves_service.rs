@@ -86,8 +86,10 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
 
-    let Some(drill) = drill(cx) else { return };
-    let Some(before) = placement_after(&drill, &Event::Now) else {
+    let Some(drill) = drill(cx, pairs.len()) else {
+        return;
+    };
+    let Some(before) = placement_after(cx, &drill, &Event::Now) else {
         return;
     };
 
@@ -100,7 +102,7 @@ fn check(cx: &mut Context<'_>) {
                 instance: None,
                 node,
             };
-            let after = placement_after(&drill, &event)?;
+            let after = placement_after(cx, &drill, &event)?;
             let within = cluster.primitives_within(&cluster.outermost(pair.primary.resource));
             let mut within = within.into_iter();
             let moved = within.find(|member| {

@@ -1,10 +1,10 @@
 //! `cluster-never-settles`: pacemaker moves or restarts a resource again and again
 
-use cib_model::drill::{Event, NotKnown};
+use cib_model::drill::Event;
 use cib_model::value::{Role, Score};
 
 use crate::prelude::*;
-use crate::shared::drill::{simulator, skip_unknown};
+use crate::shared::drill::{count_node_events, simulator, skip_unknown};
 
 pub(crate) const RULE: Rule = Rule {
     id: "cluster-never-settles",
@@ -85,9 +85,12 @@ fn check(cx: &mut Context<'_>) {
     let may_loop = pairs
         .any(|it| it.score < Some(Score::ZERO) || it.primary.role == Some(Role::Unpromoted))
         || cluster.has_agent(&|it| it.is_agent("ocf", Some("pacemaker"), "attribute"));
-    let (Some(drill), Some(members)) =
-        (may_loop.then(|| simulator(cx)).flatten(), cluster.members())
-    else {
+    let (Some(drill), Some(members)) = (
+        may_loop
+            .then(|| simulator(cx, count_node_events(cluster)))
+            .flatten(),
+        cluster.members(),
+    ) else {
         return;
     };
 
@@ -100,10 +103,11 @@ fn check(cx: &mut Context<'_>) {
     let endless = std::iter::once(Event::Start)
         .chain(failures)
         .find_map(|event| {
-            let why = drill
-                .placement_after(&event)
-                .err()
-                .filter(NotKnown::never_settles)?;
+            let why = drill.placement_after(&event).err()?;
+            if !why.never_settles() {
+                skip_unknown(cx, why);
+                return None;
+            }
             Some((event, cluster.resource(why.resource?)?))
         });
     let Some((event, resource)) = endless else {

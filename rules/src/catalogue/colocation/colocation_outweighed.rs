@@ -171,7 +171,9 @@ fn check_negative_scores(cx: &mut Context<'_>) {
         return;
     }
 
-    let Some(drill) = drill(cx) else { return };
+    let Some(drill) = drill(cx, 1 + 2 * pairs.len()) else {
+        return;
+    };
     let started = match drill.placement_after(&Event::Start) {
         Ok(started) => started,
         Err(unknown) => return skip_unknown(cx, unknown),
@@ -203,7 +205,7 @@ fn check_negative_scores(cx: &mut Context<'_>) {
         };
         let event = [one, other].into_iter().find(|node| {
             let event = Event::NodeReturns(node);
-            placement_after(&drill, &event).is_some_and(|it| are_together(&it))
+            placement_after(cx, &drill, &event).is_some_and(|it| are_together(&it))
                 && is_true_for_all_scores(&drill, &event, are_together)
         });
         if let Some(node) = event {

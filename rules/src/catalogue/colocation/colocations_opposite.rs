@@ -2,6 +2,7 @@
 
 use cib_model::analysis::{AntiColocationConflict, ColocationConflict, ColocationLink};
 use cib_model::cib::Attr;
+use cib_model::internal::are_truncated;
 
 use crate::prelude::*;
 
@@ -56,6 +57,13 @@ pub(crate) const TRAITS: Traits = Traits {
 };
 
 fn check(cx: &mut Context<'_>) {
+    if are_truncated(&cx.colocations().collect::<Vec<_>>()) {
+        cx.skip_at_limit(
+            "the sets of a colocation have too many pairs of resources",
+            "simulate the placement with `crm_simulate`",
+        );
+    }
+
     for conflict in cx.colocation_conflicts() {
         let ColocationConflict::Opposite(AntiColocationConflict { pair, ties }) = conflict else {
             continue;

@@ -7,7 +7,9 @@ use cib_model::cluster::{ClusterNode, ClusterResource, ColocatedPair};
 use cib_model::drill::{Event, Placement};
 
 use crate::prelude::*;
-use crate::shared::drill::{drill, is_true_for_all_scores, placement_after, running_instances};
+use crate::shared::drill::{
+    count_node_events, drill, is_true_for_all_scores, placement_after, running_instances,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-left-behind",
@@ -91,7 +93,10 @@ fn check(cx: &mut Context<'_>) {
     if pairs.is_empty() {
         return;
     }
-    let (Some(drill), Some(members)) = (drill(cx), cluster.members()) else {
+    // A node that returns has failed before.
+    let (Some(drill), Some(members)) =
+        (drill(cx, 2 * count_node_events(cluster)), cluster.members())
+    else {
         return;
     };
 
@@ -109,7 +114,7 @@ fn check(cx: &mut Context<'_>) {
 
         let left = events.iter().find_map(|(event, known)| {
             let after = known
-                .get_or_init(|| placement_after(&drill, event))
+                .get_or_init(|| placement_after(cx, &drill, event))
                 .as_ref()?;
             let is_stopped = |it: &Placement<'_>| running_instances(it, dependent.id()).is_empty();
             let places = running_instances(after, primary.id());

@@ -57,6 +57,8 @@ nodelist {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         let Some(allowed) = Family::only_allowed_family(conf) else {

@@ -60,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         let (cipher, hash) = conf.crypto();
@@ -76,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
             // Corosync 2 signs messages by default.
             if value("crypto_hash").or_else(|| value("secauth")).is_none() {
                 let message = "messages are encrypted, but not signed: corosync 3 refuses to start";
-                cx.report_if(finding(entry, message, help).only_for_corosync_3(conf));
+                cx.report_for_corosync_3(conf, finding(entry, message, help));
             } else {
                 let message = "messages are encrypted, but not signed: corosync refuses to start";
                 cx.report(finding(entry, message, help));
@@ -92,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
             let message =
                 "only the transport `knet` supports encryption: corosync 3 refuses to start";
             let help = "use the transport `knet` with corosync 3";
-            cx.report_if(finding(entry, message, help).only_for_corosync_3(conf));
+            cx.report_for_corosync_3(conf, finding(entry, message, help));
         }
     }
 }

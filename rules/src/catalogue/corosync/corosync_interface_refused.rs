@@ -66,6 +66,8 @@ nodelist {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         // Older releases have other defaults and are not as strict.
@@ -94,7 +96,7 @@ fn check(cx: &mut Context<'_>) {
                         .help(format!("remove `{key}`"));
                     // The default transport of corosync 2 supports `ttl`.
                     if conf.value("totem.transport").is_none() {
-                        cx.report_if(finding.only_for_corosync_3(conf));
+                        cx.report_for_corosync_3(conf, finding);
                     } else {
                         cx.report(finding);
                     }

@@ -69,6 +69,8 @@ nodelist {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         if conf.transport() != Transport::Knet {

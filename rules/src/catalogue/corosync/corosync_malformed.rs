@@ -55,7 +55,7 @@ totem {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
 
 fn check(cx: &mut Context<'_>) {
     let companions = cx.companions;

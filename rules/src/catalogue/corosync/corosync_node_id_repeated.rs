@@ -63,7 +63,7 @@ nodelist {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {

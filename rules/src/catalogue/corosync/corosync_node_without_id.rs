@@ -59,6 +59,8 @@ nodelist {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         let transport = conf.transport();
@@ -84,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
             if is_ipv6 {
                 cx.report(finding);
             } else {
-                cx.report_if(finding.only_for_corosync_3(conf));
+                cx.report_for_corosync_3(conf, finding);
             }
         }
     }

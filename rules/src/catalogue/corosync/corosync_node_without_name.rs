@@ -63,7 +63,7 @@ nodelist {
 
 pub(crate) const TRAITS: Traits = Traits {
     is_about_node_list: true,
-    ..Traits::NOT_CORE
+    ..Traits::STOPS_COROSYNC
 };
 
 fn check(cx: &mut Context<'_>) {

@@ -58,7 +58,7 @@ nodelist {
 
 pub(crate) const TRAITS: Traits = Traits {
     is_about_node_list: true,
-    ..Traits::core(CoreCheck::Quorum, FencingEffect::None)
+    ..Traits::STOPS_COROSYNC
 };
 
 fn check(cx: &mut Context<'_>) {
@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
             .help("add a `nodelist` with the `name`, `nodeid` and `ring0_addr` of every node");
         // Corosync 1 and 2 accept an `interface` instead.
         if conf.section("totem.interface").is_some() || conf.generation() == Generation::Older {
-            cx.report_if(finding.only_for_corosync_3(conf));
+            cx.report_for_corosync_3(conf, finding);
         } else {
             cx.report(finding);
         }

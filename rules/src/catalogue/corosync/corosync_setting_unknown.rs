@@ -61,6 +61,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
+
 fn check(cx: &mut Context<'_>) {
     for conf in confs_and_excerpts(cx) {
         for (_, section) in conf.sections().skip(1) {
@@ -95,7 +97,8 @@ fn unknown_section(conf: &ConfFile<'_>, section: &Section<'_>) -> Option<Finding
         (path == parent).then_some(name)
     });
     let home = |known: &&facts::CorosyncSection| known.path.rsplit('.').next() == Some(own);
-    let help = if let Some(meant) = suggest(own, siblings) {
+    let meant = suggest(own, siblings);
+    let help = if let Some(meant) = meant {
         format!("did you mean {}?", quote_value(meant))
     } else if let Some(home) = facts::corosync_sections().iter().find(home) {
         format!(
@@ -109,10 +112,19 @@ fn unknown_section(conf: &ConfFile<'_>, section: &Section<'_>) -> Option<Finding
         "corosync ignores the unknown section {}",
         quote_value(&section.path)
     );
-    Some(
-        Finding::for_corosync_setting(conf.file, section.path.as_str(), section.span, message)
-            .help(help),
-    )
+    let finding =
+        Finding::for_corosync_setting(conf.file, section.path.as_str(), section.span, message);
+    let is_needed = meant == Some("totem") && conf.section("totem").is_none();
+    Some(with_consequence(finding.help(help), is_needed))
+}
+
+/// Raises the finding about a name that stands for one without which no cluster forms.
+fn with_consequence(mut finding: Finding, is_needed: bool) -> Finding {
+    if !is_needed {
+        return finding.not_core();
+    }
+    finding.message += ": the cluster cannot start";
+    finding.severity(Severity::Error)
 }
 
 fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
@@ -149,12 +161,13 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
         "corosync ignores the unknown key {} {place}",
         quote_value(entry.key)
     );
-    Some(
-        Finding::for_corosync_key(conf, entry, message)
-            .help(help)
-            .edits_corosync(meant.as_deref().as_slice())
-            .severity(severity),
-    )
+    let finding = Finding::for_corosync_key(conf, entry, message)
+        .help(help)
+        .edits_corosync(meant.as_deref().as_slice())
+        .severity(severity);
+    let is_needed =
+        meant.is_some_and(|name| name == "quorum.provider" && conf.value(&name).is_none());
+    Some(with_consequence(finding, is_needed))
 }
 
 /// Returns the section that the key belongs in, if exactly one other section defines it.

@@ -63,6 +63,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
+
 /// The minimum timeout in milliseconds (corosync's `MINIMUM_TIMEOUT`).
 const MIN_TIMEOUT: u64 = 30;
 /// The value of `hold` that corosync derives from the shortest token timeout.

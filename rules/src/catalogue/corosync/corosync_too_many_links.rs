@@ -64,6 +64,8 @@ nodelist {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
+
 /// The highest link number that knet supports.
 const LAST_LINK: u32 = 7;
 
@@ -114,7 +116,7 @@ fn check(cx: &mut Context<'_>) {
         if let Some((_, finding)) = beyond {
             // Without `rrp_mode`, corosync 2 ignores the addresses of a ring that has no `interface`.
             if last == 0 && conf.section("totem.interface").is_some() {
-                cx.report_if(finding.only_for_corosync_3(conf));
+                cx.report_for_corosync_3(conf, finding);
             } else {
                 cx.report(finding);
             }

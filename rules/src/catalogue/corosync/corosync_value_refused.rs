@@ -2,11 +2,14 @@
 
 use std::net::IpAddr;
 
-use cib_model::corosync::{Entry, Generation};
+use cib_model::corosync::{Entry, Generation, Transport};
 use cib_model::facts::{CorosyncValue, Otherwise};
+use cib_model::internal::{has_invalid_host, has_invalid_value};
 
 use crate::prelude::*;
-use crate::shared::corosync::{ConfFile, allowed_values_help, confs_and_excerpts, entry_path};
+use crate::shared::corosync::{
+    ConfFile, HOST_HELP, allowed_values_help, confs_and_excerpts, entry_path,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-value-refused",
@@ -65,7 +68,7 @@ quorum {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
 
 const VERSION: &str = "totem.version";
 
@@ -81,7 +84,11 @@ fn check(cx: &mut Context<'_>) {
         }
 
         for entry in parsed_addresses(conf) {
-            cx.report_if(text_after_address(conf, entry));
+            cx.report_if(text_after_address(conf, entry).or_else(|| invalid_address(conf, entry)));
+        }
+
+        for entry in conf.entries().iter().filter(|entry| !entry.is_hidden()) {
+            cx.report_if(beyond_type(conf, entry));
         }
 
         // The keywords of corosync 2 are not fully known, so only its numbers are checked.
@@ -112,7 +119,7 @@ fn check(cx: &mut Context<'_>) {
                     Finding::for_corosync_value(conf, entry, message).help("write `version: 2`"),
                 );
             }
-            if section.reader.is_some() || !refused || key.kind.allows(entry.value) {
+            if section.reader.is_some() || !refused || !has_invalid_value(entry, key) {
                 continue;
             }
 
@@ -140,6 +147,56 @@ fn parsed_addresses<'a, 'c>(conf: &'a ConfFile<'c>) -> Vec<&'a Entry<'c>> {
         addresses.extend(conf.value("totem.interface.mcastaddr"));
     }
     addresses
+}
+
+/// Reports a value that has the type of its key, but that corosync cannot use (tested with 3.1.7).
+fn beyond_type(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
+    const PATH_HELP: &str = "write an absolute path, without quotes";
+    let is_no_path =
+        entry.value.is_empty() || entry.value.starts_with("\"/") || entry.value.starts_with("'/");
+    let writes_log = || {
+        conf.value_in(entry.section, "to_logfile")
+            .is_some_and(|switch| matches!(switch.value, "yes" | "on"))
+    };
+    let uses_knet =
+        || conf.transport() == Transport::Knet && conf.is_read_by_corosync_3() == Some(true);
+    let help = match entry.key {
+        "nodeid" if u32::try_from(entry.number()?).ok()? > u16::MAX.into() && uses_knet() => {
+            "write a number from 1 to 65535, as the transport `knet` requires"
+        }
+        "keyfile" if is_no_path && conf.crypto().1 != "none" => PATH_HELP,
+        "logfile" if is_no_path && writes_log() => PATH_HELP,
+        // The value becomes part of a name.
+        "subsys" if entry.value.contains(['"', '\'', ',', ' ']) && !conf.is_for_corosync_1() => {
+            "write one subsystem, without quotes"
+        }
+        _ => return None,
+    };
+    let message = format!(
+        "`{}` cannot be {}: corosync refuses to start",
+        entry.key,
+        quote_value(entry.value)
+    );
+    Some(Finding::for_corosync_value(conf, entry, message).help(help))
+}
+
+/// Reports `ring0_addr: 10.5.0.256`.
+fn invalid_address(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
+    if !has_invalid_host(entry) {
+        return None;
+    }
+    let message = format!(
+        "{} in {} is neither an address nor a host name: corosync refuses to start",
+        quote_value(entry.value),
+        quote_value(entry.key)
+    );
+    // No running corosync has loaded this value, so none needs a restart.
+    let help = format!("{HOST_HELP}, in the file of each node");
+    Some(
+        Finding::for_corosync_value(conf, entry, message)
+            .help(help)
+            .without_activation(),
+    )
 }
 
 /// Reports `ring1_addr: 192.0.2.1 # spare link`.

@@ -68,16 +68,20 @@ fn check(cx: &mut Context<'_>) {
             };
 
             let unable = |node: &&&ClusterNode<'_>| device.can_fence(&node.name) == Some(false);
-            let Some(node) = nodes
-                .iter()
-                .find(unable)
-                .filter(|_| !cx.has_broken_list(device))
-            else {
+            let unfenced: Vec<_> = nodes.iter().filter(unable).collect();
+            let Some(node) = unfenced.first().filter(|_| !cx.has_broken_list(device)) else {
                 continue;
             };
 
+            // A level for a pattern or an attribute can still work for its other nodes.
+            let is_partial = unfenced.len() < nodes.len();
+            let extent = if is_partial {
+                "fails for some nodes"
+            } else {
+                "always fails"
+            };
             let message = format!(
-                "the fencing level {} always fails: its device {} cannot fence {}",
+                "the fencing level {} {extent}: its device {} cannot fence {}",
                 quote_value(id),
                 quote_value(name),
                 quote_value(&node.name)
@@ -86,13 +90,17 @@ fn check(cx: &mut Context<'_>) {
             let help = format!(
                 "use a device for {node_name} in this level, or add {node_name} to the targets of {device_name} if it can stop that node"
             );
-            cx.report(
-                Finding::new(Subject::new("fencing-level", id), span, message)
-                    .related(device.span(), "the fence device")
-                    .plural("fencing levels always fail: a device of each cannot fence its target")
-                    .corrected_by(level.place.whole, "")
-                    .help(help),
-            );
+            let mut finding = Finding::new(Subject::new("fencing-level", id), span, message)
+                .related(device.span(), "the fence device")
+                .plural("fencing levels always fail: a device of each cannot fence its target")
+                .corrected_by(level.place.whole, "")
+                .help(help);
+            if is_partial {
+                for node in &unfenced {
+                    finding = finding.related(node.span, "not a target of the device");
+                }
+            }
+            cx.report(finding);
         }
     }
 }

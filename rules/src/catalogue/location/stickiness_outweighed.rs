@@ -91,8 +91,11 @@ fn check(cx: &mut Context<'_>) {
     preferences.sort_by_key(|(node, ..)| *node);
 
     for for_node in preferences.chunk_by(|one, other| one.0 == other.0) {
-        let Some(drill) = drill(cx) else { return };
+        let Some(drill) = drill(cx, 2 * preferences.len()) else {
+            return;
+        };
         let moves = harms(
+            cx,
             &drill,
             &Event::NodeReturns(for_node[0].0),
             HarmKind::MovesAgain,

@@ -116,13 +116,21 @@ fn check(cx: &mut Context<'_>) {
         ));
     }
 
-    let (unordered, is_over_limit) = unordered_within_limit(cluster, &cx.needs());
+    let (needs, has_long_chain) = cx.needs_within_limit();
+    if has_long_chain {
+        cx.skip_at_limit(
+            "a chain of constraints is too long to follow",
+            "check its order and colocations by hand",
+        );
+    }
+
+    let (unordered, is_over_limit) = unordered_within_limit(cluster, &needs);
     for unordered in unordered {
         cx.report(finding_by_kind(cluster, &unordered));
     }
 
     if is_over_limit {
-        cx.skip(
+        cx.skip_at_limit(
             "more than 16 services, file systems, devices or addresses are colocated",
             "check their order by hand",
         );

@@ -80,8 +80,10 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
 
-        let Some(drill) = drill(cx) else { return };
-        let Some(running) = running.get_or_insert_with(|| placement_after(&drill, &Event::Now))
+        let Some(drill) = drill(cx, cluster.primitives().len()) else {
+            return;
+        };
+        let Some(running) = running.get_or_insert_with(|| placement_after(cx, &drill, &Event::Now))
         else {
             return;
         };
@@ -92,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
         let found = first
             .filter_map(|it| failure_of(running, it.id()))
             .find_map(|event| {
-                let mut harms = harms(&drill, &event, HarmKind::Interrupted).into_iter();
+                let mut harms = harms(cx, &drill, &event, HarmKind::Interrupted).into_iter();
                 let harm = harms.find(|it| it.cause == Some(HarmCause::StopOrder(id.as_str())))?;
                 Some((event, cluster.resource(harm.subject)?))
             });

@@ -2,6 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::cib::{Attr, NvPair, SetKind, Setting};
+use cib_model::internal::is_needed;
 use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, describe_scope};
@@ -81,7 +82,14 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             }
 
-            let needed = needed.get_or_insert_with(|| empty_required_pairs(cx.cluster));
+            let [needed, of_devices] = needed.get_or_insert_with(|| {
+                ["ocf", "stonith"].map(|class| empty_required_pairs(cx.cluster, class))
+            });
+            // `fence-parameter-rejected` and `hypervisor-uri-malformed` report these.
+            if of_devices.contains(&std::ptr::from_ref(pair)) {
+                continue;
+            }
+
             let is_needed = needed.contains(&std::ptr::from_ref(pair));
             let quoted = quote_value(name);
             let (effect, severity, help) = if is_needed {
@@ -113,12 +121,11 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Returns the empty pairs that an OCF agent requires and does not get under another name. Shell agents treat an empty
-/// value as unset (tested); fence agents treat it as a value.
-fn empty_required_pairs<'c>(cluster: &Cluster<'c>) -> HashSet<*const NvPair<'c>> {
+/// Returns the empty pairs that an agent of this class requires, and does not get under another name.
+fn empty_required_pairs<'c>(cluster: &Cluster<'c>, class: &str) -> HashSet<*const NvPair<'c>> {
     let mut needed = HashSet::new();
     let primitives = cluster.primitives().iter();
-    for primitive in primitives.filter(|primitive| primitive.class() == "ocf") {
+    for primitive in primitives.filter(|primitive| primitive.class() == class) {
         let Some(agent) = primitive.known_agent() else {
             continue;
         };
@@ -126,12 +133,8 @@ fn empty_required_pairs<'c>(cluster: &Cluster<'c>) -> HashSet<*const NvPair<'c>>
         let settings = cluster.parameters_given_to(primitive);
         let is_empty = |setting: &&Setting<'_>| setting.value.as_str().is_empty();
         let full = settings.iter().filter(|setting| !is_empty(setting));
-        let missing = agent.missing(full.map(|setting| setting.name));
-        let needs = |setting: &&Setting<'_>| {
-            let names = agent.names_for(setting.name);
-            let mut missing = missing.iter().flatten();
-            missing.any(|missing| names.contains(missing))
-        };
+        let filled: Vec<_> = full.map(|setting| setting.name).collect();
+        let needs = |setting: &&Setting<'_>| is_needed(agent, setting.name, &filled);
         let empty = settings.iter().filter(is_empty).filter(needs);
         needed.extend(empty.map(|setting| std::ptr::from_ref(setting.pair)));
     }

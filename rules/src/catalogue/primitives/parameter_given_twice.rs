@@ -81,10 +81,18 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(other.name),
                 quote_value(primitive.id())
             );
+            let value = if is_same {
+                ""
+            } else {
+                ", with the intended value"
+            };
             let subject = Subject::new("primitive", primitive.id());
             let mut finding = Finding::new(subject, old.name_span(), message)
                 .related(other.name_span(), "the other name")
-                .help(format!("keep only {}", quote_value(&known.parameter.name)));
+                .help(format!(
+                    "keep only {}{value}",
+                    quote_value(&known.parameter.name)
+                ));
             if is_same {
                 finding = finding.severity(Severity::Info).fix_by_removing(
                     cluster,

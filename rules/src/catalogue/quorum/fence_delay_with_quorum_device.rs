@@ -37,6 +37,7 @@ pub(crate) const RULE: Rule = Rule {
   provider: corosync_votequorum
   device {
     model: net
+    votes: 1
   }
 }
 ",

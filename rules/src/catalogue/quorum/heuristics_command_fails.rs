@@ -24,6 +24,7 @@ pub(crate) const RULE: Rule = Rule {
   provider: corosync_votequorum
   device {
     model: net
+    votes: 1
     heuristics {
       mode: sync
       exec_ping: «/bin/ping 192.0.2.1»
@@ -42,6 +43,7 @@ pub(crate) const RULE: Rule = Rule {
   provider: corosync_votequorum
   device {
     model: net
+    votes: 1
     heuristics {
       mode: sync
       exec_ping: /bin/ping -q -c 1 192.0.2.1

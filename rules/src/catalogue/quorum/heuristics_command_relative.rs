@@ -23,6 +23,7 @@ pub(crate) const RULE: Rule = Rule {
   provider: corosync_votequorum
   device {
     model: net
+    votes: 1
     heuristics {
       mode: on
       exec_ping: «ping» -q -c 1 192.0.2.1
@@ -41,6 +42,7 @@ pub(crate) const RULE: Rule = Rule {
   provider: corosync_votequorum
   device {
     model: net
+    votes: 1
     heuristics {
       mode: on
       exec_ping: /bin/ping -q -c 1 192.0.2.1

@@ -1,6 +1,6 @@
 //! `heuristics-without-command`: the quorum device's heuristics are enabled, but have no command
 
-use cib_model::internal::heuristics_commands;
+use cib_model::internal::{heuristics_commands, heuristics_mode};
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
@@ -27,6 +27,7 @@ pub(crate) const RULE: Rule = Rule {
   provider: corosync_votequorum
   device {
     model: net
+    votes: 1
     heuristics {
       mode: «sync»
     }
@@ -44,6 +45,7 @@ pub(crate) const RULE: Rule = Rule {
   provider: corosync_votequorum
   device {
     model: net
+    votes: 1
     heuristics {
       mode: sync
       exec_ping: /bin/ping -q -c 1 192.0.2.1
@@ -60,11 +62,11 @@ pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect:
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let Some(mode) = conf.value("quorum.device.heuristics.mode") else {
+        let Some(mode) = heuristics_mode(conf) else {
             continue;
         };
         let has_command = heuristics_commands(conf).next().is_some();
-        if matches!(mode.value, "on" | "sync") && !has_command {
+        if !has_command {
             let message =
                 "the heuristics of the quorum device have no command: they cannot decide a tie";
             let help = "add a command `exec_NAME: /path arguments`, or set `mode: off`";

@@ -1,11 +1,12 @@
 //! `no-quorum-ignored`: a cluster that continues without quorum
 
 use cib_model::corosync::EvenSplit;
-use cib_model::internal::running_votes;
+use cib_model::internal::{device_faults, running_votes};
 
 use crate::prelude::*;
-use crate::shared::corosync::corosync_confs;
+use crate::shared::corosync::{corosync_confs, relies_on_watchdog};
 use crate::shared::no_quorum::{QuorumRisk, quorum_risk, replace_ignore};
+use crate::shared::quorum_advice::{two_node_advice, two_node_setting};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-quorum-ignored",
@@ -87,19 +88,26 @@ fn check(cx: &mut Context<'_>) {
                 [] => " (pass corosync.conf to get a fix)",
                 _ => "",
             };
+            let first = if relies_on_watchdog(cx.cluster) {
+                two_node_advice(cx.cluster)
+            } else {
+                "set `two_node: 1`"
+            };
             finding
-                .help(format!("{advice}{hint}; if the cluster has two nodes, first set `two_node: 1`"))
-                .edits_corosync(&["quorum.two_node"])
+                .help(format!("{advice}{hint}; if the cluster has two nodes, first {first}"))
+                .edits_corosync(&[two_node_setting(cx.cluster)])
         }
     });
 }
 
-/// Returns whether the copies of `corosync.conf` and the running corosync disagree about who keeps quorum.
+/// Returns whether the copies of `corosync.conf` and the running corosync disagree about who keeps quorum, or the
+/// quorum device cannot vote.
 fn has_uncertain_votes(cx: &Context<'_>) -> bool {
     let confs = corosync_confs(cx);
     let mut splits: Vec<_> = confs.iter().filter_map(|conf| conf.even_split()).collect();
     splits.dedup();
     splits.len() > 1
+        || confs.iter().any(|conf| !device_faults(conf).is_empty())
         || running_votes(cx.hosts).is_some_and(|running| {
             confs.iter().any(|conf| {
                 !running.unloaded(conf).is_empty()

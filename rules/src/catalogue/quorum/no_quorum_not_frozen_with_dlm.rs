@@ -2,9 +2,9 @@
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::NoQuorumPolicy;
+use cib_model::internal::dlm;
 
 use crate::prelude::*;
-use crate::shared::no_quorum::dlm;
 use crate::shared::single_node::has_one_vote;
 
 pub(crate) const RULE: Rule = Rule {

@@ -80,7 +80,7 @@ quorum {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
 /// Sources: corosync-qdevice(8), `qnetd-algo-2nodelms.c` and `qdevice-net-instance.c`.
 fn check(cx: &mut Context<'_>) {

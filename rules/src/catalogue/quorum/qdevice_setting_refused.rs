@@ -1,12 +1,12 @@
 //! `qdevice-setting-refused`: a setting that corosync-qdevice rejects
 
-use std::net::IpAddr;
-
-use cib_model::corosync::{CorosyncConf, Entry, Member, QuorumDevice};
-use cib_model::facts::CorosyncValue;
+use cib_model::corosync::Entry;
+use cib_model::internal::{DeviceFault, device_faults};
 
 use crate::prelude::*;
-use crate::shared::corosync::{ConfFile, allowed_values_help, corosync_confs, entry_path};
+use crate::shared::corosync::{
+    ConfFile, HOST_HELP, allowed_values_help, corosync_confs, entry_path,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "qdevice-setting-refused",
@@ -44,6 +44,7 @@ pub(crate) const RULE: Rule = Rule {
   provider: corosync_votequorum
   device {
     model: net
+    votes: 1
     net {
       host: qnetd.example.com
     }
@@ -55,137 +56,79 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
-/// The times in milliseconds below `quorum.device`, each with its maximum (`qdevice-config.h`, 2.90.0 and later).
-const TIMES: [(&str, u64); 4] = [
-    ("net.connect_timeout", 120_000),
-    ("heuristics.timeout", 120_000),
-    ("heuristics.sync_timeout", 120_000),
-    ("heuristics.interval", 3_600_000),
-];
-const MIN_TIME: u64 = 1000;
+const TIE_BREAKER_HELP: &str = "write `lowest`, `highest` or the `nodeid` of a node";
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let Some(device) = conf.quorum_device() else {
-            continue;
-        };
-
-        for entry in conf.entries().iter().filter(|entry| !entry.is_hidden()) {
-            if let Some(finding) = check_value(conf, entry) {
-                cx.report(finding);
-            }
+        for (fault, entry) in device_faults(conf) {
+            cx.report_if(finding(conf, fault, entry));
         }
-
-        if let Some(finding) = check_required_settings(conf, &device) {
-            cx.report(finding);
-        }
-
-        for (key, most) in TIMES {
-            cx.report_if(check_time(conf, key, most));
-        }
-
-        cx.report_if(check_ip_version(conf, &device));
-        if let Some((entry, message, help)) = check_tie_breaker(conf, &device) {
-            cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
-        }
+        cx.report_if(unknown_tie_breaker(conf));
     }
 }
 
-/// Returns a finding if `corosync-qdevice` rejects the value of the entry.
-fn check_value(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
-    let section = conf.known_section(entry)?;
-    let key = section.key(entry.key)?;
-    let is_model = section.path == "quorum.device" && entry.key == "model";
-    let is_read = is_model || section.reader.is_some();
-    if !is_read || key.kind.allows(entry.value) || key.kind == CorosyncValue::Text {
-        return None;
-    }
-    let message = format!(
-        "{} cannot be {}: `corosync-qdevice` refuses to start",
-        quote_value(&entry_path(conf, entry)),
-        quote_value(entry.value)
-    );
-    Some(Finding::for_corosync_value(conf, entry, message).help(allowed_values_help(&key.kind)))
-}
-
-/// Returns a finding if a setting that the model `net` requires is missing.
-fn check_required_settings(conf: &ConfFile<'_>, device: &QuorumDevice<'_, '_>) -> Option<Finding> {
-    if device.model.value != "net" {
-        return None;
-    }
-
-    let has_host = device
-        .net("host")
-        .is_some_and(|host| !host.value.is_empty());
-    let is_named = conf.value("totem.cluster_name").is_some();
-    // A file without a `totem` section may be a fragment, so its cluster name is unknown.
-    let (message, help) = if !has_host {
-        (
-            "the quorum device has no `net.host`",
-            "set `net.host` to the host that runs `corosync-qnetd`",
-        )
-    } else if !is_named && conf.section("totem").is_some() {
-        (
-            "the quorum device needs `totem.cluster_name`",
-            "set `cluster_name` in `totem`",
-        )
-    } else {
-        return None;
-    };
-    let message = format!("{message}: `corosync-qdevice` refuses to start");
-    Some(Finding::for_corosync_value(conf, device.model, message).help(help))
-}
-
-fn check_time(conf: &ConfFile<'_>, key: &str, most: u64) -> Option<Finding> {
-    let entry = conf.value(&format!("quorum.device.{key}"))?;
-    if (MIN_TIME..=most).contains(&entry.number()?) {
-        return None;
-    }
+fn finding(conf: &ConfFile<'_>, fault: DeviceFault, entry: &Entry<'_>) -> Option<Finding> {
     let name = entry.key;
-    let message =
-        format!("`{name}` must be {MIN_TIME} to {most} ms: `corosync-qdevice` refuses to start");
-    let help = format!("write the time in milliseconds, or remove `{name}`");
+    let path = quote_value(&entry_path(conf, entry));
+    let invalid = format!("{path} cannot be {}", quote_value(entry.value));
+    let (problem, help): (String, String) = match fault {
+        DeviceFault::InvalidValue => (invalid, allowed_values_help(&conf.known_key(entry)?.kind)),
+        DeviceFault::OutOfRange(..) if name == "port" => (
+            invalid,
+            "write the port of `corosync-qnetd`, or remove `port`".into(),
+        ),
+        DeviceFault::OutOfRange(least, most) => (
+            format!("`{name}` must be {least} to {most} ms"),
+            format!("write the time in milliseconds, or remove `{name}`"),
+        ),
+        DeviceFault::ZeroTimeout => (
+            invalid,
+            "write the time in milliseconds, or remove `timeout`".into(),
+        ),
+        DeviceFault::NoHost => (
+            "the quorum device has no `net.host`".into(),
+            "set `net.host` to the host that runs `corosync-qnetd`".into(),
+        ),
+        DeviceFault::InvalidHost => (invalid, HOST_HELP.into()),
+        DeviceFault::NoClusterName => (
+            "the quorum device needs `totem.cluster_name`".into(),
+            "set `cluster_name` in `totem`".into(),
+        ),
+        DeviceFault::WrongIpVersion => (
+            "`force_ip_version` excludes the address in `host`".into(),
+            "remove `force_ip_version`".into(),
+        ),
+        DeviceFault::EmptyCommand => (
+            format!("{path} is empty"),
+            format!("write a command, or remove {}", quote_value(name)),
+        ),
+        DeviceFault::InvalidTieBreaker => (invalid, TIE_BREAKER_HELP.into()),
+        // `qdevice-votes-mismatch` and `qdevice-algorithm-unsuitable` report these.
+        DeviceFault::DeviceVotes | DeviceFault::NodeVotes | DeviceFault::Algorithm => return None,
+    };
+    let consequence = match fault {
+        DeviceFault::NoHost | DeviceFault::InvalidHost | DeviceFault::WrongIpVersion => {
+            "cannot connect"
+        }
+        _ => "refuses to start",
+    };
+    let message = format!("{problem}: `corosync-qdevice` {consequence}");
     Some(Finding::for_corosync_value(conf, entry, message).help(help))
 }
 
-/// Returns a finding if `force_ip_version` excludes the address of the host.
-fn check_ip_version(conf: &ConfFile<'_>, device: &QuorumDevice<'_, '_>) -> Option<Finding> {
-    let entry = device.net("force_ip_version")?;
-    let excluding = match device.net("host")?.value.parse().ok()? {
-        IpAddr::V4(_) => "6",
-        IpAddr::V6(_) => "4",
-    };
-    let message =
-        "`force_ip_version` excludes the address in `host`: `corosync-qdevice` cannot connect";
-    (entry.value == excluding).then(|| {
-        Finding::for_corosync_value(conf, entry, message).help("remove `force_ip_version`")
-    })
-}
-
-fn check_tie_breaker<'a, 'c>(
-    conf: &CorosyncConf<'c>,
-    device: &QuorumDevice<'a, 'c>,
-) -> Option<(&'a Entry<'c>, String, &'static str)> {
-    let entry = device.net("tie_breaker")?;
-    if matches!(entry.value, "lowest" | "highest") || entry.is_hidden() {
+/// Reports a number that the daemon accepts, but that breaks no tie.
+fn unknown_tie_breaker(conf: &ConfFile<'_>) -> Option<Finding> {
+    let entry = conf.quorum_device()?.net("tie_breaker")?;
+    let id = entry.number().filter(|id| *id > 0)?;
+    let members = conf.members();
+    if members.is_empty() || members.iter().any(|member| member.id() == Some(id)) {
         return None;
     }
-
-    let id = entry.number().filter(|id| *id > 0);
-    let members = conf.members();
-    let is_node = id.is_some()
-        && (members.is_empty() || members.iter().any(|it: &Member<'_, '_>| it.id() == id));
-    (!is_node).then(|| {
-        let message = format!(
-            "the tie breaker {} is not the id of a node",
-            quote_value(entry.value)
-        );
-        (
-            entry,
-            message,
-            "write `lowest`, `highest` or the `nodeid` of a node",
-        )
-    })
+    let message = format!(
+        "the tie breaker {} is not the id of a node",
+        quote_value(entry.value)
+    );
+    Some(Finding::for_corosync_value(conf, entry, message).help(TIE_BREAKER_HELP))
 }

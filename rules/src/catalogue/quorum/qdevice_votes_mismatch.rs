@@ -1,7 +1,9 @@
 //! `qdevice-votes-mismatch`: the votes of the quorum device do not suit its algorithm
 
+use cib_model::internal::{DeviceFault, device_faults};
+
 use crate::prelude::*;
-use crate::shared::corosync::corosync_confs;
+use crate::shared::corosync::{ConfFile, corosync_confs};
 
 pub(crate) const RULE: Rule = Rule {
     id: "qdevice-votes-mismatch",
@@ -10,11 +12,10 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     since: "0.1.0",
     summary: "The votes of the quorum device do not fit its algorithm",
-    why: "`ffsplit` gives one vote to the preferred half of a split, so the device needs exactly \
-          one vote. The default is the number of nodes minus one: a single node that reaches the \
-          device then outvotes all others. `lms` needs this default, and does not work with one \
-          vote in a cluster of more than two nodes.",
-    remedy: "With `ffsplit`, set `votes: 1` for the device. With `lms`, remove `votes`.",
+    why: "With `ffsplit`, the default algorithm, `corosync-qdevice` exits unless the device has `votes: 1` and \
+          each node has one vote. Corosync still expects the votes of the device, so the loss of one node can \
+          end quorum. `lms` needs the default, which is the number of nodes minus one.",
+    remedy: "With `ffsplit`, set `votes: 1` for the device, and remove `quorum_votes`. With `lms`, remove `votes`.",
     references: &[references::QDEVICE],
     bad: &[Example::with_files(
         "`ffsplit` with two votes",
@@ -71,26 +72,41 @@ pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let (Some(device), Some(nodes)) = (conf.quorum_device(), conf.node_votes()) else {
-            continue;
-        };
-
-        let default = nodes.saturating_sub(1);
-        let votes = device.votes().unwrap_or(default);
-        let (fitting, help) = match device.algorithm() {
-            "ffsplit" => (1, "set `votes: 1` for the quorum device"),
-            "lms" => (default, "remove `votes` from the quorum device"),
-            _ => continue,
-        };
-        if votes == fitting {
-            continue;
+        for (fault, entry) in device_faults(conf) {
+            let (need, help) = match fault {
+                DeviceFault::DeviceVotes => (
+                    "`votes: 1` for the quorum device",
+                    "set `votes: 1` for the quorum device",
+                ),
+                DeviceFault::NodeVotes => (
+                    "one vote for each node",
+                    "remove `quorum_votes` from all nodes",
+                ),
+                _ => continue,
+            };
+            let message = format!("`ffsplit` needs {need}: `corosync-qdevice` refuses to start");
+            cx.report(
+                Finding::for_corosync_value(conf, entry, message)
+                    .severity(Severity::Error)
+                    .help(help)
+                    .edits_corosync(&["quorum.device.votes"]),
+            );
         }
-
-        let message = format!(
-            "the quorum device has {votes} votes, but `{}` needs {fitting} in this cluster",
-            device.algorithm()
-        );
-        let entry = conf.value("quorum.device.votes").unwrap_or(device.model);
-        cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
+        cx.report_if(check_lms(conf));
     }
+}
+
+fn check_lms(conf: &ConfFile<'_>) -> Option<Finding> {
+    let entry = conf.value("quorum.device.votes")?;
+    let votes = entry.number()?;
+    let default = conf.node_votes()?.saturating_sub(1);
+    if conf.quorum_device()?.algorithm() != "lms" || votes == default {
+        return None;
+    }
+    let message =
+        format!("the quorum device has {votes} votes, but `lms` needs {default} in this cluster");
+    Some(
+        Finding::for_corosync_value(conf, entry, message)
+            .help("remove `votes` from the quorum device"),
+    )
 }

@@ -36,6 +36,7 @@ quorum {
   provider: corosync_votequorum
   device {
     model: net
+    votes: 1
     net {
       host: «10.0.0.1»
     }
@@ -60,6 +61,7 @@ quorum {
   provider: corosync_votequorum
   device {
     model: net
+    votes: 1
     net {
       host: qnetd.example.com
     }

@@ -1,6 +1,5 @@
 //! `quorum-depends-on-one-hypervisor`: the cluster loses quorum when one hypervisor fails
 
-use cib_model::Cluster;
 use cib_model::cluster::{Hypervisor, NodeKind};
 use cib_model::host::is_same_host;
 use cib_model::text::prose_list;
@@ -110,7 +109,7 @@ fn check(cx: &mut Context<'_>) {
         // `quorum-depends-on-one-node` and `two-node-missing` report the loss of a single vote.
         if (guests.len() < 2 && arbiter.is_none())
             || cluster.has_quorum_without(&host) != Some(false)
-            || !has_member_elsewhere(cluster, &host)
+            || !has_member_elsewhere(cx, &host)
         {
             continue;
         }
@@ -127,8 +126,9 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Returns whether a cluster node is fenced in another way than through this host. One without a device may run there too.
-fn has_member_elsewhere(cluster: &Cluster<'_>, host: &Hypervisor<'_>) -> bool {
+/// Returns whether a cluster node is fenced in another way than through this host. One without a working device may run there too.
+fn has_member_elsewhere(cx: &Context<'_>, host: &Hypervisor<'_>) -> bool {
+    let cluster = cx.cluster;
     let guests: HashSet<_> = host.guests.iter().map(|guest| &*guest.name).collect();
     for member in cluster.members().unwrap_or_default() {
         if guests.contains(&*member.name) {
@@ -136,10 +136,18 @@ fn has_member_elsewhere(cluster: &Cluster<'_>, host: &Hypervisor<'_>) -> bool {
         }
 
         let steps = cluster.fencing_steps(member).unwrap_or_default();
-        let mut devices = steps.iter().flat_map(|step| &step.devices);
-        if devices.any(|device| device.can_fence == Some(true) && device.is_usable() != Some(false))
-        {
-            return true;
+        for device in steps.iter().flat_map(|step| &step.devices) {
+            let works = device.can_fence == Some(true)
+                && device.is_usable() != Some(false)
+                && !device.stops_nothing()
+                && !device.connects_to(member, cx.companions);
+            let is_elsewhere = device
+                .endpoint
+                .as_ref()
+                .is_none_or(|endpoint| !is_same_host(&endpoint.host, host.host));
+            if works && is_elsewhere {
+                return true;
+            }
         }
     }
     false

@@ -58,7 +58,7 @@ quorum {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
 
 const NAME: &str = "quorum.provider";
 

@@ -29,6 +29,7 @@ pub(crate) const RULE: Rule = Rule {
   two_node: «1»
   device {
     model: net
+    votes: 1
   }
 }
 ",
@@ -43,6 +44,7 @@ pub(crate) const RULE: Rule = Rule {
   provider: corosync_votequorum
   device {
     model: net
+    votes: 1
   }
 }
 ",
@@ -51,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {

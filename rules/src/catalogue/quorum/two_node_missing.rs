@@ -1,6 +1,7 @@
 //! `two-node-missing`: a two-node cluster does not set `two_node`
 
 use cib_model::cluster::NoQuorumPolicy;
+use cib_model::corosync::Entry;
 use cib_model::internal::running_votes;
 
 use crate::prelude::*;
@@ -107,7 +108,8 @@ fn check(cx: &mut Context<'_>) {
         let count = conf.members().len();
         let is_two = votes == Some(2) && matches!(count, 0 | 2);
         let is_helped = conf.quorum_device().is_some() || conf.is_on("quorum.auto_tie_breaker");
-        if !is_two || is_helped || conf.is_on("quorum.two_node") {
+        let is_unknown = conf.value("quorum.two_node").is_some_and(Entry::is_hidden);
+        if !is_two || is_helped || is_unknown || conf.is_on("quorum.two_node") {
             continue;
         }
 

@@ -1,9 +1,10 @@
 //! `watchdog-fencing-without-tie-breaker`: watchdog fencing has no tie breaker for an even number of votes
 
 use cib_model::input::FileId;
+use cib_model::internal::has_diskless_sbd;
 
 use crate::prelude::*;
-use crate::shared::corosync::{corosync_confs, relies_on_watchdog};
+use crate::shared::corosync::corosync_confs;
 use crate::shared::quorum_advice::two_node_advice;
 
 pub(crate) const RULE: Rule = Rule {
@@ -13,10 +14,9 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     since: "0.1.0",
     summary: "Watchdog fencing needs a tie breaker for an even number of votes",
-    why: "With watchdog fencing and no shared disk, a node resets itself when it loses quorum, \
-          and the others rely on that after `fencing-watchdog-timeout`. If an even number of \
-          nodes splits into two halves, neither has quorum, and all nodes reset. With `two_node`, \
-          both halves keep quorum: no node resets, and each half assumes that the other is dead.",
+    why: "Without a shared disk, sbd resets a node that loses quorum, even if the cluster has other fence \
+          devices. If an even number of nodes splits into two halves, neither has quorum, and all nodes reset. \
+          sbd does not trust `two_node`: when one of the two nodes fails or stops, it resets the other.",
     remedy: "Use a quorum device instead of `two_node`. With four or more nodes, `auto_tie_breaker: 1` is enough.",
     references: &[references::VOTEQUORUM, references::FENCING],
     bad: &[Example::with_files(
@@ -70,11 +70,12 @@ quorum {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::SbdFails);
+pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if !relies_on_watchdog(cluster) {
+    // `sbd-differs-from-cib` reports watchdog fencing beside a disk.
+    if has_diskless_sbd(cluster) != Some(true) {
         return;
     }
 
@@ -89,8 +90,7 @@ fn check(cx: &mut Context<'_>) {
 
         let two_node = conf.value("quorum.two_node").filter(|_| conf.is_two_node());
         let finding = if let Some(entry) = two_node {
-            let message = "with `two_node`, both halves of a split keep quorum: watchdog fencing \
-                           never resets a node";
+            let message = "sbd has no disk, and does not trust `two_node`: when one node is lost, it resets the other";
             Finding::for_corosync_value(conf, entry, message)
         } else {
             let message =
@@ -101,8 +101,6 @@ fn check(cx: &mut Context<'_>) {
                 quorum.span,
                 message,
             )
-            // A single lost node is still fenced.
-            .means(CoreCheck::Quorum, FencingEffect::None)
         };
 
         // With `auto_tie_breaker`, a pair does not survive the failure of the node that wins the tie.

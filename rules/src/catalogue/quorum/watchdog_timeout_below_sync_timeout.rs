@@ -5,7 +5,7 @@ use cib_model::corosync::Entry;
 use cib_model::value::Duration;
 
 use crate::prelude::*;
-use crate::shared::corosync::corosync_confs;
+use crate::shared::corosync::{corosync_confs, effect_of_early_watchdog};
 
 /// The default time in milliseconds that corosync waits for the quorum device (corosync.conf(5)).
 const DEFAULT_SYNC_TIMEOUT: u64 = 30_000;
@@ -52,6 +52,7 @@ const CONF_WITH_QDEVICE: &str = "quorum {
   provider: corosync_votequorum
   device {
     model: net
+    votes: 1
     net {
       host: qnetd.example.com
     }
@@ -87,7 +88,9 @@ fn check(cx: &mut Context<'_>) {
         seconds * 2,
         (seconds * 12).div_ceil(5)
     );
-    let mut finding = Finding::for_option(&setting, message).help(help);
+    let mut finding = Finding::for_option(&setting, message)
+        .help(help)
+        .means(CoreCheck::Quorum, effect_of_early_watchdog(cx.cluster));
     if let Some(entry) = entry {
         finding = finding.related_in(conf.file, entry.value_span, "the longer timeout");
     }

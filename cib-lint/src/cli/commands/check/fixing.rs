@@ -62,7 +62,7 @@ fn fix_file(
     // Do not mix messages into a report on stderr, which a program may parse.
     if stream == Stream::Stdout && !scope.args.quiet {
         fix::print_applied(&fixed);
-        if fixed.effect == FixEffect::Disruptive {
+        if fixed.effect != FixEffect::Harmless {
             output::print_messages(fix::describe_effect(&fixed).as_slice());
         }
         if FileKind::is_read_as_cib(&fixed.source) {
@@ -78,11 +78,12 @@ fn fix_file(
 }
 
 /// Returns a line such as "cib.xml: fixed 1 finding; --unsafe-fixes has fixes for 2 more".
-fn summarize(fixed: &Fixed, unsafe_fixes: usize) -> String {
+fn summarize(fixed: &Fixed, unsafe_fixes: Option<usize>) -> String {
     let name = plain(fixed.source.name());
     let done = count(fixed.applied.len(), "finding");
     match unsafe_fixes {
-        0 => format!("{name}: fixed {done}"),
-        more => format!("{name}: fixed {done}; --{UNSAFE_FIXES} has fixes for {more} more"),
+        None => format!("{name}: fixed {done}; --{UNSAFE_FIXES} may fix more"),
+        Some(0) => format!("{name}: fixed {done}"),
+        Some(more) => format!("{name}: fixed {done}; --{UNSAFE_FIXES} has fixes for {more} more"),
     }
 }

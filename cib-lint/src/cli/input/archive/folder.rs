@@ -7,9 +7,6 @@ use std::time::SystemTime;
 
 use crate::input::archive::{self, ArchiveKind, Budget, Contents, Omission, Role};
 
-/// The maximum depth of relevant files, as in `sos_commands/pacemaker/crm_report/NODE/pengine`.
-const MAX_DEPTH: usize = 6;
-
 /// Entries that identify an unpacked sosreport or supportconfig.
 const ARCHIVE_MARKERS: [&str; 2] = ["sos_commands", "ha.txt"];
 /// Files that a cluster report has next to its per-node folders.
@@ -68,9 +65,6 @@ impl FolderWalker<'_> {
             let path = path.trim_start_matches('/');
             // `file_type` does not follow symbolic links.
             let read = if entry.file_type()?.is_dir() {
-                if path.split('/').count() >= MAX_DEPTH {
-                    continue;
-                }
                 self.folder(&entry.path(), path)
             } else if let Some(role) = Role::from_path(path) {
                 // Most links to XML files have nothing to do with a cluster, those to units are aliases, and package

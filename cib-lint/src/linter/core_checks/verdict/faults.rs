@@ -195,7 +195,7 @@ impl<'v, 'c> Faults<'v, 'c> {
                 device.is_usable() == Some(true) && harm(device) == Malfunction::None
             };
             if fencing.verdict == FencingVerdict::Covered
-                && self.of_level(step).is_empty()
+                && self.of_level(step, fencing).is_empty()
                 && stops_node(step, is_sound)
             {
                 return true;
@@ -232,7 +232,7 @@ impl<'v, 'c> Faults<'v, 'c> {
             let may_succeed = |device: &StepDevice<'_, '_>| {
                 device.is_usable() != Some(false) && harm(device) == Malfunction::None
             };
-            if certain_harm(self.of_level(step)) == Malfunction::None
+            if certain_harm(&self.of_level(step, fencing)) == Malfunction::None
                 && stops_node(step, may_succeed)
             {
                 return true;
@@ -252,7 +252,7 @@ impl<'v, 'c> Faults<'v, 'c> {
             for device in &step.devices {
                 faults.extend(self.of_device(device, fencing));
             }
-            faults.extend(self.of_level(step));
+            faults.extend(self.of_level(step, fencing));
         }
 
         if fencing.verdict != FencingVerdict::WithItsHost
@@ -277,8 +277,13 @@ impl<'v, 'c> Faults<'v, 'c> {
         [own, self.of(&Scope::Cluster)].concat()
     }
 
-    fn of_level(&self, step: &FencingStep<'_, '_>) -> &[Fault] {
-        Scope::level(step).map_or(&[], |level| self.of(&level))
+    fn of_level(&self, step: &FencingStep<'_, '_>, fencing: &NodeFencing<'_, '_>) -> Vec<Fault> {
+        let scopes = Scope::levels(step, &fencing.node.name);
+        scopes
+            .iter()
+            .flat_map(|scope| self.of(scope))
+            .copied()
+            .collect()
     }
 
     fn of_device(&self, device: &StepDevice<'_, '_>, fencing: &NodeFencing<'_, '_>) -> Vec<Fault> {

@@ -129,7 +129,12 @@ impl FencingFindings {
         // Otherwise the model says why the node cannot be fenced, and only the devices add something.
         if fencing.verdict.can_be_fenced() != Some(false) {
             objects.extend([Scope::Cluster, Scope::Node(fencing.node.name.to_string())]);
-            objects.extend(fencing.steps.iter().filter_map(Scope::level));
+            objects.extend(
+                fencing
+                    .steps
+                    .iter()
+                    .flat_map(|step| Scope::levels(step, &fencing.node.name)),
+            );
         }
         if fencing.verdict == FencingVerdict::ByWatchdog
             || devices.clone().any(|device| device.is_watchdog)

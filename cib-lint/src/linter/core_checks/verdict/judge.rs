@@ -65,7 +65,7 @@ impl<'v, 'c> Judge<'v, 'c> {
             {
                 Fenceability::Disputed
             }
-            // A variable or a rule decides `no-quorum-policy`.
+            // A variable or a rule decides `no-quorum-policy`, or sbd may lack a disk.
             None => {
                 result.verdict = Fenceability::Unknown;
                 return result;

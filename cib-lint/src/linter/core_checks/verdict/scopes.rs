@@ -15,8 +15,8 @@ use cib_rules::internal::{FencingEffect, traits};
 pub(super) enum Scope {
     /// The device with this id, for one of its targets in lower case, or for all.
     Device(String, Option<String>),
-    /// The level that starts at this offset.
-    Level(u32),
+    /// The level that starts at this offset, for the node with this name, or for all its targets.
+    Level(u32, Option<String>),
     /// The node with this name.
     Node(String),
     /// The reset of a node by its own watchdog.
@@ -34,8 +34,15 @@ impl Scope {
         Self::Device(id.to_owned(), Some(node.to_ascii_lowercase()))
     }
 
-    pub(super) fn level(step: &FencingStep<'_, '_>) -> Option<Self> {
-        Some(Self::Level(step.level?.place.whole.start()))
+    pub(super) fn levels(step: &FencingStep<'_, '_>, node: &str) -> Vec<Self> {
+        let Some(level) = step.level else {
+            return Vec::new();
+        };
+        let start = level.place.whole.start();
+        vec![
+            Self::Level(start, Some(node.to_owned())),
+            Self::Level(start, None),
+        ]
     }
 }
 
@@ -44,6 +51,8 @@ impl Scope {
 pub(super) struct ScopeIndex {
     /// Each target and plug.
     entries: BTreeMap<Span, Scope>,
+    /// The node of each reversed pair, such as `vm1:node1`. The first of a list stands for all.
+    reversed: BTreeMap<Span, Vec<Scope>>,
     /// The span and id of each device, by its start.
     devices: BTreeMap<u32, (Span, String)>,
     /// The name of each node.
@@ -78,21 +87,26 @@ impl ScopeIndex {
             self.entries.insert(plug.span, Scope::target(id, plug.node));
         }
 
+        let mut first_reversed = None;
         for machine in switched_machines(cluster, device) {
-            // A finding about `vm1:node1` stands for all reversed pairs, whose plugs the fencer accepts as targets.
-            // It is reversed if only the plug is a node, that node has no entry of its own, and the two are not one host.
-            let is_reversed = cluster.node(machine.node).is_none()
-                && machine.plug().is_some_and(|plug| {
-                    cluster.node(plug.name).is_some()
-                        && device.target(plug.name).is_none()
-                        && host_name(machine.node) != host_name(plug.name)
-                });
-            let scope = if is_reversed {
-                Scope::device(id)
-            } else {
-                Scope::target(id, machine.node)
-            };
-            self.entries.insert(machine.node_span, scope);
+            self.entries
+                .insert(machine.node_span, Scope::target(id, machine.node));
+
+            // A pair is reversed if only the plug is a node, that node has no entry of its own, and the two are not one host.
+            if let Some(plug) = machine.plug()
+                && cluster.node(machine.node).is_none()
+                && cluster.node(plug.name).is_some()
+                && device.target(plug.name).is_none()
+                && host_name(machine.node) != host_name(plug.name)
+            {
+                let first = *first_reversed.get_or_insert(machine.node_span);
+                for span in [first, machine.node_span] {
+                    self.reversed
+                        .entry(span)
+                        .or_default()
+                        .push(Scope::target(id, plug.name));
+                }
+            }
         }
     }
 
@@ -118,7 +132,7 @@ impl ScopeIndex {
                     .and_then(|device| targets_beside_owner(cluster, device))
                     .unwrap_or_else(|| self.devices_of(rule, finding))
             }
-            FencingEffect::LevelFails => Vec::from_iter(self.level_at(&finding.primary)),
+            FencingEffect::LevelFails => self.levels_of(finding),
             FencingEffect::HypervisorFails => devices
                 .filter(|device| device.known.is_some_and(|agent| agent.libvirt))
                 .map(all_targets)
@@ -132,6 +146,7 @@ impl ScopeIndex {
                 scopes.chain([Scope::Watchdog]).collect()
             }
             FencingEffect::NodeUnfenced => self.nodes_of(finding),
+            FencingEffect::CorosyncFails => vec![Scope::Cluster],
         }
     }
 
@@ -144,6 +159,13 @@ impl ScopeIndex {
             .collect();
         if finding.subject.kind == "primitive" {
             let subject = &finding.subject.id;
+            scopes.extend(
+                self.reversed
+                    .get(&finding.primary.span)
+                    .into_iter()
+                    .flatten()
+                    .cloned(),
+            );
             scopes.push(match self.device_at(&finding.primary) {
                 Some(Scope::Device(id, target))
                     if id == *subject && !traits(rule).concerns_whole_list =>
@@ -156,13 +178,16 @@ impl ScopeIndex {
         scopes
     }
 
-    fn nodes_of(&self, finding: &Finding) -> Vec<Scope> {
+    fn related_nodes(&self, finding: &Finding) -> impl Iterator<Item = String> {
         let labels = finding
             .related
             .iter()
             .filter(|label| label.file == FileId::Cib);
-        let names = labels.filter_map(|label| self.nodes.get(&label.span));
-        let nodes: Vec<_> = names.cloned().map(Scope::Node).collect();
+        labels.filter_map(|label| self.nodes.get(&label.span).cloned())
+    }
+
+    fn nodes_of(&self, finding: &Finding) -> Vec<Scope> {
+        let nodes: Vec<_> = self.related_nodes(finding).map(Scope::Node).collect();
 
         // A node of `corosync.conf` can have another name in the CIB, to which the finding then points.
         if finding.subject.kind == "node"
@@ -176,9 +201,22 @@ impl ScopeIndex {
         nodes
     }
 
-    fn level_at(&self, label: &Label) -> Option<Scope> {
+    /// Returns the level that a finding points to: for the nodes that it also points to, or else for all.
+    fn levels_of(&self, finding: &Finding) -> Vec<Scope> {
+        let Some(start) = self.level_at(&finding.primary) else {
+            return Vec::new();
+        };
+        let nodes = self.related_nodes(finding);
+        let mut scopes: Vec<_> = nodes.map(|node| Scope::Level(start, Some(node))).collect();
+        if scopes.is_empty() {
+            scopes.push(Scope::Level(start, None));
+        }
+        scopes
+    }
+
+    fn level_at(&self, label: &Label) -> Option<u32> {
         let (start, whole) = self.levels.range(..=label.span.start()).next_back()?;
-        (label.span.end() <= whole.end()).then_some(Scope::Level(*start))
+        (label.span.end() <= whole.end()).then_some(*start)
     }
 
     fn device_at(&self, label: &Label) -> Option<Scope> {
@@ -197,6 +235,19 @@ impl ScopeIndex {
 /// Returns the targets that a fixed plug misses, if the host list or map shows that it belongs to exactly one other.
 fn targets_beside_owner<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Vec<Scope>> {
     let plug = cluster.fixed_plug(device)?.value.as_str();
+    // In a pair, a device with `port=node1` and no host list is used for both nodes, and is right for that one.
+    if device.known_targets().is_empty() {
+        let owner = cluster.node(plug)?;
+        let others = cluster
+            .nodes()?
+            .iter()
+            .filter(|node| node.name != owner.name);
+        let scopes = others.map(|node| Scope::target(device.id(), &node.name));
+        let is_right =
+            cluster.nodes()?.len() == 2 && plug_conflict(cluster, device, plug).is_none();
+        return is_right.then(|| scopes.collect());
+    }
+
     let is_owner = |target: &&Target<'_>| target.plug.unwrap_or(target.name) == plug;
     let (owners, others): (Vec<&Target<'_>>, Vec<_>) =
         device.known_targets().iter().partition(is_owner);

@@ -43,6 +43,17 @@ impl<'c> Cluster<'c> {
         is_for_peer.then_some(condition)
     }
 
+    /// Returns whether a cloud device without a host list has the other node of a pair as its fixed plug.
+    pub(in crate::cluster::fencing) fn switches_other_instance(
+        &self,
+        device: &FenceDevice<'c>,
+        node: &str,
+    ) -> bool {
+        self.fixed_plug(device)
+            .is_some_and(|plug| plug.value.as_str() != node)
+            && self.target_condition(device).is_some()
+    }
+
     /// Returns whether a device is banned from this node, and the cluster has only one other. That one then uses the device
     /// against no third node, as in Google's guide for SAP: `port=node1`, with a ban from `node1`.
     fn is_used_only_against(&self, device: &FenceDevice<'c>, name: &str) -> bool {

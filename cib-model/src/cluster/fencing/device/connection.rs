@@ -164,7 +164,11 @@ pub fn is_connection_parameter(device: &FenceDevice<'_>, name: &str) -> bool {
         None => {
             agent.endpoint.contains(&name)
                 || facts::is_secret(name)
-                || matches!(name, "username" | "login" | "userid")
+                || matches!(
+                    name,
+                    "username" | "login" | "userid" | "privlvl" | "auth" | "cipher" | "hash"
+                )
+                || name.starts_with("snmp_")
         }
     }
 }

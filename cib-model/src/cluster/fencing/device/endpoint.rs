@@ -84,7 +84,7 @@ impl<'c> Cluster<'c> {
         setting: Setting<'c>,
         through: Through,
     ) -> Option<Endpoint<'c>> {
-        if setting.conditional || setting.is_hidden() {
+        if setting.conditional || setting.is_hidden() || setting.value.as_str().is_empty() {
             return None;
         }
 
@@ -92,7 +92,9 @@ impl<'c> Cluster<'c> {
         let range = if setting.name == "hypervisor_uri" {
             self.uri_host(device)?
         } else {
-            0..text.len()
+            let agent = device.resource.known_agent();
+            let quote = (text.len() - agent.map_or(text, |agent| agent.unquoted(text)).len()) / 2;
+            quote..text.len() - quote
         };
 
         let host = &text[range.clone()];

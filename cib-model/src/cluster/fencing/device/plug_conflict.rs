@@ -184,8 +184,9 @@ fn conflict_in<'c>(
     if second_plug.unwrap_or(node).replace('\\', "") == plug {
         return None;
     }
+    let is_ordered = configured.len() == 1 && sends_configured_last(release);
     // The order of an older GLib is not predicted: with 2.56, the fencer sent `port` last for 14 of 22 usual devices.
-    if plugs.len() > 1 && (glib == Glib::Older || !plug_comes_last(&arguments)) {
+    if plugs.len() > 1 && !is_ordered && (glib == Glib::Older || !plug_comes_last(&arguments)) {
         return Some(PlugConflict::new(setting, other, PlugReading::UsesEither));
     }
     // The agent uses a configured plug, or the map of a device for several nodes.
@@ -202,6 +203,13 @@ fn conflict_in<'c>(
     } else {
         conflict
     })
+}
+
+/// Returns whether the fencer appends the configured parameters to its own. 1.1.21 and 2.0.2 put both into one hash table
+/// (`make_args` in `lib/fencing/st_client.c`).
+fn sends_configured_last(release: Version) -> bool {
+    release < Version::new(1, 1, 21)
+        || (Version::new(2, 0, 0)..Version::new(2, 0, 2)).contains(&release)
 }
 
 impl<'c> PlugConflict<'c> {

@@ -7,6 +7,7 @@ use super::resources::UnitMap;
 use super::rules::RuleEvaluator;
 use super::{DynamicLocation, LocationScore, Model, ModelColocation, ModelOrdering, UnitKind};
 use crate::cib::{Attr, Location};
+use crate::cluster::colocations::are_truncated;
 use crate::cluster::{Cluster, ClusterResource, OrderAction, OrderKind, OrderedAction};
 use crate::simulation::drill::index::{NodeId, PerUnit, UnitId};
 use crate::simulation::drill::model::Clock;
@@ -220,7 +221,13 @@ fn add_colocations<'v, 'c>(
     evaluator: &RuleEvaluator<'v, 'c>,
 ) -> Result<(), NotKnown<'v>> {
     let mut names: Vec<&str> = Vec::new();
-    for pair in cluster.colocations() {
+    let pairs = cluster.colocations();
+    if are_truncated(&pairs) {
+        return Err(NotKnown::new(
+            "the sets of a colocation have too many pairs of resources",
+        ));
+    }
+    for pair in pairs {
         let colocation = pair.colocation;
         if let Some(lifetime) = &colocation.lifetime {
             return Err(

@@ -1,6 +1,7 @@
 //! Decides whether the nodes that survive a failure keep quorum.
 
 use super::Drill;
+use crate::cluster::quorum::sbd::has_diskless_sbd;
 use crate::cluster::{Cluster, NoQuorumPolicy};
 use crate::simulation::drill::index::NodeId;
 use crate::simulation::drill::model::Model;
@@ -15,7 +16,7 @@ pub fn acts_without(drill: &Drill<'_, '_>, lost: &[&str]) -> Option<bool> {
     if state.no_quorum.is_some() {
         return Some(false);
     }
-    if no_quorum_policy(drill.cluster, model) == NoQuorumPolicy::Ignore {
+    if reaction_to_loss(drill.cluster, model) == NoQuorumPolicy::Ignore {
         return Some(true);
     }
     drill
@@ -31,7 +32,7 @@ impl<'v> Drill<'v, '_> {
         state: &mut ClusterState,
     ) -> Result<(), NotKnown<'v>> {
         if state.no_quorum.is_none() {
-            let policy = no_quorum_policy(self.cluster, model);
+            let policy = reaction_to_loss(self.cluster, model);
             if policy == NoQuorumPolicy::Fence {
                 return Err(NotKnown::new(
                     "the remaining nodes lose quorum, and fence themselves",
@@ -42,6 +43,14 @@ impl<'v> Drill<'v, '_> {
         state.block_unfenceable(model);
         Ok(())
     }
+}
+
+/// Returns what nodes do when they lose quorum. If sbd resets them, their resources stop with any policy.
+fn reaction_to_loss(cluster: &Cluster<'_>, model: &Model<'_>) -> NoQuorumPolicy {
+    if has_diskless_sbd(cluster) == Some(true) {
+        return NoQuorumPolicy::Stop;
+    }
+    no_quorum_policy(cluster, model)
 }
 
 pub(in crate::simulation::drill) fn no_quorum_policy(

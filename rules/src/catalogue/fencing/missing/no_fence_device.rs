@@ -1,7 +1,7 @@
 //! `no-fence-device`: fencing is enabled, but there is no fence device
 
 use cib_model::change::Change;
-use cib_model::internal::voting_members;
+use cib_model::internal::{repeated_watchdog_timeout, voting_members};
 
 use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
@@ -75,7 +75,9 @@ fn check(cx: &mut Context<'_>) {
         place,
         format!("fencing is enabled, but there is no fence device: {effect}"),
     )
-    .help(if cluster.has_watchdog() {
+    .help(if cluster.has_watchdog() && repeated_watchdog_timeout(cluster).is_some() {
+        "set `stonith-watchdog-timeout` only once: the fencer ignores a repeated option, and then uses no watchdog"
+    } else if cluster.has_watchdog() {
         "if SBD has a disk, add an SBD fence device; otherwise, set `stonith-watchdog-timeout` to twice the timeout of the watchdog"
     } else if is_single_node(cx) {
         "add a fence device, or set `stonith-enabled` to `false` until a second node joins"

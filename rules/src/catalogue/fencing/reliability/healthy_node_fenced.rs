@@ -5,7 +5,9 @@ use cib_model::drill::{Event, HarmCause, HarmKind};
 use cib_model::facts;
 
 use crate::prelude::*;
-use crate::shared::drill::{condition, drill, failure_of, harms, is_user_service, placement_after};
+use crate::shared::drill::{
+    condition, count_node_events, drill, failure_of, harms, is_user_service, placement_after,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthy-node-fenced",
@@ -143,14 +145,14 @@ fn check_simulated_events(cx: &mut Context<'_>) {
     let fencing: Vec<_> = fencing.collect();
     let (Some(drill), Some(members)) = (
         (has_remotes || !fencing.is_empty())
-            .then(|| drill(cx))
+            .then(|| drill(cx, count_node_events(cluster) + fencing.len()))
             .flatten(),
         cluster.members(),
     ) else {
         return;
     };
 
-    let running = placement_after(&drill, &Event::Now).unwrap_or_default();
+    let running = placement_after(cx, &drill, &Event::Now).unwrap_or_default();
     let node_events =
         std::iter::once(Event::Start).chain(members.iter().map(|it| Event::NodeFails(&it.name)));
     let events = node_events.filter(|_| has_remotes).chain(
@@ -161,7 +163,7 @@ fn check_simulated_events(cx: &mut Context<'_>) {
 
     let mut reported = Vec::new();
     for event in events {
-        for harm in harms(&drill, &event, HarmKind::NodeFenced) {
+        for harm in harms(cx, &drill, &event, HarmKind::NodeFenced) {
             let failing = event
                 .failing_resource()
                 .filter(|_| harm.cause == Some(HarmCause::Setting("on-fail")));

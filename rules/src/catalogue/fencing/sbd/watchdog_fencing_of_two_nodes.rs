@@ -11,10 +11,10 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "Only watchdogs fence the two nodes of a cluster",
     why: "SBD without a disk relies on quorum: a node without quorum stops itself, and after the \
-          timeout the others assume that it is down. Two nodes have no majority, so after a split \
-          both or none continue, whatever `two_node` is. This is safe only if a quorum device or \
+          timeout the others assume that it is down. Two nodes have no majority, so sbd resets \
+          the survivor too, even with `two_node`. This is safe only if a quorum device or \
           `auto_tie_breaker` in corosync.conf decides which node keeps quorum.",
-    remedy: "Add a quorum device (qdevice), a third node or a fence device. If corosync.conf \
+    remedy: "Add a quorum device (qdevice), a third node or an SBD disk. If corosync.conf \
           already has a quorum device or `auto_tie_breaker`, allow this finding.",
     references: &[references::VOTEQUORUM, "https://manpages.debian.org/sbd.8"],
     bad: &[Example::new(
@@ -79,13 +79,13 @@ fn check(cx: &mut Context<'_>) {
     }
 
     let message = format!(
-        "only watchdogs fence {} and {}: after a split, both or none continue unless a quorum device decides",
+        "only watchdogs fence {} and {}: without a quorum device, sbd resets the survivor too",
         quote_value(&one.name),
         quote_value(&other.name)
     );
     cx.report(
         Finding::for_option(&setting, message)
-            .help("add a quorum device or a fence device, unless corosync.conf has a quorum device or `auto_tie_breaker`")
+            .help("add a quorum device or an SBD disk, unless corosync.conf has a quorum device or `auto_tie_breaker`")
             .edits_corosync(&["quorum.device"]),
     );
 }

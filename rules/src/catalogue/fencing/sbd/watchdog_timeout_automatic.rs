@@ -1,6 +1,7 @@
 //! `watchdog-timeout-automatic`: a negative watchdog timeout makes each node guess the timeout of the others
 
 use cib_model::cluster::WatchdogTimeout;
+use cib_model::internal::repeated_watchdog_timeout;
 use cib_model::value::{Integer, Scalar as _};
 
 use crate::prelude::*;
@@ -59,7 +60,11 @@ fn check(cx: &mut Context<'_>) {
     let Some((WatchdogTimeout::Automatic, setting)) = cluster.watchdog_timeout() else {
         return;
     };
-    if setting.conditional || !cluster.has_watchdog() || cluster.fencing_enabled() == Some(false) {
+    if setting.conditional
+        || repeated_watchdog_timeout(cluster).is_some()
+        || !cluster.has_watchdog()
+        || cluster.fencing_enabled() == Some(false)
+    {
         return;
     }
 

@@ -2,6 +2,7 @@
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::facts::Agent;
+use cib_model::internal::uses_reservations;
 
 use crate::prelude::*;
 
@@ -84,8 +85,15 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {} locks nodes out, but Pacemaker does not unfence them when they start",
             quote_value(device.id())
         );
+        // A switch closes a port all the same, but without unfencing, a disk has no key to remove.
+        let effect = if uses_reservations(device) {
+            FencingEffect::DeviceFails
+        } else {
+            FencingEffect::Unreliable
+        };
         cx.report(
             Finding::for_device(device, device.span(), message)
+                .means(CoreCheck::Fencing, effect)
                 .help("set its meta-attribute `provides` to `unfencing`")
                 .fix_by(Change::set(
                     ChangeTarget::MetaAttributes(device.id().to_owned()),

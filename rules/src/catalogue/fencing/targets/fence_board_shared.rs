@@ -113,15 +113,18 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Reports a device that is used for more than one machine.
-fn report_multiple_targets(
-    cx: &mut Context<'_>,
-    device: &FenceDevice<'_>,
+fn report_multiple_targets<'c>(
+    cx: &mut Context<'c>,
+    device: &FenceDevice<'c>,
     endpoint: &Endpoint<'_>,
     machines: usize,
 ) {
     let extent = if machines > 1 || device.targets == Targets::Any {
         "has several targets"
     } else if matches_any_node(cx.cluster, device) {
+        if let Some(finding) = selected_by_ban(cx.cluster, device, endpoint) {
+            return cx.report(finding);
+        }
         "has no target list and is used for every node"
     } else {
         return;
@@ -134,6 +137,29 @@ fn report_multiple_targets(
         Finding::for_device(device, endpoint.span(), message)
             .help("create a fence device for each node, with only this node in `pcmk_host_list`"),
     );
+}
+
+/// Reports a device that only one of two nodes may use, and so uses against the other.
+fn selected_by_ban<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    endpoint: &Endpoint<'_>,
+) -> Option<Finding> {
+    let nodes = cluster.nodes().filter(|nodes| nodes.len() == 2)?;
+    let target = nodes
+        .iter()
+        .find(|node| cluster.may_use(device, node) == Some(false))?;
+    let (id, node) = (quote_value(device.id()), quote_value(&target.name));
+    let message = format!(
+        "the fence device {id} has no target list: only its ban from {node} decides which node it is used against"
+    );
+    Some(
+        Finding::for_device(device, endpoint.span(), message)
+            .severity(Severity::Warning)
+            .help(format!(
+                "set `pcmk_host_list` of {id} to {node}, if this is the BMC of that node"
+            )),
+    )
 }
 
 /// Returns whether the agent controls only the machine that contains the BMC. An agent with a `list` action manages

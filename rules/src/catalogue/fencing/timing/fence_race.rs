@@ -1,10 +1,10 @@
 //! `fence-race`: two nodes can fence each other at once in a split
 
+use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::{FenceDevice, StepDevice};
 use cib_model::internal::{RaceTarget, later_release_of_fence_parameter};
 use cib_model::value::Duration;
-use cib_model::{Cluster, facts};
 
 use crate::assumptions::Premise;
 use crate::prelude::*;
@@ -22,7 +22,8 @@ pub(crate) const RULE: Rule = Rule {
           both nodes go down, and the service with them. A node that starts again finds the same split and \
           fences again.",
     remedy: "Set `pcmk_delay_base` on the device that fences the more important node, `pcmk_delay_max` on a \
-          device that fences both, or the cluster option `priority-fencing-delay`. With a quorum device, no \
+          device that fences both, or `priority-fencing-delay` if the total priorities of the nodes differ. \
+          With a quorum device, no \
           delay is needed: pass corosync.conf too, and this rule finds nothing.",
     references: &[references::FENCING, references::VOTEQUORUM],
     bad: &[Example::new(
@@ -75,7 +76,10 @@ fn check(cx: &mut Context<'_>) {
     let devices: Vec<_> = one.tried_first.iter().chain(&other.tried_first).collect();
     let is_undelayed =
         |device: &&StepDevice<'_, '_>| device.delay == Some((Duration::ZERO, Duration::ZERO));
-    let reason = if devices.iter().all(is_undelayed) {
+    let has_equal_priorities = cx.cluster.split_of_two().is_none();
+    let reason = if has_equal_priorities {
+        "both have the same total `priority`, so `priority-fencing-delay` delays neither"
+    } else if devices.iter().all(is_undelayed) {
         "no fence device has a delay"
     } else {
         "without fencing levels, Pacemaker can choose devices that have no delay"
@@ -150,15 +154,10 @@ fn advise_shared_delay(cluster: &Cluster<'_>, finding: Finding, device: &str) ->
     if !release_reads(cluster, "pcmk_delay_max") {
         return finding.help(UPGRADE_HELP);
     }
-    let alternative = if can_add_priority_delay(cluster) {
-        ", or set `priority-fencing-delay`"
-    } else {
-        ""
-    };
     let parameters = ChangeTarget::Parameters(device.to_owned());
     finding
         .help(format!(
-            "set `pcmk_delay_max` of {} to `15s`{alternative}",
+            "set `pcmk_delay_max` of {} to `15s`",
             quote_value(device)
         ))
         .fix_by(Change::set(parameters, "pcmk_delay_max", "15s"))
@@ -181,13 +180,8 @@ fn advise_own_delay<'c>(
     } else {
         return finding.help(UPGRADE_HELP);
     };
-    let alternative = if can_add_priority_delay(cluster) {
-        "set `priority-fencing-delay`, or "
-    } else {
-        ""
-    };
     let mut finding = finding.help(format!(
-        "{alternative}set `{name}` on each device that fences the node that should survive, for example {}",
+        "set `{name}` on each device that fences the node that should survive, for example {}",
         quote_value(node)
     ));
 
@@ -200,11 +194,4 @@ fn advise_own_delay<'c>(
 
 fn release_reads(cluster: &Cluster<'_>, parameter: &str) -> bool {
     later_release_of_fence_parameter(parameter, cluster.version).is_none()
-}
-
-/// Returns whether the release has `priority-fencing-delay`, and the cluster does not set it yet.
-fn can_add_priority_delay(cluster: &Cluster<'_>) -> bool {
-    cluster.priority_fencing_delay() == Duration::ZERO
-        && facts::cluster_option("priority-fencing-delay")
-            .is_some_and(|option| option.is_known_to(cluster.version))
 }

@@ -8,6 +8,7 @@ use cib_model::value::Duration;
 use foldhash::HashSet;
 
 use crate::prelude::*;
+use crate::shared::corosync::effect_of_early_watchdog;
 use crate::shared::timeouts::TimeoutAdvice;
 
 pub(crate) const RULE: Rule = Rule {
@@ -85,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
         {
             let name = &link.longer.name;
             let own = format!("set {name} to at least {}", advice.value(name, link.needed));
-            let finding = finding(link, location)
+            let finding = finding(cx, link, location)
                 .severity(severity)
                 .help(advice.help(name, own));
             // The edits of a fix belong to the file of its finding.
@@ -124,7 +125,7 @@ fn location(link: &TimeoutLink<'_>) -> Option<(FileId, Span)> {
         .or(own)
 }
 
-fn finding(link: &TimeoutLink<'_>, location: (FileId, Span)) -> Finding {
+fn finding(cx: &Context<'_>, link: &TimeoutLink<'_>, location: (FileId, Span)) -> Finding {
     let longer = &link.longer;
     let bound = link.bound();
     let origin = match longer.origin {
@@ -157,6 +158,14 @@ fn finding(link: &TimeoutLink<'_>, location: (FileId, Span)) -> Finding {
         _ if waits_for_sbd => finding,
         // The agent usually finishes long before its own timeout.
         Timer::DeviceFencing => finding.means(CoreCheck::Fencing, FencingEffect::None),
+        Timer::Watchdog
+            if link
+                .terms
+                .iter()
+                .any(|term| term.timer == Timer::QuorumDevice) =>
+        {
+            finding.means(CoreCheck::Quorum, effect_of_early_watchdog(cx.cluster))
+        }
         Timer::Watchdog => finding.means(CoreCheck::Quorum, FencingEffect::None),
         _ => finding.not_core(),
     };

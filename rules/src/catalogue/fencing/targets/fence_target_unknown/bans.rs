@@ -1,5 +1,6 @@
 //! Compares the targets of the fence devices with their bans, in a document that does not list its nodes.
 
+use cib_model::cib::{Attr, Condition, Location};
 use cib_model::cluster::FenceDevice;
 use cib_model::internal::is_unknown;
 use cib_model::value::Score;
@@ -17,8 +18,8 @@ pub(super) fn targets_differ(cx: &Context<'_>) -> Option<Finding> {
 
     let mut bans: HashMap<_, Vec<_>> = HashMap::default();
     for location in cluster.cib.locations() {
-        if let (Some(resource), Some(node), Some(score)) =
-            (&location.rsc, &location.node, &location.score)
+        if let (Some(resource), Some((node, Some(score)))) =
+            (&location.rsc, node_and_score(location))
             && score.get().is_ok_and(Score::is_ban)
         {
             bans.entry(resource.as_str()).or_default().push(node);
@@ -55,17 +56,30 @@ pub(super) fn targets_differ(cx: &Context<'_>) -> Option<Finding> {
     Some(finding.suspected())
 }
 
+/// Returns the node that a constraint names, directly or as the rule `#uname eq NODE`, and its score.
+fn node_and_score<'l, 'c>(
+    location: &'l Location<'c>,
+) -> Option<(&'l Attr<'c>, Option<&'l Attr<'c, Score>>)> {
+    let [rule] = &location.rules[..] else {
+        return Some((location.node.as_ref()?, location.score.as_ref()));
+    };
+    let [Condition::Expression(expression)] = &rule.conditions[..] else {
+        return None;
+    };
+    if expression.attribute.as_ref()?.as_str() != "#uname"
+        || expression.operation.as_ref()?.as_str() != "eq"
+    {
+        return None;
+    }
+    Some((expression.value.as_ref()?, rule.score.as_ref()))
+}
+
 /// Returns whether any target can be one of the nodes that the rest of the input names.
 fn may_target_node(cx: &Context<'_>) -> bool {
     let cluster = cx.cluster;
     let mut nodes = HashSet::default();
     for location in cluster.cib.locations() {
-        nodes.extend(
-            location
-                .node
-                .as_ref()
-                .map(|node| node.as_str().to_ascii_lowercase()),
-        );
+        nodes.extend(node_and_score(location).map(|(node, _)| node.as_str().to_ascii_lowercase()));
     }
 
     if nodes.iter().any(|node| is_unknown(node)) {
