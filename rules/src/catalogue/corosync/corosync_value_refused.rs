@@ -154,10 +154,6 @@ fn beyond_type(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
     const PATH_HELP: &str = "write an absolute path, without quotes";
     let is_no_path =
         entry.value.is_empty() || entry.value.starts_with("\"/") || entry.value.starts_with("'/");
-    let writes_log = || {
-        conf.value_in(entry.section, "to_logfile")
-            .is_some_and(|switch| matches!(switch.value, "yes" | "on"))
-    };
     let uses_knet =
         || conf.transport() == Transport::Knet && conf.is_read_by_corosync_3() == Some(true);
     let help = match entry.key {
@@ -165,7 +161,8 @@ fn beyond_type(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
             "write a number from 1 to 65535, as the transport `knet` requires"
         }
         "keyfile" if is_no_path && conf.crypto().1 != "none" => PATH_HELP,
-        "logfile" if is_no_path && writes_log() => PATH_HELP,
+        // Corosync opens this file even with `to_logfile: no`.
+        "logfile" if is_no_path => PATH_HELP,
         // The value becomes part of a name.
         "subsys" if entry.value.contains(['"', '\'', ',', ' ']) && !conf.is_for_corosync_1() => {
             "write one subsystem, without quotes"
