@@ -11,8 +11,9 @@ use cib_lint::{Config, Linter, RuleSelector, Safety};
 use cib_model::{Cib, SourceFile, Version, parse};
 use cib_tests::corpus::{self, CorpusFile};
 
-/// The files in which the verification holds a fix back, because it predicts an outage or a worse finding.
-const WITH_REFUSED_FIXES: [&str; 10] = [
+/// The files in which the verification holds a fix back, because it predicts an outage or a worse finding, or
+/// cannot rule one out.
+const WITH_REFUSED_FIXES: [&str; 13] = [
     // The cluster has no quorum at present, so removing `no-quorum-policy=ignore` would stop its services.
     "bug-5025-2.xml",
     "bug-5025-3.xml",
@@ -27,6 +28,10 @@ const WITH_REFUSED_FIXES: [&str; 10] = [
     "remote-recovery.xml",
     // The same, once the maintenance of the lost node ends.
     "shutdown-maintenance-node.xml",
+    // The effect on the services cannot be simulated.
+    "bug-lf-2171.xml",
+    "coloc-clone-stays-active.xml",
+    "migrate-partial-4.xml",
 ];
 
 fn files(what: &str) -> Vec<(SourceFile, CorpusFile)> {
