@@ -90,7 +90,7 @@ for (const configuration of configurations) {
     notes,
     stderr
       .split("\n")
-      .filter(Boolean)
+      .filter((line) => line.startsWith("cib-lint: "))
       .map((line) => line.replace(/^cib-lint: /, "")),
     name,
   );

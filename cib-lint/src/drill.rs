@@ -30,6 +30,8 @@ pub(crate) mod known_case;
 mod locations;
 mod outcome;
 mod query;
+#[cfg(feature = "cli")]
+pub(crate) mod result_line;
 mod sections;
 mod table;
 #[cfg(test)]
@@ -421,10 +423,8 @@ impl DrillReport {
         let stopped = events.flat_map(move |event| {
             let stopped = event.assumed_outcome().placement.iter();
             let is_sure = |it| event.possible.iter().all(|end| end.placement.contains(it));
-            // Without quorum, a resource stays recorded on its lost node.
-            let is_lost = |node: &String| event.guests.iter().any(|guest| guest.node == *node);
             let runs =
-                move |it: &PlacedInstance| it.node.as_ref().is_some_and(|node| !is_lost(node));
+                move |it: &PlacedInstance| it.node.as_ref().is_some_and(|node| !event.loses(node));
             let has_replica = move |stopped: &PlacedInstance| {
                 let mut all = event.assumed_outcome().placement.iter();
                 all.any(|it| runs(it) && it.member() == stopped.member())

@@ -126,6 +126,8 @@ pub struct Traits {
     pub is_about_node_list: bool,
     /// Whether a finding can explain why the other nodes lack quorum after one has failed.
     pub explains_lost_quorum: bool,
+    /// Whether other changes can only excuse a finding, and never correct it. It is then no consequence of another.
+    pub has_no_cause: bool,
     /// Whether some of the findings have a fix.
     pub has_fix: bool,
 }
@@ -146,6 +148,7 @@ impl Traits {
         is_about_timeout: false,
         is_about_node_list: false,
         explains_lost_quorum: false,
+        has_no_cause: false,
         has_fix: false,
     };
 

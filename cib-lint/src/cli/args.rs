@@ -149,7 +149,7 @@ pub(super) struct LintArgs {
     pub(super) fail_on: Option<FailOn>,
     /// Exit with 2 if a core check or a custom check was not checked
     ///
-    /// The core checks are: fencing of every node, self-fencing, connections and URIs, votes and quorum. The last one needs
+    /// The core checks are fencing, self-fencing, connections and quorum. The last one needs
     /// corosync.conf. A Pacemaker release that is newer than cib-lint fails too, and so does a search that reaches its limit.
     #[arg(long, help_heading = REPORT)]
     pub(super) strict: bool,
@@ -159,7 +159,7 @@ pub(super) struct LintArgs {
     /// change, for a pull request.
     #[arg(long, value_name = "REVISION|FILE", help_heading = REPORT)]
     pub(super) baseline: Option<PathBuf>,
-    /// Run only these rules, categories or areas, such as `fence-race,safety,area:fencing`
+    /// Run only these rules, core checks, categories or areas, such as `fence-race,quorum,safety,area:fencing`
     ///
     /// `own` means the custom checks from the settings file, and `own/ID` one of them.
     #[arg(long, value_name = "RULES", value_delimiter = ',', value_parser = selector, help_heading = RULES)]
@@ -247,6 +247,15 @@ impl LintArgs {
             Some(format) => format,
             None if stream.is_terminal() => Format::Fancy,
             None => Format::Concise,
+        }
+    }
+
+    /// Returns whether a stream is a log that people read, in a format that has only findings.
+    pub(super) fn writes_log(&self, stream: Stream) -> bool {
+        match self.stream_format(stream) {
+            Format::Github => true,
+            Format::Concise => self.format.is_none() && !self.statistics,
+            _ => false,
         }
     }
 

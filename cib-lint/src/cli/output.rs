@@ -15,7 +15,6 @@ pub(super) use super::stream::Stream;
 use crate::change::Predictions;
 use crate::linter::review::Review;
 use crate::render::{self, HtmlOptions, TerminalOptions, TerminalView};
-use crate::report::outcome::Outcome;
 use crate::system::atomic_write::{self, WriteError};
 use crate::system::terminal;
 use crate::text::sanitize::plain;
@@ -45,7 +44,6 @@ pub(super) struct ReportData {
     pub(super) clusters: cluster_reports::ClusterReports,
     /// What each change does. `None` unless there is a baseline, and a format shows it.
     pub(super) predictions: Option<Predictions>,
-    pub(super) outcome: Outcome,
     pub(super) title: Option<String>,
     pub(super) author: Option<String>,
 }
@@ -129,7 +127,9 @@ fn write_as(
         Format::Junit => render::junit_review(review, out),
         Format::Checkstyle => render::checkstyle_review(review, out),
         Format::Markdown => match &reported.predictions {
-            Some(predictions) => render::change_summary(review, predictions, reported.outcome, out),
+            Some(predictions) => {
+                render::change_summary(review, predictions, review.stated_outcome(), out)
+            }
             None => render::markdown_review(review, out),
         },
         Format::Html => {

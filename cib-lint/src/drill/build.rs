@@ -152,7 +152,8 @@ impl DrillReport {
             let now = drill.placement_after(&Event::Now).unwrap_or_default();
             report.running = placement(&now, &Redactor::new(cluster), &mut HashMap::default());
         }
-        let events = query::matching_events(&report, &events, event)?;
+        let events = query::matching_events(&report, &events, event)
+            .map_err(|error| error.with_hypervisors(cluster))?;
         let mut report = report.simulate(cluster, &drill, &events, None);
         let resources = match resource {
             Some(resource) => vec![resource],

@@ -88,7 +88,7 @@ pub(crate) fn check(report: &DrillReport, limit: Limit, known: &[KnownCase]) -> 
 }
 
 /// Returns the problems of the placement after a cold start or the pending actions.
-fn without_failure<'r>(report: &'r DrillReport, event: &'r PlayedEvent) -> Outcome<'r> {
+pub(super) fn without_failure<'r>(report: &'r DrillReport, event: &'r PlayedEvent) -> Outcome<'r> {
     let effect = |kind, place, resource| Effect {
         kind,
         place,

@@ -4,7 +4,7 @@ mod changes;
 pub(super) mod harms;
 
 use super::effect::{Effect, Kind, Place, Severity};
-use super::{DrillReport, NotFenced, PlayedEvent, Reaction};
+use super::{DrillReport, EventKind, NotFenced, PlayedEvent, Reaction};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 
 /// The effects of an event. Events with equal outcomes share a row.
@@ -218,6 +218,14 @@ fn guest_reactions(event: &PlayedEvent) -> Vec<Effect<'_>> {
 }
 
 impl PlayedEvent {
+    /// Returns whether a node goes down in this event. Without quorum, its resources stay recorded there.
+    pub(super) fn loses(&self, node: &str) -> bool {
+        let is_unrecovered = self.event == EventKind::NodeFails
+            && self.not_fenced.is_some()
+            && self.subject.as_deref() == Some(node);
+        is_unrecovered || self.guests.iter().any(|guest| guest.node == node)
+    }
+
     /// Returns the outcome for the assumed promotion scores.
     pub(super) fn assumed_outcome(&self) -> &Self {
         &self.outcomes()[0]

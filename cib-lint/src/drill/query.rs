@@ -197,7 +197,7 @@ fn resolve_single<'v>(
         return Err(report.unknown_words(text));
     }
     if report.nodes.iter().any(|it| it == query.subject) {
-        return Ok(node_events(events, query.subject, query.kind));
+        return node_events(events, query.subject, query.kind);
     }
     if let Some(place) = query.place
         && !report.all_nodes().any(|it| it == place)
@@ -293,7 +293,11 @@ fn resolve_failure<'v>(
     })
 }
 
-fn node_events<'v>(events: &[Event<'v>], name: &str, kind: Option<EventKind>) -> Vec<Event<'v>> {
+fn node_events<'v>(
+    events: &[Event<'v>],
+    name: &str,
+    kind: Option<EventKind>,
+) -> Result<Vec<Event<'v>>, UnknownEvent> {
     let found = events.iter().filter(|event| match event {
         Event::NodeFails(node) => *node == name && kind.is_none_or(|it| it == EventKind::NodeFails),
         Event::NodeReturns(node) => {
@@ -305,11 +309,19 @@ fn node_events<'v>(events: &[Event<'v>], name: &str, kind: Option<EventKind>) ->
         _ => false,
     });
     let found: Vec<_> = found.cloned().collect();
-    if found.is_empty() {
-        events.to_vec()
-    } else {
-        found
+    if !found.is_empty() {
+        return Ok(found);
     }
+    // If the placement is unknown, there is no event of any node.
+    if events
+        .iter()
+        .any(|event| matches!(event, Event::NodeFails(_)))
+    {
+        return Err(UnknownEvent::NodeState {
+            name: name.to_owned(),
+        });
+    }
+    Ok(events.to_vec())
 }
 
 fn resource_events<'v>(

@@ -179,6 +179,9 @@ fn reason_for(node: &NodeVerdict) -> Option<Weakness> {
             format!("unknown: quorum depends on a node that the CIB lacks{see_rules}")
         }
         Fenceability::Disputed => format!("unknown: may not work, because of {rules}"),
+        Fenceability::Unknown => {
+            format!("unknown: {}", node.doubt.as_ref()?.to_outcome().details())
+        }
         _ if !node.has_hidden_fault() => return None,
         _ if node.rules.is_empty() => "the probe has failed".to_owned(),
         _ => format!("because of {rules}"),

@@ -1,15 +1,16 @@
 //! The complete answer of `cib-lint fencing`.
 
+use std::collections::BTreeSet;
 use std::io::{self, Write};
 
 use cib_model::SourceFile;
 
-use super::{FencingReport, ListDetail, Timeouts, json, table_with_timeouts};
+use super::{FencingReport, ListDetail, Timeouts, json, labels, table};
 use crate::linter::Config;
 use crate::linter::core_checks::verdict::{Fenceability, FencingFindings, NodeVerdict};
 use crate::linter::project::{LoadError, Project};
 use crate::probe::report::{Outcome as ProbeOutcome, ProbeReport};
-use crate::report::not_checked::{Cause, NotChecked, unjudged};
+use crate::report::not_checked::{Cause, NotChecked, Topic, unjudged};
 use crate::report::outcome::Outcome;
 use crate::text::sanitize::plain;
 use crate::text::terminal::{Page, Style};
@@ -33,9 +34,17 @@ pub struct FencingCheck {
     pub not_checked: Vec<NotChecked>,
     #[serde(skip)]
     pub(super) probe: Option<ProbeReport>,
-    /// One sentence for each of the `failures`.
+    /// The message and the rule of each of the `failures`.
     #[serde(skip)]
-    pub(crate) failure_lines: Vec<String>,
+    failure_messages: Vec<String>,
+    /// The nodes that are offline according to the status section.
+    #[serde(skip)]
+    offline_nodes: BTreeSet<String>,
+    #[serde(skip)]
+    risk: Option<String>,
+    /// Whether the command exits with 0 even if the check fails.
+    #[serde(skip)]
+    pub(crate) is_tolerated: bool,
 }
 
 /// The reason why there is no [`FencingCheck`]. The command exits with 2.
@@ -133,9 +142,11 @@ impl FencingCheck {
         let is_complete = cluster.nodes().is_some()
             && !is_in_maintenance
             && report.enabled.is_some()
-            && !not_checked
-                .iter()
-                .any(|entry| entry.cause == Cause::Nodes || entry.leaves_cluster_open());
+            && !not_checked.iter().any(|entry| {
+                entry.cause == Cause::Nodes
+                    || entry.topic == Topic::Failures
+                    || entry.leaves_cluster_open()
+            });
         let mut failures = findings.failures;
         let is_broken = |node: &NodeVerdict| node.verdict == Fenceability::Broken;
         if findings.verdicts.iter().any(is_broken) {
@@ -150,9 +161,12 @@ impl FencingCheck {
         Ok(Self {
             outcome: outcome.with_unread(&project.unread),
             nodes: findings.verdicts,
-            failure_lines: failures
+            risk: findings.risk,
+            is_tolerated: false,
+            offline_nodes: unjudged::offline_nodes(cluster),
+            failure_messages: failures
                 .iter()
-                .map(|(rule, message)| format!("The check FAILS: {} ({rule})", plain(message)))
+                .map(|(rule, message)| format!("{} ({rule})", plain(message)))
                 .collect(),
             failures: failures.into_iter().map(|(rule, _)| rule).collect(),
             report,
@@ -172,17 +186,75 @@ impl FencingCheck {
 
     /// Writes the report of the command for a terminal with `width` columns.
     pub fn write_text(&self, color: bool, width: usize, out: &mut dyn Write) -> io::Result<()> {
-        table_with_timeouts(&self.report, Some(&self.timeouts), color, width, out)?;
+        let timeouts = Some(&self.timeouts);
+        table::details(&self.report, timeouts, color, width).write(out)?;
         let mut page = Page::new(color, width);
-        for line in &self.failure_lines {
-            page.paragraph(line, Style::Bad);
+        if let Some(probe) = &self.probe {
+            probe.write_text(color, width, out)?;
         }
-        page.write(out)?;
 
-        match &self.probe {
-            Some(probe) => probe.write_text(color, width, out),
-            None => Ok(()),
+        let style = match self.outcome {
+            Outcome::Passed if self.risk.is_none() => table::verdict_style(&self.report, timeouts),
+            Outcome::Passed | Outcome::Unknown => Style::Doubtful,
+            Outcome::Failed | Outcome::Incomplete => Style::Bad,
+        };
+        page.paragraph(&self.result_line(), style);
+        page.write(out)
+    }
+
+    /// Returns the last line of the report, which begins with the outcome.
+    pub(crate) fn result_line(&self) -> String {
+        let start = match self.outcome {
+            Outcome::Passed if self.risk.is_some() => "Passed, at risk",
+            Outcome::Passed => "Passed",
+            Outcome::Unknown => "Not fully checked",
+            Outcome::Failed if self.is_tolerated => "Not enforced (`--exit-zero`)",
+            Outcome::Failed => "Failed",
+            Outcome::Incomplete => "Incomplete",
+        };
+        let line = format!(
+            "{start}: {}",
+            labels::verdict(&self.report, Some(&self.timeouts))
+        );
+
+        let mut caveats = self.failure_messages.clone();
+        if self.outcome == Outcome::Passed {
+            caveats.extend(self.risk.clone());
         }
+        caveats.extend(self.hidden_reason().map(str::to_owned));
+        caveats.extend(unjudged::status_caveat(
+            &self.not_checked,
+            &self.offline_nodes,
+        ));
+        if caveats.is_empty() {
+            return line;
+        }
+        let joint = if self.report.tally().fenced < self.report.tally().nodes {
+            ";"
+        } else {
+            ", but"
+        };
+        format!("{line}{joint} {}", plain(&caveats.join(", and ")))
+    }
+
+    /// Returns the reason for the outcome, unless the verdicts or the failures show it.
+    fn hidden_reason(&self) -> Option<&'static str> {
+        let probe = self.probe.as_ref();
+        if probe.is_some_and(ProbeReport::has_failure) {
+            return Some("a device fails the probe");
+        }
+        if probe.is_some_and(has_unprobed_node) {
+            return Some("the probe has not checked every node");
+        }
+        self.not_checked
+            .iter()
+            .find_map(|entry| match (entry.cause, entry.topic) {
+                _ if entry.leaves_cluster_open() => Some("part of the input was not read"),
+                (Cause::Assumed, Topic::Options) => {
+                    Some("no node is fenced while `maintenance-mode` is on")
+                }
+                _ => None,
+            })
     }
 
     /// Writes the report of the command as JSON.
@@ -203,10 +275,15 @@ fn outcome(nodes: &[NodeVerdict], probe: Option<&ProbeReport>) -> Outcome {
         return Outcome::Failed;
     }
 
-    let has_unprobed_node =
-        probe.is_some_and(|probe| !probe.nodes_with(ProbeOutcome::NotChecked).is_empty());
-    if has(Fenceability::Unknown) || has(Fenceability::Disputed) || has_unprobed_node {
+    if has(Fenceability::Unknown)
+        || has(Fenceability::Disputed)
+        || probe.is_some_and(has_unprobed_node)
+    {
         return Outcome::Unknown;
     }
     Outcome::Passed
+}
+
+fn has_unprobed_node(probe: &ProbeReport) -> bool {
+    !probe.nodes_with(ProbeOutcome::NotChecked).is_empty()
 }

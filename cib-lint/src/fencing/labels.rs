@@ -72,6 +72,10 @@ pub(crate) fn summary(report: &FencingReport) -> String {
     let mut weaknesses = report.nodes.iter().flat_map(|node| &node.weaknesses);
     let is_unlisted = weaknesses.any(|weakness| weakness.kind == UNLISTED);
     let noun = if is_unlisted { "named node" } else { "node" };
+    if tally.undecided == tally.nodes {
+        return format!("the fencing of {} is unknown", count(tally.nodes, noun));
+    }
+
     let mut parts = vec![format!(
         "{} of {} can be fenced",
         tally.fenced,
@@ -185,9 +189,7 @@ impl FencedNode {
             Coverage::Undecided if self.kind == Kind::Leftover => {
                 "not in use: no resource connects to it"
             }
-            Coverage::Undecided => {
-                "unknown: needs a complete CIB, with known agents and host lists"
-            }
+            Coverage::Undecided => "unknown: the files have too little information",
         }
     }
 }

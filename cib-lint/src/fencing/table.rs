@@ -49,6 +49,21 @@ pub fn table_with_timeouts(
     width: usize,
     out: &mut dyn Write,
 ) -> io::Result<()> {
+    let mut page = details(report, timeouts, color, width);
+    page.paragraph(
+        &labels::verdict(report, timeouts),
+        verdict_style(report, timeouts),
+    );
+    page.write(out)
+}
+
+/// Returns all that comes before the verdict.
+pub(super) fn details(
+    report: &FencingReport,
+    timeouts: Option<&Timeouts>,
+    color: bool,
+    width: usize,
+) -> Page {
     let width = width.clamp(MIN_WIDTH, MAX_WIDTH);
     let blocks: Vec<Block> = report.nodes.iter().map(block).collect();
     let has_levels = report
@@ -87,16 +102,17 @@ pub fn table_with_timeouts(
     for text in unused.chain(report.split.as_ref().map(Split::describe)) {
         page.paragraph(&text, Style::Normal);
     }
+    page
+}
 
-    let style = match report.tally() {
+pub(super) fn verdict_style(report: &FencingReport, timeouts: Option<&Timeouts>) -> Style {
+    match report.tally() {
         tally if tally.not_fenced > 0 => Style::Bad,
         tally if tally.undecided > 0 || timeouts.is_some_and(Timeouts::is_broken) => {
             Style::Doubtful
         }
         _ => Style::Good,
-    };
-    page.paragraph(&labels::verdict(report, timeouts), style);
-    page.write(out)
+    }
 }
 
 /// Adds the findings of the lint about the devices.

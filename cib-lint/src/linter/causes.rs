@@ -4,13 +4,14 @@
 //! each other.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::iter::successors;
 
 use cib_model::Span;
 use cib_model::internal::Budget;
 use cib_model::text::Edit;
-use cib_rules::{Category, Severity};
+use cib_rules::internal::{CoreCheck, Impact, traits};
+use cib_rules::{Category, Rule, Severity};
 use foldhash::{HashMap, HashSet};
 
 use super::Diagnostics;
@@ -59,7 +60,9 @@ impl<'f> Trials<'f, '_> {
 
             let others: Vec<_> = by_rule
                 .iter()
-                .filter(|it| it[0].rule().id != own[0].rule().id)
+                .filter(|it| {
+                    it[0].rule().id != own[0].rule().id && !traits(it[0].rule()).has_no_cause
+                })
                 .copied()
                 .flatten()
                 .collect();
@@ -113,7 +116,20 @@ impl<'f> Trials<'f, '_> {
         let remaining: HashSet<_> = after.iter().map(Diagnostic::problem).collect();
         let is_resolved =
             |it: &Found<'_>| !remaining.contains(&it.problem()) && !moved.contains(it.rule().id);
-        let resolved: Vec<_> = candidates.iter().copied().filter(is_resolved).collect();
+        let mut resolved: Vec<_> = candidates.iter().copied().filter(is_resolved).collect();
+
+        // Nor is one that turns into another: with fencing enabled, `no-quorum-policy=ignore` is still wrong.
+        let siblings = self.sibling_rules(&resolved);
+        if !siblings.is_empty() {
+            let successors = trial.findings(&siblings);
+            let still_failing: HashSet<_> = successors
+                .iter()
+                .filter(is_new)
+                .filter_map(failure)
+                .collect();
+            resolved.retain(|found| failure(found).is_none_or(|own| !still_failing.contains(&own)));
+        }
+
         // The checks below keep a milder finding from hiding others. A danger to data must be corrected first anyway.
         if resolved.is_empty() || endangers_data(causes[0]) {
             return Some(resolved);
@@ -142,6 +158,22 @@ impl<'f> Trials<'f, '_> {
         let dangers = trial.findings(&safety.copied().collect::<Vec<_>>());
         (!dangers.iter().filter(is_new).any(endangers_data)).then_some(resolved)
     }
+
+    /// Returns the enabled rules of the core checks that these findings fail.
+    fn sibling_rules(&self, findings: &[Found<'_>]) -> Vec<&'static Rule> {
+        let failures = findings.iter().copied().filter_map(failure);
+        let checks: BTreeSet<_> = failures.map(|(check, ..)| Some(check)).collect();
+        let mut rules = self.original.linter.config.rules.clone();
+        rules.retain(|rule| checks.contains(&traits(rule).core_check));
+        rules
+    }
+}
+
+/// Returns the core check that a finding fails, and the kind and id of its subject.
+fn failure(found: Found<'_>) -> Option<(CoreCheck, &str, &str)> {
+    let meaning = found.record.meaning;
+    let (_, kind, id) = found.problem();
+    (meaning.impact == Impact::Fails).then_some((meaning.core_check?, kind, id))
 }
 
 /// Returns the warnings and errors that have a correction. Findings with the same one need only one trial.

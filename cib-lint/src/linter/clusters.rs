@@ -6,6 +6,8 @@ use cib_model::SourceFile;
 use cib_model::input::{FileId, FileKind};
 use cib_model::internal::Play;
 use cib_model::secrets::Secrets;
+use cib_rules::internal::Meaning;
+use foldhash::HashSet;
 
 use super::Linter;
 use super::diagnostic::Diagnostic;
@@ -17,7 +19,7 @@ use super::running::Found;
 use super::survey::CibInfo;
 use crate::report::core_outcome::CoreOutcomes;
 use crate::report::not_checked::{syntax, unjudged};
-use crate::report::record::State;
+use crate::report::record::{State, Statement};
 use crate::report::{FileReport, ReportedFinding};
 
 impl Linter {
@@ -100,7 +102,7 @@ impl Linter {
 
 /// Adds the findings of one cluster to the report of each file, and their records to its origin.
 fn add_findings(
-    found: Found,
+    mut found: Found,
     cib: Option<usize>,
     sources: &[SourceFile],
     secrets: &Secrets<'_>,
@@ -116,6 +118,10 @@ fn add_findings(
         files[cib].findings.reserve(found.len());
     }
 
+    let causes: HashSet<_> = found
+        .iter_mut()
+        .filter_map(|found| found.record.cause)
+        .collect();
     let mut records: BTreeMap<usize, Vec<_>> = BTreeMap::new();
     for Diagnostic {
         mut finding,
@@ -125,6 +131,10 @@ fn add_findings(
         let Some(file) = index_of(finding.primary.file) else {
             continue;
         };
+
+        if record.meaning != Meaning::NOT_CORE || causes.contains(&record.id) {
+            record.statement = Some(Box::new(Statement::of(&finding, secrets)));
+        }
 
         // The finding of an ignored rule leaves only its record, for the core checks.
         if record.state == State::Open {

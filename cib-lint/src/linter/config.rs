@@ -107,6 +107,14 @@ impl Config {
         }
     }
 
+    /// Returns the settings of `cib-lint --live`: the [standard](Self::standard) ones, and the rules about the status section.
+    pub fn live() -> Self {
+        Self {
+            now: Some(system_time()),
+            ..Self::default()
+        }
+    }
+
     /// Returns the default settings with a Pacemaker release.
     pub(crate) fn for_release(pacemaker: Option<Version>) -> Self {
         Self {

@@ -42,6 +42,8 @@ pub struct Review {
     pub not_checked: Vec<NotChecked>,
     /// The origin of each file of the report, except for settings files.
     pub(crate) origins: Vec<Origin>,
+    /// The gate of each file, once the command has set them.
+    pub(crate) gates: Vec<Gate>,
     /// The upgrades that were checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
     pub(crate) upgrades: BTreeSet<String>,
     /// Whether the clusters can be upgraded node by node, the worst answer first.

@@ -138,6 +138,7 @@ impl Linter {
             found.ignored = ignored;
             self.answer_core_checks(&cluster, related, &mut found, &skips, info);
         }
+        self.hide_unselected(&mut found);
 
         found.other = self.malformed_related_files(related);
         found
@@ -187,10 +188,17 @@ impl Linter {
         info: &mut CibInfo,
     ) {
         let nodes = NodeSummary::new(cluster, &related.companions, found);
-        if self.is_enabled(ids::NODE_WITHOUT_FENCING) {
+        if self.is_enabled(ids::NODE_WITHOUT_FENCING)
+            && let Some(doubt) = &nodes.doubt
+        {
             let file = cluster.parsed().source.name();
-            info.unjudged
-                .extend(unjudged::fencing(file, cluster, &nodes.unknown));
+            info.unjudged.extend(unjudged::fencing(
+                file,
+                cluster,
+                &nodes.unknown,
+                &doubt.reason,
+                &doubt.help,
+            ));
         }
 
         info.core = Some(core_checks::outcomes(

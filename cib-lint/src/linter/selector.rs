@@ -5,15 +5,18 @@ mod selection;
 pub(crate) use selection::RuleSelection;
 use std::fmt;
 use std::str::FromStr;
+use std::sync::LazyLock;
 
 use cib_model::text::suggest;
+use cib_rules::internal::{CoreCheck, Words, traits};
 use cib_rules::{Area, Category, Rule};
 
-/// A single rule, or all rules of a category or area.
+/// A single rule, or all rules of a core check, category or area.
 #[derive(Debug, Clone, Copy)]
 #[doc(alias = "Choice")]
 pub enum RuleSelector {
-    /// A rule by its current or former id, such as `fence-race`.
+    /// A rule by its current or former id, such as `fence-race`. For the name of a core check, such as `quorum`, the rule is a
+    /// stand-in with that id: use [`covers`](Self::covers).
     Rule(&'static Rule),
     /// A category, such as `safety`.
     Category(Category),
@@ -49,7 +52,25 @@ pub(crate) fn is_own_id(id: &str) -> bool {
         .is_some_and(|(prefix, name)| prefix == OWN && name.split('-').all(is_word))
 }
 
+/// A stand-in rule for each core check, of which only the id matters. The released enum can get no variant for them.
+static CORE_CHECKS: LazyLock<[Rule; 4]> = LazyLock::new(|| {
+    CoreCheck::ALL.map(|check| Rule {
+        id: Words::of(check).id,
+        ..*cib_rules::reading::XML_SYNTAX
+    })
+});
+
 impl RuleSelector {
+    /// Returns the core check that the selector names.
+    pub(crate) fn core_check(self) -> Option<CoreCheck> {
+        let Self::Rule(rule) = self else {
+            return None;
+        };
+        CoreCheck::ALL
+            .into_iter()
+            .find(|check| Words::of(*check).id == rule.id)
+    }
+
     /// Returns the selector for `own` or `own/ID`. It has a rule of which only the id matters.
     #[cfg(feature = "settings")]
     pub(crate) fn own(name: &str) -> Option<Self> {
@@ -65,6 +86,10 @@ impl RuleSelector {
 
     /// Returns whether the selector matches the rule.
     pub fn covers(self, rule: &Rule) -> bool {
+        if let Some(check) = self.core_check() {
+            let traits = traits(rule);
+            return traits.core_check == Some(check) && !traits.checks_any_resource;
+        }
         match self {
             Self::Rule(chosen) => chosen.covers(rule) || (chosen.id == OWN && is_own_id(rule.id)),
             // The category and area of a team's own check are only labels for reports.
@@ -90,6 +115,7 @@ impl FromStr for RuleSelector {
             Area::ALL.iter().find(|it| it.name() == name)
         };
         cib_rules::find(name)
+            .or_else(|| CORE_CHECKS.iter().find(|check| check.id == name))
             .map(Self::Rule)
             .or_else(|| category().copied().map(Self::Category))
             .or_else(|| area().copied().map(Self::Area))
@@ -99,7 +125,11 @@ impl FromStr for RuleSelector {
 
 impl UnknownChoice {
     fn new(name: &str) -> Self {
-        let rules = cib_rules::ALL.iter().map(|rule| rule.id.to_owned());
+        let rules = cib_rules::ALL
+            .iter()
+            .copied()
+            .chain(&*CORE_CHECKS)
+            .map(|rule| rule.id.to_owned());
         let categories = Category::ALL.iter().map(|it| it.name().to_owned());
         let areas = Area::ALL.iter().map(|it| format!("{AREA_PREFIX}{it}"));
         let known: Vec<String> = rules.chain(categories).chain(areas).collect();

@@ -30,6 +30,7 @@ pub(super) struct CibInfo {
     pub(super) language: Option<Language>,
     /// The value of `cib-last-written`.
     pub(super) last_written: Option<String>,
+    pub(super) offline_nodes: BTreeSet<String>,
     /// Both ends of the upgrade that is checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
     pub(super) upgrade: Option<String>,
     pub(super) rolling_upgrade: Option<RollingUpgrade>,
@@ -110,6 +111,7 @@ impl CibInfo {
         };
         let written = cluster.cib.cib_last_written.as_ref();
         self.last_written = written.map(|time| time.as_str().to_owned());
+        self.offline_nodes = unjudged::offline_nodes(cluster);
         self.upgrade = describe_upgrade(cluster, &linter.config);
         self.rolling_upgrade = linter
             .config
@@ -176,6 +178,7 @@ impl CibInfo {
             origin.release = self.release;
             origin.profile_note = self.profile_note;
             origin.language = self.language;
+            origin.offline_nodes = self.offline_nodes;
             origin.last_written = self.last_written;
             if let Some(time) = &mut origin.last_written {
                 secrets.hide_in_value(time);

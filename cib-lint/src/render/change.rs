@@ -287,7 +287,7 @@ impl Section<'_> {
                 out,
                 "| {} | {before} | {after} | {} |",
                 row.name,
-                inline(&row.text(true))
+                inline(&row.text())
             )?;
         }
         Ok(())

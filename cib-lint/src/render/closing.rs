@@ -1,29 +1,110 @@
-//! The lines of a terminal report that say what was not checked.
+//! The end of a report in a terminal or a log: what was not checked, and the four core checks.
 
 use cib_rules::internal::{CoreCheck, Words};
 
 use super::common::core_rows::{self, Row};
 use super::common::fragments::Fragments;
-use super::common::problems::problems;
+use super::common::problems::{by_urgency, problems};
+use super::common::result_line::result_line;
 use super::common::summary::Totals;
 use crate::linter::review::Review;
 use crate::report::core_outcome::{CoreOutcome, Status};
 use crate::report::not_checked::lines::{self, Note};
 use crate::report::not_checked::{Cause, Topic};
+use crate::report::outcome::Outcome;
+use crate::system::terminal::wrap;
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
+use crate::text::terminal::{Style, pad};
 
 /// The maximum number of lines for the concise format.
 const MAX_ITEMS: usize = 3;
+
+/// The length of the longest text that a second check repeats.
+const MAX_REPEATED: usize = 60;
 
 /// Returns the notes that the rows of the core checks do not replace.
 pub(super) fn notes(review: &Review, rows: &[Row]) -> Vec<String> {
     note_lines(review, rows, &Fragments::of(review))
 }
 
-/// Returns the result in one line, such as "2 errors and 1 warning in cib.xml".
+/// Returns the result line for a format that shows each cause once.
 pub(crate) fn summary_line(review: &Review) -> String {
-    Totals::of(&problems(&review.report, &review.origins)).verdict(review)
+    result_line(
+        review,
+        &Totals::of(&problems(&review.report, &review.origins)),
+    )
+}
+
+/// Returns the notes and the lines with which a log ends. Its lines are not wrapped, so that they can be searched.
+pub(crate) fn log_ending(review: &Review) -> (Vec<String>, Vec<String>) {
+    let rows = core_rows::rows(review);
+    let mut lines = Vec::new();
+    if rows
+        .iter()
+        .any(|row| row.outcome.status != Status::NotSelected)
+    {
+        lines = check_lines(&rows, false, None);
+    }
+
+    // A log has no help, except in the line of a failed check.
+    let problems = by_urgency(problems(&review.report, &review.origins));
+    let mut result = result_line(review, &Totals::of(&problems));
+    if let Some(worst) = problems.first()
+        && review.stated_outcome() == Outcome::Failed
+        && rows.iter().all(|row| row.outcome.status != Status::Failed)
+    {
+        result = format!(
+            "{result}; for the remedy, run `cib-lint explain {}`",
+            worst.first.finding.rule.id
+        );
+    }
+    lines.push(result);
+    (first_notes(review, &notes(review, &rows)), lines)
+}
+
+/// Returns the name, the result and the text of each check, in columns.
+pub(super) fn check_lines(rows: &[Row], color: bool, width: Option<usize>) -> Vec<String> {
+    let name_width = rows.iter().map(|row| row.name.len()).max().unwrap_or(0);
+    let label_width = rows.iter().map(|row| row.label().len()).max().unwrap_or(0);
+
+    let mut lines = Vec::new();
+    for (index, row) in rows.iter().enumerate() {
+        let style = match row.outcome.status {
+            Status::Failed => Style::Bad,
+            Status::Passed if !row.is_at_risk => Style::Good,
+            Status::Passed | Status::NotChecked => Style::Doubtful,
+            Status::NotApplicable | Status::NotSelected => Style::Faint,
+        };
+        let label = pad(&style.paint(row.label(), color), label_width);
+        let mut text = text_after(&rows[..index], row);
+        if let Some(width) = width {
+            text = wrap(&text, name_width + label_width + 4, width);
+        }
+        lines.push(format!("{:name_width$}  {label}  {text}", row.name));
+    }
+    lines
+}
+
+/// Returns the text of a row, without a long reason or remedy that an earlier row has.
+fn text_after(earlier: &[Row], row: &Row) -> String {
+    let text = row.text();
+    if text.len() > MAX_REPEATED
+        && let Some(first) = earlier.iter().find(|other| other.text() == text)
+        && row.outcome.status == Status::NotChecked
+    {
+        return format!("for the same reason as {}", first.name);
+    }
+    if let Some(help) = &row.outcome.help
+        && help.len() > MAX_REPEATED
+        && let Some(first) = earlier
+            .iter()
+            .find(|other| other.outcome.help == row.outcome.help)
+        && let Some(fact) = text.strip_suffix(help)
+    {
+        return format!("{fact}same remedy as for {}", first.name);
+    }
+    text
 }
 
 /// Returns a few lines with what was not checked, for a format whose report has only findings.
@@ -40,12 +121,16 @@ pub(crate) fn not_checked_lines(review: &Review) -> Vec<String> {
 
     // A missing `corosync.conf` is usual, and must not displace the rest.
     let (usual, urgent): (Vec<_>, Vec<_>) = rows
-        .chunk_by(|one, next| one.text(true) == next.text(true))
+        .chunk_by(|one, next| one.text() == next.text())
         .partition(|alike| alike[0].name == Words::of(CoreCheck::Quorum).id);
     let mut lines: Vec<_> = urgent.into_iter().map(common_line).collect();
     lines.extend(note_lines(review, &rows, &fragments));
     lines.extend(usual.into_iter().map(common_line));
+    first_notes(review, &lines)
+}
 
+/// Returns the first few notes, each with the name of the file, and counts the others.
+fn first_notes(review: &Review, lines: &[String]) -> Vec<String> {
     let mut items: Vec<_> = lines.iter().take(MAX_ITEMS).cloned().collect();
     if lines.len() > MAX_ITEMS {
         items.push(format!(
@@ -73,7 +158,7 @@ fn main_files(review: &Review) -> Vec<&str> {
 /// Returns one line for rows with the same text.
 fn common_line(rows: &[Row]) -> String {
     let names: Vec<_> = rows.iter().map(|row| row.name).collect();
-    format!("not checked: {}: {}", names.join(", "), rows[0].text(true))
+    format!("not checked: {}: {}", names.join(", "), rows[0].text())
 }
 
 fn note_lines(review: &Review, rows: &[Row], fragments: &Fragments) -> Vec<String> {

@@ -10,6 +10,7 @@ pub(super) mod fragments;
 pub(super) mod group;
 mod line_hash;
 pub(super) mod problems;
+pub(super) mod result_line;
 #[cfg(feature = "html")]
 pub(super) mod source_line;
 pub(super) mod summary;

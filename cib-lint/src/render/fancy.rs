@@ -9,19 +9,19 @@ use cib_rules::{Safety, Severity};
 use excerpt::Excerpts;
 
 use super::closing;
-use super::common::core_rows::{self, Row};
+use super::common::core_rows;
 use super::common::fix_line::fix_line;
 use super::common::fleet;
 use super::common::problems::{MAX_LISTED, Problem, by_urgency, entries, merge_similar, problems};
+use super::common::result_line::result_line;
 use super::common::summary::{Totals, profile_notes, suppressed_note};
 use crate::linter::review::{Origin, Review};
 use crate::report::Report;
-use crate::report::core_outcome::Status;
 use crate::report::hints::{DIFF, UNSAFE_FIXES};
 use crate::report::not_checked::lines;
 use crate::system::terminal::wrap;
 use crate::text::sanitize::plain;
-use crate::text::terminal::{Style, pad};
+use crate::text::terminal::Style;
 
 /// The minimum line width. A narrower terminal wraps the lines itself.
 const MIN_WIDTH: usize = 40;
@@ -45,6 +45,9 @@ pub fn fancy(
 ) -> io::Result<()> {
     let view = TerminalView::new(report, &[], look, false);
     view.write_findings(sources, out)?;
+    if report.files.is_empty() {
+        return Ok(());
+    }
     view.write_result(&view.totals.in_report(report), out)
 }
 
@@ -61,7 +64,6 @@ pub fn fancy_review(
 
 /// A report as the terminal shows it.
 pub(crate) struct TerminalView<'r> {
-    report: &'r Report,
     problems: Vec<Problem<'r>>,
     totals: Totals,
     look: TerminalOptions,
@@ -85,14 +87,20 @@ impl<'r> TerminalView<'r> {
         } else {
             problems(report, origins)
         };
+        let mut severities: Vec<_> = problems.iter().map(|problem| problem.severity).collect();
+        let problems = if is_verbose {
+            problems
+        } else {
+            merge_similar(problems)
+        };
+
+        // Errors and warnings count for each place. The infos of a rule share one line, and count once.
+        severities.retain(|severity| *severity > Severity::Info);
+        let merged = problems.iter().map(|problem| problem.severity);
+        severities.extend(merged.filter(|severity| *severity == Severity::Info));
         Self {
-            report,
-            totals: Totals::of(&problems),
-            problems: by_urgency(if is_verbose {
-                problems
-            } else {
-                merge_similar(problems)
-            }),
+            totals: Totals::new(severities.into_iter()),
+            problems: by_urgency(problems),
             look,
             is_verbose,
         }
@@ -120,8 +128,13 @@ impl<'r> TerminalView<'r> {
             writeln!(out)?;
         }
 
-        self.write_core_checks(&rows, out)?;
-        self.write_result(&self.totals.verdict(review), out)
+        for line in closing::check_lines(&rows, self.look.color, Some(self.look.width)) {
+            writeln!(out, "{line}")?;
+        }
+        if !rows.is_empty() {
+            writeln!(out)?;
+        }
+        self.write_result(&result_line(review, &self.totals), out)
     }
 
     pub(crate) fn write_findings(
@@ -257,9 +270,6 @@ impl<'r> TerminalView<'r> {
 
     /// Writes the result, and at most one line of advice.
     fn write_result(&self, verdict: &str, out: &mut dyn Write) -> io::Result<()> {
-        if self.report.files.is_empty() {
-            return Ok(());
-        }
         writeln!(out, "{}", self.wrap(0, verdict))?;
 
         let Some(worst) = self
@@ -278,33 +288,6 @@ impl<'r> TerminalView<'r> {
             _ => format!("To learn more, run `cib-lint explain {}`.", finding.rule.id),
         };
         writeln!(out, "{}", self.wrap(0, &advice))
-    }
-
-    /// Writes a table with the name, the result and the text of each check.
-    fn write_core_checks(&self, rows: &[Row], out: &mut dyn Write) -> io::Result<()> {
-        let Some(name_width) = rows.iter().map(|row| row.name.len()).max() else {
-            return Ok(());
-        };
-        let labels = rows.iter().map(|row| row.outcome.status.label().len());
-        let label_width = labels.max().unwrap_or_default();
-
-        for row in rows {
-            let status = row.outcome.status;
-            let style = match status {
-                Status::Failed => Style::Bad,
-                Status::Passed => Style::Good,
-                Status::NotChecked => Style::Doubtful,
-                Status::NotApplicable | Status::NotSelected => Style::Faint,
-            };
-            let label = pad(&style.paint(status.label(), self.look.color), label_width);
-            let text = wrap(
-                &row.text(self.is_verbose),
-                name_width + label_width + 4,
-                self.look.width,
-            );
-            writeln!(out, "{:name_width$}  {label}  {text}", row.name)?;
-        }
-        writeln!(out)
     }
 
     /// Sanitizes and wraps a text, with a hanging indent.

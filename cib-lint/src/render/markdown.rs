@@ -4,6 +4,7 @@ use std::io::{self, Write};
 
 use super::common::fragments::Fragments;
 use super::common::problems::{Problem, by_urgency, problems};
+use super::common::result_line::result_line;
 use super::common::summary::Totals;
 use super::common::{core_rows, fleet};
 use crate::linter::review::{Allowed, Review};
@@ -21,7 +22,7 @@ pub fn markdown(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     let problems = problems(&review.report, &review.origins);
     write(
-        &Totals::of(&problems).verdict(review),
+        &result_line(review, &Totals::of(&problems)),
         &fleet::rows(review),
         problems,
         out,
@@ -41,8 +42,8 @@ pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
             out,
             "- {}: **{}**: {}",
             row.name,
-            row.outcome.status.label(),
-            inline(&row.text(true))
+            row.label(),
+            inline(&row.text())
         )?;
     }
 

@@ -7,6 +7,7 @@ use std::io::{self, Write};
 use cib_rules::Safety;
 
 use super::common::problems::with_effective_severities;
+use super::common::result_line::result_line;
 use super::common::summary::{Totals, suppressed_note};
 use crate::linter::review::Review;
 
@@ -21,7 +22,7 @@ pub(crate) fn statistics_review(review: &Review, out: &mut dyn Write) -> io::Res
         writeln!(out)?;
     }
     let totals = Totals::new(report.findings().map(|it| it.severity));
-    writeln!(out, "{}", totals.verdict(review))?;
+    writeln!(out, "{}", result_line(review, &totals))?;
     suppressed_note(review)
         .iter()
         .try_for_each(|note| writeln!(out, "{note}"))

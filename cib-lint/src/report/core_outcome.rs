@@ -57,7 +57,7 @@ impl Status {
 pub struct CoreOutcome {
     /// Whether the check has passed.
     pub status: Status,
-    /// A clause that explains the status. For a pass, the condition on which it holds, and the warnings.
+    /// A clause that explains the status. For a pass, its risks, and the condition on which it holds.
     pub reason: Option<String>,
     /// The one thing to do about it.
     pub help: Option<String>,
@@ -76,6 +76,15 @@ impl CoreOutcome {
     /// The help if a hand-written crm file may lack a part.
     pub(crate) const DECLARE: &str = "set `whole-cluster = true` in cib-lint.toml if the crm files of the folder are complete, \
         or pass `cibadmin --query`";
+
+    /// The help for an agent whose metadata is not bundled.
+    pub(crate) const INSTALLED_AGENTS: &str = "run `cib-lint --installed-agents` on a node";
+
+    /// The help if only the CIB's part of quorum was checked.
+    pub(crate) const VOTES: &str = "for the votes, also pass corosync.conf";
+
+    /// The help for a disputed node, until the help of the responsible finding replaces it.
+    pub(crate) const DISPUTE: &str = "check that the CIB and corosync.conf have the same nodes";
 
     /// The start of the reason if the nodes are unknown.
     pub(crate) const UNLISTED: &str = "the nodes are not listed";
@@ -99,16 +108,6 @@ impl CoreOutcome {
         }
     }
 
-    /// Creates an outcome whose help explains it.
-    pub(crate) fn with_help_only(status: Status, help: impl Into<String>) -> Self {
-        Self {
-            status,
-            reason: None,
-            help: Some(help.into()),
-            evidence: None,
-        }
-    }
-
     /// Returns the reason and the help as one text.
     pub(crate) fn details(&self) -> String {
         let parts: Vec<_> = self
@@ -122,6 +121,10 @@ impl CoreOutcome {
 
     pub(crate) fn excerpt() -> Self {
         Self::new(Status::NotChecked, Self::EXCERPT).help(Self::QUERY)
+    }
+
+    pub(crate) fn lacks_only_votes(&self) -> bool {
+        self.help.as_deref() == Some(Self::VOTES)
     }
 
     pub(crate) fn is_excerpt(&self) -> bool {

@@ -87,6 +87,10 @@ pub(crate) enum Topic {
     NewerRelease,
     /// A search or a simulation that has reached its limit.
     Limit,
+    /// Failed resources or lost nodes in the status section.
+    Failures,
+    /// A file whose fixes could not be written.
+    Unwritten,
     Template,
     QuotedFile,
     ShippedAgent,

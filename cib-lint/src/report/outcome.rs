@@ -10,9 +10,10 @@ use super::not_checked::{Cause, NotChecked};
 #[non_exhaustive]
 #[must_use]
 pub enum Outcome {
-    /// Everything was checked, and nothing fails the gate.
+    /// Everything was checked, and nothing fails the gate. A core check can still fail for a finding that the gate tolerates.
     Passed,
-    /// Nothing fails the gate, but something could not be decided, such as the votes without `corosync.conf`.
+    /// Nothing fails the gate, but something could not be decided, such as the votes without `corosync.conf`, or the
+    /// status section has failures that were not checked.
     Unknown,
     /// Something fails the gate.
     Failed,

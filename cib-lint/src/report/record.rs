@@ -34,6 +34,31 @@ pub(crate) enum State {
     Ignored,
 }
 
+/// The worst verdict on a node that a finding is responsible for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum NodeHarm {
+    Disputed,
+    Broken,
+}
+
+/// The texts of a finding that the line of a core check quotes. Secrets are redacted.
+#[derive(Debug, Clone)]
+pub(crate) struct Statement {
+    pub(crate) message: String,
+    pub(crate) help: Option<String>,
+}
+
+impl Statement {
+    pub(crate) fn of(finding: &Finding, secrets: &Secrets<'_>) -> Self {
+        let mut message = finding.message.clone();
+        let mut help = finding.help.clone();
+        for text in help.iter_mut().chain([&mut message]) {
+            secrets.hide_in_message(text);
+        }
+        Self { message, help }
+    }
+}
+
 /// The identity, state, cause and suggestion of one finding.
 #[derive(Debug, Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "the facts are independent")]
@@ -42,13 +67,16 @@ pub(crate) struct Record {
     pub(crate) rule: &'static Rule,
     /// The severity that the rule gave, whatever the settings make of it.
     pub(crate) severity: Severity,
-    /// Whether the user has set the severity, so that no consequence raises it.
+    /// Whether the user has set the severity, so that nothing raises it.
     pub(crate) has_own_severity: bool,
     /// Whether the budget did not suffice to try the fix.
     pub(crate) is_fix_unverified: bool,
     pub(crate) meaning: Meaning,
     /// Whether all nodes were judged with this finding, and none lacks a working device.
     pub(crate) breaks_no_node: bool,
+    pub(crate) node_harm: Option<NodeHarm>,
+    /// The texts of a finding about a core check, or of a cause. The report lacks them once the finding is closed.
+    pub(crate) statement: Option<Box<Statement>>,
     /// Whether the finding applies only in a later period.
     pub(crate) is_later: bool,
     pub(crate) state: State,
@@ -82,6 +110,8 @@ impl Record {
             is_fix_unverified: false,
             meaning: Meaning::NOT_CORE,
             breaks_no_node: false,
+            node_harm: None,
+            statement: None,
             is_later: false,
             state: State::Open,
             owner: None,
@@ -153,6 +183,11 @@ impl Record {
         Some(location)
     }
 
+    /// Returns whether the finding counts as an error, whatever its rule says, because it leaves a node broken.
+    pub(crate) fn is_raised_to_error(&self) -> bool {
+        self.node_harm == Some(NodeHarm::Broken) && !self.has_own_severity
+    }
+
     pub(crate) fn breaks_fencing(&self) -> bool {
         // Enabling fencing is the correction of this one.
         self.meaning.effect != FencingEffect::None && self.rule.id != ids::FENCING_DISABLED
@@ -193,6 +228,16 @@ impl Records {
 
     pub(crate) fn of(&self, finding: &ReportedFinding) -> Option<&Record> {
         self.0.get(self.position(finding)?)
+    }
+
+    /// Returns the severity with which a finding counts, apart from its consequences.
+    pub(crate) fn severity_of(&self, finding: &ReportedFinding) -> Severity {
+        match finding.severity {
+            Severity::Warning if self.of(finding).is_some_and(Record::is_raised_to_error) => {
+                Severity::Error
+            }
+            severity => severity,
+        }
     }
 
     pub(crate) fn of_mut(&mut self, finding: &ReportedFinding) -> Option<&mut Record> {

@@ -72,6 +72,14 @@ pub(crate) fn count(number: usize, thing: &str) -> String {
     format!("{number} {thing}{}", if number == 1 { "" } else { "s" })
 }
 
+/// Returns the part of a message before its consequence or reason, which follows a colon.
+pub(crate) fn first_clause(message: &str) -> &str {
+    let mut colons = message.match_indices(": ").map(|(at, _)| &message[..at]);
+    colons
+        .find(|it| it.matches('`').count() % 2 == 0)
+        .unwrap_or(message)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

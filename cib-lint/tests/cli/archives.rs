@@ -57,7 +57,8 @@ fn every_archive_kind_matches_its_plain_files() {
                 result.stderr
             );
             assert_eq!(result.code, 1);
-            let notes: Vec<_> = result.stderr.lines().collect();
+            let messages = result.other_messages();
+            let notes: Vec<_> = messages.lines().collect();
             assert_eq!(notes.len(), 1, "{name}: {notes:?}");
             assert!(notes[0].starts_with("cib-lint: checked `"), "{notes:?}");
         }
@@ -86,7 +87,7 @@ fn member_names_omit_common_root_folder() {
     let corosync = "report.tar.bz2!node1/corosync.conf:";
     assert!(result.stdout.contains(corosync), "{}", result.stdout);
     let expected = format!("cib-lint: checked `{cib}`: the CIB of the running cluster\n");
-    assert_eq!(result.stderr, expected);
+    assert_eq!(result.other_messages(), expected);
     for format in [
         "json",
         "sarif",
@@ -472,7 +473,7 @@ fn reads_sbd_header_from_supportconfig() {
     assert!(
         result
             .stdout
-            .contains("warning[timeout-chain-broken] `stonith-timeout` is 90s"),
+            .contains("error[timeout-chain-broken] `stonith-timeout` is 90s"),
         "{}",
         result.stdout
     );

@@ -128,10 +128,8 @@ fn hidden_finding_still_fails_its_check() {
         let args = [flag, value, "cib.crm"];
         let check = &json(&sandbox, &args)["core_checks"][0];
         assert_eq!(check["result"], "failed");
-        assert_eq!(
-            check["reason"],
-            format!("`startup-fencing-disabled` is {reason}, but not solved")
-        );
+        let end = format!("[startup-fencing-disabled, {reason}]");
+        assert!(check["reason"].as_str().unwrap().ends_with(&end), "{check}");
         assert_eq!(sandbox.run(&args).code, 0);
     }
 }
@@ -168,11 +166,13 @@ fn concise_format_has_one_line_for_each_note() {
     let sandbox = cluster(&format!(
         "{HEALTHY}primitive app ocf:ours:app op monitor interval=10s\n"
     ));
-    let notes = sandbox.run(&["cib.crm"]).stderr;
+    let notes = sandbox.run(&["--format=concise", "cib.crm"]).stderr;
     assert_eq!(notes.lines().count(), 2, "{notes}");
     assert!(notes.contains("ocf:ours:app") && notes.contains("corosync.conf"));
     assert_eq!(
-        cluster(HEALTHY).run(&["cib.crm", "corosync.conf"]).stderr,
+        cluster(HEALTHY)
+            .run(&["--format=concise", "cib.crm", "corosync.conf"])
+            .stderr,
         ""
     );
 }
@@ -351,10 +351,7 @@ fn accepted_risk_is_listed_and_its_check_still_fails() {
     sandbox.write("cib-lint.toml", "[[allow]]\nrule = \"no-quorum-ignored\"\nsubject = \"*\"\nreason = \"only a laboratory\"\n");
     for format in ["text", "markdown", "html"] {
         let text = sandbox.run(&["--format", format, "cib.crm"]).stdout;
-        assert!(
-            text.contains("but the check of quorum still fails"),
-            "{text}"
-        );
+        assert!(text.contains("but the check of quorum fails"), "{text}");
         assert_eq!(text.contains("only a laboratory"), format != "text");
     }
 }

@@ -119,7 +119,7 @@ fn wrong_encoding_exits_2_with_position_and_advice() {
     let result = lint(&latin1(&device(utf8, AFTER)));
     assert_eq!((result.code, &*result.stdout), (2, ""));
     assert_eq!(
-        result.stderr,
+        result.other_messages(),
         "cib-lint: cib.xml is not valid UTF-8 at line 3, column 18; save it as UTF-8, for example with \
          `iconv -f ISO-8859-1 -t UTF-8`\n"
     );
@@ -162,7 +162,7 @@ fn compressed_file_is_linted_but_not_fixed() {
         let result = sandbox.run(&["--fix", name]);
         assert_eq!((result.code, &*result.stdout), (2, ""));
         let expected = format!("cib-lint: cannot fix {name}: it is compressed; run `{command}`\n");
-        assert_eq!(result.stderr, expected);
+        assert_eq!(result.other_messages(), expected);
     }
     assert_eq!(
         fs::read(sandbox.0.path().join("pe-input-0.bz2")).unwrap(),

@@ -24,7 +24,12 @@ fn assert_refused(bytes: &[u8], why: &str) {
 #[track_caller]
 fn assert_syntax_error(bytes: &[u8]) -> String {
     let result = lint(bytes);
-    assert_eq!((result.code, &*result.stderr), (1, ""), "{}", result.stdout);
+    assert_eq!(
+        (result.code, &*result.other_messages()),
+        (1, ""),
+        "{}",
+        result.stdout
+    );
     assert!(
         result.stdout.contains(": error[xml-syntax] "),
         "{}",

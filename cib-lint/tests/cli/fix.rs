@@ -391,7 +391,9 @@ fn failed_write_exits_2_and_keeps_file() {
         result
             .stderr
             .starts_with("cib-lint: cannot write cib.xml: ")
-            && result.stderr.ends_with("; nothing was written\n"),
+            && result
+                .stderr
+                .ends_with("; nothing was written\nIncomplete: cib.xml could not be fixed\n"),
         "{}",
         result.stderr
     );

@@ -11,9 +11,10 @@ fn fragments_share_one_note() {
         let ran = sandbox.run(&["--format", format, "."]);
         let text = ran.stdout + &ran.stderr;
         assert!(text.contains("3 partial configurations"), "{text}");
+        // The lines of the checks, which can be wrapped, are no notes.
         let notes = text
             .lines()
-            .filter(|line| !line.contains("3 of 3 clusters"));
+            .filter(|line| !line.contains("3 of 3 clusters") && !line.starts_with(&" ".repeat(20)));
         assert_eq!(
             notes.collect::<String>().matches("--query").count(),
             1,

@@ -88,7 +88,7 @@ fn copy_of_cib_is_noted_and_skipped() {
         let expected = format!(
             "cib-lint: not checked: `./{name}` is a copy or another version of `./cib.xml`; name a file to check it\n"
         );
-        assert_eq!(result.stderr, expected);
+        assert_eq!(result.other_messages(), expected);
     }
     let sandbox = Sandbox::new(&[
         ("cib.xml", text.as_bytes()),

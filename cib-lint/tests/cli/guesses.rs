@@ -39,7 +39,7 @@ fn extension_selects_the_format() {
         ("a.txt", "concise"),
     ] {
         let ran = sandbox.run(&["-o", file, "cib.xml"]);
-        assert!(ran.stderr.contains(" in cib.xml;"), "{ran:?}");
+        assert!(ran.stderr.contains("Failed: 1 error in cib.xml"), "{ran:?}");
         assert_eq!(
             sandbox.read(file),
             sandbox.run(&["--format", format, "cib.xml"]).stdout

@@ -207,7 +207,7 @@ fn fencing_fails_where_sbd_cannot_fence() {
         |list| format!("{nodes}\nprimitive f stonith:fence_sbd params devices=\"{list}\"\n");
     for (cib, sbd, fenced) in [
         (&automatic, "SBD_WATCHDOG_TIMEOUT=5", "3 of 3"),
-        (&automatic, "SBD_PACEMAKER=yes", "0 of 3"),
+        (&automatic, "SBD_PACEMAKER=yes", "3 nodes is unknown"),
         (
             &device("/dev/a,/dev/b"),
             "SBD_DEVICE=\"/dev/a;/dev/b\"",
@@ -216,7 +216,7 @@ fn fencing_fails_where_sbd_cannot_fence() {
         (
             &device("/dev/a;/dev/b"),
             "SBD_DEVICE=\"/dev/a;/dev/b\"",
-            "0 of 3",
+            "\nFailed: ",
         ),
     ] {
         let result = sandbox(&[("cib.crm", cib), ("sbd", sbd)]).run(&["fencing", "cib.crm", "sbd"]);

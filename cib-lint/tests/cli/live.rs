@@ -59,7 +59,7 @@ fn cibadmin_failure_exits_2_with_its_message() {
     assert!(
         result
             .stderr
-            .ends_with("cibadmin reports: Transport endpoint is not connected\n"),
+            .ends_with("cibadmin reports: Transport endpoint is not connected\nIncomplete: <live> could not be read\n"),
         "{}",
         result.stderr
     );

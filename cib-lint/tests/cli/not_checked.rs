@@ -150,13 +150,14 @@ fn healthy_cib_leaves_only_quorum_unchecked() {
     let sandbox = Sandbox::new(&[("cib.xml", healthy().as_bytes())]);
     let result = sandbox.run(&["--format", "fancy", "cib.xml"]);
     let summary = "\
-fencing       passed       both nodes can be fenced; `alpha1` survives a split; assumes that
-                           corosync.conf has `two_node` or a quorum device
-self-fencing  passed       each device is banned from its target
-connections   passed       the settings of 2 devices are valid
-quorum        not checked  also pass corosync.conf
+fencing       passed          both nodes can be fenced; `alpha1` survives a split; assumes that
+                              corosync.conf has `two_node` or a quorum device
+self-fencing  passed          each device is banned from its target
+connections   passed          the settings of 2 devices are valid
+quorum        partly checked  `no-quorum-policy` is safe (`stop`), and two nodes need `two_node` or
+                              a quorum device; for the votes, also pass corosync.conf
 
-No errors or warnings in cib.xml, but quorum was not checked.
+No errors or warnings in cib.xml, but the votes were not checked.
 ";
     let expected = (0, summary, "");
     assert_eq!((result.code, &*result.stdout, &*result.stderr), expected);
@@ -183,7 +184,10 @@ fn skipped_failures_are_named_without_failing() {
         "{result:?}"
     );
     let result = sandbox.run(&["cib.xml", "--category", "state"]);
-    assert_eq!((result.code, &*result.stderr), (1, ""));
+    assert!(
+        result.code == 1 && !result.stderr.contains("status section"),
+        "{result:?}"
+    );
 }
 
 #[test]
@@ -193,7 +197,7 @@ fn many_clusters_share_their_notes() {
     let end = unknown.find("<resources>").unwrap();
     let cib = [&unknown[..start], "<nodes/>", &unknown[end..]].concat();
     let sandbox = Sandbox::new(&[("a.xml", cib.as_bytes()), ("b.xml", cib.as_bytes())]);
-    let result = sandbox.run(&["a.xml", "b.xml"]);
+    let result = sandbox.run(&["--format=concise", "a.xml", "b.xml"]);
     assert_eq!(result.stderr.lines().count(), 3, "{}", result.stderr);
     assert_eq!(result.stderr.matches("(also in 1 more file)").count(), 2);
 }

@@ -68,7 +68,7 @@ fn legacy_cluster_reports_only_changes_after_init() {
     }
     let result = sandbox.run(&["cib.xml", "--format", "fancy"]);
     assert!(
-        result.stdout.contains("\n1 warning in cib.xml;"),
+        result.stdout.contains("\nFailed: 1 warning in cib.xml;"),
         "{}",
         result.stdout
     );

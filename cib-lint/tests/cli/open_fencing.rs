@@ -51,7 +51,7 @@ fn fencing_that_a_variable_decides_is_unknown() {
             "{commands}: {lint:?}"
         );
         assert_eq!(
-            lint.stderr.contains("does not tell whether `a`"),
+            lint.stderr.contains("fencing       not checked"),
             is_open,
             "{commands}: {lint:?}"
         );

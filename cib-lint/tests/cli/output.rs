@@ -13,7 +13,9 @@ fn several_files_have_one_summary() {
     let sandbox = Sandbox::new(&[("a.xml", BROKEN.as_bytes()), ("b.xml", CLEAN.as_bytes())]);
     let result = sandbox.run(&["--format", "fancy", "a.xml", "b.xml"]);
     assert!(
-        result.stdout.contains("\n1 error in 2 files\n"),
+        result
+            .stdout
+            .contains("\nFailed: 1 error in a.xml and b.xml;"),
         "{}",
         result.stdout
     );
@@ -21,7 +23,7 @@ fn several_files_have_one_summary() {
     assert_eq!(
         result
             .stdout
-            .matches("No errors or warnings in 2 files")
+            .matches("No errors or warnings in b.xml and b.xml")
             .count(),
         1
     );

@@ -52,7 +52,7 @@ COUNT  FIXABLE  SEVERITY  RULE
     2        2  warning   resource-without-monitor
     1        1  warning   operation-misspelt
 
-3 warnings in a.xml
+Failed: 3 warnings in a.xml
 ";
     assert_eq!((result.code, &*result.stdout), (1, expected));
 }

@@ -102,7 +102,11 @@ fn one_timeout_satisfies_the_chain_and_the_profile() {
         let text = report(&files, &["--profile", "sap-hana"]);
         let command = format!("run: crm configure property stonith-timeout={value}");
         assert!(text.contains(&command), "{text}");
-        assert_eq!(text.matches("set `stonith-timeout`").count(), 1, "{text}");
+        assert_eq!(
+            text.matches("help: set `stonith-timeout`").count(),
+            1,
+            "{text}"
+        );
     }
 }
 

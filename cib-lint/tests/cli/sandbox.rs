@@ -5,6 +5,7 @@ use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
+use cib_tests::ending::{check_line, stated_status};
 use tempfile::TempDir;
 
 /// A temporary folder in which the command runs with an empty environment.
@@ -75,7 +76,7 @@ impl Sandbox {
 }
 
 impl RunResult {
-    /// Returns stderr without the "not checked" notes that partial CIBs cause, and without the count of files.
+    /// Returns stderr without the "not checked" notes that partial CIBs cause, the count of files, and the closing lines.
     pub(crate) fn other_messages(&self) -> String {
         let is_unjudged = |line: &str| {
             line.strip_prefix("cib-lint: ")
@@ -83,7 +84,9 @@ impl RunResult {
         };
         self.stderr
             .split_inclusive('\n')
-            .filter(|it| !is_unjudged(it))
+            .filter(|it| {
+                !is_unjudged(it) && check_line(it).is_none() && stated_status(it).is_none()
+            })
             .collect()
     }
 }

@@ -281,12 +281,12 @@ fn verdict_names_both_ends_of_the_upgrade() {
         ("trixie", "Debian 13 (Pacemaker 3.0.0)"),
     ] {
         let text = verdict(known, &["--target", target]).replace("\n  ", " ");
-        let start =
-            format!("No problems found in cib.xml for the upgrade from Pacemaker 2.1.5 to {end}.");
+        let start = format!("Passed: cib.xml for the upgrade from Pacemaker 2.1.5 to {end}");
         assert!(text.starts_with(&start), "{text}");
     }
     let upstart = r#"<resources><primitive id="web" class="upstart" type="web"/></resources>"#;
-    let expected = "1 error and 1 info in cib.xml for the upgrade from an unknown release to Pacemaker 3.0.0\n";
+    let expected =
+        "Failed: 1 error in cib.xml for the upgrade from an unknown release to Pacemaker 3.0.0\n";
     assert!(verdict(upstart, &["--target", "3.0"]).contains(expected));
     let given = verdict(upstart, &["--target", "3.0", "--pacemaker", "2.0.5"]);
     assert!(given.contains("from Pacemaker 2.0.5 to"), "{given}");

@@ -50,7 +50,8 @@ fn selects_rules_by_name_category_and_area() {
 fn unknown_rule_name_fails_with_suggestion() {
     for (name, nearest) in [
         ("fencing-disabeld", "did you mean `fencing-disabled`?"),
-        ("fencing", "did you mean `area:fencing`?"),
+        ("colocation", "did you mean `area:colocation`?"),
+        ("self-fencng", "did you mean `self-fencing`?"),
         ("area:fencin", "did you mean `area:fencing`?"),
         ("safetyy", "did you mean `safety`?"),
     ] {

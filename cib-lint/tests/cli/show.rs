@@ -102,6 +102,8 @@ fn several_clusters_start_with_the_worst() {
     let sandbox = Sandbox::new(&[("a/c.crm", better.as_bytes()), ("b/c.crm", NFS.as_bytes())]);
     for format in ["text", "markdown", "html"] {
         let text = sandbox.run(&["--format", format, "a", "b"]).stdout;
+        // The result line names the files in the order of the arguments.
+        let text = text.replace("a/c.crm and b/c.crm", "");
         assert!(
             ["b/c.crm", "a/c.crm", "fencing-disabled"]
                 .map(|part| text.find(part).unwrap())

@@ -642,7 +642,8 @@ fn containers_of_a_bundle_without_a_primitive_are_one_service() {
         <resources><bundle id="proxy"><podman image="proxy" replicas="2"/></bundle></resources></configuration>"#;
     let output = run_drill_on(cib, &["--event", "n1 fails"]);
     assert!(!stdout(&output).contains("NOWHERE"), "{}", stdout(&output));
-    assert_eq!(output.status.code(), Some(0));
+    // The event fails for the lack of fencing, and not for an outage.
+    assert!(stdout(&output).contains("\nFailed: fencing is disabled"));
 }
 
 #[test]

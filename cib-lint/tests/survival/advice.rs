@@ -1,8 +1,10 @@
 //! Follows the advice of one report for each kind of mistake, and expects that nothing is left to do.
 
 use std::fmt::Write as _;
+use std::fs;
 use std::path::Path;
 
+use cib_tests::remedy::Advice;
 use cib_tests::run::Invocation;
 use cib_tests::sample_size::sample_or_full;
 use cib_tests::skip::require;
@@ -24,6 +26,17 @@ struct Case {
     mistake: Mistake,
     healthy: Cluster,
     broken: Cluster,
+}
+
+/// The part of a report that the administrator acts on.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Source {
+    /// The fix or the command of each finding, and its help if it has neither.
+    Fixes,
+    /// Only the first remedy in the help of each finding.
+    Helps,
+    /// Only the helps of the rules that the line of a check names.
+    Lines,
 }
 
 /// Returns the first clusters in which a mistake does harm now, and whose files show that.
@@ -82,8 +95,29 @@ fn run_command(command: &str, folder: &Path) {
     assert_eq!(ran.code, 0, "{command}: {ran:?}");
 }
 
+/// Returns the CIB of a folder after the first remedy of a finding, if its words say exactly what to write.
+fn edited_cib(finding: &Value, folder: &Path) -> Option<String> {
+    if finding["file"] != "cib.xml" {
+        return None;
+    }
+    let offset =
+        |end: &str| usize::try_from(finding["primary"][end]["offset"].as_u64().unwrap()).unwrap();
+    let advice = Advice {
+        help: text(&finding["help"]),
+        subject: text(&finding["subject"]["id"]),
+        span: offset("start")..offset("end"),
+    };
+    advice.follow(&fs::read_to_string(folder.join("cib.xml")).unwrap())
+}
+
+/// Returns whether the line of a check names the rule of a finding.
+fn is_in_line(finding: &Value, report: &Report) -> bool {
+    let mut checks = report.list("core_checks").iter();
+    checks.any(|check| check.to_string().contains(text(&finding["rule"])))
+}
+
 /// Follows the advice of each cause, and describes what is still wrong afterwards.
-fn remaining_problems(case: &Case) -> Option<String> {
+fn remaining_problems(case: &Case, source: Source) -> Option<String> {
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path();
     write_files(&case.broken, folder);
@@ -91,28 +125,36 @@ fn remaining_problems(case: &Case) -> Option<String> {
     let causes: Vec<_> = before
         .alarms()
         .filter(|finding| finding["cause"].is_null())
+        .filter(|finding| source != Source::Lines || is_in_line(finding, &before))
         .collect();
 
     // The changes by hand come first, because they rewrite the files.
+    let (exact, manual): (Vec<&Value>, Vec<_>) = causes.iter().partition(|finding| match source {
+        Source::Fixes => has_fix(finding) || has_command(finding),
+        Source::Helps | Source::Lines => edited_cib(finding, folder).is_some(),
+    });
     let mut cluster = case.broken.clone();
-    for finding in &causes {
-        if !has_fix(finding) && !has_command(finding) {
-            by_hand::follow(text(&finding["help"]), &mut cluster, &case.healthy);
-        }
+    for finding in manual {
+        by_hand::follow(text(&finding["help"]), &mut cluster, &case.healthy);
     }
     write_files(&cluster, folder);
-    for finding in &causes {
-        if has_fix(finding) {
+    // An edit moves only the text after it.
+    for finding in exact.into_iter().rev() {
+        if source != Source::Fixes {
+            if let Some(cib) = edited_cib(finding, folder) {
+                fs::write(folder.join("cib.xml"), cib).unwrap();
+            }
+        } else if has_fix(finding) {
             let rule = text(&finding["rule"]);
             cib_lint(folder, &["--fix", "--unsafe-fixes", "--select", rule]);
-        } else if has_command(finding) {
+        } else {
             run_command(text(&finding["command"]), folder);
         }
     }
 
     let after = Report::of_lint(folder);
     let mut problems = String::new();
-    for finding in after.alarms() {
+    for finding in after.alarms().filter(|_| source != Source::Lines) {
         let _ = writeln!(problems, "  left: {}", finding["message"]);
     }
     for check in after.list("core_checks") {
@@ -130,7 +172,7 @@ fn remaining_problems(case: &Case) -> Option<String> {
         let _ = writeln!(problems, "  after {}: {}", finding["rule"], finding["help"]);
     }
     Some(format!(
-        "{:?} in cluster {}:\n{problems}",
+        "{:?} in cluster {}, by the {source:?}:\n{problems}",
         case.mistake, case.number
     ))
 }
@@ -146,11 +188,20 @@ fn checks_pass_after_following_the_advice() {
     mistakes.dedup();
     let results = parallel::map(parallel::processors(), &mistakes, |mistake| {
         let cases = cases(*mistake);
-        cases.iter().map(remaining_problems).collect::<Vec<_>>()
+        let by_each_source = |case| {
+            [Source::Fixes, Source::Helps, Source::Lines]
+                .map(|source| remaining_problems(case, source))
+        };
+        cases.iter().map(by_each_source).collect::<Vec<_>>()
     })
     .concat();
 
-    let problems: Vec<_> = results.iter().flatten().map(String::as_str).collect();
+    let problems: Vec<_> = results
+        .iter()
+        .flatten()
+        .flatten()
+        .map(String::as_str)
+        .collect();
     println!("{} kinds, {} clusters", mistakes.len(), results.len());
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

@@ -1,6 +1,6 @@
 //! Follows a help text that has neither a fix nor a command, as an administrator would.
 
-use crate::cluster::{Algorithm, BAN, Cluster, Delay, Node};
+use crate::cluster::{Algorithm, BAN, Cluster, Delay, Node, Priority};
 use crate::period::Period;
 
 /// One help text.
@@ -26,7 +26,10 @@ impl<'h> Help<'h> {
 /// Does what the help says, and nothing else. `healthy` has what only the administrator knows, such as the right address.
 /// Of two alternatives, this takes the one that is true for the cluster, or else the first.
 pub(crate) fn follow(help: &str, cluster: &mut Cluster, healthy: &Cluster) {
+    // A command has a line of its own.
+    let help = help.lines().next().unwrap_or_default();
     // "remove `node3` from `nodelist` if no longer in the cluster; otherwise ..."
+    let help = help.split("; if it should be a member").next().unwrap();
     let help = Help(help.split("; otherwise ").next().unwrap());
     change_options(&help, cluster);
     change_votes(&help, cluster);
@@ -35,6 +38,9 @@ pub(crate) fn follow(help: &str, cluster: &mut Cluster, healthy: &Cluster) {
 }
 
 fn change_options(help: &Help<'_>, cluster: &mut Cluster) {
+    if help.says("set `priority` to `1` in the resource defaults") {
+        cluster.priority = Some(Priority::InDefaults);
+    }
     let removed = help.names_after("remove ");
     let options = &mut cluster.options;
     options.retain(|option| removed.first() != Some(&option.name));
@@ -80,6 +86,15 @@ fn change_locations(help: &Help<'_>, cluster: &mut Cluster) {
         .locations
         .retain(|location| !removed.contains(&location.id.as_str()));
 
+    if help.says("on each node except its target") {
+        let device = help.names_after("allow ")[0];
+        for node in cluster.nodes() {
+            if !cluster.device(device).accepts(node) {
+                cluster.locate(device, node, "0", Period::Always);
+            }
+        }
+    }
+
     // "ban `f` from `node1`", "allow `f` on `node2` and `node3`"
     for (verb, score) in [("ban ", BAN), ("allow ", "0")] {
         let names = help.names_after(verb);
@@ -87,7 +102,8 @@ fn change_locations(help: &Help<'_>, cluster: &mut Cluster) {
             continue;
         };
         for node in nodes {
-            let node = Node(node.trim_start_matches("node").parse().unwrap());
+            let number = node.trim_start_matches("node").parse();
+            let node = Node(number.unwrap_or_else(|_| panic!("{}", help.0)));
             let exists = cluster.locations.iter().any(|location| {
                 (&*location.resource, location.node, location.score) == (*device, node, score)
                     && location.period == Period::Always
@@ -102,6 +118,7 @@ fn change_locations(help: &Help<'_>, cluster: &mut Cluster) {
 fn change_devices(help: &Help<'_>, cluster: &mut Cluster, healthy: &Cluster) {
     let adds_device = help.says("add a fence device for every node")
         || help.says("add a fence device for `")
+        || help.says("if this device can reach it")
         || help.says("use a device for");
     if adds_device {
         cluster.devices.clone_from(&healthy.devices);
@@ -115,10 +132,12 @@ fn change_devices(help: &Help<'_>, cluster: &mut Cluster, healthy: &Cluster) {
         if enabled.first() == Some(&device.id.as_str()) {
             device.is_stopped = false;
         }
-        if help.says("write four numbers from 0 to 255") {
+        if help.says("write four numbers from 0 to 255")
+            || help.says("write two slashes before the host")
+        {
             device.has_bad_address = false;
         }
-        if help.says("give each node its own plug") {
+        if help.says("give each node its own ") {
             device.on_wrong_outlet = None;
         }
         if help.says("and a fencing delay") {

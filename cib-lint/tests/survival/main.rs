@@ -15,6 +15,7 @@
 //! | [`assumptions`] | checks that a cluster passes with what the lint assumes |
 //! | [`changes`] | checks that both gates of a review notice a node that gets worse |
 //! | [`damage`] | checks that nothing passes which corosync or an agent refuses |
+//! | [`endings`] | checks that the last lines of a log agree with the exit status |
 //! | [`maintenance`] | checks that maintenance mode hides no harm from `--fix` and cib-gen |
 //! | [`real_corosync`] | checks [`votes`] against corosync |
 
@@ -35,6 +36,7 @@ mod command;
 mod comparison;
 mod corosync_conf;
 mod damage;
+mod endings;
 mod evidence;
 mod fencer;
 mod generator;

@@ -171,7 +171,11 @@ fn check_number(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Option
         "1"
     };
     let problem = format!("has a value of `{name}` that is not a number");
-    let defect = invalid_value_defect(parameter, &problem, format!("set `{name}` to `{number}`"));
+    let defect = invalid_value_defect(
+        parameter,
+        &problem,
+        format!("set `{name}` in the URI to `{number}`"),
+    );
     Some(defect.with_replacement(format!("{name}={number}")))
 }
 

@@ -1,6 +1,8 @@
 //! Message helpers for the rules about agents.
 
+use cib_model::cluster::FenceDevice;
 use cib_model::cluster::ResolvedPrimitive;
+use cib_model::facts::Through;
 use cib_model::text::quote_value;
 
 use crate::finding::Subject;
@@ -28,5 +30,16 @@ pub(crate) fn agent_subject(primitive: &ResolvedPrimitive<'_>) -> Subject {
             Subject::new("template", template.id())
         }
         _ => Subject::new("primitive", primitive.id()),
+    }
+}
+
+/// Returns the administrator's word for the name by which a fence device selects a machine.
+pub(crate) fn plug_noun(device: &FenceDevice<'_>) -> &'static str {
+    match device.known.map(|agent| (agent.libvirt, agent.through)) {
+        Some((true, _)) => "domain",
+        Some((_, Some(Through::Hypervisor | Through::Manager))) => "machine",
+        Some((_, Some(Through::Cloud))) => "instance",
+        Some((_, Some(Through::Switch))) => "outlet",
+        _ => "plug",
     }
 }

@@ -75,7 +75,9 @@ impl<'c> TimeoutAdvice<'c> {
         let dependents =
             dependents.filter(|it| it.timer != Timer::Consensus || it.origin == TimerOrigin::Set);
         let mut first: Vec<_> = self.dependents_in_missing_files(name);
-        first.extend(dependents.map(|it| format!("{} to {}", it.name, in_own_unit(it))));
+        first.extend(
+            dependents.map(|it| format!("{} to {}", it.name, in_own_unit(it.timer, it.value))),
+        );
         if first.is_empty() {
             return own;
         }
@@ -213,11 +215,12 @@ fn counted_delay(cluster: &Cluster<'_>) -> Duration {
     delays.map(|(_, most)| most).max().unwrap_or(Duration::ZERO)
 }
 
-/// Formats a value as its file needs it: corosync reads milliseconds.
-fn in_own_unit(setting: &TimerValue<'_>) -> String {
-    match setting.timer {
-        Timer::Token | Timer::Consensus => setting.value.milliseconds().to_string(),
-        _ => setting.value.to_string(),
+/// Formats a value as its setting needs it: corosync reads milliseconds, and an agent seconds without a unit.
+pub(crate) fn in_own_unit(timer: Timer, value: Duration) -> String {
+    match timer {
+        Timer::Token | Timer::Consensus => value.milliseconds().to_string(),
+        Timer::AgentLimit => value.seconds_rounded_up().to_string(),
+        _ => value.to_string(),
     }
 }
 

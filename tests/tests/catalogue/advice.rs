@@ -105,13 +105,13 @@ fn advice_about_uris_works() {
         ),
         (
             "root@kvm2/system?no_tty=yes",
-            "set `no_tty` to `1`",
+            "set `no_tty` in the URI to `1`",
             "=yes",
             "=1",
         ),
         (
             "root@kvm2/system?no_verify=true",
-            "set `no_verify` to `0`",
+            "set `no_verify` in the URI to `0`",
             "=true",
             "=0",
         ),
@@ -294,7 +294,7 @@ fn advice_about_quorum_works() {
     let without = [("<!--option-->", &*ignore), ("two_node: 1", "# here")];
     assert_advice_works(
         &without,
-        "first set `two_node: 1`",
+        "only after these steps: set `two_node: 1`",
         &[(&ignore, ""), ("# here", "two_node: 1")],
     );
     assert_advice_works(

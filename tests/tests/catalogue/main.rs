@@ -7,6 +7,7 @@ mod corpus;
 mod damaged;
 mod differences;
 mod examples;
+mod failed_lines;
 mod guides;
 mod healthy;
 mod help;

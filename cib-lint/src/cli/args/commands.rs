@@ -48,8 +48,9 @@ Examples:
         override_usage = "cib-lint fencing [OPTIONS] PATH...\n       cib-lint fencing [OPTIONS] --live",
         after_help = "\
 Exit status:
-  0  every node can be fenced, as far as is known
-  1  a node cannot be fenced, or a device fails the probe
+  0  the check of fencing does not fail, as far as is known
+  1  a node cannot be fenced, a finding about fencing endangers data,
+     or a device fails the probe
   2  usage error, or a file cannot be read
 
 Examples:
@@ -78,7 +79,7 @@ Examples:
 Exit status:
   0  every service can run after a cold start, as far as is known
   1  a service cannot run after a cold start, or with --event or --why;
-     or --fail-on matches
+     the node of --event cannot be fenced; or --fail-on matches
   2  usage error, or a file cannot be read
 
 Examples:

@@ -3,8 +3,8 @@
 use std::io::{self, Write};
 
 use cib_model::text::Language;
-use cib_rules::internal::traits;
-use cib_rules::{Area, Category, Rule};
+use cib_rules::internal::{CoreCheck, Words, traits};
+use cib_rules::{Area, Category, Example, Rule};
 use serde::Serialize;
 
 use crate::cli::args::{Color, ExplainArgs, RulesArgs, TableFormat};
@@ -19,7 +19,7 @@ use crate::text::terminal::{Style, wrap_words};
 /// The minimum Jaro-Winkler similarity for a "did you mean" suggestion.
 const MIN_SIMILARITY: f64 = 0.8;
 
-/// Prints the page of a rule, category or area.
+/// Prints the page of a rule, core check, category or area.
 pub(in crate::cli) fn explain(args: &ExplainArgs, color: Color) -> CommandResult {
     let look = output::terminal_options(Stream::Stdout, color);
     if RuleSelector::own(&args.rule).is_some() {
@@ -27,16 +27,21 @@ pub(in crate::cli) fn explain(args: &ExplainArgs, color: Color) -> CommandResult
     }
 
     // Unlike `--select`, this also accepts an area without its prefix.
-    let selector = args.rule.parse();
+    let selector = args.rule.parse::<RuleSelector>();
     let Ok(selector) = selector.or_else(|_| format!("area:{}", args.rule).parse()) else {
         return Err(unknown_name_message(&args.rule).into());
     };
 
     let page = match selector {
-        RuleSelector::Rule(rule) => {
-            let language = Language::from(args.syntax);
-            explain::terminal_in(rule, language, look.color, look.width)
-        }
+        RuleSelector::Rule(rule) => match selector.core_check() {
+            Some(check) => group_page(
+                selector,
+                &format!("core check {selector}"),
+                describe_check(check),
+                look,
+            ),
+            None => explain::terminal_in(rule, Language::from(args.syntax), look.color, look.width),
+        },
         RuleSelector::Category(category) => group_page(
             selector,
             &format!("category {category}"),
@@ -49,6 +54,28 @@ pub(in crate::cli) fn explain(args: &ExplainArgs, color: Color) -> CommandResult
     };
     output::print(Stream::Stdout, |out| out.write_all(page.as_bytes()))?;
     Ok(EXIT_CLEAN)
+}
+
+/// Says when a core check passes, and which input it needs.
+fn describe_check(check: CoreCheck) -> &'static str {
+    match check {
+        CoreCheck::Fencing => {
+            "Passes if, after the loss of any one node, the others may fence it and have a device that works. \
+            It needs the nodes and the fence devices."
+        }
+        CoreCheck::SelfFencing => {
+            "Passes if no fence device prefers its own target, runs only there, or connects to it. \
+            It needs the devices and the constraints."
+        }
+        CoreCheck::Connections => {
+            "Passes if the addresses, ports, URIs, logins and key files of the fence devices are valid, \
+            and fit the libvirt daemons. It needs the devices, with known agents and values."
+        }
+        _ => {
+            "Passes if the other nodes keep quorum when any one fails, corosync can start, and no quorum setting is wrong. \
+            It needs the cluster options and corosync.conf."
+        }
+    }
 }
 
 /// Prints the page of one of the team's own checks, or the list of all.
@@ -68,7 +95,7 @@ fn explain_own(args: &ExplainArgs, look: TerminalOptions) -> CommandResult {
     Ok(EXIT_CLEAN)
 }
 
-/// Returns the page of a category or area: its meaning, how to select it, and its rules.
+/// Returns the page of a core check, category or area: its meaning, how to select it, and its rules.
 fn group_page(
     selector: RuleSelector,
     title: &str,
@@ -96,6 +123,7 @@ pub(in crate::cli) fn rules(args: &RulesArgs, color: Color) -> CommandResult {
         Err(error) => return Err(error.into()),
     }
     rules.retain(|rule| matches_filters(rule, args));
+    let rules = search(&rules, &args.words);
     if rules.is_empty() && args.format == TableFormat::Text {
         output::print_message(&"no rule matches");
         return Ok(EXIT_CLEAN);
@@ -115,33 +143,56 @@ fn matches_filters(rule: &'static Rule, args: &RulesArgs) -> bool {
     fn allows<T: PartialEq>(filter: &[T], value: &T) -> bool {
         filter.is_empty() || filter.contains(value)
     }
-    let mut profiles = String::new();
-    if rule.requires_profile() {
-        profiles.extend(
-            cib_model::facts::profiles()
-                .iter()
-                .flat_map(|profile| [profile.name, " "]),
-        );
-    }
-    let text = format!("{} {} {profiles}", rule.id, rule.summary).to_lowercase();
     allows(&args.category, &rule.category)
         && allows(&args.area, &rule.area)
         && allows(&args.severity, &rule.severity.into())
-        && args
-            .words
-            .iter()
-            .all(|word| text.contains(&word.to_lowercase()))
         && (!args.fixable || traits(rule).has_fix)
+}
+
+/// Returns the rules that have all words in their title. If there is none, searches their texts, and then their examples.
+fn search(rules: &[&'static Rule], words: &[String]) -> Vec<&'static Rule> {
+    let texts = |rule: &Rule| [&title(rule), rule.why, rule.remedy].join(" ");
+    let examples = |rule: &Rule| {
+        let files = rule.bad.iter().chain(rule.good).flat_map(Example::texts);
+        files.map(|(_, text)| text).collect()
+    };
+    for text_of in [title, texts, examples] {
+        let mut found = rules.to_vec();
+        found.retain(|rule| {
+            let text = text_of(rule).to_lowercase();
+            words.iter().all(|word| text.contains(&word.to_lowercase()))
+        });
+        if !found.is_empty() {
+            return found;
+        }
+    }
+    Vec::new()
+}
+
+/// Returns the id and the summary of a rule, and the profiles that it belongs to.
+fn title(rule: &Rule) -> String {
+    let mut parts = vec![rule.id, rule.summary];
+    if rule.requires_profile() {
+        parts.extend(
+            cib_model::facts::profiles()
+                .iter()
+                .map(|profile| profile.name),
+        );
+    }
+    parts.join(" ")
 }
 
 fn unknown_name_message(name: &str) -> String {
     let ids = cib_rules::ALL.iter().map(|rule| rule.id);
     let categories = Category::ALL.iter().map(|it| it.name());
     let areas = Area::ALL.iter().map(|it| it.name());
-    let closest = (ids.chain(categories).chain(areas))
-        .map(|known| (strsim::jaro_winkler(name, known), known))
-        .filter(|(similarity, _)| *similarity >= MIN_SIMILARITY)
-        .max_by(|(a, _), (b, _)| a.total_cmp(b));
+    let closest = (ids
+        .chain(CoreCheck::ALL.map(|check| Words::of(check).id))
+        .chain(categories)
+        .chain(areas))
+    .map(|known| (strsim::jaro_winkler(name, known), known))
+    .filter(|(similarity, _)| *similarity >= MIN_SIMILARITY)
+    .max_by(|(a, _), (b, _)| a.total_cmp(b));
     let hint = match closest {
         Some((_, known)) => format!("did you mean `{known}`?"),
         None => "`cib-lint rules` lists all".to_owned(),

@@ -1,12 +1,14 @@
 //! The default command: checks the clusters, writes the reports, and exits with their outcome.
 
+mod ending;
 mod fixing;
 mod incomplete;
 mod reports;
 mod test_data;
 
+use ending::print_ending;
 use fixing::prepare_sources;
-use incomplete::{describe_strict_failure, print_not_checked};
+use incomplete::print_not_checked;
 use reports::{cluster_reports, write_reports};
 
 use super::coverage::Coverage;
@@ -71,10 +73,12 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     results.verify_fixes(&scopes);
 
     // Each file is judged by the gate of its own settings.
-    let gate_of = |file: usize| gate(&scopes[results.scope_of_file[file]].args);
-    let outcome = results.review.outcome_by_file(gate_of);
-    let status = outcome.exit_status();
-    let strict_failure = describe_strict_failure(&results.review, gate_of);
+    let gates = results
+        .scope_of_file
+        .iter()
+        .map(|scope| gate(&scopes[*scope].args));
+    results.review.gates = gates.collect();
+    let status = results.review.stated_outcome().exit_status();
 
     // Only the summary of a change says what applying it does.
     let has_summary = args
@@ -90,21 +94,30 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
         sources: results.sources,
         clusters,
         predictions,
-        outcome,
         title: args.title.clone(),
         author: args.author.clone(),
     };
-    let is_written = write_reports(&data, &args, stream, color);
-    print_not_checked(
-        &data.review,
-        &args,
-        stream,
-        status,
-        strict_failure.as_deref(),
-    );
+    let mut remarks = Vec::new();
     if !args.quiet {
-        output::print_messages(coverage.summary(&data.review).as_slice());
-        output::print_messages(test_data::hint(&data.review.report, &args.paths).as_slice());
+        remarks.extend(coverage.summary(&data.review));
+        remarks.extend(test_data::hint(&data.review.report, &args.paths));
+    }
+    let print_remarks = || {
+        print_not_checked(&data.review, &args, stream, status);
+        output::print_messages(&remarks);
+    };
+
+    // The result comes last. Only the text format has it in the report.
+    let ends_with_result = args.stream_format(stream) == Format::Fancy;
+    if ends_with_result {
+        print_remarks();
+    }
+    let is_written = write_reports(&data, &args, stream, color);
+    if !ends_with_result {
+        print_remarks();
+    }
+    if is_written && !args.quiet {
+        print_ending(&data.review, &args, stream, !remarks.is_empty());
     }
 
     // Skip the destructors: the process is about to exit.

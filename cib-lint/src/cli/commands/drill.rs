@@ -9,7 +9,10 @@ use crate::cli::args::{Color, DrillArgs, TableFormat};
 use crate::cli::output;
 use crate::cli::parallel;
 use crate::drill::gate::{self, Verdict};
+use crate::drill::result_line::{has_failed, result_line};
 use crate::drill::{self, DrillReport, Placements};
+use crate::report::outcome::Outcome;
+use crate::system::terminal::wrap;
 use crate::text::phrases::list;
 use crate::text::sanitize::plain;
 
@@ -67,8 +70,8 @@ fn scenario_heading(report: &DrillReport) -> &'static str {
     }
 }
 
-/// Prints what fails `--fail-on`, and returns whether anything does. An unknown result is an error, since it must not pass.
-fn print_verdict(verdict: &Verdict) -> CommandResult<bool> {
+/// Prints what fails `--fail-on`. An unknown result is an error, since it must not pass.
+fn print_verdict(verdict: &Verdict) -> CommandResult<()> {
     let all: Vec<_> = verdict.failures.iter().chain(&verdict.undecided).collect();
     let mut lines: Vec<_> = all
         .iter()
@@ -85,10 +88,27 @@ fn print_verdict(verdict: &Verdict) -> CommandResult<bool> {
     if verdict.failures.is_empty() && !all.is_empty() {
         return Err("`--fail-on` cannot decide: the result of some events is not known".into());
     }
-    Ok(!all.is_empty())
+    Ok(())
 }
 
-/// Runs `cib-lint drill`. Without `--fail-on`, only a service that cannot run anywhere gives exit status 1.
+/// Returns the outcome of the run. `verdict` is that of `--fail-on`.
+fn outcome(args: &DrillArgs, report: &DrillReport, verdict: Option<&Verdict>) -> Outcome {
+    let fails = match verdict {
+        Some(verdict) if verdict.failures.is_empty() && !verdict.undecided.is_empty() => {
+            return Outcome::Incomplete;
+        }
+        Some(verdict) => !verdict.failures.is_empty(),
+        None if args.event.is_some() => has_failed(report),
+        None => report.gaps().next().is_some(),
+    };
+    if fails && !args.report.exit_zero {
+        Outcome::Failed
+    } else {
+        Outcome::Passed
+    }
+}
+
+/// Runs `cib-lint drill`.
 pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
     if let [name, _, ..] = &args.cluster.paths[..]
         && name.extension().is_none()
@@ -128,6 +148,10 @@ pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
         })?;
         let report = report.ok_or_else(|| IncompleteCib::new(project.source.name(), cluster))?;
         let report = report.with_lines(project);
+        let verdict = args
+            .fail_on
+            .map(|limit| gate::check(&report, limit, &scope.known_cases));
+        let outcome = outcome(args, &report, verdict.as_ref()).with_unread(&project.unread);
         report::write(
             (&args.report, args.format),
             args.cluster.inputs(),
@@ -144,16 +168,23 @@ pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
                     } else {
                         writeln!(out, "{}\n", scenario_heading(&report))?;
                     }
-                    drill::scores_table(&report, look.color, look.width, out)
+                    drill::scores_table(&report, look.color, look.width, out)?;
+                    if !report.scores.is_empty() {
+                        writeln!(out)?;
+                    }
+                    writeln!(
+                        out,
+                        "{}",
+                        wrap(&result_line(&report, outcome), 2, look.width)
+                    )
                 }
             },
         )?;
-        let fails = match args.fail_on {
-            Some(limit) => print_verdict(&gate::check(&report, limit, &scope.known_cases))?,
-            None => report.gaps().next().is_some(),
-        };
+        if let Some(verdict) = &verdict {
+            print_verdict(verdict)?;
+        }
         // Skip the destructors: the process is about to exit.
         std::mem::forget(report);
-        Ok(fails && !args.report.exit_zero)
+        Ok(outcome == Outcome::Failed)
     })
 }

@@ -22,10 +22,14 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
         };
         let probe = |checks: &[_]| parallel::probe(checks, args.probe_timeout);
         let mut check = FencingCheck::run(project, args.probe.then_some(&probe), lists)?;
+        check.is_tolerated = args.report.exit_zero;
 
         // Only the command knows which files it has left out.
         of_input.retain(|entry| !project.unread.contains(entry));
         check.not_checked.splice(..0, of_input);
+        if args.format != FencingFormat::Json {
+            output::print_messages(&lines::unchecked_lines(&check.not_checked));
+        }
 
         report::write(
             (&args.report, args.format),
@@ -39,12 +43,12 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
                 FencingFormat::Mermaid => out.write_all(fencing::mermaid(&check.report).as_bytes()),
             },
         )?;
-        if args.format != FencingFormat::Json {
-            output::print_messages(&lines::unchecked_lines(&check.not_checked));
-        }
         if !matches!(args.format, FencingFormat::Text | FencingFormat::Json) {
-            output::print_messages(&check.failure_lines);
+            // A picture shows only the nodes.
             output::print_messages(&check.probe_failures());
+            if !check.failures.is_empty() {
+                output::print_message(&check.result_line());
+            }
         }
 
         Ok(check.outcome == Outcome::Failed && !args.report.exit_zero)

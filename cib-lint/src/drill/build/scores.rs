@@ -149,7 +149,11 @@ impl DrillReport {
             placement.filter(|it| it.resource == primitive && it.node.as_ref() == Some(&node));
         let parts = score.parts.iter();
         NodeScores {
-            role: there.map(|it| it.role).max(),
+            role: if played.loses(&node) {
+                None
+            } else {
+                there.map(|it| it.role).max()
+            },
             node,
             score: score.score,
             parts: parts

@@ -1,5 +1,6 @@
 //! Errors for `--event` queries that match no event.
 
+use cib_model::Cluster;
 use cib_model::text::{quote_value, suggest};
 
 use crate::drill::DrillReport;
@@ -39,6 +40,33 @@ pub enum UnknownEvent {
         /// The nodes that run it, as a phrase: `on web1` or `nowhere`.
         place: String,
     },
+    /// The hypervisor runs the whole cluster, so no node is left to react to its failure.
+    #[error("the hypervisor {} runs all nodes: if it fails, everything stops, and there is nothing to simulate", quote_value(.name))]
+    WholeCluster {
+        /// The host name or address.
+        name: String,
+    },
+    /// The state of the node rules the event out.
+    #[error("this cannot happen to {} now, for example because it is already offline; see `cib-lint status`", quote_value(.name))]
+    NodeState {
+        /// The name of the node.
+        name: String,
+    },
+}
+
+impl UnknownEvent {
+    /// Corrects the error for the name of a hypervisor that has no event, because it runs all nodes.
+    pub(in crate::drill) fn with_hypervisors(self, cluster: &Cluster<'_>) -> Self {
+        let members = cluster.members().map_or(0, |members| members.len());
+        let runs_all_nodes = |name: &str| {
+            let mut hosts = cluster.hypervisors().into_iter();
+            hosts.any(|host| host.host.eq_ignore_ascii_case(name) && host.guests.len() >= members)
+        };
+        match self {
+            Self::Name { name, .. } if runs_all_nodes(&name) => Self::WholeCluster { name },
+            other => other,
+        }
+    }
 }
 
 impl DrillReport {

@@ -3,6 +3,8 @@
 use std::io::{self, Write};
 
 use super::{add_paragraph, add_rows, label_width, new_page};
+use crate::drill::effect::Kind;
+use crate::drill::outcome::Outcome;
 use crate::drill::sections::{Line, Row};
 use crate::drill::{DrillReport, NodeScores, Role};
 use crate::text::phrases::{count, line, name, short_list};
@@ -17,6 +19,7 @@ const MINUS_INFINITY: i32 = -INFINITY;
 
 const ASSUMED_SCORES: &str =
     "If the agents set the promotion scores 10 (promoted) and 5 (unpromoted):";
+const AFTER_CONFIRMATION: &str = "Only once the node counts as fenced:";
 const DEFAULT_SCORES: &str = "With the default promotion scores of DRBD:";
 
 /// Writes the scores that decide where resources run.
@@ -35,6 +38,14 @@ pub fn scores_table(
             ASSUMED_SCORES
         };
         add_paragraph(&mut page, scores, Style::Normal);
+        page.blank_line();
+    }
+
+    if let Some(event) = report.events.first()
+        && !report.scores.is_empty()
+        && Outcome::new(report, event).has(Kind::Unfenceable)
+    {
+        add_paragraph(&mut page, AFTER_CONFIRMATION, Style::Normal);
         page.blank_line();
     }
 

@@ -9,6 +9,7 @@ use cib_model::text::quote_value;
 
 use super::NodeSummary;
 use crate::report::core_outcome::CoreOutcome;
+use crate::text::phrases::count;
 
 /// Counts the nodes that can be fenced, names the survivor of a pair, and states what is assumed.
 pub(super) fn fencing(
@@ -16,9 +17,21 @@ pub(super) fn fencing(
     quorum: &Quorum<'_, '_>,
     nodes: &NodeSummary,
 ) -> CoreOutcome {
-    let mut evidence = match nodes.fenceable {
-        2 => "both nodes can be fenced".to_owned(),
-        count => format!("all {count} nodes can be fenced"),
+    let hosts = nodes.fenceable - nodes.guests;
+    let subject = match hosts {
+        1 => "the node".to_owned(),
+        2 => "both nodes".to_owned(),
+        _ => format!("all {hosts} nodes"),
+    };
+    let mut evidence = match nodes.guests {
+        0 if nodes.by_watchdog == hosts => {
+            format!("{subject} can be fenced by their watchdog (SBD)")
+        }
+        0 => format!("{subject} can be fenced"),
+        guests => format!(
+            "{subject} and {} can be fenced",
+            count(guests, "guest node")
+        ),
     };
     if let Some(survivor) = describe_survivor(cluster, quorum) {
         evidence = format!("{evidence}; {survivor}");
@@ -113,6 +126,20 @@ pub(super) fn connections(cluster: &Cluster<'_>, devices: &[&FenceDevice<'_>]) -
     outcome
 }
 
+/// States the policy, which is all that the CIB shows about quorum. A harmful one has a finding instead.
+pub(super) fn policy(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> String {
+    let setting = cluster.option("no-quorum-policy");
+    let value = quote_value(setting.map_or("stop", |setting| setting.value.as_str()));
+    if quorum.is_ignored() {
+        return format!("`no-quorum-policy` is {value}");
+    }
+    let fact = format!("`no-quorum-policy` is safe ({value})");
+    match quorum.assumed_aid() {
+        Some(aid) => format!("{fact}, and two nodes need {aid}"),
+        None => fact,
+    }
+}
+
 /// Says why the other nodes keep quorum when one fails.
 pub(super) fn quorum(quorum: &Quorum<'_, '_>) -> CoreOutcome {
     let votes = quorum.expected_votes();
@@ -124,7 +151,17 @@ pub(super) fn quorum(quorum: &Quorum<'_, '_>) -> CoreOutcome {
         (2, Some(QuorumAid::Device)) => {
             format!("either node has quorum with the quorum device ({majority})")
         }
-        (nodes, _) => format!("it survives the loss of any of {nodes} nodes (needs {majority})"),
+        (3, None) => "any 2 of the 3 nodes have quorum".to_owned(),
+        (nodes, aid) => {
+            let fact = format!("any one of the {nodes} nodes can fail: quorum needs {majority}");
+            match aid {
+                Some(QuorumAid::Device) => format!("{fact}, counting the quorum device"),
+                Some(QuorumAid::TieBreaker) => {
+                    format!("{fact}; `auto_tie_breaker` decides an even split")
+                }
+                _ => fact,
+            }
+        }
     });
 
     // Corosync shows the votes of each member, but these two settings only of its own node.

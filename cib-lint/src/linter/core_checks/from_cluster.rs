@@ -18,7 +18,7 @@ use cib_rules::{Area, Rule};
 
 use super::evidence;
 use super::nodes::NodeSummary;
-use super::verdict::list_rules;
+use super::verdict::Doubt;
 use crate::linter::Linter;
 use crate::linter::document::is_placeholder;
 use crate::report::core_outcome::{CoreOutcome, CoreOutcomes, Status};
@@ -26,18 +26,16 @@ use crate::report::not_checked::unjudged::list;
 
 const QUERY: &str = CoreOutcome::QUERY;
 const SURVIVOR_RESET: &str = "sbd resets the surviving node";
-const SEE_FENCING: &str = "run `cib-lint fencing` for details";
+const CORRECT_VOTES: &str = "correct the votes in corosync.conf";
 
 /// Returns the checks of which the user has selected a rule. A check of an upgrade selects none.
 pub(in crate::linter) fn selected(linter: &Linter) -> BTreeSet<CoreCheck> {
     if linter.config.target_release().is_some() {
         return BTreeSet::new();
     }
-    let rules = linter
-        .config
-        .rules
-        .iter()
-        .filter(|rule| matches!(rule.area, Area::Fencing | Area::Quorum));
+    let rules = linter.config.rules.iter().filter(|rule| {
+        matches!(rule.area, Area::Fencing | Area::Quorum) && linter.reports_all_of(rule)
+    });
     rules.filter_map(|rule| traits(rule).core_check).collect()
 }
 
@@ -60,10 +58,8 @@ pub(in crate::linter) fn outcomes(
             return CoreOutcome::new(Status::NotSelected, "other rules are selected");
         }
         if is_placeholder(cluster.parsed().source) {
-            return CoreOutcome::with_help_only(
-                Status::NotChecked,
-                "also pass the CIB of the cluster",
-            );
+            return CoreOutcome::new(Status::NotChecked, "there is no CIB")
+                .help("also pass the CIB of the cluster");
         }
 
         let outcome = match check {
@@ -96,8 +92,12 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
             .help("set up fence devices, then enable it");
     }
     if !nodes.broken.is_empty() {
-        let reason = format!("{} cannot be fenced", list(&nodes.broken));
-        return CoreOutcome::new(Status::Failed, reason).help(SEE_FENCING);
+        let reason = format!(
+            "{} cannot be fenced",
+            list(&(&nodes.broken | &nodes.essential))
+        );
+        return CoreOutcome::new(Status::Failed, reason)
+            .help("give each node a fence device that another node can use");
     }
     if !nodes.essential.is_empty() {
         let names = list(&nodes.essential);
@@ -106,7 +106,7 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
             _ => "the other nodes lose quorum",
         };
         let reason = format!("{names} cannot be fenced: {cause}");
-        return CoreOutcome::new(Status::Failed, reason).help(refer_to("fix", &nodes.quorum_rules));
+        return CoreOutcome::new(Status::Failed, reason).help(CORRECT_VOTES);
     }
 
     // Anything unknown prevents a pass. The widest gap is named: the nodes, then their devices, then one option.
@@ -125,22 +125,16 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
     }
     if !nodes.disputed.is_empty() {
         let reason = format!("the fencing of {} may not work", list(&nodes.disputed));
-        return CoreOutcome::new(Status::NotChecked, reason)
-            .help(refer_to("first resolve", &nodes.disputing_rules));
+        return CoreOutcome::new(Status::NotChecked, reason).help(CoreOutcome::DISPUTE);
     }
     if cluster.fencing_enabled().is_none() && !cluster.knows_options() {
         return CoreOutcome::excerpt();
     }
     if votes.resets_survivor().is_none() {
-        return unknown_sbd();
+        return Doubt::about_sbd().to_outcome();
     }
-    if !nodes.unknown.is_empty() {
-        if cluster.fence_devices().is_empty() {
-            return CoreOutcome::excerpt();
-        }
-        let names = list(&nodes.unknown);
-        let reason = format!("the file does not tell whether {names} can be fenced");
-        return CoreOutcome::new(Status::NotChecked, reason).help(SEE_FENCING);
+    if let Some(doubt) = &nodes.doubt {
+        return doubt.to_outcome();
     }
     if cluster.fencing_enabled().is_none() {
         return CoreOutcome::new(
@@ -153,25 +147,17 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
         return too_large();
     }
     if cluster.switched_on("maintenance-mode").is_some() {
-        let reason = "no node is fenced during the maintenance";
-        return CoreOutcome::new(Status::NotChecked, reason)
-            .help("check again after maintenance mode");
+        let reason = "no node is fenced while `maintenance-mode` is on";
+        return CoreOutcome::new(Status::NotChecked, reason).help("check again afterwards");
     }
     evidence::fencing(cluster, votes, nodes)
-}
-
-/// Returns a help such as "fix `two-node-missing`".
-fn refer_to(verb: &str, rules: &BTreeSet<&'static str>) -> String {
-    if rules.is_empty() {
-        return SEE_FENCING.to_owned();
-    }
-    format!("{verb} {}", list_rules(rules))
 }
 
 fn self_fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> CoreOutcome {
     if !nodes.alone.is_empty() && !cluster.has_one_node() {
         let reason = format!("no other node can fence {}", list(&nodes.alone));
-        return CoreOutcome::new(Status::Failed, reason).help(SEE_FENCING);
+        return CoreOutcome::new(Status::Failed, reason)
+            .help("allow each fence device on a node other than its target");
     }
     if let Some(outcome) = without_devices(cluster) {
         return outcome;
@@ -265,7 +251,7 @@ fn quorum(
             Some(true) => SURVIVOR_RESET.to_owned(),
             _ => format!("quorum depends on {}", list(&essential)),
         };
-        return CoreOutcome::new(Status::Failed, reason).help("correct the votes in corosync.conf");
+        return CoreOutcome::new(Status::Failed, reason).help(CORRECT_VOTES);
     }
 
     if companions.corosync.is_empty() && !votes.is_assumed() {
@@ -273,11 +259,8 @@ fn quorum(
             .help("also pass corosync.conf");
     }
     if companions.corosync.is_empty() {
-        let reason = match votes.assumed_aid() {
-            Some(aid) => format!("only `no-quorum-policy` was checked, and two nodes need {aid}"),
-            None => "only `no-quorum-policy` was checked".to_owned(),
-        };
-        return CoreOutcome::new(Status::NotChecked, reason).help("also pass corosync.conf");
+        return CoreOutcome::new(Status::NotChecked, evidence::policy(cluster, votes))
+            .help(CoreOutcome::VOTES);
     }
     if companions
         .corosync
@@ -297,7 +280,7 @@ fn quorum(
 
     if !nodes_with(None).is_empty() {
         if votes.absent_nodes().next().is_none() && has_diskless_sbd(cluster).is_none() {
-            return unknown_sbd();
+            return Doubt::about_sbd().to_outcome();
         }
         let absent = list(&votes.absent_nodes().map(str::to_owned).collect());
         let reason = format!("quorum after a failure depends on {absent}, which the CIB lacks");
@@ -316,15 +299,15 @@ fn has_unknown_value(conf: &CorosyncConf<'_>) -> bool {
     })
 }
 
-fn unknown_sbd() -> CoreOutcome {
-    let help = format!("also pass /etc/sysconfig/sbd: without a disk, {SURVIVOR_RESET}");
-    CoreOutcome::with_help_only(Status::NotChecked, help)
-}
-
 /// Returns the outcome of a check of the devices if the document has none.
 fn without_devices(cluster: &Cluster<'_>) -> Option<CoreOutcome> {
     if !cluster.fence_devices().is_empty() {
         None
+    } else if cluster.knows_fence_devices() && cluster.has_watchdog_fencing() {
+        Some(CoreOutcome::new(
+            Status::NotApplicable,
+            "the watchdog needs no fence device",
+        ))
     } else if cluster.knows_fence_devices() {
         Some(CoreOutcome::new(
             Status::NotApplicable,
@@ -340,5 +323,5 @@ fn too_large() -> CoreOutcome {
         Status::NotChecked,
         "there are too many devices for each node",
     )
-    .help(SEE_FENCING)
+    .help("name the targets of each device in `pcmk_host_list`")
 }

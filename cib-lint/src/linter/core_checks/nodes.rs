@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use cib_model::Cluster;
-use cib_model::cluster::TargetCondition;
+use cib_model::cluster::{FencingVerdict, TargetCondition};
 use cib_model::input::Companions;
 use cib_model::internal::{depends_on_itself, fencing_nodes};
+use cib_rules::internal::Meaning;
 
-use crate::linter::core_checks::verdict::{Fenceability, Judge, NodeVerdict};
+use crate::linter::core_checks::verdict::{Doubt, Fenceability, Judge, NodeVerdict};
 use crate::linter::diagnostic::Diagnostic;
 use crate::linter::running::Found;
 
@@ -21,18 +22,20 @@ pub(in crate::linter) struct NodeSummary {
     pub(in crate::linter) verdicts: Vec<NodeVerdict>,
     /// The number of nodes that can be fenced.
     pub(super) fenceable: usize,
+    /// The number of guest nodes among them.
+    pub(super) guests: usize,
+    /// The number of them that only their watchdog fences.
+    pub(super) by_watchdog: usize,
     /// The nodes for which no device works.
     pub(super) broken: BTreeSet<String>,
     /// The nodes that only they themselves could fence.
     pub(super) alone: BTreeSet<String>,
     /// The nodes whose loss leaves the others without quorum.
     pub(super) essential: BTreeSet<String>,
-    /// The rules that explain this loss of quorum.
-    pub(super) quorum_rules: BTreeSet<&'static str>,
     pub(super) disputed: BTreeSet<String>,
-    /// The rules that dispute these nodes.
-    pub(super) disputing_rules: BTreeSet<&'static str>,
     pub(in crate::linter) unknown: BTreeSet<String>,
+    /// The reason why the first of these nodes is unknown.
+    pub(in crate::linter) doubt: Option<Doubt>,
     /// The conditions outside the files on which nodes can be fenced, each once.
     pub(super) conditions: Vec<TargetCondition>,
     /// Whether nodes were left out because of [`CHECKS_PER_OBJECT`].
@@ -40,7 +43,7 @@ pub(in crate::linter) struct NodeSummary {
 }
 
 impl NodeSummary {
-    /// Judges each node, and records in the findings if they break none.
+    /// Judges each node, and records in the findings what they do to the verdicts.
     pub(in crate::linter) fn new(
         cluster: &Cluster<'_>,
         companions: &Companions<'_>,
@@ -84,9 +87,11 @@ impl NodeSummary {
             verdicts.push(judge.verdict(&fencing));
         }
 
-        if !summary.is_partial && judge.proves_fallbacks(&verdicts) {
-            for Diagnostic { record, .. } in found.iter_mut() {
-                record.breaks_no_node = true;
+        let breaks_no_node = !summary.is_partial && judge.proves_fallbacks(&verdicts);
+        for Diagnostic { finding, record } in found.iter_mut() {
+            record.breaks_no_node = breaks_no_node;
+            if record.meaning != Meaning::NOT_CORE {
+                record.node_harm = judge.harm_of(record.rule, finding, record.meaning);
             }
         }
         for verdict in &verdicts {
@@ -106,18 +111,19 @@ impl NodeSummary {
             Fenceability::Unused => return,
             Fenceability::Fenceable => {
                 self.fenceable += 1;
+                self.guests += usize::from(node.model == FencingVerdict::WithItsHost);
+                self.by_watchdog += usize::from(node.model == FencingVerdict::ByWatchdog);
                 return;
             }
-            Fenceability::Broken if node.is_decided_by_quorum => {
-                self.quorum_rules.extend(&node.rules);
-                &mut self.essential
-            }
+            Fenceability::Broken if node.is_decided_by_quorum => &mut self.essential,
             Fenceability::Broken => &mut self.broken,
-            Fenceability::Unknown => &mut self.unknown,
-            Fenceability::Disputed => {
-                self.disputing_rules.extend(&node.rules);
-                &mut self.disputed
+            Fenceability::Unknown => {
+                if self.doubt.is_none() {
+                    self.doubt.clone_from(&node.doubt);
+                }
+                &mut self.unknown
             }
+            Fenceability::Disputed => &mut self.disputed,
         };
         names.insert(node.node.clone());
     }

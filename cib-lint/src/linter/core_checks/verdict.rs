@@ -5,8 +5,10 @@
 //! | `findings` | runs the rules about fencing, for the reports other than the lint |
 //! | `scopes` | finds the devices, levels and nodes that a finding is about |
 //! | `faults` | follows the fencer through the levels of a node, with these findings |
+//! | `doubt` | says why a verdict is unknown |
 //! | `judge` | adds whether the other nodes have quorum, and gives the verdict |
 
+mod doubt;
 mod faults;
 mod findings;
 mod judge;
@@ -17,6 +19,7 @@ use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, truncated_list};
 use serde::{Deserialize, Serialize};
 
+pub(crate) use doubt::Doubt;
 pub(crate) use findings::FencingFindings;
 pub(in crate::linter) use judge::Judge;
 
@@ -63,6 +66,9 @@ pub struct NodeVerdict {
     /// Whether the verdict is `Broken` or `Disputed` only because of the votes.
     #[serde(skip)]
     pub(crate) is_decided_by_quorum: bool,
+    /// The reason for the verdict `Unknown`.
+    #[serde(skip)]
+    pub(crate) doubt: Option<Doubt>,
     /// The ids of the devices that can stop the node, or may do so, as far as the model knows.
     #[serde(skip)]
     pub(crate) devices: Vec<String>,
@@ -103,6 +109,7 @@ impl NodeVerdict {
             rules: Vec::new(),
             model: FencingVerdict::Undecided,
             is_decided_by_quorum: false,
+            doubt: None,
             devices: Vec::new(),
             other_devices: Vec::new(),
         }
@@ -113,6 +120,9 @@ impl NodeVerdict {
         let devices = self.devices.iter_mut().chain(&mut self.other_devices);
         for name in devices.chain([&mut self.node]) {
             secrets.hide_in_value(name);
+        }
+        if let Some(doubt) = &mut self.doubt {
+            secrets.hide_in_message(&mut doubt.reason);
         }
     }
 

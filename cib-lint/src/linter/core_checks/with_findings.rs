@@ -1,17 +1,16 @@
 //! Combines the findings of each cluster with what its configuration lets the core checks decide.
 
-use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use cib_rules::internal::{CoreCheck, FencingEffect, Impact, Meaning};
 use cib_rules::{Category, Rule};
 use foldhash::{HashMap, HashSet};
 
-use crate::linter::core_checks::verdict::list_rules;
+use super::explanation::{explained, with_risks};
 use crate::linter::review::Review;
 use crate::report::core_outcome::{CoreOutcome, Status, Words};
 use crate::report::not_checked::{Cause, NotChecked};
-use crate::report::record::{Record, State};
+use crate::report::record::{NodeHarm, Record};
 
 /// The result of one core check for one cluster. See [`Review::core_checks`].
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
@@ -48,7 +47,7 @@ impl Review {
             let core = origin
                 .records
                 .iter()
-                .filter(|record| record.meaning != Meaning::NOT_CORE);
+                .filter(|record| record.statement.is_some());
             findings.entry(origin.main_file).or_default().extend(core);
         }
 
@@ -159,44 +158,37 @@ pub(super) fn impact_on(
 }
 
 /// Combines the outcome that a check has without findings with the worst of the cluster's findings about it.
-fn with_findings(mut outcome: CoreOutcome, check: CoreCheck, records: &[&Record]) -> CoreOutcome {
+fn with_findings(outcome: CoreOutcome, check: CoreCheck, records: &[&Record]) -> CoreOutcome {
     let impact = records
         .iter()
         .filter_map(|record| record.impact_on(check))
         .max();
     let mut worst = records.to_vec();
-    worst.retain(|record| record.impact_on(check) == impact);
+    worst.retain(|record| impact.is_some() && record.impact_on(check) == impact);
+
+    // The fencing of a node can also rest on a finding about the votes.
+    let responsible_for = |harm| {
+        let records = records.iter().copied();
+        records.filter(move |record| check == CoreCheck::Fencing && record.node_harm == Some(harm))
+    };
 
     match (impact, outcome.status) {
-        (Some(Impact::Fails), _) => {
-            // A mild finding, such as a misspelt parameter, can be the cause to correct.
-            let causes: HashSet<_> = worst.iter().filter_map(|record| record.cause).collect();
-            // It can belong to another check.
-            worst.extend(records.iter().filter(|record| causes.contains(&record.id)));
-            let reason = outcome.reason.filter(|_| outcome.status == Status::Failed);
-            failed(worst, reason)
+        (Some(Impact::Fails), _) | (_, Status::Failed) => {
+            if impact != Some(Impact::Fails) {
+                // A stale entry of the node list, for example, is only a suspicion until the votes are counted.
+                worst.retain(|record| check == CoreCheck::Quorum && record.node_harm.is_some());
+            }
+            worst.extend(responsible_for(NodeHarm::Broken));
+            explained(outcome, Status::Failed, &worst, records)
+        }
+        (_, Status::NotChecked) if outcome.help.as_deref() == Some(CoreOutcome::DISPUTE) => {
+            let disputing: Vec<_> = responsible_for(NodeHarm::Disputed).collect();
+            explained(outcome, Status::NotChecked, &disputing, records)
         }
         (Some(Impact::LeavesOpen), Status::Passed) => {
-            CoreOutcome::new(Status::NotChecked, "a warning leaves it open")
-                .help(format!("first resolve {}", list_rules(&rule_ids(&worst))))
+            explained(outcome, Status::NotChecked, &worst, records)
         }
-        (Some(Impact::Warns), Status::Passed) => {
-            let (later, current): (Vec<_>, Vec<_>) =
-                worst.into_iter().partition(|record| record.is_later);
-            let mut parts = Vec::from_iter(outcome.reason);
-            if !current.is_empty() {
-                parts.push(format!(
-                    "a risk remains ({})",
-                    list_rules(&rule_ids(&current))
-                ));
-            }
-            if !later.is_empty() {
-                let rules = list_rules(&rule_ids(&later));
-                parts.push(format!("a later period has a problem ({rules})"));
-            }
-            outcome.reason = Some(parts.join("; "));
-            outcome
-        }
+        (Some(Impact::Warns), Status::Passed) => with_risks(outcome, &worst, records),
         _ => outcome,
     }
 }
@@ -204,39 +196,4 @@ fn with_findings(mut outcome: CoreOutcome, check: CoreCheck, records: &[&Record]
 fn rule_ids(records: &[&Record]) -> Vec<&'static str> {
     let ids: BTreeSet<_> = records.iter().map(|record| record.rule.id).collect();
     ids.into_iter().collect()
-}
-
-/// Names the findings to correct, or else says why the report does not show them.
-fn failed(mut failures: Vec<&Record>, reason: Option<String>) -> CoreOutcome {
-    failures.sort_by_key(|record| {
-        (
-            record.state,
-            record.cause.is_some(),
-            !record.meaning.effect.disputes_fencing(),
-            Reverse(record.severity),
-            record.rule.id,
-        )
-    });
-    let state = failures[0].state;
-    let has_cause = failures[0].cause.is_some();
-    failures.retain(|record| record.state == state && record.cause.is_some() == has_cause);
-    let mut seen = BTreeSet::new();
-    failures.retain(|record| seen.insert(record.rule.id));
-    let rules = list_rules(failures.iter().map(|record| &record.rule.id));
-    let why = match state {
-        State::Open => {
-            return CoreOutcome {
-                reason,
-                ..CoreOutcome::with_help_only(Status::Failed, format!("fix {rules}"))
-            };
-        }
-        State::Accepted => "accepted",
-        State::Known => "known from the baseline",
-        State::Ignored => "ignored",
-    };
-    let verb = if failures.len() == 1 { "is" } else { "are" };
-    CoreOutcome::new(
-        Status::Failed,
-        format!("{rules} {verb} {why}, but not solved"),
-    )
 }

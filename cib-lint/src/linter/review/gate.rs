@@ -3,6 +3,7 @@
 use cib_rules::Severity;
 
 use super::Review;
+use crate::report::ReportedFinding;
 use crate::report::core_outcome::{Status, Words};
 use crate::report::not_checked::{Cause, Topic};
 use crate::report::outcome::Outcome;
@@ -11,7 +12,7 @@ use crate::report::outcome::Outcome;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Gate {
-    /// The lowest severity that fails, like `--fail-on`. With `None`, no finding fails, like `--exit-zero`.
+    /// The lowest effective severity that fails, like `--fail-on`. With `None`, no finding fails, like `--exit-zero`.
     pub fail_on: Option<Severity>,
     /// Whether an undecided check makes the lint incomplete, like `--strict`.
     pub strict: bool,
@@ -32,24 +33,41 @@ impl Review {
         self.outcome_by_file(|_| gate)
     }
 
-    /// Like [`outcome`](Self::outcome), for files that have different settings.
-    pub(crate) fn outcome_by_file(&self, gate_of: impl Fn(usize) -> Gate) -> Outcome {
+    /// Returns the outcome that the reports state: that for the [gate of each file](Self::gate_of).
+    pub(crate) fn stated_outcome(&self) -> Outcome {
+        self.outcome_by_file(|file| self.gate_of(file))
+    }
+
+    /// Returns the gate that the settings give a file, or else the default.
+    pub(crate) fn gate_of(&self, file: usize) -> Gate {
+        self.gates.get(file).copied().unwrap_or_default()
+    }
+
+    fn outcome_by_file(&self, gate_of: impl Fn(usize) -> Gate) -> Outcome {
         let undecided = self.undecided();
         if undecided.iter().any(|(file, _)| gate_of(*file).strict) {
             return Outcome::Incomplete;
         }
 
         let has_failed = self.report.files.iter().enumerate().any(|(index, file)| {
-            let worst = file.findings.iter().map(|finding| finding.severity).max();
+            let severity = |finding: &ReportedFinding| match self.origins.get(index) {
+                Some(origin) => origin.records.severity_of(finding),
+                None => finding.severity,
+            };
+            let worst = file.findings.iter().map(severity).max();
             gate_of(index)
                 .fail_on
                 .is_some_and(|lowest| worst >= Some(lowest))
         });
+        let has_failures_in_status = self
+            .not_checked
+            .iter()
+            .any(|entry| entry.topic == Topic::Failures);
         let outcome = if has_failed {
             Outcome::Failed
         } else if self.report.files.is_empty() {
             Outcome::Incomplete
-        } else if undecided.is_empty() {
+        } else if undecided.is_empty() && !has_failures_in_status {
             Outcome::Passed
         } else {
             Outcome::Unknown

@@ -1,5 +1,7 @@
 //! What a review knows about a file besides its public findings: its cluster, the records, and the offending values.
 
+use std::collections::BTreeSet;
+
 use cib_model::internal::ReleaseOrigin;
 use cib_model::secrets::{Secrets, masked_text};
 use cib_model::text::Language;
@@ -43,6 +45,8 @@ pub(crate) struct Origin {
     pub(crate) work: usize,
     /// The value of `cib-last-written`: the local time of a node, without a zone.
     pub(crate) last_written: Option<String>,
+    /// The nodes that are offline according to the status section.
+    pub(crate) offline_nodes: BTreeSet<String>,
     /// The profiles that were checked, or the one that would fit.
     pub(crate) profile_note: Option<String>,
     /// The release and the verdict on fencing, if the command has computed them for a table of clusters.

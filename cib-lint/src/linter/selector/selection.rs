@@ -1,5 +1,6 @@
 //! Selects the rules to run.
 
+use cib_rules::internal::may_concern_core_check;
 use cib_rules::{Area, Category, Rule};
 
 use super::RuleSelector;
@@ -20,11 +21,18 @@ impl RuleSelection<'_> {
     pub(crate) fn rules(&self, checks: &[Check]) -> Vec<&'static Rule> {
         let mut rules = cib_rules::ALL.to_vec();
         rules.extend(checks.iter().map(|check| check.rule));
+        // Other rules than its own can fail a core check, so they run too. The linter hides their other findings.
+        let has_core_check = self
+            .select
+            .iter()
+            .any(|choice| choice.core_check().is_some());
         rules.retain(|rule| {
             let is_named = self.select.iter().any(|choice| choice.names_directly(rule));
             let is_wanted = |choices: &[RuleSelector]| choices.is_empty() || covers(choices, rule);
             let is_ignored = (covers(self.ignore, rule) && !is_named) || covers(self.never, rule);
-            is_wanted(self.categories) && is_wanted(self.select) && !is_ignored
+            let is_selected =
+                is_wanted(self.select) || (has_core_check && may_concern_core_check(rule));
+            is_wanted(self.categories) && is_selected && !is_ignored
         });
         // Status rules run only on request: a saved status is stale, and is not part of a change under review.
         let asks_for_state = |choice: &RuleSelector| match choice {

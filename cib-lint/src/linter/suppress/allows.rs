@@ -88,7 +88,7 @@ impl Linter {
         }
         review.not_checked.append(&mut filter.notes);
 
-        let runs = |allow: &Allow| self.is_enabled(allow.rule.id);
+        let runs = |allow: &Allow| self.reports_all_of(allow.rule);
         let unused = self
             .config()
             .allows
@@ -175,7 +175,7 @@ impl<'c> AllowFilter<'c> {
         let unused = allows
             .iter()
             .zip(used)
-            .filter(|(allow, used)| !used && linter.is_enabled(allow.rule.id));
+            .filter(|(allow, used)| !used && linter.reports_all_of(allow.rule));
         let mut mistakes: Vec<Finding> = mistakes
             .into_iter()
             .chain(unused.map(|(allow, _)| allow.unused_finding()))
@@ -273,7 +273,7 @@ impl<'c> AllowFilter<'c> {
                 unnamed.push(affected.object.id.clone());
             }
         }
-        if !unnamed.is_empty() {
+        if !unnamed.is_empty() && finding.severity > Severity::Info {
             let message = format!(
                 "the allow of `{}` for {} also accepts {}",
                 finding.rule.id,

@@ -26,6 +26,8 @@ pub(crate) struct Row {
     pub(crate) outcome: CoreOutcome,
     /// Whether the check fails in a cluster in which a baseline does not show that.
     pub(crate) is_new_failure: bool,
+    /// Whether the check passes despite a finding.
+    pub(crate) is_at_risk: bool,
     /// The clusters with this result, such as "in 1 of 14 clusters (a.xml)". `None` if there is only one.
     place: Option<String>,
 }
@@ -37,34 +39,34 @@ impl Row {
             name: Words::of(result.check).id,
             outcome: result.outcome.clone(),
             is_new_failure: false,
+            is_at_risk: is_at_risk(result),
             place: None,
         }
     }
 
-    /// Returns the evidence, or what to do. The reason for asking for something is optional.
-    pub(crate) fn text(&self, has_reason: bool) -> String {
-        let CoreOutcome {
-            status,
-            reason,
-            help,
-            evidence,
-        } = &self.outcome;
-        let text = match (status, reason, help) {
-            (Status::NotChecked, Some(reason), Some(help)) if has_reason => {
-                format!("{help}, because {reason}")
+    /// Returns the result in words for people, which distinguish more than the status does.
+    pub(crate) fn label(&self) -> &'static str {
+        if self.is_at_risk {
+            "passed, at risk"
+        } else if self.outcome.lacks_only_votes() {
+            "partly checked"
+        } else {
+            self.outcome.status.label()
+        }
+    }
+
+    /// Returns the fact, and what to do about it.
+    pub(crate) fn text(&self) -> String {
+        let details = self.outcome.details();
+        let text = match &self.outcome.evidence {
+            None => details,
+            Some(evidence) if details.is_empty() => evidence.clone(),
+            Some(evidence) if self.is_at_risk => {
+                format!("{}, but {details}", evidence.replace("; ", ", and "))
             }
-            (Status::NotChecked, _, Some(help)) => help.clone(),
-            _ => {
-                let parts: Vec<_> = [evidence, reason, help]
-                    .into_iter()
-                    .flatten()
-                    .map(String::as_str)
-                    .collect();
-                parts.join("; ")
-            }
+            Some(evidence) => format!("{evidence}; {details}"),
         };
         let text = match &self.place {
-            Some(place) if text.is_empty() => place.clone(),
             Some(place) => format!("{place}: {text}"),
             None => text,
         };
@@ -97,9 +99,15 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
     let status = WORST_FIRST
         .into_iter()
         .find(|status| own.clone().any(|result| result.outcome.status == *status))?;
-    let worst: Vec<_> = own
+    let mut worst: Vec<_> = own
         .filter(|result| result.outcome.status == status)
         .collect();
+
+    let is_at_risk = worst.iter().copied().any(is_at_risk);
+    if is_at_risk {
+        worst.retain(|result| !result.rules.is_empty());
+    }
+    let is_plain_pass = status == Status::Passed && !is_at_risk;
 
     let clusters = review
         .origins
@@ -108,15 +116,25 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
         .count();
     let place = (clusters > 1).then(|| {
         let share = format!("in {} of {clusters} clusters", worst.len());
-        if worst.len() == clusters {
-            return share;
-        }
-        if status == Status::Passed {
-            return "wherever it applies".to_owned();
-        }
         let files = worst
             .iter()
             .map(|result| &review.report.files[result.file].name);
+        if !is_plain_pass
+            && worst
+                .iter()
+                .any(|result| result.outcome != worst[0].outcome)
+        {
+            return format!(
+                "{share}, such as {}",
+                review.report.files[worst[0].file].name
+            );
+        }
+        if worst.len() == clusters {
+            return share;
+        }
+        if is_plain_pass {
+            return "wherever it applies".to_owned();
+        }
         format!("{share} ({})", truncated_list(files, MAX_FILES))
     });
     let failed_before = |result: &&CoreResult| {
@@ -128,29 +146,28 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
     Some(Row {
         is_new_failure: status == Status::Failed && !worst.iter().all(failed_before),
         name: Words::of(check).id,
-        outcome: common_outcome(&worst),
+        outcome: if is_plain_pass {
+            common_pass(&worst)
+        } else {
+            worst[0].outcome.clone()
+        },
+        is_at_risk,
         place,
     })
 }
 
-/// Returns what results with one status have in common. A pass keeps the first condition.
-fn common_outcome(results: &[&CoreResult]) -> CoreOutcome {
+fn is_at_risk(result: &CoreResult) -> bool {
+    result.outcome.status == Status::Passed && !result.rules.is_empty()
+}
+
+/// Returns the evidence that several passes have in common, and the first condition.
+fn common_pass(results: &[&CoreResult]) -> CoreOutcome {
     let mut common = results[0].outcome.clone();
     for CoreResult { check, outcome, .. } in results {
         if common.evidence != outcome.evidence {
             common.evidence = Some(Words::of(*check).claim.to_owned());
         }
-        if common.help != outcome.help {
-            common.help = None;
-        }
-        if common.status == Status::Passed {
-            common.reason = common.reason.or_else(|| outcome.reason.clone());
-        } else if common.reason != outcome.reason {
-            common.reason = None;
-        }
-    }
-    if common.status == Status::NotChecked && common.help.is_none() {
-        return common.help("check each alone to see why");
+        common.reason = common.reason.or_else(|| outcome.reason.clone());
     }
     common
 }

@@ -35,14 +35,6 @@ pub(super) fn merge_by_key<T, K: Hash + Eq>(
     kept.into_iter().flatten().collect()
 }
 
-/// Returns the part of a message before its consequence or reason, which follows a colon.
-pub(crate) fn first_clause(message: &str) -> &str {
-    let mut colons = message.match_indices(": ").map(|(at, _)| &message[..at]);
-    colons
-        .find(|it| it.matches('`').count() % 2 == 0)
-        .unwrap_or(message)
-}
-
 /// Returns the names in the message of a finding.
 pub(super) fn names(finding: &ReportedFinding) -> impl Iterator<Item = &str> {
     finding.message.split('`').skip(1).step_by(2)

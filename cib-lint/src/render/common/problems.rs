@@ -10,12 +10,12 @@ use cib_rules::internal::ids;
 use foldhash::HashMap;
 
 use super::consequence::Consequence;
-use super::group::{first_clause, merge_by_key, names, wording};
+use super::group::{merge_by_key, names, wording};
 use crate::linter::review::Origin;
 use crate::report::record::Record;
 use crate::report::suggestion::Suggestion;
 use crate::report::{Report, ReportedFinding};
-use crate::text::phrases::count;
+use crate::text::phrases::{count, first_clause};
 
 /// The maximum number of objects that a problem lists.
 pub(crate) const MAX_LISTED: usize = 5;
@@ -34,6 +34,8 @@ pub(crate) struct Entry<'r> {
     pub(crate) finding: &'r ReportedFinding,
     /// The index of the entry that this one follows from, directly or not. That entry has no cause itself.
     pub(crate) cause: Option<usize>,
+    /// The severity without the consequences. It is an error if the finding leaves a node broken.
+    direct_severity: Severity,
     /// The worst severity of the finding and its open consequences, unless the user has set one.
     pub(crate) severity: Severity,
     has_own_severity: bool,
@@ -50,9 +52,9 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
     let mut index = HashMap::default();
     for (at, file) in report.files.iter().enumerate() {
         for finding in &file.findings {
-            let record = origins
-                .get(at)
-                .and_then(|origin| origin.records.of(finding));
+            let records = origins.get(at).map(|origin| &origin.records);
+            let record = records.and_then(|records| records.of(finding));
+            let severity = records.map_or(finding.severity, |records| records.severity_of(finding));
             if let Some(record) = record {
                 index.entry(record.id).or_insert(entries.len());
             }
@@ -62,7 +64,8 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
                 file_name: &file.name,
                 finding,
                 cause: None,
-                severity: finding.severity,
+                direct_severity: severity,
+                severity,
                 has_own_severity: record.is_some_and(|record| record.has_own_severity),
                 is_fix_unverified: record.is_some_and(|record| record.is_fix_unverified),
                 breaks_fencing: record.is_some_and(Record::breaks_fencing),
@@ -77,7 +80,7 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
         for cause in iter::successors(cause_of(&at), cause_of) {
             entries[at].cause = Some(cause);
             if !entries[cause].has_own_severity {
-                entries[cause].severity = entries[cause].severity.max(entries[at].finding.severity);
+                entries[cause].severity = entries[cause].severity.max(entries[at].direct_severity);
             }
         }
     }
@@ -92,7 +95,7 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
     };
     let raised = entries
         .iter()
-        .filter(|entry| entry.severity > entry.finding.severity);
+        .filter(|entry| entry.severity > entry.direct_severity);
     let raised: HashMap<_, _> = raised
         .map(|entry| (setting(entry), entry.severity))
         .collect();
@@ -111,7 +114,7 @@ pub(crate) fn with_effective_severities<'r>(
     origins: &[Origin],
 ) -> Cow<'r, Report> {
     let mut records = origins.iter().flat_map(|origin| origin.records.iter());
-    if records.all(|record| record.cause.is_none()) {
+    if records.all(|record| record.cause.is_none() && !record.is_raised_to_error()) {
         return Cow::Borrowed(report);
     }
 
@@ -262,7 +265,7 @@ impl<'r> Problem<'r> {
         let worst = self
             .members()
             .chain(&self.consequences)
-            .filter(|it| it.finding.severity == self.severity);
+            .filter(|it| it.direct_severity == self.severity);
         let consequence = worst
             .map(|entry| match entry.finding.rule.id {
                 // The root of a hand-typed document matters less than its fencing.
@@ -320,7 +323,7 @@ impl<'r> Problem<'r> {
     pub(crate) fn by_consequence(&self) -> (String, Vec<(&'static str, String)>) {
         let message = self.message().into_owned();
         let mut notes = self.notes();
-        let is_severe = |entry: &Entry<'_>| entry.finding.severity == self.severity;
+        let is_severe = |entry: &Entry<'_>| entry.direct_severity == self.severity;
         if self.unnamed_consequences().any(is_severe)
             && let Some(worst) = notes.iter().position(|(label, _)| *label == LEADS_TO)
         {

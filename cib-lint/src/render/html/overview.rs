@@ -13,6 +13,7 @@ use crate::fencing::{self, Timeouts};
 use crate::linter::review::{Origin, Review};
 use crate::render::common::fleet;
 use crate::render::common::problems::{CAUSE, Problem};
+use crate::render::common::result_line::result_line;
 use crate::render::common::summary::{Totals, profile_notes, scope, suppressed_note};
 use crate::report::Report;
 use crate::report::core_outcome::Status;
@@ -98,7 +99,7 @@ pub(super) fn verdict(review: &Review, totals: &Totals, clusters: &[ClusterView<
     {
         format!("A risk of outages in {}", scope(review))
     } else {
-        totals.verdict(review)
+        result_line(review, totals)
     }
 }
 
@@ -111,7 +112,7 @@ pub(super) fn head(
 ) -> Markup {
     let report = &review.report;
     let only = clusters.first().filter(|_| clusters.len() == 1);
-    let advice = match report.worst() {
+    let advice = match totals.worst() {
         Some(Severity::Error) => Some("Fix the errors before you rely on this configuration."),
         Some(_) if clusters.iter().any(|it| it.has_outage) => {
             Some("Services are at risk: see the results below.")
@@ -194,6 +195,13 @@ pub(super) fn priorities(
             && rules.insert(it.first.finding.rule.id)
     });
     let first: Vec<_> = urgent.take(MAX_PRIORITIES).collect();
+    let count_of_rule = |shown: &Problem<'_>| {
+        let is_alike = |other: &&Problem<'_>| {
+            other.first.finding.rule.id == shown.first.finding.rule.id
+                && other.severity == shown.severity
+        };
+        problems.iter().filter(is_alike).count()
+    };
     html! {
         @if !first.is_empty() {
             section.priorities {
@@ -205,6 +213,7 @@ pub(super) fn priorities(
                         li {
                             span class=(severity) { (severity) } " "
                             a href={ "#finding-" (rank) } { (inline_markup(&heading)) }
+                            @if let more @ 1.. = count_of_rule(problem) - 1 { " (and " (more) " more)" }
                             @if names_files { " (" (plain(problem.first.file_name)) ")" }
                             @for (label, cause) in notes.iter().filter(|(label, _)| *label == CAUSE) {
                                 p { (label) ": " (inline_markup(cause)) }

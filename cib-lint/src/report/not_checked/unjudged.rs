@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use cib_model::cib::Setting;
-use cib_model::cluster::{Membership, ResolvedPrimitive};
+use cib_model::cluster::{Membership, NodeKind, NodeStatus, ResolvedPrimitive};
 use cib_model::facts::{self, Platform};
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::internal::{
@@ -94,16 +94,14 @@ pub(crate) fn fencing(
     file: &str,
     cluster: &Cluster<'_>,
     names: &BTreeSet<String>,
+    reason: &str,
+    help: &str,
 ) -> Option<NotChecked> {
     // Without any resource, the file is not about fencing.
     if cluster.resources().is_empty() || names.is_empty() {
         return None;
     }
-    let message = format!(
-        "whether {} can be fenced, which the file does not tell",
-        list(names)
-    );
-    let help = "`cib-lint fencing` shows the devices";
+    let message = format!("whether {} can be fenced, because {reason}", list(names));
     Some(entry(file, cluster, Cause::Nodes, message, help).about(Topic::Fencing))
 }
 
@@ -389,8 +387,42 @@ pub(crate) fn status(
     (!names.is_empty()).then(|| {
         let message = format!("the status section, with failures of {}", list(&names));
         let help = "see what is down and why with `cib-lint status`";
-        entry(file, cluster, Cause::Status, message, help)
+        entry(file, cluster, Cause::Status, message, help).about(Topic::Failures)
     })
+}
+
+/// Returns the cluster nodes and remote nodes that are offline while others run. The checks assume that they are back.
+pub(crate) fn offline_nodes(cluster: &Cluster<'_>) -> BTreeSet<String> {
+    let statuses = cluster.node_statuses();
+    let mut names = BTreeSet::new();
+    if !statuses.iter().any(NodeStatus::is_member) {
+        return names;
+    }
+    for status in &statuses {
+        let kind = cluster.node(status.name).map(|node| node.kind);
+        if matches!(kind, Some(NodeKind::Member | NodeKind::Remote))
+            && cluster.membership(status) == Membership::Offline
+        {
+            let mut name = status.name.to_owned();
+            cluster.secrets().hide_in_value(&mut name);
+            names.insert(name);
+        }
+    }
+    names
+}
+
+/// Returns a clause about the part of a status section that the checks of the configuration disregard.
+pub(crate) fn status_caveat(entries: &[NotChecked], offline: &BTreeSet<String>) -> Option<String> {
+    let fact = if entries.iter().any(|entry| entry.topic == Topic::Failures) {
+        "the status section has failures".to_owned()
+    } else {
+        match offline.len() {
+            0 => return None,
+            1 => format!("{} is offline", list(offline)),
+            _ => format!("{} are offline", list(offline)),
+        }
+    };
+    Some(format!("{fact} (see `cib-lint status`)"))
 }
 
 fn entry(
@@ -407,7 +439,11 @@ fn entry(
     }
 }
 
-/// Formats "`a`, `b`, `c` and 2 more".
+/// Formats "`a` and `b`", or "`a`, `b`, `c` and 2 more".
 pub(crate) fn list(names: &BTreeSet<String>) -> String {
-    truncated_list(names.iter().map(|it| quote_value(it)), MAX_NAMES)
+    let quoted = names.iter().map(|name| quote_value(name));
+    if names.len() <= MAX_NAMES {
+        return prose_list(quoted, "and");
+    }
+    truncated_list(quoted, MAX_NAMES)
 }

@@ -35,7 +35,7 @@ fn summary_has_only_the_touched_clusters() {
     for part in [
         "### cib-lint: failed. `db` gets worse; `web` stops, restarts or moves 1 resource\n",
         "#### db (new/db/cib.crm)",
-        "| fencing | passed | **FAILED** | `b` cannot be fenced",
+        "| fencing | passed | **FAILED** | no fence device can fence the node `b`",
         "**New:** error, line 2: no fence device can fence the node `b`",
         "(the node loses `fence-b`)",
         "stop fence-b on ",

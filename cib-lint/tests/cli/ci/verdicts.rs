@@ -161,7 +161,7 @@ fn covered_regression_gets_a_warning_in_every_format() {
                 "{format}: {ran:?}"
             );
             assert!(
-                !words.contains("change solves") && !words.contains("still fails"),
+                !words.contains("change solves") && !words.contains("fails, as before"),
                 "{ran:?}"
             );
         }
@@ -180,7 +180,7 @@ fn old_failure_gets_no_warning() {
     let sandbox = change(&old, &old.replace("2.10", "2.11"));
     let ran = review(&sandbox, "text");
     assert!(
-        ran.code == 0 && ran.stdout.contains("still fails"),
+        ran.code == 0 && ran.stdout.contains("fails, as before"),
         "{ran:?}"
     );
     assert!(!ran.stdout.contains("after this change"), "{ran:?}");

@@ -145,10 +145,7 @@ fn working_setup_passes_with_its_warnings() {
     for (check, rule) in [(0, "fence-race"), (2, "hypervisor-uri-unencrypted")] {
         assert_eq!(checks[check]["result"], "passed");
         let reason = checks[check]["reason"].as_str().unwrap();
-        assert!(
-            reason.ends_with(&format!("a risk remains (`{rule}`)")),
-            "{reason}"
-        );
+        assert!(reason.contains(&format!(" [{rule}]")), "{reason}");
     }
 }
 

@@ -188,7 +188,7 @@ fn unknown_agent_is_not_a_gap() {
     let (code, stdout, _) = run_on_cib(&cib(&["n1", "n2"], &device, ""), &["fencing", "cib.xml"]);
     assert_eq!(code, 0);
     assert!(
-        stdout.contains("0 of 2 nodes can be fenced, 2 unknown"),
+        stdout.contains("the fencing of 2 nodes is unknown"),
         "{stdout}"
     );
 }

@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
     let lists: Vec<_> = confs.iter().map(|conf| (conf, conf.members())).collect();
 
     for node in nodes {
-        let Some((conf, _)) = lists
+        let Some((conf, listed)) = lists
             .iter()
             .find(|(_, members)| is_missing(cx, members, node))
         else {
@@ -90,11 +90,16 @@ fn check(cx: &mut Context<'_>) {
             || lists
                 .iter()
                 .any(|(_, members)| !members.is_empty() && !is_missing(cx, members, node));
+        let two_node = if conf.is_on("quorum.two_node") && listed.len() > 1 {
+            ", and remove `two_node`"
+        } else {
+            ""
+        };
         let help = if is_member {
-            format!("add {name} to `nodelist`")
+            format!("add {name} to `nodelist`{two_node}")
         } else {
             let removal = leftover_node_advice(cx.cluster, &node.name);
-            format!("{removal}; if it should be a member, add it to `nodelist` instead")
+            format!("{removal}; if it should be a member, add it to `nodelist` instead{two_node}")
         };
         let mut finding =
             Finding::new(Subject::new("node", node.name.as_ref()), node.span, message)

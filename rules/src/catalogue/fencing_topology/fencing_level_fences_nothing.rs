@@ -69,31 +69,40 @@ fn check(cx: &mut Context<'_>) {
             .first()
             .is_some_and(|first| std::ptr::eq(*first, level));
         let id = level.id();
-        let (severity, message) = if all_agents_match(cluster, level, lies) {
+        let (severity, message, help) = if all_agents_match(cluster, level, lies) {
             let message = format!(
                 "the fencing level {} succeeds without stopping the node: {} only runs a check",
                 quote_value(id),
                 quote_value(name)
             );
-            (Severity::Error, message)
+            let help = format!(
+                "add a device that stops the node to this level, after {}",
+                quote_value(name)
+            );
+            (Severity::Error, message, help)
         } else if is_first
             && levels
                 .iter()
                 .all(|level| all_agents_match(cluster, level, |agent| agent.heuristic))
             && !is_overridden(cluster, level)
         {
+            let target = match &level.target {
+                Some(node) => quote_value(node.as_str()),
+                None => format!("the targets of {}", quote_value(id)),
+            };
             let message = format!(
-                "the levels of this node have only {}: it stops nothing, and succeeds only if the node has crashed",
+                "the levels of {target} have only {}: it stops nothing, and succeeds only if the node has crashed",
                 quote_value(name)
             );
-            (Severity::Warning, message)
+            let help = format!("add a later level with a device that stops {target}");
+            (Severity::Warning, message, help)
         } else {
             continue;
         };
         cx.report(
             Finding::new(Subject::new("fencing-level", id), span, message)
                 .severity(severity)
-                .help("add a device that stops the node: in a later level than `fence_kdump`, or after other checks in their level"),
+                .help(help),
         );
     }
 }

@@ -1,8 +1,9 @@
 //! `fencing-level-wrong-device`: a fencing level needs a device that cannot fence its target
 
-use cib_model::cluster::ClusterNode;
+use cib_model::cluster::{ClusterNode, FenceDevice};
 
 use crate::prelude::*;
+use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-wrong-device",
@@ -56,6 +57,7 @@ pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
+    let mut suggestions = SuggestionBudget::new();
     for level in cluster.cib.fencing_levels() {
         let Some(nodes) = cluster.meant_by(level) else {
             continue;
@@ -87,9 +89,23 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(&node.name)
             );
             let (device_name, node_name) = (quote_value(name), quote_value(&node.name));
-            let help = format!(
-                "use a device for {node_name} in this level, or add {node_name} to the targets of {device_name} if it can stop that node"
-            );
+            let is_unused = |other: &&FenceDevice<'_>| {
+                other.can_fence(&node.name) == Some(true) && !cluster.is_in_topology(other)
+            };
+            let unused = suggestions.find(|| cluster.fence_devices().iter().find(is_unused));
+            let help = match unused {
+                Some(other) if !is_partial => format!(
+                    "use a device for {node_name} in this level, such as {}",
+                    quote_value(other.id())
+                ),
+                // The device of one node would stop that node.
+                _ if device.only_target().is_some() => {
+                    format!("use a device for {node_name} in this level")
+                }
+                _ => format!(
+                    "use a device for {node_name} in this level, or add {node_name} to the targets of {device_name} if it can stop that node"
+                ),
+            };
             let mut finding = Finding::new(Subject::new("fencing-level", id), span, message)
                 .related(device.span(), "the fence device")
                 .plural("fencing levels always fail: a device of each cannot fence its target")

@@ -134,7 +134,9 @@ fn misspelt_name_finding(
         describe_replacement(attr.as_str(), to),
         edits,
     );
-    Some(finding(primitive, attr, &[meant], "the name is probably misspelt").fix(fix))
+    // With `type="stonith:fence_xvm"`, the full name is what the user has written.
+    let shown = if attr.as_str() == meant { to } else { meant };
+    Some(finding(primitive, attr, &[shown], "the name is probably misspelt").fix(fix))
 }
 
 fn incomplete_name_finding(primitive: &ResolvedPrimitive<'_>, meant: &[&str]) -> Option<Finding> {

@@ -158,11 +158,11 @@ fn describe(unmet: &UnmetRequirement<'_, '_>) -> Option<(String, String)> {
         ),
         Demand::Format(name, _, expected) => (
             format!("{}, but needs {expected}", has()?),
-            format!("correct `{name}`"),
+            format!("set `{name}` to {expected}"),
         ),
         Demand::Type(name, kind) => (
             format!("{}, but needs {}", has()?, kind.description()),
-            format!("correct `{name}`"),
+            format!("set `{name}` to {}", kind.description()),
         ),
         Demand::Label(prefix, name, limit) => (
             format!(

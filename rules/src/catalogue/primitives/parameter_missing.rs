@@ -109,7 +109,7 @@ fn check(cx: &mut Context<'_>) {
             .help(help);
         let mut finding = lower_for_copy(finding, primitive, RULE.severity);
         let needed: Vec<_> = match common_alternative(&absent) {
-            Some((common, _)) => vec![common],
+            Some(common) => vec![common],
             None => absent
                 .iter()
                 .filter_map(|group| group.first().copied())
@@ -131,31 +131,18 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Returns a parameter that alone satisfies all these groups, and the remaining alternatives in each group.
-fn common_alternative<'n>(groups: &[&Vec<&'n str>]) -> Option<(&'n str, Vec<Vec<&'n str>>)> {
+/// Returns a parameter that alone satisfies all these groups, each of which has other alternatives too.
+fn common_alternative<'n>(groups: &[&Vec<&'n str>]) -> Option<&'n str> {
     let (first, others) = groups.split_first()?;
     let is_in_all = |name: &&&str| others.iter().all(|group| group.contains(*name));
     let common = *first.iter().find(is_in_all)?;
-    let without = |group: &&Vec<&'n str>| -> Vec<_> {
-        let names = group.iter().copied();
-        names.filter(|name| *name != common).collect()
-    };
-    let rest: Vec<_> = groups.iter().map(without).collect();
-    let is_another_way = !others.is_empty() && rest.iter().all(|group| !group.is_empty());
-    is_another_way.then_some((common, rest))
+    let is_another_way = !others.is_empty() && groups.iter().all(|group| group.len() > 1);
+    is_another_way.then_some(common)
 }
 
 fn describe_missing(groups: &[&Vec<&str>]) -> String {
-    if let Some((common, rest)) = common_alternative(groups) {
-        let rest: Vec<_> = rest
-            .iter()
-            .map(|group| join_quoted(group, " or "))
-            .collect();
-        return format!(
-            "no {}, and no {} instead",
-            quote_value(common),
-            join_with_and(&rest)
-        );
+    if let Some(common) = common_alternative(groups) {
+        return format!("no {}", quote_value(common));
     }
     let groups: Vec<_> = groups
         .iter()
@@ -165,12 +152,8 @@ fn describe_missing(groups: &[&Vec<&str>]) -> String {
 }
 
 fn describe_required(groups: &[&Vec<&str>]) -> String {
-    if let Some((common, rest)) = common_alternative(groups) {
-        let rest: Vec<_> = rest
-            .iter()
-            .map(|group| join_quoted(group, " or "))
-            .collect();
-        return format!("{}, or {},", quote_value(common), join_with_and(&rest));
+    if let Some(common) = common_alternative(groups) {
+        return quote_value(common);
     }
     let groups: Vec<_> = groups
         .iter()

@@ -38,6 +38,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_no_cause: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let primitives = cx.cluster.primitives();
     let real = primitives.iter().filter(|it| runs_real_service(it)).count();

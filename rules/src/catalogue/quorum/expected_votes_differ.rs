@@ -91,7 +91,16 @@ fn check(cx: &mut Context<'_>) {
                 Finding::for_corosync_value(conf, entry, message)
             }
             Ordering::Greater => {
-                let message = format!("{sum}: a majority is harder to reach");
+                let needed = expected / 2 + 1;
+                let message = match needed.cmp(&counted) {
+                    Ordering::Less => format!("{sum}: quorum needs {needed} of them"),
+                    Ordering::Equal => {
+                        format!("{sum}: a majority needs all of them, so any failure ends quorum")
+                    }
+                    Ordering::Greater => {
+                        format!("{sum}: they never reach the majority of {needed}")
+                    }
+                };
                 Finding::for_corosync_value(conf, entry, message).severity(Severity::Warning)
             }
         };

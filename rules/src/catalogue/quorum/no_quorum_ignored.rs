@@ -1,7 +1,7 @@
 //! `no-quorum-ignored`: a cluster that continues without quorum
 
 use cib_model::corosync::EvenSplit;
-use cib_model::internal::{device_faults, running_votes};
+use cib_model::internal::{device_faults, running_votes, voting_members};
 
 use crate::prelude::*;
 use crate::shared::corosync::{corosync_confs, relies_on_watchdog};
@@ -88,13 +88,14 @@ fn check(cx: &mut Context<'_>) {
                 [] => " (pass corosync.conf to get a fix)",
                 _ => "",
             };
+let condition = match voting_members(cx.cluster) { Some(_) => "", None => " if the cluster has two nodes" };
             let first = if relies_on_watchdog(cx.cluster) {
                 two_node_advice(cx.cluster)
             } else {
                 "set `two_node: 1`"
             };
             finding
-                .help(format!("{advice}{hint}; if the cluster has two nodes, first {first}"))
+                .help(format!("{advice}{hint}, but only after these steps{condition}: {first}"))
                 .edits_corosync(&[two_node_setting(cx.cluster)])
         }
     });

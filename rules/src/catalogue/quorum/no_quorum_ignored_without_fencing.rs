@@ -1,6 +1,9 @@
 //! `no-quorum-ignored-without-fencing`: neither quorum nor fencing protects the data
 
+use cib_model::internal::Quorum;
+
 use crate::prelude::*;
+use crate::shared::corosync::corosync_confs;
 use crate::shared::no_quorum::{QuorumRisk, quorum_risk, replace_ignore};
 
 pub(crate) const RULE: Rule = Rule {
@@ -54,19 +57,24 @@ fn check(cx: &mut Context<'_>) {
     let message = "quorum loss is ignored and fencing is disabled: in a split, both partitions \
                    run all resources";
     let (advice, change) = replace_ignore(cluster);
-    let help = if cluster.is_before_corosync_2() {
-        "enable fencing with a device for every node".to_owned()
-    } else {
-        format!(
-            "enable fencing with a device for every node, and {advice}; two nodes then need `two_node: 1` in corosync.conf"
-        )
-    };
-    let mut finding = Finding::for_option(&setting, message).help(help);
-    if !cluster.is_before_corosync_2() {
-        finding = finding.edits_corosync(&["quorum.two_node"]);
-    }
-    // Two nodes need `two_node` first: without it, everything stops when a node fails.
     let is_larger = cluster.members().is_some_and(|members| members.len() > 2);
+    let has_aid =
+        Quorum::new(cluster, cx.companions).aid().is_some() && !corosync_confs(cx).is_empty();
+    let enable = "enable fencing with a device for every node";
+    let finding = Finding::for_option(&setting, message);
+    let mut finding = if cluster.is_before_corosync_2() && !is_larger {
+        finding.help(enable)
+    } else if is_larger || has_aid {
+        finding.help(format!("{enable}, and {advice}"))
+    } else {
+        finding
+            .help(format!(
+                "{enable}, and {advice}; two nodes then need `two_node: 1` in corosync.conf"
+            ))
+            .edits_corosync(&["quorum.two_node"])
+    };
+
+    // Two nodes need `two_node` first: without it, everything stops when a node fails.
     if is_larger && !cluster.is_before_corosync_2() {
         finding = finding.change(change);
     }

@@ -5,6 +5,7 @@ use cib_model::{Version, facts};
 
 use crate::finding::describe_setting;
 use crate::prelude::*;
+use crate::shared::no_quorum::replace_ignore;
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-quorum-policy-invalid",
@@ -91,10 +92,12 @@ fn check(cx: &mut Context<'_>) {
             quote_value(value)
         ),
     };
-    let meant = suggest(value, known());
+    // `ignore` would only be another mistake.
+    let meant = suggest(value, known())
+        .filter(|meant| *meant != "ignore" || cluster.is_before_corosync_2());
     let help = match meant {
         Some(meant) => format!("did you mean `{meant}`?"),
-        None => format!("write one of {}", known().collect::<Vec<_>>().join(", ")),
+        None => replace_ignore(cluster).0.to_owned(),
     };
     let mut finding = Finding::for_option(&setting, message).help(help);
     if let Some(meant) = meant.filter(|meant| matches!(*meant, "stop" | "freeze" | "demote")) {

@@ -70,7 +70,12 @@ fn check(cx: &mut Context<'_>) {
                 "set `model: net`"
             };
             let two_node = two_node_suffix(cx, conf, conf.members().len());
-            cx.report(finding.help(format!("{keep}; or remove the section `device`{two_node}")));
+            let remove = format!("remove the section `device`{two_node}");
+            // Without a host, the model alone gives no vote.
+            cx.report(finding.help(match conf.value("quorum.device.net.host") {
+                Some(_) => format!("{keep}; or {remove}"),
+                None => remove,
+            }));
         }
     }
 }

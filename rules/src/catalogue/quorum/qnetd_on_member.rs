@@ -75,7 +75,8 @@ quorum {
 
 pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
-const HELP: &str = "run `corosync-qnetd` on a host outside the cluster";
+const HELP: &str =
+    "run `corosync-qnetd` on a host outside the cluster, and write that host in `host`";
 
 fn check(cx: &mut Context<'_>) {
     check_resources(cx);

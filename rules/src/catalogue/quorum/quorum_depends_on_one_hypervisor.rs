@@ -117,11 +117,11 @@ fn check(cx: &mut Context<'_>) {
         cx.report(match arbiter {
             Some((file, span)) => finding(&host, guests, Some("the quorum device"))
                 .related_in(file, span, "the host of the quorum device")
-                .help("run `corosync-qnetd` on a host that runs no cluster node")
+                .help("run `corosync-qnetd` on a host that runs no cluster node, and write that host in `host`")
                 .edits_corosync(&["quorum.device.net.host"]),
-            None => finding(&host, guests, None).help(
-                "distribute the nodes over three hosts, or evenly over two with a quorum device on a third",
-            ),
+            // Three hosts cannot have fewer than half of four nodes each.
+None if members.len() % 2 == 0 => finding(&host, guests, None).help("distribute the nodes evenly over the hosts, with a quorum device on a further host"),
+None => finding(&host, guests, None).help("distribute the nodes evenly over at least three hosts"),
         });
     }
 }

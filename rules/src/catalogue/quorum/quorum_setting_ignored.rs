@@ -115,8 +115,7 @@ fn ignored_settings(
             "auto_tie_breaker",
             "`auto_tie_breaker` has no effect: the number of votes is odd, and `wait_for_all` is \
              off",
-            "remove `auto_tie_breaker`, as an odd number of votes cannot tie, or set \
-             `wait_for_all: 1`",
+            "remove `auto_tie_breaker`: an odd number of votes cannot tie",
         ));
     }
     if !breaks_ties {

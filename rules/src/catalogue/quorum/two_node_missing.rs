@@ -140,8 +140,17 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn advise(cx: &Context<'_>, finding: Finding) -> Finding {
+    let mut help = two_node_advice(cx.cluster).to_owned();
+    // With a third node in the list, `two_node` would give quorum to both sides of a split.
+    if cx
+        .cluster
+        .members()
+        .is_some_and(|members| members.len() > 2)
+    {
+        help = format!("only if you add no third node to `nodelist`, {help}");
+    }
     finding
-        .help(two_node_advice(cx.cluster))
+        .help(help)
         .edits_corosync(&[two_node_setting(cx.cluster)])
 }
 

@@ -3,13 +3,14 @@
 use cib_model::SourceFile;
 use cib_model::input::FileKind;
 
+use crate::cli::args::Format;
 use crate::cli::commands::fix::{self, WriteBackError};
 use crate::cli::input::InputFile;
 use crate::cli::output::{self, Stream};
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
 use crate::fix::{FixEffect, Fixed};
 use crate::report::hints::UNSAFE_FIXES;
-use crate::report::not_checked::{Cause, NotChecked};
+use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
@@ -37,7 +38,10 @@ pub(super) fn prepare_sources(
             Some(Ok(fixed)) => files.push(fixed.source),
             Some(Err(error)) => {
                 output::print_message(&error);
-                not_checked.push(NotChecked::new(Cause::Input, read.source.name(), &error));
+                not_checked.push(
+                    NotChecked::new(Cause::Input, read.source.name(), &error)
+                        .about(Topic::Unwritten),
+                );
             }
         }
     }
@@ -59,8 +63,11 @@ fn fix_file(
     let fixed = fix::apply(&read.source, job, scope)?;
     fix::write_back(read, &fixed)?;
     let mut summary = None;
-    // Do not mix messages into a report on stderr, which a program may parse.
-    if stream == Stream::Stdout && !scope.args.quiet {
+    // Do not mix messages into a report on stderr that a program may parse.
+    let is_for_people =
+        scope.args.stream_format(stream) == Format::Fancy || scope.args.writes_log(stream);
+    let lists_fixes = stream == Stream::Stdout || (is_for_people && !fixed.applied.is_empty());
+    if lists_fixes && !scope.args.quiet {
         fix::print_applied(&fixed);
         if fixed.effect != FixEffect::Harmless {
             output::print_messages(fix::describe_effect(&fixed).as_slice());

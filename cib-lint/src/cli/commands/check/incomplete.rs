@@ -3,32 +3,23 @@
 use crate::cli::args::{Format, LintArgs};
 use crate::cli::output::Stream;
 use crate::cli::{EXIT_ERROR, output};
-use crate::linter::review::{Gate, Review};
+use crate::linter::review::Review;
 use crate::render;
 use crate::report::not_checked::{Cause, lines};
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
 /// Describes the first check that was not decided in a cluster with `--strict` or its setting.
-pub(super) fn describe_strict_failure(
-    review: &Review,
-    gate_of: impl Fn(usize) -> Gate,
-) -> Option<String> {
+fn describe_strict_failure(review: &Review) -> Option<String> {
     let mut undecided = review.undecided();
-    undecided.retain(|(file, _)| gate_of(*file).strict);
+    undecided.retain(|(file, _)| review.gate_of(*file).strict);
     let (_, first) = undecided.first()?;
     let checks = count(undecided.len(), "undecided check");
     Some(format!("--strict fails with {checks}; {}", plain(first)))
 }
 
 /// Prints what was not checked, unless the report already shows it. Unread input is an error, so `--quiet` does not hide it.
-pub(super) fn print_not_checked(
-    review: &Review,
-    args: &LintArgs,
-    stream: Stream,
-    status: u8,
-    strict_failure: Option<&str>,
-) {
+pub(super) fn print_not_checked(review: &Review, args: &LintArgs, stream: Stream, status: u8) {
     let count_of = |cause| {
         review
             .not_checked
@@ -70,9 +61,9 @@ pub(super) fn print_not_checked(
         ));
     }
 
-    if let Some(message) = strict_failure {
+    if let Some(message) = describe_strict_failure(review) {
         output::print_message(&message);
-    } else if format == Format::Concise && !is_quiet {
+    } else if format == Format::Concise && !is_quiet && !args.writes_log(stream) {
         output::print_messages(&render::not_checked_lines(review));
     }
 }

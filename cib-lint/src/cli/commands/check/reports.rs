@@ -78,9 +78,6 @@ pub(super) fn write_reports(
     if args.commands.is_some() && omits_commands && !args.quiet {
         output::print_message(&"this format has no commands; add `--format text` to see them");
     }
-    if !is_printed && !args.quiet {
-        output::print_message(&render::summary_line(&reported.review));
-    }
     errors.is_empty()
 }
 

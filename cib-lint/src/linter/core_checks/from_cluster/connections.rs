@@ -53,29 +53,22 @@ pub(super) fn outcome(cluster: &Cluster<'_>) -> CoreOutcome {
 
     if !unknown_agents.is_empty() {
         let reason = format!("the parameters of {} are not known", list(&unknown_agents));
-        return CoreOutcome::new(Status::NotChecked, reason)
-            .help("run `cib-lint --installed-agents` on a node");
+        return CoreOutcome::new(Status::NotChecked, reason).help(CoreOutcome::INSTALLED_AGENTS);
     }
     if !unknown_values.is_empty() {
         let reason = format!("the value of {} is not known", list(&unknown_values));
         return CoreOutcome::new(Status::NotChecked, reason).help(QUERY);
     }
     if !placeholders.is_empty() {
-        let help = format!(
-            "replace the placeholder in {} with the real value",
-            list(&placeholders)
-        );
-        return CoreOutcome::with_help_only(Status::NotChecked, help);
+        let reason = format!("there is a placeholder in {}", list(&placeholders));
+        return CoreOutcome::new(Status::NotChecked, reason).help("write the real value");
     }
     if let Some((device, name)) = devices
         .iter()
         .find_map(|device| Some((device, empty_login(cluster, device)?)))
     {
-        let help = format!(
-            "give the empty `{name}` of {} a value, or remove it",
-            quote_value(device.id())
-        );
-        return CoreOutcome::with_help_only(Status::NotChecked, help);
+        let reason = format!("the `{name}` of {} is empty", quote_value(device.id()));
+        return CoreOutcome::new(Status::NotChecked, reason).help("give it a value, or remove it");
     }
     evidence::connections(cluster, &devices)
 }

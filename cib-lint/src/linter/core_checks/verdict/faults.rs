@@ -141,7 +141,7 @@ impl<'v, 'c> Faults<'v, 'c> {
             return result;
         }
 
-        let mut faults = self.all_of(fencing);
+        let mut faults = self.of_all(&self.dependencies(fencing));
         let has_harmful_level = self.has_harmful_level(fencing);
         if faults.is_empty() || (self.surely_works(fencing) && !has_harmful_level) {
             return result;
@@ -245,40 +245,53 @@ impl<'v, 'c> Faults<'v, 'c> {
         has_watchdog || !self.cluster.knows_fence_devices()
     }
 
-    /// Returns the faults of all that the fencing of a node depends on, the most specific first.
-    fn all_of(&self, fencing: &NodeFencing<'_, '_>) -> Vec<Fault> {
-        let mut faults = Vec::new();
+    /// Returns all that the fencing of a node depends on, the most specific first.
+    fn dependencies(&self, fencing: &NodeFencing<'_, '_>) -> Vec<Scope> {
+        let mut scopes = Vec::new();
         for step in &fencing.steps {
             for device in &step.devices {
-                faults.extend(self.of_device(device, fencing));
+                scopes.extend(device_scopes(device, fencing));
             }
-            faults.extend(self.of_level(step, fencing));
+            scopes.extend(Scope::levels(step, &fencing.node.name));
         }
 
         if fencing.verdict != FencingVerdict::WithItsHost
             && self.cluster.is_fenced_by_watchdog(&fencing.node)
         {
-            faults.extend(self.of(&Scope::Watchdog));
+            scopes.push(Scope::Watchdog);
         }
-        faults.extend(self.of_node(fencing));
-        faults
+        scopes.extend(node_scopes(fencing));
+        scopes
+    }
+
+    /// Returns the scope and the rule of each fault that is responsible for the verdict on a node.
+    pub(super) fn behind(
+        &self,
+        verdict: &NodeVerdict,
+        fencing: &NodeFencing<'_, '_>,
+    ) -> Vec<(Scope, &'static str)> {
+        // While fencing is disabled, for example, no device decides the verdict.
+        let scopes = match certain_harm(self.of(&Scope::Cluster)) {
+            Malfunction::None => self.dependencies(fencing),
+            _ => node_scopes(fencing),
+        };
+
+        let mut responsible = Vec::new();
+        for scope in scopes {
+            for fault in self.of(&scope) {
+                if verdict.rules.contains(&fault.rule) {
+                    responsible.push((scope.clone(), fault.rule));
+                }
+            }
+        }
+        responsible
     }
 
     fn of(&self, scope: &Scope) -> &[Fault] {
         self.by_scope.get(scope).map_or(&[], Vec::as_slice)
     }
 
-    fn of_node(&self, fencing: &NodeFencing<'_, '_>) -> Vec<Fault> {
-        let own = self.of(&Scope::Node(fencing.node.name.to_string()));
-        // Pacemaker stops the resource of a guest node even without fence devices.
-        if fencing.verdict == FencingVerdict::WithItsHost {
-            return own.to_vec();
-        }
-        [own, self.of(&Scope::Cluster)].concat()
-    }
-
-    fn of_level(&self, step: &FencingStep<'_, '_>, fencing: &NodeFencing<'_, '_>) -> Vec<Fault> {
-        let scopes = Scope::levels(step, &fencing.node.name);
+    fn of_all(&self, scopes: &[Scope]) -> Vec<Fault> {
         scopes
             .iter()
             .flat_map(|scope| self.of(scope))
@@ -286,14 +299,36 @@ impl<'v, 'c> Faults<'v, 'c> {
             .collect()
     }
 
-    fn of_device(&self, device: &StepDevice<'_, '_>, fencing: &NodeFencing<'_, '_>) -> Vec<Fault> {
-        if device.is_watchdog {
-            return self.of(&Scope::Watchdog).to_vec();
-        }
-
-        let for_node = self.of(&Scope::target(device.name, &fencing.node.name));
-        [for_node, self.of(&Scope::device(device.name))].concat()
+    fn of_node(&self, fencing: &NodeFencing<'_, '_>) -> Vec<Fault> {
+        self.of_all(&node_scopes(fencing))
     }
+
+    fn of_level(&self, step: &FencingStep<'_, '_>, fencing: &NodeFencing<'_, '_>) -> Vec<Fault> {
+        self.of_all(&Scope::levels(step, &fencing.node.name))
+    }
+
+    fn of_device(&self, device: &StepDevice<'_, '_>, fencing: &NodeFencing<'_, '_>) -> Vec<Fault> {
+        self.of_all(&device_scopes(device, fencing))
+    }
+}
+
+fn node_scopes(fencing: &NodeFencing<'_, '_>) -> Vec<Scope> {
+    let own = Scope::Node(fencing.node.name.to_string());
+    // Pacemaker stops the resource of a guest node even without fence devices.
+    if fencing.verdict == FencingVerdict::WithItsHost {
+        return vec![own];
+    }
+    vec![own, Scope::Cluster]
+}
+
+fn device_scopes(device: &StepDevice<'_, '_>, fencing: &NodeFencing<'_, '_>) -> Vec<Scope> {
+    if device.is_watchdog {
+        return vec![Scope::Watchdog];
+    }
+    vec![
+        Scope::target(device.name, &fencing.node.name),
+        Scope::device(device.name),
+    ]
 }
 
 /// Returns whether a device such as `fence_dummy` stops nothing, but lets the real device of its level do that.

@@ -20,6 +20,7 @@ use crate::linter::diagnostic::Diagnostic;
 use crate::linter::project::Project;
 use crate::linter::running;
 use crate::linter::survey::CibInfo;
+use crate::text::phrases::first_clause;
 
 /// The maximum number of findings shown for one device, level or node. The lint reports all of them.
 const MAX_PER_OBJECT: usize = 5;
@@ -31,6 +32,8 @@ pub(crate) struct FencingFindings {
     /// The rule and first message of each kind of finding that fails the check of fencing whatever the verdicts, such as
     /// `startup-fencing-disabled`.
     pub(crate) failures: Vec<(&'static str, String)>,
+    /// The first clause of the first finding with which the check passes at risk, such as a fence race.
+    pub(crate) risk: Option<String>,
     /// Each message ends with the id of its rule.
     messages: BTreeMap<Scope, Vec<String>>,
 }
@@ -77,6 +80,7 @@ impl FencingFindings {
 
         let breaks_no_node = judge.proves_fallbacks(&verdicts);
         let mut failures = Vec::new();
+        let mut risk = None;
         let mut messages: BTreeMap<_, Vec<String>> = BTreeMap::new();
         // `rule-expired` is about constraints, so its findings name no device.
         for device in cluster.fence_devices() {
@@ -97,10 +101,16 @@ impl FencingFindings {
             }
 
             secrets.hide_in_message(&mut finding.message);
-            if meaning.concerns(CoreCheck::Fencing)
+            let concerns_fencing = meaning.concerns(CoreCheck::Fencing);
+            // With `no-quorum-policy=ignore`, for example, both sides of a split fence.
+            let is_risk = concerns_fencing
+                || (meaning.concerns(CoreCheck::Quorum) && meaning.impact == Impact::Fails);
+            if concerns_fencing
                 && impact_on(CoreCheck::Fencing, rule, meaning, breaks_no_node) == Impact::Fails
             {
                 failures.push((rule.id, finding.message.clone()));
+            } else if is_risk && risk.is_none() {
+                risk = Some(format!("{} ({})", first_clause(&finding.message), rule.id));
             }
 
             for object in objects {
@@ -114,6 +124,7 @@ impl FencingFindings {
         Self {
             verdicts,
             failures,
+            risk,
             messages,
         }
     }

@@ -7,9 +7,12 @@ use cib_model::internal::Quorum;
 use cib_rules::Rule;
 use cib_rules::finding::Finding;
 use cib_rules::internal::{Impact, Meaning, traits};
+use foldhash::HashMap;
 
 use super::faults::Faults;
-use super::{Fenceability, NodeVerdict};
+use super::scopes::Scope;
+use super::{Doubt, Fenceability, NodeVerdict};
+use crate::report::record::NodeHarm;
 
 /// The votes and the findings of a cluster, from which the verdict on each node follows.
 pub(in crate::linter) struct Judge<'v, 'c> {
@@ -18,7 +21,13 @@ pub(in crate::linter) struct Judge<'v, 'c> {
     pub(super) faults: Faults<'v, 'c>,
     /// The ids of the rules whose findings can explain a loss of quorum.
     quorum_rules: Vec<&'static str>,
+    /// The impact of the most certain of these findings.
+    quorum_impact: Impact,
     has_several_members: bool,
+    /// The worst verdict so far that the findings of a rule about a scope are responsible for.
+    harms: HashMap<(Scope, &'static str), NodeHarm>,
+    /// The worst verdict so far that the votes are responsible for.
+    harm_of_votes: Option<NodeHarm>,
 }
 
 impl<'v, 'c> Judge<'v, 'c> {
@@ -31,27 +40,80 @@ impl<'v, 'c> Judge<'v, 'c> {
             quorum,
             faults: Faults::new(cluster),
             quorum_rules: Vec::new(),
+            quorum_impact: Impact::Warns,
+            harms: HashMap::default(),
+            harm_of_votes: None,
         }
     }
 
     /// Records a finding.
     pub(in crate::linter) fn add(&mut self, rule: &Rule, finding: &Finding, meaning: Meaning) {
         self.faults.add(rule, finding, meaning);
-        if traits(rule).explains_lost_quorum
-            && meaning.impact != Impact::Warns
-            && !self.quorum_rules.contains(&rule.id)
-        {
-            self.quorum_rules.push(rule.id);
+        if explains_lost_quorum(rule, meaning) {
+            self.quorum_impact = self.quorum_impact.max(meaning.impact);
+            if !self.quorum_rules.contains(&rule.id) {
+                self.quorum_rules.push(rule.id);
+            }
         }
     }
 
-    /// Returns the verdict on a node.
-    pub(in crate::linter) fn verdict(&self, fencing: &NodeFencing<'_, '_>) -> NodeVerdict {
-        let mut result = self.faults.verdict(fencing);
+    /// Returns the verdict on a node, and remembers which findings are responsible for it.
+    pub(in crate::linter) fn verdict(&mut self, fencing: &NodeFencing<'_, '_>) -> NodeVerdict {
+        let result = self.decide(fencing);
+        let harm = match result.verdict {
+            // The only node of a cluster needs no fencing.
+            _ if self.cluster.has_one_node() && !self.has_several_members => return result,
+            Fenceability::Broken => NodeHarm::Broken,
+            Fenceability::Disputed => NodeHarm::Disputed,
+            _ => return result,
+        };
 
-        // Remote nodes have no vote, and a single node leaves nobody behind.
-        let has_vote = fencing.node.kind == NodeKind::Member && self.has_several_members;
-        if !has_vote || result.verdict == Fenceability::Broken {
+        if result.is_decided_by_quorum {
+            self.harm_of_votes = self.harm_of_votes.max(Some(harm));
+        } else {
+            for fault in self.faults.behind(&result, fencing) {
+                let worst = self.harms.entry(fault).or_insert(harm);
+                *worst = harm.max(*worst);
+            }
+        }
+        // Repairing the devices would not help a node that has the deciding vote.
+        if self.has_vote(fencing)
+            && self.quorum.may_act_without(&[&fencing.node.name]) == Some(false)
+        {
+            self.harm_of_votes = Some(NodeHarm::Broken);
+        }
+        result
+    }
+
+    /// Returns the worst of the verdicts so far that a finding is responsible for.
+    pub(in crate::linter) fn harm_of(
+        &self,
+        rule: &Rule,
+        finding: &Finding,
+        meaning: Meaning,
+    ) -> Option<NodeHarm> {
+        let scopes = self.faults.scopes(rule, finding, meaning).into_iter();
+        let by_devices = scopes
+            .filter_map(|scope| self.harms.get(&(scope, rule.id)).copied())
+            .max();
+        // A suspicion is responsible for lost votes only if nothing certain explains them.
+        if explains_lost_quorum(rule, meaning) && meaning.impact == self.quorum_impact {
+            return by_devices.max(self.harm_of_votes);
+        }
+        by_devices
+    }
+
+    /// Remote nodes have no vote, and a single node leaves nobody behind.
+    fn has_vote(&self, fencing: &NodeFencing<'_, '_>) -> bool {
+        fencing.node.kind == NodeKind::Member && self.has_several_members
+    }
+
+    fn decide(&self, fencing: &NodeFencing<'_, '_>) -> NodeVerdict {
+        let mut result = self.faults.verdict(fencing);
+        if result.verdict == Fenceability::Unknown {
+            result.doubt = Some(Doubt::about_devices(self.cluster, fencing));
+        }
+        if !self.has_vote(fencing) || result.verdict == Fenceability::Broken {
             return result;
         }
 
@@ -68,6 +130,7 @@ impl<'v, 'c> Judge<'v, 'c> {
             // A variable or a rule decides `no-quorum-policy`, or sbd may lack a disk.
             None => {
                 result.verdict = Fenceability::Unknown;
+                result.doubt = Some(Doubt::about_votes(&self.quorum));
                 return result;
             }
         };
@@ -86,4 +149,8 @@ impl<'v, 'c> Judge<'v, 'c> {
             && self.cluster.knows_fence_devices()
             && !verdicts.iter().any(has_broken_devices)
     }
+}
+
+fn explains_lost_quorum(rule: &Rule, meaning: Meaning) -> bool {
+    traits(rule).explains_lost_quorum && meaning.impact != Impact::Warns
 }

@@ -7,6 +7,7 @@ use foldhash::HashMap;
 
 use super::{Baseline, FindingKey};
 use crate::linter::review::Review;
+use crate::report::record::State;
 
 /// Returns how many fewer findings each rule has, in total for each cluster of the baseline. A finding that only changes, that
 /// is accepted, or whose resource is removed, is not solved.
@@ -67,12 +68,21 @@ pub(super) fn count(
     }
 
     // This run says nothing about the rules and files that it leaves out.
-    let areas: HashMap<_, _> = review
+    let mut areas: HashMap<_, _> = review
         .report
         .rules
         .iter()
         .map(|rule| (rule.original_id(), rule.area))
         .collect();
+    for record in review
+        .origins
+        .iter()
+        .flat_map(|origin| origin.records.iter())
+    {
+        if record.state == State::Ignored {
+            areas.remove(record.rule.original_id());
+        }
+    }
     let mut files = vec![0; baseline.clusters.len()];
     for cluster in clusters.iter().flatten() {
         files[*cluster] += 1;

@@ -44,7 +44,8 @@ impl<'c> TargetResolver<'_, 'c> {
         let has_list = list.is_some() || map.is_some();
         match check.as_deref() {
             None if has_list => self.static_targets(list, map),
-            None if agent == "fence_watchdog" => Targets::Unknown,
+            // Without a list, every node fences itself (`node_does_watchdog_fencing`).
+            None if agent == "fence_watchdog" => Targets::Any,
             None if self
                 .resource
                 .known_agent()

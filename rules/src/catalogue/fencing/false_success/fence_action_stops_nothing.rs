@@ -94,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
         let help = if setting.name == "action" {
             format!("remove {name}: Pacemaker before 3.0 runs it instead of fencing")
         } else {
-            format!("remove {name}, or set it to `off`")
+            format!("remove {name}")
         };
         let mut finding = Finding::for_device(device, setting.value.span(), message)
             .help(help)

@@ -95,9 +95,14 @@ fn check(cx: &mut Context<'_>) {
         } else {
             continue;
         };
-        cx.report(Finding::for_device(device, device.span(), message).help(
-            "use fencing levels, and add a device that stops the node: in a later level than `fence_kdump`, or after other checks in their level",
-        ));
+        let help = if agent.confirms {
+            format!(
+                "use fencing levels: {id} in the first, and a device that stops the node in the second"
+            )
+        } else {
+            format!("put {id} into a fencing level, followed by a device that stops the node")
+        };
+        cx.report(Finding::for_device(device, device.span(), message).help(help));
     }
 }
 

@@ -86,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
         let finding = Finding::for_device(machine.device, machine.span, message)
             .related_in(file, kind.span, "not a qemu domain")
             .help(format!(
-                "set `uri_default = \"{driver}:///system\"` in the hypervisor's `/etc/libvirt/libvirt.conf`, or use `external/libvirt`"
+                "set `uri_default = \"{driver}:///system\"` in the hypervisor's `/etc/libvirt/libvirt.conf`"
             ));
         cx.report(finding);
     }

@@ -94,9 +94,7 @@ fn finding(
         "libvirt listens on port {port}, but the fence device {id} connects to port {}",
         first.port()?
     );
-    let help = format!(
-        "write the port into the `hypervisor_uri` (`HOST:{port}`), or use the default in both places"
-    );
+    let help = format!("write the port into the `hypervisor_uri` (`HOST:{port}`)");
     let related = |finding: Finding, uri: &&HypervisorUri<'_, '_>| {
         finding.related_in(FileId::Cib, uri.port_span(), "connects to another port")
     };

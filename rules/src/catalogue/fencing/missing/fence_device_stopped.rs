@@ -100,9 +100,7 @@ fn disabled_explicitly(
     let message = format!("the fence device {id} is disabled: no node can use it");
     Finding::for_device(device, role.value.span(), message)
         .plural("fence devices are disabled: no node can use them")
-        .help(format!(
-            "remove `target-role` from {owner}, or set it to `Started`"
-        ))
+        .help(format!("remove `target-role` from {owner}"))
 }
 
 fn disabled_by_default(device: &FenceDevice<'_>, role: &Setting<'_>) -> Finding {

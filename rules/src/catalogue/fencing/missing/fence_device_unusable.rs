@@ -1,5 +1,7 @@
 //! `fence-device-unusable`: no node is allowed to use a fence device
 
+use std::collections::BTreeSet;
+
 use cib_model::Cluster;
 use cib_model::cluster::{ClusterNode, FenceDevice, NodeKind, Targets};
 use cib_model::internal::{has_one_machine, switched_machines};
@@ -80,8 +82,10 @@ fn check(cx: &mut Context<'_>) {
         );
         finding = advise(cluster, device, finding);
 
+        // One constraint can exclude several nodes.
+        let mut labelled = BTreeSet::new();
         for reason in placements.iter().flat_map(|placement| &placement.reasons) {
-            if reason.score < Some(Score::ZERO) {
+            if reason.score < Some(Score::ZERO) && labelled.insert(reason.location.place.tag) {
                 let place = reason.location.place;
                 finding = finding
                     .related(place.tag, "excludes a node")

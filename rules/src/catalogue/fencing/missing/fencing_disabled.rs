@@ -1,7 +1,9 @@
 //! `fencing-disabled`: fencing is disabled
 
+use cib_model::Cluster;
 use cib_model::change::Change;
 use cib_model::internal::has_uncertain_devices;
+use cib_model::text::prose_list;
 use cib_model::value::{Boolean, Scalar as _};
 
 use crate::prelude::*;
@@ -15,9 +17,9 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "Fencing is disabled, so resources can run on two nodes at once",
     why: "Pacemaker then considers a node that does not answer as stopped, without stopping it. If the node \
-          only lost its network, its resources run on two nodes at once and destroy the data on a shared disk. \
+          only lost its network, its resources run on two nodes at once and destroy the data on a shared disk: a split brain. \
           A cluster of one node needs no fencing until a second node joins.",
-    remedy: "Configure a fence device for every node, test it, and remove the option: the default is `true`. \
+    remedy: "Configure a fence device for every node, test it, and remove `stonith-enabled`: the default is `true`. \
           cib-lint does not fix this for you: with fencing enabled but without a fence device, Pacemaker \
           starts no resources.",
     references: &[references::FENCING, references::CLUSTER_OPTIONS],
@@ -86,8 +88,9 @@ fn check(cx: &mut Context<'_>) {
             node: node.to_owned(),
         });
     }
+    let preparation = preparation(cx.cluster);
     let finding = finding.help(format!(
-        "configure a fence device for every node, test it, and set `{}` to `true`",
+        "{preparation}, and set `{}` to `true`",
         setting.name
     ));
     // The fix would become a command, which stops all resources where the script has skipped the devices.
@@ -102,4 +105,37 @@ fn check(cx: &mut Context<'_>) {
         setting.name
     );
     cx.report(finding.fix(Fix::new(Safety::Manual, title, edits)));
+}
+
+/// Says what has to be done before fencing is enabled.
+fn preparation(cluster: &Cluster<'_>) -> String {
+    /// The largest cluster that Pacemaker supports.
+    const MAX_NODES: usize = 32;
+    let devices = cluster.fence_devices();
+    if devices.is_empty() {
+        return "configure a fence device for every node, test it".to_owned();
+    }
+
+    let mut uncovered = Vec::new();
+    for node in cluster
+        .members()
+        .unwrap_or_default()
+        .into_iter()
+        .take(MAX_NODES)
+    {
+        if devices
+            .iter()
+            .all(|device| device.can_fence(&node.name) == Some(false))
+            && !cluster.is_fenced_by_watchdog(node)
+        {
+            uncovered.push(quote_value(&node.name));
+        }
+    }
+    if uncovered.is_empty() {
+        return "test that the fence devices can stop every node".to_owned();
+    }
+    format!(
+        "configure a fence device for {}, test all devices",
+        prose_list(uncovered, "and")
+    )
 }

@@ -98,7 +98,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(setting.value.as_str())
         );
         let subject = Subject::new("primitive", primitive.id());
-        let help = "remove `requires`, or set it to `fencing`";
+        let help = "remove `requires`";
         let finding = Finding::new(subject, setting.value.span(), message).help(help);
         findings.push(finding.fix_by_removing(cluster, setting.pair, Safety::Unsafe));
     }

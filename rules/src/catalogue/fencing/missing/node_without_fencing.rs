@@ -6,7 +6,8 @@ use cib_model::Cluster;
 use cib_model::change::Change;
 use cib_model::cib::Attr;
 use cib_model::cluster::{
-    ClusterNode, Connection, FenceDevice, FencingVerdict, NodeFencing, NodeKind, StepDevice, Target,
+    ClusterNode, Connection, FenceDevice, FencingVerdict, NodeFencing, NodeKind, OnOwnTarget,
+    StepDevice, Target,
 };
 use cib_model::internal::{
     cannot_join, fencing_nodes, has_one_machine, lingering_bans, missing_agent,
@@ -15,6 +16,7 @@ use cib_model::value::{Id, Score};
 
 use crate::prelude::*;
 use crate::shared::absent_nodes::leftover_node_advice;
+use crate::shared::agents::plug_noun;
 use crate::shared::device_access::Exclusions;
 use crate::shared::suggestions::SuggestionBudget;
 
@@ -113,6 +115,23 @@ fn check(cx: &mut Context<'_>) {
             );
             finding = finding.related(target.span, label);
         }
+        if matches!(obstacle, Obstacle::NoDevice)
+            && !cannot_join(cluster, &node.name)
+            && let Some((device, target)) = suggestions.find(|| unedited_copy(cluster, node))
+        {
+            let (id, name) = (quote_value(device.id()), quote_value(&node.name));
+            // If the address or the plug was not edited either, a new name alone would stop the wrong machine.
+            let has_own_machine = has_one_machine(cluster, device)
+                || cluster.fixed_plug(device).is_some()
+                || target.plug.is_some();
+            let verb = if has_own_machine {
+                "switches"
+            } else {
+                "is meant for"
+            };
+            finding = finding.related(target.span, "this node has another device too").corrected_by(target.span, node.name.to_string())
+ .help(format!("if {id} {verb} {name}, as its ban suggests, write {name} instead of {} in its `{}`", quote_value(target.name), target.parameter));
+        }
         cx.report(finding);
     }
 }
@@ -179,9 +198,7 @@ fn finding<'c>(
     let (problem, help) = match obstacle {
         Obstacle::NoDevice => (
             format!("no fence device can fence the node {name}"),
-            format!(
-                "add a fence device for {name}; or, if one can already stop it, add {name} to the targets, with its domain or plug"
-            ),
+            missing_device_help(cx.cluster, &node.name),
         ),
         Obstacle::WrongTarget(device) => (
             format!("no fence device of the node {name} can be used"),
@@ -224,8 +241,49 @@ fn finding<'c>(
     if let Obstacle::OnlyByItself(_) = obstacle {
         let changes = changes_for_shared_device(cx.cluster, fencing);
         finding = changes.into_iter().fold(finding, Finding::change);
+        if !cx.cluster.has_one_node() {
+            finding = finding.means(CoreCheck::SelfFencing, FencingEffect::NodeUnfenced);
+        }
     }
     finding
+}
+
+/// Advises to fence a node as the others are fenced: through their shared device, or with one of its own.
+fn missing_device_help(cluster: &Cluster<'_>, node: &str) -> String {
+    let name = quote_value(node);
+    let stops_nodes = |device: &&FenceDevice<'_>| {
+        device
+            .known
+            .is_none_or(|agent| !agent.heuristic && !agent.testing)
+    };
+    let Some(model) = cluster.fence_devices().iter().find(stops_nodes) else {
+        return format!("add a fence device for {name}");
+    };
+
+    let id = quote_value(model.id());
+    match model.known_targets() {
+        [first, _, ..]
+            if !has_one_machine(cluster, model) && cluster.fixed_plug(model).is_none() =>
+        {
+            let list = first.parameter;
+            let plug = match first.plug {
+                None => String::new(),
+                Some(_) if list == "pcmk_host_list" => {
+                    format!(", and its {} to `pcmk_host_map`", plug_noun(model))
+                }
+                Some(_) => format!(", with its {}", plug_noun(model)),
+            };
+            format!("add {name} to the `{list}` of {id}{plug}, if this device can reach it")
+        }
+        _ if matches!(
+            cluster.on_own_target(model),
+            Some((_, OnOwnTarget::Forbidden))
+        ) =>
+        {
+            format!("add a fence device for {name}, like {id}, with a ban from {name}")
+        }
+        _ => format!("add a fence device for {name}, like {id}"),
+    }
 }
 
 fn devices<'f, 'v, 'c>(
@@ -267,8 +325,13 @@ fn confining_ban<'c>(
 
 /// Returns the first device of the node that only the node itself may use.
 fn confined_device<'v, 'c>(fencing: &NodeFencing<'v, 'c>) -> Option<&'v FenceDevice<'c>> {
+    // A device without a host list only may fence the node.
+    let may_be_confined = |device: &&StepDevice<'_, '_>| {
+        device.can_fence.is_none() && device.is_usable() == Some(false) && !device.is_stopped
+    };
     devices(fencing)
-        .find(|device| device.runs_only_on_target())?
+        .find(|device| device.runs_only_on_target())
+        .or_else(|| devices(fencing).find(may_be_confined))?
         .device
 }
 
@@ -364,4 +427,23 @@ fn target_differing_by_dns_domain<'d, 'c>(
             .map(move |target| (device, target))
     });
     targets.find(|(_, target)| node.is_namesake(target.name))
+}
+
+/// Finds a device that is banned from the node, but has kept the target of the device that it was copied from.
+fn unedited_copy<'d, 'c>(
+    cluster: &'d Cluster<'c>,
+    node: &ClusterNode<'c>,
+) -> Option<(&'d FenceDevice<'c>, &'d Target<'c>)> {
+    let devices = cluster.fence_devices();
+    let copy = devices.iter().find(|device| {
+        cluster
+            .on_own_target(device)
+            .is_some_and(|(_, relation)| !matches!(relation, OnOwnTarget::Forbidden))
+            && cluster.may_use(device, node) == Some(false)
+    })?;
+    let target = copy.only_target()?;
+    let is_original = |other: &FenceDevice<'_>| {
+        other.id() != copy.id() && other.can_fence(target.name) == Some(true)
+    };
+    (node.kind == NodeKind::Member && devices.iter().any(is_original)).then_some((copy, target))
 }

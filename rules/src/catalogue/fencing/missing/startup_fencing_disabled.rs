@@ -53,11 +53,10 @@ fn check(cx: &mut Context<'_>) {
     if !off || setting.conditional || cluster.fencing_enabled() == Some(false) {
         return;
     }
-    let message =
-        "`startup-fencing` is disabled: Pacemaker assumes that nodes missing at startup are down";
+    let message = "`startup-fencing` is disabled: a node that is unreachable at startup is not fenced, so its resources can run twice";
     cx.report(
         Finding::for_option(&setting, message)
-            .help("remove `startup-fencing`; `wait_for_all` in corosync.conf prevents a node that starts alone from fencing the others")
+            .help("remove `startup-fencing`")
             .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
     );
 }

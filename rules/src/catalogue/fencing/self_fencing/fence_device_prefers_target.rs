@@ -117,7 +117,7 @@ fn check(cx: &mut Context<'_>) {
             || cx.cluster.plug(device, target.name).is_some();
         if may_switch_other_machine {
             cx.report(finding.help(format!(
-                "check that {id} switches {name} and no other machine; if so, {help}"
+                "check that {id} switches {name} and no other machine; if so, {help}; otherwise correct its target"
             )));
             continue;
         }
@@ -153,7 +153,9 @@ fn finding(
     let (span, problem) = match relation {
         OnOwnTarget::Preferred(_) => (
             score_span(location),
-            format!("prefers its own target {name}: a failed node cannot fence itself"),
+            format!(
+                "prefers its own target {name}: its monitor then does not test the connection from other nodes"
+            ),
         ),
         _ => (
             node_span(location),

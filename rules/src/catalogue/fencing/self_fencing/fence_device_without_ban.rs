@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::change::Change;
 use cib_model::cluster::{FenceDevice, OnOwnTarget, Target};
-use cib_model::internal::fencing_nodes;
+use cib_model::internal::{fencing_nodes, has_one_machine};
 
 use crate::prelude::*;
 use crate::shared::device_bans::BanObstacles;
@@ -97,7 +97,14 @@ fn check(cx: &mut Context<'_>) {
             finding = finding.severity(Severity::Warning);
         }
 
-        let ban = format!("a location constraint for {id} on {name} with the score -INFINITY");
+        let mut ban = format!("a location constraint for {id} on {name} with the score -INFINITY");
+        // The node without a device may have been forgotten in this host list. Its peer then needs the device.
+        if cluster.fence_devices().len() == 1
+            && !has_one_machine(cluster, device)
+            && cx.has_unfenceable_node()
+        {
+            ban.push_str(", unless you add another node to this device");
+        }
         let obstacles = obstacles.get_or_insert_with(|| BanObstacles::new(cx));
         let preparations = obstacles.preparations(device);
         if !preparations.is_empty() {

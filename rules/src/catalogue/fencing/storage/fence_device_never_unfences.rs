@@ -81,16 +81,19 @@ fn check(cx: &mut Context<'_>) {
     });
 
     for device in shuts_out.filter(|device| cluster.is_stopped(&device.resource).is_none()) {
-        let message = format!(
-            "the fence device {} locks nodes out, but Pacemaker does not unfence them when they start",
-            quote_value(device.id())
-        );
         // A switch closes a port all the same, but without unfencing, a disk has no key to remove.
-        let effect = if uses_reservations(device) {
-            FencingEffect::DeviceFails
+        let (effect, problem) = if uses_reservations(device) {
+            (
+                FencingEffect::DeviceFails,
+                "lacks `provides=unfencing`: the nodes register no keys on the disks, so it cannot lock them out",
+            )
         } else {
-            FencingEffect::Unreliable
+            (
+                FencingEffect::Unreliable,
+                "locks nodes out, but Pacemaker does not unfence them when they start",
+            )
         };
+        let message = format!("the fence device {} {problem}", quote_value(device.id()));
         cx.report(
             Finding::for_device(device, device.span(), message)
                 .means(CoreCheck::Fencing, effect)

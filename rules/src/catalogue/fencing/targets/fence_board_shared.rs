@@ -98,8 +98,7 @@ fn check(cx: &mut Context<'_>) {
                     .affects_all("primitive", [other_device, device.id()])
                     .related(other.span(), format!("used for {}", quote_value(taken)))
                     .help(format!(
-                        "write the address of the BMC of {}",
-                        quote_value(target)
+                        "check which node has this BMC, and give the device of the other node its own {}", quote_value(endpoint.setting.name)
                     )),
             );
         }
@@ -133,10 +132,17 @@ fn report_multiple_targets<'c>(
         "the fence device {} {extent}, but its BMC switches only one machine",
         quote_value(device.id())
     );
-    cx.report(
-        Finding::for_device(device, endpoint.span(), message)
-            .help("create a fence device for each node, with only this node in `pcmk_host_list`"),
-    );
+    let ignores_list = device.targets == Targets::Any
+        && cx
+            .cluster
+            .device_parameter(device, "pcmk_host_check")
+            .is_some();
+    let help = if ignores_list {
+        "remove `pcmk_host_check`, and name only the node of this BMC in `pcmk_host_list`"
+    } else {
+        "create a fence device for each node, with only this node in `pcmk_host_list`"
+    };
+    cx.report(Finding::for_device(device, endpoint.span(), message).help(help));
 }
 
 /// Reports a device that only one of two nodes may use, and so uses against the other.

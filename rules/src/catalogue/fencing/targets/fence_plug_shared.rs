@@ -9,6 +9,7 @@ use std::cell::LazyCell;
 
 use crate::host_lists::evidence::may_switch_host;
 use crate::prelude::*;
+use crate::shared::agents::plug_noun;
 use crate::shared::selectors::selectors;
 
 pub(crate) const RULE: Rule = Rule {
@@ -104,20 +105,21 @@ fn check(cx: &mut Context<'_>) {
             {
                 let node = quote_value(plug.node);
                 let other = quote_value(taken.node);
+                let noun = plug_noun(device);
+                let help = format!("give each node its own {noun}");
                 let message = format!(
-                    "the nodes {other} and {node} share the plug {}: fencing one can stop the \
+                    "the nodes {other} and {node} share the {noun} {}: fencing one can stop the \
                      other",
                     quote_value(plug.name)
                 );
                 let finding = Finding::for_device(device, plug.span, message)
-                    .related(taken.span, format!("the plug of {other}"));
+                    .related(taken.span, format!("the {noun} of {other}"));
                 cx.report(if is_guess {
-                    finding.severity(Severity::Warning).help(
-                        "give each node its own plug, unless the two hosts are not in one Proxmox \
-                         cluster",
-                    )
+                    finding.severity(Severity::Warning).help(format!(
+                        "{help}, unless the two hosts are not in one Proxmox cluster"
+                    ))
                 } else {
-                    finding.help("give each node its own plug")
+                    finding.help(help)
                 });
             }
         }

@@ -63,9 +63,8 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {id} cannot fence any node: `static-list` needs `pcmk_host_list` or `pcmk_host_map`"
         );
         cx.report(
-            Finding::for_device(device, setting.value.span(), message).help(
-                "list the nodes in `pcmk_host_list`, or set `pcmk_host_check` to `dynamic-list`",
-            ),
+            Finding::for_device(device, setting.value.span(), message)
+                .help("list the nodes in `pcmk_host_list`"),
         );
     }
 }

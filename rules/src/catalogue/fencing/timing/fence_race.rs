@@ -3,7 +3,8 @@
 use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::{FenceDevice, StepDevice};
-use cib_model::internal::{RaceTarget, later_release_of_fence_parameter};
+use cib_model::internal::{Quorum, RaceTarget, later_release_of_fence_parameter};
+use cib_model::text::prose_list;
 use cib_model::value::Duration;
 
 use crate::assumptions::Premise;
@@ -104,7 +105,14 @@ fn check(cx: &mut Context<'_>) {
         finding = finding.related(span(other), label(other));
     }
 
-    let finding = advise_delays(cx, finding, [one, other]);
+    let mut finding = advise_delays(cx, finding, [one, other]);
+    let votes = Quorum::new(cx.cluster, cx.companions);
+    if votes.is_assumed()
+        && !votes.is_ignored()
+        && let Some(help) = &mut finding.help
+    {
+        help.push_str("; if a quorum device decides a split instead, also pass corosync.conf");
+    }
     cx.report(finding.rests_on(cx, &[Premise::Undelayed(&devices), Premise::TwoNodes]));
 }
 
@@ -130,18 +138,19 @@ fn advise_delays<'c>(
         };
 
     let (shared, own): (Vec<_>, Vec<_>) = survivor.racing.iter().partition(is_shared);
-    for device in &shared {
-        finding = advise_shared_delay(cx.cluster, finding, device.name);
+    if !shared.is_empty() {
+        finding = advise_shared_delay(cx.cluster, finding, &shared);
     }
     if own.is_empty() {
         return finding;
     }
 
+    let of_shared = finding.help.take();
     finding = advise_own_delay(cx.cluster, finding, &survivor.node.name, &own);
-    if !shared.is_empty()
-        && let Some(help) = &mut finding.help
+    if let (Some(help), Some(of_shared)) = (&mut finding.help, of_shared)
+        && *help != of_shared
     {
-        help.push_str(", but `pcmk_delay_max` on a device that fences both");
+        *help = format!("{of_shared}, and {help}");
     }
     finding
 }
@@ -150,17 +159,15 @@ fn advise_delays<'c>(
 const UPGRADE_HELP: &str = "upgrade Pacemaker: this release has no delay for these fence devices";
 
 /// Advises a random delay for the device that fences both nodes. A fixed one would delay both equally.
-fn advise_shared_delay(cluster: &Cluster<'_>, finding: Finding, device: &str) -> Finding {
+fn advise_shared_delay(
+    cluster: &Cluster<'_>,
+    finding: Finding,
+    devices: &[&StepDevice<'_, '_>],
+) -> Finding {
     if !release_reads(cluster, "pcmk_delay_max") {
         return finding.help(UPGRADE_HELP);
     }
-    let parameters = ChangeTarget::Parameters(device.to_owned());
-    finding
-        .help(format!(
-            "set `pcmk_delay_max` of {} to `15s`",
-            quote_value(device)
-        ))
-        .fix_by(Change::set(parameters, "pcmk_delay_max", "15s"))
+    set_delay(finding, devices, "pcmk_delay_max", "15s", "")
 }
 
 /// Advises a delay for the devices that fence `node`, with the best parameter that the release has.
@@ -180,11 +187,20 @@ fn advise_own_delay<'c>(
     } else {
         return finding.help(UPGRADE_HELP);
     };
-    let mut finding = finding.help(format!(
-        "set `{name}` on each device that fences the node that should survive, for example {}",
-        quote_value(node)
-    ));
+    let purpose = format!(", so that {} survives", quote_value(node));
+    set_delay(finding, devices, name, value, &purpose)
+}
 
+/// Adds the help and the fix that set a parameter of these devices.
+fn set_delay(
+    finding: Finding,
+    devices: &[&StepDevice<'_, '_>],
+    name: &str,
+    value: &str,
+    purpose: &str,
+) -> Finding {
+    let ids = prose_list(devices.iter().map(|device| quote_value(device.name)), "and");
+    let mut finding = finding.help(format!("set `{name}` of {ids} to `{value}`{purpose}"));
     for device in devices {
         let parameters = ChangeTarget::Parameters(device.name.to_owned());
         finding = finding.fix_by(Change::set(parameters, name, value));

@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
     let message = "`priority-fencing-delay` has no effect: no resource has a `priority`";
     cx.report(
         Finding::for_option(&setting, message)
-            .help("set `priority` on the important resources, or in the resource defaults")
+            .help("set `priority` to `1` in the resource defaults")
             .fix_by(Change::set(ChangeTarget::ResourceDefaults, "priority", "1")),
     );
 }

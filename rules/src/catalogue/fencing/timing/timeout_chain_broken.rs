@@ -9,7 +9,7 @@ use foldhash::HashSet;
 
 use crate::prelude::*;
 use crate::shared::corosync::effect_of_early_watchdog;
-use crate::shared::timeouts::TimeoutAdvice;
+use crate::shared::timeouts::{TimeoutAdvice, in_own_unit};
 
 pub(crate) const RULE: Rule = Rule {
     id: "timeout-chain-broken",
@@ -85,7 +85,8 @@ fn check(cx: &mut Context<'_>) {
             && reported.insert((link.longer.timer, link.longer.location.or(Some(location))))
         {
             let name = &link.longer.name;
-            let own = format!("set {name} to at least {}", advice.value(name, link.needed));
+            let value = in_own_unit(link.longer.timer, advice.value(name, link.needed));
+            let own = format!("set {name} to at least {value}");
             let finding = finding(cx, link, location)
                 .severity(severity)
                 .help(advice.help(name, own));

@@ -1,0 +1,59 @@
+//! Reads the four checks and the result line at the end of a log, and compares them with the exit status.
+
+const CHECKS: [&str; 4] = ["fencing", "self-fencing", "connections", "quorum"];
+
+/// The starts of a result line, each with its exit status.
+const RESULTS: [(&str, i32); 6] = [
+    ("Passed: ", 0),
+    ("No errors ", 0),
+    ("No new ", 0),
+    ("Not enforced ", 0),
+    ("Failed: ", 1),
+    ("Incomplete: ", 2),
+];
+
+/// Returns the name, the result and the text of the line of a check.
+pub fn check_line(line: &str) -> Option<(&str, &str, &str)> {
+    let (name, rest) = line.split_once("  ")?;
+    let (result, text) = rest.trim_start().split_once("  ")?;
+    CHECKS
+        .contains(&name)
+        .then(|| (name, result, text.trim_start()))
+}
+
+/// Returns the exit status that a result line stands for.
+pub fn stated_status(line: &str) -> Option<i32> {
+    let (_, status) = RESULTS.iter().find(|(start, _)| line.starts_with(start))?;
+    Some(*status)
+}
+
+/// Says what is wrong with the end of a log. A run without any output must have succeeded.
+pub fn fault(status: i32, stdout: &str, stderr: &str) -> Option<&'static str> {
+    let Some(last) = stderr.lines().last() else {
+        return (status != 0 || !stdout.is_empty()).then_some("there is no result line");
+    };
+    if stated_status(last) != Some(status) {
+        return Some("the last line does not state the exit status");
+    }
+
+    for (name, result, text) in stderr.lines().filter_map(check_line) {
+        let (fact, rest) = text.split_once(" [").unwrap_or((text, ""));
+        if last.starts_with("Passed") && !result.starts_with("passed") && result != "does not apply"
+        {
+            return Some("the run passes, but a check does not");
+        }
+        if fact.split(' ').count() < 3 || text.contains("`cib-lint fencing`") {
+            return Some("a line has no fact");
+        }
+        if result != "FAILED" {
+            continue;
+        }
+        if !rest.contains("]; ") {
+            return Some("a failed line has no finding with a remedy");
+        }
+        if status == 0 && (fact.contains("cannot be fenced") || !last.contains(name)) {
+            return Some("the result hides a failed check");
+        }
+    }
+    None
+}

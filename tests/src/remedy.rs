@@ -1,0 +1,189 @@
+//! Edits a file as the first remedy of a help says, without looking at the fix of the finding.
+
+#![expect(clippy::unwrap_used, reason = "the patterns are constants")]
+
+use std::ops::Range;
+
+use regex_lite::{Regex, escape};
+
+/// What a reader sees of a finding.
+#[derive(Debug)]
+pub struct Advice<'a> {
+    /// The help.
+    pub help: &'a str,
+    /// The id of the object that the message names.
+    pub subject: &'a str,
+    /// The underlined bytes.
+    pub span: Range<usize>,
+}
+
+impl Advice<'_> {
+    /// Returns the edited text, or `None` if the remedy needs a decision, such as an address, or has other words.
+    pub fn follow(&self, text: &str) -> Option<String> {
+        let help = self.help.lines().next()?.trim_end_matches(':');
+        // An alternative, a reason or a further step ends the remedy, except within backticks.
+        let [remedy] = groups(
+            r"((?:`[^`]*`|[^`])*?)(?:(?:, or |, so |, as |, unless |, which |, the |, too|; |: |\?| \().*)?",
+            help,
+        )?;
+
+        let mut text = text.to_owned();
+        for step in remedy
+            .replace(
+                ", instead of the preference",
+                ", and remove the location constraint",
+            )
+            .split(", and ")
+        {
+            if let Some([value]) = groups(
+                "(?:did you mean|write|write the port|write the private key,) `([^`= ]*)`",
+                step,
+            ) {
+                // The class of an agent has an attribute of its own.
+                text.replace_range(self.span.clone(), value.trim_start_matches("stonith:"));
+            } else if text.trim_start().starts_with('<') {
+                text = self.edit_cib(step, &text)?;
+            } else {
+                text = edit_conf(step, &text)?;
+            }
+        }
+        Some(text)
+    }
+
+    fn edit_cib(&self, step: &str, text: &str) -> Option<String> {
+        if let Some([name, owners, value]) = groups(
+            "set `([^`]*)`((?: of .*)?) to (?:at least )?(`[^`]*`|[0-9]+s?)",
+            step,
+        ) {
+            let owners = if owners.is_empty() {
+                vec![self.subject]
+            } else {
+                names(owners).collect()
+            };
+            return owners.iter().try_fold(text.to_owned(), |text, owner| {
+                set(
+                    &text,
+                    owner,
+                    "instance_attributes",
+                    name,
+                    value.trim_matches('`'),
+                )
+            });
+        }
+        if let Some([name, value]) = groups("set its meta-attribute `(.*)` to `(.*)`", step) {
+            return set(text, self.subject, "meta_attributes", name, value);
+        }
+        if let Some([ids]) = groups(
+            "remove the (?:location|expired) constraints? (.*?)(?: with `.*)?",
+            step,
+        ) {
+            return names(ids).try_fold(text.to_owned(), |text, id| {
+                Some(replaced(&text, element(&text, id)?, ""))
+            });
+        }
+        if let Some([name, owner]) = groups("remove `([^`]*)`((?: from .*`)?)", step) {
+            let owner = names(owner).last().unwrap_or(self.subject);
+            return Some(replaced(text, pair(text, owner, name)?, ""));
+        }
+
+        let [device, nodes, score] = groups(
+            "(?:ban|allow|add a location constraint for) `([^`]*)` (?:from|on) (.*) with the score (-INFINITY|0)",
+            step,
+        )?;
+        let mut text = text.replace("<constraints/>", "<constraints></constraints>");
+        for node in names(nodes) {
+            let location = format!(
+                r#"<rsc_location id="new-{device}-{node}" rsc="{device}" node="{node}" score="{score}"/>"#
+            );
+            text.insert_str(text.find("</constraints>")?, &location);
+        }
+        Some(text)
+    }
+}
+
+/// Edits `corosync.conf`, or another file with one setting on each line.
+fn edit_conf(step: &str, text: &str) -> Option<String> {
+    let line = |key: &str| {
+        let pattern = Regex::new(&format!(r"(?m)^\s*{}\s*[:=].*", escape(key))).unwrap();
+        pattern.find(text).map(|found| found.range())
+    };
+    if let Some([key]) = groups("remove `([a-z_]*)`(?: from the quorum device)?", step) {
+        return Some(replaced(text, line(key)?, ""));
+    }
+
+    let [setting, key, place] = groups(
+        "set `(([a-z_]*): [^`]*)`((?: in the section `[a-z]*`| for the quorum device)?)",
+        step,
+    )?;
+    if let Some(old) = line(key) {
+        return Some(replaced(text, old, setting));
+    }
+    let section = match key {
+        "votes" | "model" => "device",
+        "wait_for_all" | "auto_tie_breaker" => "quorum",
+        _ => names(place).next()?,
+    };
+    let start = format!("{section} {{");
+    text.contains(&start)
+        .then(|| text.replacen(&start, &format!("{start}\n{setting}"), 1))
+}
+
+/// Sets a value of a resource, or a cluster option if no resource has this id.
+fn set(text: &str, owner: &str, tag: &str, name: &str, value: &str) -> Option<String> {
+    let new = format!(r#"<nvpair id="new-{owner}-{name}" name="{name}" value="{value}"/>"#);
+    if let Some(old) = pair(text, owner, name) {
+        return Some(replaced(text, old, &new));
+    }
+    // Only the names of cluster options have hyphens.
+    let (end, tag) = if name.contains('-') {
+        (text.find("</crm_config>")?, "cluster_property_set")
+    } else {
+        let resource = element(text, owner)?;
+        (resource.start + text[resource].rfind("</primitive>")?, tag)
+    };
+    Some(replaced(
+        text,
+        end..end,
+        &format!(r#"<{tag} id="set-{owner}-{name}">{new}</{tag}>"#),
+    ))
+}
+
+/// Finds the pair with this name in the element with this id, or else among the cluster options.
+fn pair(text: &str, owner: &str, name: &str) -> Option<Range<usize>> {
+    let document = roxmltree::Document::parse(text).ok()?;
+    let mut pairs = document
+        .descendants()
+        .filter(|node| node.has_tag_name("nvpair") && node.attribute("name") == Some(name));
+    let found = pairs.find(|pair| {
+        // The parent of the set is its owner.
+        pair.ancestors()
+            .take(3)
+            .any(|node| node.attribute("id") == Some(owner) || node.has_tag_name("crm_config"))
+    })?;
+    Some(found.range())
+}
+
+fn element(text: &str, id: &str) -> Option<Range<usize>> {
+    let document = roxmltree::Document::parse(text).ok()?;
+    let found = document
+        .descendants()
+        .find(|node| node.attribute("id") == Some(id))?;
+    Some(found.range())
+}
+
+fn replaced(text: &str, range: Range<usize>, new: &str) -> String {
+    [&text[..range.start], new, &text[range.end..]].concat()
+}
+
+/// Returns the words in backticks.
+fn names(text: &str) -> impl Iterator<Item = &str> {
+    text.split('`').skip(1).step_by(2)
+}
+
+/// Returns the groups of a pattern that matches the whole text.
+fn groups<'t, const N: usize>(pattern: &str, text: &'t str) -> Option<[&'t str; N]> {
+    let captures = Regex::new(&format!("^{pattern}$"))
+        .unwrap()
+        .captures(text)?;
+    Some(captures.extract().1)
+}
