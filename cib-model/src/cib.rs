@@ -26,7 +26,7 @@ pub(crate) mod query;
 mod write;
 
 pub use attr::Attr;
-pub use edit::Edits;
+pub use edit::{Edits, OverlappingEdits};
 pub use element::{ElementSpans, Extra, RawAttribute, RawElement, RawNode};
 pub use elements::acl::{AclPermission, AclRight, AclRole, AclSubject, AclUser, Acls, RoleRef};
 pub use elements::constraint::{

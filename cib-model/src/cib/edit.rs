@@ -2,21 +2,24 @@
 
 mod layout;
 
+use std::hash::Hash;
 use std::ops::Range;
 
+use foldhash::{HashMap, HashSet};
 use layout::{Layout, join_lines};
 
 use crate::cib::attr::Attr;
 use crate::cib::element::ElementSpans;
 use crate::cib::elements::document::Cib;
-use crate::text::{Edit, SourceFile, Span};
+use crate::text::{Edit, SourceFile, Span, apply_edits};
 
 /// A builder of text edits that follow the indentation and line endings of the source file.
+///
+/// It edits the text where a value is written, which several resources can share. `change::set_parameter` changes one resource.
 ///
 /// ```
 /// use cib_model::cib::Edits;
 /// use cib_model::{SourceFile, parse};
-/// use cib_model::text::apply_edits;
 ///
 /// let source = SourceFile::new("cib.xml", r#"<resources><primitive id="vip" class='lsb' type="vip"/></resources>"#);
 /// let parsed = parse(&source)?;
@@ -24,17 +27,38 @@ use crate::text::{Edit, SourceFile, Span};
 /// let mut edits = Edits::new(&source, &parsed.cib);
 /// edits.set(vip.class.as_ref().unwrap(), "systemd");
 /// assert_eq!(
-///     apply_edits(source.text(), &edits.finish()),
+///     edits.apply()?,
 ///     r#"<resources><primitive id="vip" class='systemd' type="vip"/></resources>"#
 /// );
-/// # Ok::<(), cib_model::XmlError>(())
+/// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Debug)]
 pub struct Edits<'s> {
     layout: Layout<'s>,
     changes: Vec<Edit>,
+    /// The values for empty or missing attributes, by position and name. These insertions conflict without overlapping.
+    new_values: HashMap<(Span, String), String>,
+    conflict: Option<Span>,
     children: Vec<(ElementSpans, Vec<String>)>,
     siblings: Vec<(ElementSpans, Vec<String>)>,
+}
+
+/// The error for two different edits of the same bytes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("two edits overlap at byte {}", span.start())]
+#[non_exhaustive]
+pub struct OverlappingEdits {
+    /// The bytes that the second edit changes.
+    pub span: Span,
+}
+
+/// Keeps the first of equal items.
+fn distinct<T: Clone + Eq + Hash>(mut items: Vec<T>) -> Vec<T> {
+    if items.len() > 1 {
+        let mut seen = HashSet::default();
+        items.retain(|item| seen.insert(item.clone()));
+    }
+    items
 }
 
 impl<'s> Edits<'s> {
@@ -43,6 +67,8 @@ impl<'s> Edits<'s> {
         Self {
             layout: Layout::new(source, cib),
             changes: Vec::new(),
+            new_values: HashMap::default(),
+            conflict: None,
             children: Vec::new(),
             siblings: Vec::new(),
         }
@@ -51,6 +77,9 @@ impl<'s> Edits<'s> {
     /// Replaces an attribute's value, keeping its quotes.
     pub fn set<T>(&mut self, attr: &Attr<'_, T>, value: &str) {
         let text = self.escape_for_attribute(attr, value);
+        if attr.as_str().is_empty() {
+            self.record_new_value(attr.span(), "", value);
+        }
         self.replace(attr.span(), text);
     }
 
@@ -79,7 +108,17 @@ impl<'s> Edits<'s> {
     pub fn add_attribute(&mut self, place: ElementSpans, name: &str, value: &str) {
         let tag_end = place.tag.end();
         let text = format!(" {name}=\"{}\"", escape_value(value, '"'));
+        self.record_new_value(place.tag, name, value);
         self.replace(Span::new(tag_end, tag_end), text);
+    }
+
+    fn record_new_value(&mut self, span: Span, name: &str, value: &str) {
+        let earlier = self
+            .new_values
+            .insert((span, name.to_owned()), value.to_owned());
+        if earlier.is_some_and(|earlier| earlier != value) {
+            self.conflict = Some(span);
+        }
     }
 
     /// Sets an attribute's value, adding the attribute if it is missing.
@@ -176,19 +215,38 @@ impl<'s> Edits<'s> {
         rest.starts_with('\n') || rest.starts_with("\r\n")
     }
 
-    /// Returns all edits, sorted by position.
+    /// Returns the edited text.
+    ///
+    /// # Errors
+    ///
+    /// Fails if two different edits change the same bytes, as when two resources get different values for a parameter of their template.
+    pub fn apply(self) -> Result<String, OverlappingEdits> {
+        if let Some(span) = self.conflict {
+            return Err(OverlappingEdits { span });
+        }
+        let text = self.layout.rest(0);
+        let edits = self.finish();
+        for (one, next) in edits.iter().zip(edits.iter().skip(1)) {
+            if next.span.start() < one.span.end() {
+                return Err(OverlappingEdits { span: next.span });
+            }
+        }
+        Ok(apply_edits(text, &edits))
+    }
+
+    /// Returns all edits, each once, sorted by position. They can overlap: [`apply`](Self::apply) checks that.
     pub fn finish(mut self) -> Vec<Edit> {
         for (parent, elements) in std::mem::take(&mut self.children) {
-            let edit = self.append_edit(parent, &elements);
+            let edit = self.append_edit(parent, &distinct(elements));
             self.changes.push(edit);
         }
         for (sibling, elements) in std::mem::take(&mut self.siblings) {
-            let edit = self.insert_edit(sibling, &elements);
+            let edit = self.insert_edit(sibling, &distinct(elements));
             self.changes.push(edit);
         }
         self.changes
             .sort_by_key(|edit| (edit.span.start(), edit.span.end()));
-        self.changes
+        distinct(self.changes)
     }
 
     fn append_edit(&self, parent: ElementSpans, elements: &[String]) -> Edit {

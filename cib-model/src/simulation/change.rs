@@ -8,6 +8,7 @@
 //! |---|---|
 //! | `commands`, `action` | the command for a change, and for an action on a running cluster |
 //! | `apply`, `edited` | the XML edits of a change, and the changes of such edits |
+//! | `parameter` | sets a parameter of one resource, and verifies the result |
 //! | `impact` | the usual effect of a change on services |
 //! | `definition` | an element in the syntax of crm or pcs |
 //! | `verbs` | the commands that several writers need |
@@ -40,6 +41,7 @@ mod impact;
 mod located;
 mod operation;
 mod pacemaker;
+mod parameter;
 pub(crate) mod patch;
 mod pcs;
 pub(crate) mod script;
@@ -50,6 +52,7 @@ pub use commands::Commands;
 use difference::ElementPair;
 use element::{Element, Inexpressible};
 pub use impact::Impact;
+pub use parameter::{ParameterError, set_parameter};
 
 use crate::cib::{Attr, Operation, Scope, ScopedSet, SetKind};
 

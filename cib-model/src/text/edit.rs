@@ -3,7 +3,7 @@
 use crate::text::span::Span;
 
 /// A replacement of a byte range in a text.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Edit {
     /// The range to replace. It is empty for an insertion.
     pub span: Span,
@@ -11,7 +11,7 @@ pub struct Edit {
     pub text: String,
 }
 
-/// Applies edits to a text. They must be sorted and must not overlap.
+/// Applies edits to a text. They must be sorted and must not overlap, which `Edits::apply` checks.
 pub fn apply_edits(text: &str, edits: &[Edit]) -> String {
     let mut result = String::with_capacity(text.len() + 1024);
     let mut done = 0;

@@ -10,3 +10,4 @@ mod published;
 mod resources;
 mod round_trip;
 mod salvage;
+mod shared_edits;
