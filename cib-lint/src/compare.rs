@@ -47,7 +47,9 @@ pub use terminal::text;
 
 use crate::report::not_checked::NotChecked;
 
-/// The differences between two configurations, and their consequences. The JSON schema is `diff-v1.schema.json`.
+/// The differences between two configurations, and their consequences.
+///
+/// [`json()`] writes the published format, `diff-v1.schema.json`. Serializing gives only the fields of this type.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 #[expect(

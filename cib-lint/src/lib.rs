@@ -26,7 +26,9 @@
 //! | [`Review`], [`Report`], [`ReportedFinding`] | the result, with what was accepted or not checked; its findings |
 //! | [`Review::outcome`], [`Gate`] | whether the lint has passed, as the command decides it |
 //! | [`Review::core_checks`] | whether fencing, self-fencing, connections and quorum have passed |
-//! | `fencing::FencingCheck`, [`NodeVerdict`] | the answer of `cib-lint fencing`, and its verdict on each node |
+//! | [`Linter::fix_in_cluster`] | the result of `--fix`, and its effect on the cluster |
+//! | [`compare::DiffReport`] | the answer of `cib-lint diff` |
+//! | [`fencing::FencingCheck`], [`NodeVerdict`] | the answer of `cib-lint fencing`, and its verdict on each node |
 //! | [`Allow`], [`Baseline`] | ways to accept findings |
 //! | [`ReviewedChange`] | the review of a change, from the old and the new files |
 //! | [`Project`] | a loaded cluster, for the other reports |

@@ -67,7 +67,7 @@ use crate::report::Report;
 type Diagnostics = Vec<Diagnostic>;
 
 /// Runs rules over configurations.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Linter {
     config: Config,
     processors: Processors,

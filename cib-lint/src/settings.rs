@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use checks::Standard;
 use cib_model::input::SourceError;
 use cib_model::{SourceFile, Span};
-use cib_rules::Severity;
+use cib_rules::{Rule, Severity};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use toml::Spanned;
@@ -159,6 +159,11 @@ impl Settings {
     /// Returns the settings of a linter, and reads the folders of `agents` for that. `exclude`, `fail-on`, `strict`, `baseline` and
     /// `[drill]` concern only the command.
     pub fn config(&self) -> Result<Config, SettingsError> {
+        self.config_with(&[])
+    }
+
+    /// Like [`config`](Self::config), with further rules of the caller. The file can name those whose id starts with `ext/`.
+    pub fn config_with(&self, rules: &[&'static Rule]) -> Result<Config, SettingsError> {
         if let Some(conflict) = values::conflicting_profiles(&self.config.profiles) {
             return Err(SettingsError(conflict));
         }
@@ -166,6 +171,7 @@ impl Settings {
         let selection = RuleSelection {
             select: &self.select,
             ignore: &self.ignore,
+            external: rules,
             ..RuleSelection::default()
         };
         let agents =

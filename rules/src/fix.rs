@@ -17,7 +17,10 @@ pub struct Fix {
 }
 
 /// The risk of applying a fix, which decides whether it is applied automatically.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize,
+)]
+#[serde(rename_all = "lowercase")]
 pub enum Safety {
     /// The user has to decide: the fix is shown but never applied.
     Manual,

@@ -32,6 +32,7 @@ pub(super) fn rules(args: &LintArgs, checks: &[Check]) -> Vec<&'static Rule> {
         select: &args.select,
         ignore: &args.ignore,
         never: &args.never,
+        external: &[],
         is_live: args.live,
     }
     .rules(checks)

@@ -16,6 +16,8 @@ use crate::text::sanitize::plain;
 use crate::text::terminal::{Page, Style};
 
 /// Whether every node of a cluster can be fenced, according to its configuration, its related files and the findings about both.
+///
+/// [`write_json`](Self::write_json) writes the published format. Serializing gives the fields of this type.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
 #[non_exhaustive]
 pub struct FencingCheck {

@@ -40,6 +40,9 @@ const AREA_PREFIX: &str = "area:";
 /// The selector for all of a team's own checks, and the part of their ids before the `/`.
 pub(crate) const OWN: &str = "own";
 
+/// The start of the id of a rule that another program adds. Settings and comments may name it, and the command skips those.
+pub(crate) const EXTERNAL_PREFIX: &str = "ext/";
+
 /// Returns whether an id has the form of a team's own check, such as `own/fence-monitor`.
 pub(crate) fn is_own_id(id: &str) -> bool {
     let is_word = |word: &str| {
@@ -71,17 +74,20 @@ impl RuleSelector {
             .find(|check| Words::of(*check).id == rule.id)
     }
 
-    /// Returns the selector for `own` or `own/ID`. It has a rule of which only the id matters.
+    /// Returns the selector for `own` or `own/ID`.
     #[cfg(feature = "settings")]
     pub(crate) fn own(name: &str) -> Option<Self> {
         let name = name.strip_suffix("/*").unwrap_or(name);
-        (name == OWN || is_own_id(name)).then(|| {
-            let id = name.to_owned().leak();
-            Self::Rule(Box::leak(Box::new(Rule {
-                id,
-                ..*cib_rules::reading::XML_SYNTAX
-            })))
-        })
+        (name == OWN || is_own_id(name)).then(|| Self::stand_in(name))
+    }
+
+    /// Returns the selector for an id that the catalogue lacks. It has a rule of which only the id matters.
+    #[cfg(feature = "settings")]
+    pub(crate) fn stand_in(id: &str) -> Self {
+        Self::Rule(Box::leak(Box::new(Rule {
+            id: id.to_owned().leak(),
+            ..*cib_rules::reading::XML_SYNTAX
+        })))
     }
 
     /// Returns whether the selector matches the rule.

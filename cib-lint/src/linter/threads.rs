@@ -9,7 +9,7 @@ use rayon::prelude::*;
 use rayon::{ThreadBuilder, ThreadPoolBuilder};
 
 /// Decides how many threads to use for a text.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct Processors {
     /// Whether nothing else is linted at the same time.
     pub(crate) are_idle: bool,

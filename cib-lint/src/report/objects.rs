@@ -61,7 +61,7 @@ pub(crate) fn quoted_names(ids: &[String]) -> String {
 }
 
 /// Where the fencing did not work before a change.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct FencingGaps {
     /// Whether any node lacked a working device.
     pub(crate) exist: bool,
@@ -74,7 +74,7 @@ pub(crate) struct FencingGaps {
 }
 
 /// The objects that the findings of one cluster affect, by rule and id.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct KnownObjects(BTreeMap<String, HashMap<String, Mentions>>);
 
 /// The worst severity and degree with which a rule has reported an object, for each subject of its findings.

@@ -11,7 +11,7 @@ use glob::Pattern;
 use ignore::gitignore::GitignoreBuilder;
 
 use crate::linter::checks::Check;
-use crate::linter::selector::{OWN, RuleSelector, UnknownChoice};
+use crate::linter::selector::{EXTERNAL_PREFIX, OWN, RuleSelector, UnknownChoice};
 use crate::text::sanitize::plain;
 
 pub(crate) fn platform(text: &str) -> Result<&'static Platform, String> {
@@ -59,6 +59,10 @@ pub(crate) fn severity(name: &str) -> Result<Severity, String> {
 
 /// Parses a selector, which can also name these checks.
 pub(crate) fn selector(name: &str, checks: &[Check]) -> Result<RuleSelector, String> {
+    if name.starts_with(EXTERNAL_PREFIX) {
+        return Ok(RuleSelector::stand_in(name));
+    }
+
     let mut rules = checks.iter().map(|check| check.rule);
     let ids = rules.clone().map(|rule| rule.id);
     if let Some(rule) = rules.find(|rule| rule.id == name) {

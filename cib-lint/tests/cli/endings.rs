@@ -227,13 +227,16 @@ fn result_mentions_the_status_section() {
 
         let sources =
             ["cib.xml", "corosync.conf"].map(|name| SourceFile::new(name, sandbox.read(name)));
-        let lint = |config| {
+        let outcome_with = |config| {
             Linter::new(config)
                 .review(&sources)
                 .outcome(Gate::default())
         };
         assert_eq!(
-            (lint(Config::standard()), lint(Config::live())),
+            (
+                outcome_with(Config::standard()),
+                outcome_with(Config::live())
+            ),
             (outcome, live)
         );
         assert_eq!(

@@ -31,6 +31,7 @@ mod endings;
 mod exit_codes;
 mod expired_bans;
 mod export;
+mod external_rules;
 mod fence_advice;
 mod files;
 mod first_word;

@@ -7,6 +7,8 @@ use cib_model::{SourceFile, Span};
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Subject};
 
+use crate::linter::selector::EXTERNAL_PREFIX;
+
 /// The prefix of comments addressed to cib-lint.
 const PREFIX: &str = "cib-lint:";
 
@@ -80,6 +82,10 @@ impl Directives {
                     covers,
                     place,
                 });
+                continue;
+            }
+
+            if name.starts_with(EXTERNAL_PREFIX) {
                 continue;
             }
 

@@ -13,13 +13,15 @@ pub(crate) struct RuleSelection<'s> {
     pub(crate) ignore: &'s [RuleSelector],
     /// Rules that stay off even if `select` names them.
     pub(crate) never: &'s [RuleSelector],
+    /// The rules that a program adds to the catalogue.
+    pub(crate) external: &'s [&'static Rule],
     pub(crate) is_live: bool,
 }
 
 impl RuleSelection<'_> {
     /// Returns the selected rules in catalogue order, followed by the team's own checks.
     pub(crate) fn rules(&self, checks: &[Check]) -> Vec<&'static Rule> {
-        let mut rules = cib_rules::ALL.to_vec();
+        let mut rules = [cib_rules::ALL, self.external].concat();
         rules.extend(checks.iter().map(|check| check.rule));
         // Other rules than its own can fail a core check, so they run too. The linter hides their other findings.
         let has_core_check = self

@@ -34,7 +34,7 @@ use crate::report::objects::{FencingGaps, KnownObjects, has_arbitrary_id};
 use crate::report::record::State;
 
 /// The findings of an earlier run. They are recognized even if they have moved in the file.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Baseline {
     clusters: Vec<SavedCluster>,
     known: HashMap<FindingKey, VecDeque<KnownFinding>>,
@@ -47,7 +47,7 @@ pub struct Baseline {
 const ONCE_IMPLIED: [&str; 2] = [ids::NODE_WITHOUT_FENCING, ids::SERVICE_WITHOUT_FAILOVER];
 
 /// A cluster of a baseline.
-#[derive(Debug, Default, serde::Deserialize)]
+#[derive(Debug, Clone, Default, serde::Deserialize)]
 struct SavedCluster {
     #[serde(flatten)]
     identity: Identity,

@@ -7,7 +7,7 @@ use crate::linter::review::Origin;
 use crate::report::{ReportedFinding, objects};
 
 /// The data by which a baseline recognizes a finding.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct KnownFinding {
     /// See [`Origin::fingerprint`]. Reports of version 0.1.0 have none.
     pub(super) fingerprint: Option<String>,
@@ -19,7 +19,7 @@ pub(super) struct KnownFinding {
 }
 
 /// How bad a finding is, and for which objects.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Extent {
     pub(super) severity: Severity,
     /// The id and the degree of each.

@@ -12,7 +12,7 @@ const VARIABLE_WORDS: [&str; 14] = [
 ];
 
 /// A message, split into its sentence and its values.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Wording {
     /// The words outside of backticks, without numbers and plural endings.
     sentence: String,
