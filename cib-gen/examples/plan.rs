@@ -1,4 +1,4 @@
-//! Plans the fencing of two containers, and prints the plan and the new configuration.
+//! Merges a specification into a configuration, and prints the changes, the warnings and the result.
 //!
 //! In this repository: `cargo run -p cib-gen --example plan`. In a package of your own, copy this file to `src/main.rs`, and
 //! add these lines to its `Cargo.toml`, with the path of a checkout of this repository:
@@ -11,7 +11,7 @@
 
 use std::io::{self, Write as _};
 
-use cib_gen::{ClusterContext, Encryption, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, ReviewOptions, Spec, generate_reviewed};
 use cib_model::SourceFile;
 
 const SPEC: &str = r#"
@@ -35,22 +35,12 @@ const BASE: &str = r#"<cib validate-with="pacemaker-3.9" epoch="1" num_updates="
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     let spec = Spec::from_toml(SPEC, Encryption::Required)?;
     let base = SourceFile::new("cib.xml", BASE);
-    let generated = generate(&spec, &ClusterContext::of(&base))?;
-    let mut out = io::stdout().lock();
-    for device in &generated.plan.devices {
-        let delay = device.parameter("pcmk_delay_base").unwrap_or("0s");
-        for target in &device.targets {
-            writeln!(
-                out,
-                "`{}` fences `{}` after {delay}",
-                device.id, target.node
-            )?;
-        }
+    let reviewed = generate_reviewed(&spec, &ClusterContext::of(&base), ReviewOptions::default())?;
+    let mut log = io::stderr().lock();
+    writeln!(log, "changes: {}", reviewed.changes().join("; "))?;
+    for warning in reviewed.warnings() {
+        writeln!(log, "warning: {warning}")?;
     }
-    for note in &generated.plan.notes {
-        writeln!(out, "note: {note}")?;
-    }
-    writeln!(out, "{} edits:", generated.edits.len())?;
-    write!(out, "{}", generated.document)?;
+    io::stdout().write_all(&reviewed.emit()?)?;
     Ok(())
 }

@@ -1,5 +1,8 @@
 //! The supported fence agents for libvirt guests, and the layouts of their devices.
 
+use std::fmt;
+use std::str::FromStr;
+
 use serde::Deserialize;
 
 /// A fence agent for libvirt domains.
@@ -85,5 +88,35 @@ impl Layout {
     /// Looks up a layout by name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|layout| layout.name() == name)
+    }
+}
+
+impl fmt::Display for Agent {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(self.name())
+    }
+}
+
+impl FromStr for Agent {
+    type Err = UnknownName;
+
+    fn from_str(name: &str) -> Result<Self, UnknownName> {
+        UnknownName::look_up(name, Self::ALL, Self::name)
+    }
+}
+
+/// The error for a name that no [`Agent`] or output format has.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("expected one of {}", .0.join(", "))]
+pub struct UnknownName(Vec<&'static str>);
+
+impl UnknownName {
+    pub(crate) fn look_up<T: Copy, const N: usize>(
+        name: &str,
+        all: [T; N],
+        name_of: fn(T) -> &'static str,
+    ) -> Result<T, Self> {
+        let found = all.into_iter().find(|value| name_of(*value) == name);
+        found.ok_or_else(|| Self(all.map(name_of).to_vec()))
     }
 }

@@ -5,6 +5,7 @@ mod cluster;
 mod commands;
 mod discover;
 mod done;
+mod first_word;
 mod guests;
 mod input;
 mod message;
@@ -31,13 +32,15 @@ pub fn main() -> ExitCode {
     }
 
     let mut messages = Messages::new(use_color(arguments.color, io::stderr().is_terminal()));
-    match run(&arguments, &mut messages) {
+    let status = match run(&arguments, &mut messages) {
         Ok(done) => print_output(&done, &mut messages),
         Err(failure) => {
             messages.error(&failure);
             ExitCode::from(EXIT_ERROR)
         }
-    }
+    };
+    messages.flush();
+    status
 }
 
 fn run(arguments: &Arguments, messages: &mut Messages) -> Result<CommandOutput, Failure> {

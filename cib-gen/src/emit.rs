@@ -4,17 +4,21 @@
 
 mod json;
 
+use std::fmt;
+use std::str::FromStr;
+
 use cib_model::internal::{
     Element, ElementPair, Inexpressible, crm_script, known_release, pcs_script, render_patch,
 };
 use cib_model::{Parsed, SourceFile};
 
+use crate::agent::UnknownName;
 use crate::base::read_base;
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::generate::output::Generated;
 
 /// The output of `cibadmin --empty`, used for comparison when there is no base.
-const EMPTY: &str = r#"<cib admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/></cib>"#;
+pub(crate) const EMPTY: &str = r#"<cib admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/></cib>"#;
 
 /// An output format for the generated configuration or its changes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -63,7 +67,24 @@ impl Format {
     }
 }
 
+impl fmt::Display for Format {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(self.name())
+    }
+}
+
+impl FromStr for Format {
+    type Err = UnknownName;
+
+    fn from_str(name: &str) -> Result<Self, UnknownName> {
+        UnknownName::look_up(name, Self::ALL, Self::name)
+    }
+}
+
 /// Renders the result of [`generate`](crate::review::generate) in the given format.
+///
+/// Prefer [`Reviewed::emit`](crate::review::Reviewed::emit). Here, the caller must pass the base and the format of the review, and
+/// write a whole CIB in the encoding that it declares.
 ///
 /// ```
 /// use cib_gen::{Encryption, Format, Spec, ClusterContext, emit, generate};
@@ -77,7 +98,7 @@ impl Format {
 ///
 /// # Errors
 ///
-/// [`Problem::NoWords`] if the format cannot express all changes.
+/// [`Problem::NoWords`] if the format cannot express all changes, and [`Problem::BaseMissing`].
 pub fn emit(
     generated: &Generated,
     base: Option<&SourceFile>,
@@ -85,6 +106,14 @@ pub fn emit(
 ) -> Result<String, Error> {
     if format == Format::Xml {
         return Ok(generated.document.clone());
+    }
+
+    // Without its base, such a change would create every node and resource again.
+    if base.is_none()
+        && !generated.edits.is_empty()
+        && matches!(format, Format::Patch | Format::Crmsh | Format::Pcs)
+    {
+        return Err(Problem::BaseMissing.in_spec(None));
     }
 
     let nothing = SourceFile::new("nothing", EMPTY);

@@ -1,20 +1,19 @@
 //! Generates Pacemaker fencing configuration for cluster nodes that are libvirt virtual machines or containers.
 //!
-//! A [`Spec`] lists the nodes and their hypervisors. [`generate`] turns it into a new configuration, or merges it into
-//! an existing one and leaves all other bytes unchanged. The library does no I/O: it takes and returns text.
+//! A [`Spec`] lists the nodes and their hypervisors. [`generate_reviewed`] turns it into a new configuration, or merges it into
+//! an existing one and leaves all other bytes unchanged. Its result has all that the command prints. The library does no I/O.
 //!
 //! ```
-//! use cib_gen::{Encryption, Spec, ClusterContext, generate};
-//! use cib_model::SourceFile;
+//! use cib_gen::{ClusterContext, Encryption, ReviewOptions, Spec, generate_reviewed};
 //!
 //! let spec = Spec::new("lxc+ssh://root@192.168.122.1/", ["a", "b"], Encryption::Required)?;
-//! let fresh = generate(&spec, &ClusterContext::default())?;
-//! assert!(fresh.document.contains(r#"<primitive id="fence-a" class="stonith" type="external/libvirt">"#));
-//!
-//! let base = SourceFile::new("cib.xml", fresh.document);
-//! let merged = generate(&spec, &ClusterContext::of(&base))?;
-//! assert_eq!(merged.edits, []);
-//! assert_eq!(merged.configuration, base.text());
+//! // For an existing cluster, pass `ClusterContext::of(&base)`.
+//! let reviewed = generate_reviewed(&spec, &ClusterContext::default(), ReviewOptions::default())?;
+//! for warning in reviewed.warnings() {
+//!     eprintln!("warning: {warning}");
+//! }
+//! assert_eq!(reviewed.changes()[0], "adds 2 fence devices (`fence-a`, `fence-b`) and 2 bans");
+//! assert!(reviewed.emit()?.starts_with(b"<cib "));
 //! # Ok::<(), cib_gen::Error>(())
 //! ```
 //!
@@ -24,10 +23,11 @@
 //! |---|---|
 //! | [`Spec`], [`SpecBuilder`], [`Hypervisor`], [`Guest`] | the nodes to fence, and where they run |
 //! | [`ClusterContext`] | the existing configuration, if there is one |
-//! | [`generate_reviewed`], [`Reviewed`] | the command's answer: the result, its [`Safety`] and its findings |
+//! | [`generate_reviewed`], [`Reviewed`] | the command's answer: the result, and its [`Safety`] |
+//! | [`Reviewed::warnings`], [`Reviewed::changes`] | what the user should read before applying it |
+//! | [`Reviewed::emit`], [`Format`] | its bytes as XML, as a patch, or as crm or pcs commands |
 //! | [`generate()`], [`Generated`] | only the new configuration, with its edits and [`Note`]s |
 //! | [`plan()`], [`Plan`] | the devices, levels and options that must exist, as data |
-//! | [`emit()`], [`Format`] | the result as XML, as a patch, or as crm or pcs commands |
 //! | [`recover()`] | derives a specification from a configuration |
 //! | [`Error`] | an invalid specification or configuration, with its location |
 
@@ -47,7 +47,7 @@ mod recover;
 mod review;
 mod spec;
 
-pub use agent::{Agent, Layout};
+pub use agent::{Agent, Layout, UnknownName};
 pub use base::context::ClusterContext;
 pub use checklist::{
     Checklist, Content, Item, Section, Verification, checklist, container_xml, corosync_conf,
@@ -65,7 +65,7 @@ pub use plan::{ClusterOption, Device, Level, Parameter, Plan, Target};
 pub use probe::command::Call;
 pub use recover::{Recovered, recover};
 pub use review::{
-    LintMessage, ReviewOptions, Reviewed, Safety, Safety as MergeSafety, generate,
+    LintMessage, Message, ReviewOptions, Reviewed, Safety, Safety as MergeSafety, generate,
     generate_reviewed,
 };
 pub use spec::{

@@ -1,7 +1,11 @@
 //! Reviews a result with cib-lint before the caller gets it, and refuses one that does harm.
 
+mod changes;
 mod fencing;
 pub(crate) mod findings;
+mod host_risks;
+mod output;
+pub(crate) mod warnings;
 
 use cib_lint::compare::{CompareError, DiffReport};
 use cib_lint::fencing::FencingReport;
@@ -10,6 +14,8 @@ use cib_lint::{Config, Linter};
 use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 pub use findings::LintMessage;
+use output::Inputs;
+pub use warnings::Message;
 
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::{Error, Problem};
@@ -43,18 +49,18 @@ impl Default for ReviewOptions {
     }
 }
 
-/// A configuration, and the result of its review.
+/// A configuration, and the result of its review. Show its [`warnings`](Self::warnings), and apply what [`emit`](Self::emit) returns.
 ///
 /// It serializes without the configuration, which can have secrets.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
 #[non_exhaustive]
 pub struct Reviewed {
-    /// The configuration. The notes of its plan include the warnings of the review.
+    /// The configuration. The notes of its plan are only a part of the [`warnings`](Self::warnings).
     #[serde(rename = "notes", serialize_with = "serialize_notes")]
     pub generated: Generated,
-    /// The effect of applying the configuration to the cluster of the base.
+    /// The effect of applying the configuration to the cluster of the base. A harmless change can leave an old mistake in place.
     pub safety: Safety,
-    /// The findings of cib-lint about the generated fencing and about quorum, and those that the base did not have.
+    /// The findings of cib-lint about the generated fencing and about quorum, those that fail a core check, and those that the base did not have.
     pub findings: Vec<LintMessage>,
     /// The changes to the base, and the actions that they cause. `None` if nothing changes, or there is no base to compare with.
     pub comparison: Option<DiffReport>,
@@ -62,6 +68,8 @@ pub struct Reviewed {
     pub fencing: Option<FencingReport>,
     /// The refusal that [`ReviewOptions::force`] has overridden.
     pub overridden: Option<Problem>,
+    #[serde(skip)]
+    inputs: Inputs,
 }
 
 /// The effect of applying a configuration.
@@ -97,7 +105,7 @@ pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, 
         .read(|base, _| Ok(base.is_some_and(|base| !base.cluster.node_statuses().is_empty())))?;
     let generated = draft(spec, context, None)?;
     if is_running {
-        let reviewed = review(generated, spec, context, None, None)?;
+        let reviewed = review(generated, spec, context, None, None, Format::Xml)?;
         return Ok(refuse_harm(reviewed)?.generated);
     }
 
@@ -132,7 +140,14 @@ pub(crate) fn generate_for_running_votes(
         notes.retain(|note| !matches!(note, Note::ActionPending { .. }));
     }
 
-    let mut reviewed = review(generated, spec, context, running_votes, options.now)?;
+    let mut reviewed = review(
+        generated,
+        spec,
+        context,
+        running_votes,
+        options.now,
+        options.format,
+    )?;
     if let Some(Note::ActionPending { action, resource }) =
         reviewed.generated.plan.pending_action().cloned()
     {
@@ -160,6 +175,7 @@ fn review(
     context: &ClusterContext<'_>,
     running_votes: Option<&SourceFile>,
     now: Option<DateTime>,
+    format: Format,
 ) -> Result<Reviewed, Error> {
     let related: Vec<_> = context
         .corosync
@@ -177,7 +193,8 @@ fn review(
         _ => (Vec::new(), None),
     };
 
-    let findings = findings::relevant_findings(&generated, &related, comparison.as_ref(), now)?;
+    let findings =
+        findings::relevant_findings(&generated, &related, comparison.as_ref(), &hazards, now)?;
     let harms: Vec<_> = hazards
         .iter()
         .filter(|hazard| is_refused(hazard, spec))
@@ -214,6 +231,10 @@ fn review(
         comparison,
         fencing,
         overridden,
+        inputs: Inputs {
+            base: context.base.cloned(),
+            format,
+        },
     })
 }
 

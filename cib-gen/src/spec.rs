@@ -344,7 +344,7 @@ impl Spec {
     }
 
     pub(crate) fn add(&mut self, guest: Guest) -> Result<(), Error> {
-        let checked = check_node(&guest.node).and_then(|()| name::check_domain(&guest.domain));
+        let checked = name::check_guest(&guest.node, &guest.domain);
         checked.map_err(|problem| problem.in_spec(guest.span))?;
         if let Some(problem) = self.conflict_with(&guest) {
             return Err(problem.in_spec(guest.span));

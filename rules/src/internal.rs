@@ -10,6 +10,7 @@ use crate::context::Context;
 pub use crate::context::Skip;
 use crate::rule::Rule;
 pub use crate::shared::absent_nodes::{absent_node_advice, confirmation_advice};
+pub use crate::shared::quorum_advice::distribution_advice;
 pub use crate::traits::{CoreCheck, FencingEffect, Impact, Meaning, Traits, Words};
 
 /// Returns the traits of a rule. A rule that declares none, such as a team's own check, has [`Traits::NOT_CORE`].

@@ -137,6 +137,18 @@ impl<'k, 'c> Membership<'k, 'c> {
             }
             (None, None, None) => return Ok(guest.node.clone()),
         };
+        let is_reversed = known.is_none()
+            && self
+                .nodes()
+                .iter()
+                .any(|node| node.eq_ignore_ascii_case(&guest.domain));
+        if is_reversed {
+            return Err(Problem::ReversedGuest {
+                node: guest.domain.clone(),
+                domain: guest.node.clone(),
+            }
+            .in_spec(guest.span));
+        }
         Err(problem.in_spec(guest.span))
     }
 }

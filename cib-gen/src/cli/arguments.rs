@@ -3,10 +3,12 @@
 use std::ffi::OsString;
 
 use cib_model::Version;
+use clap::error::{ContextKind, ContextValue};
 use clap::{Args, ColorChoice, Parser, Subcommand};
 use clap_complete::Shell;
 
 use super::cluster::ClusterArguments;
+use super::first_word::{self, SPECIFICATION};
 use super::guests::GuestArguments;
 use super::message::Failure;
 use super::output::OutputArguments;
@@ -31,7 +33,8 @@ use crate::spec::Spec;
         cib-gen spec {--live | --from FILE | --discover URI...}\n       \
         cib-gen checklist [--base FILE | --live] [--corosync FILE] SPEC\n       \
         cib-gen probe SPEC",
-    after_help = "Examples:\n  \
+    after_help = format!("A specification, such as cluster.toml:\n{SPECIFICATION}\n\n\
+        Examples:\n  \
         cib-gen probe cluster.toml\n  \
         cib-gen --live --diff cluster.toml\n  \
         cib-gen --live cluster.toml | cibadmin --replace --xml-pipe\n\
@@ -39,12 +42,8 @@ use crate::spec::Spec;
         cib-gen --live --format patch cluster.toml | cibadmin --patch --xml-pipe\n\
         Do not add --scope to cibadmin: it then overwrites concurrent changes, and without --live it deletes all \
         resources and nodes.\n\n\
-        A specification, such as cluster.toml:\n  \
-        [[hypervisor]]\n  \
-        uri = \"qemu+ssh://root@kvm1/system\"\n  \
-        guests = [\"node1\", \"node2\"]\n\n\
         If the specification file is named like a command, write its path: ./spec\n\n\
-        Exit status: 0 success, 1 --check finds a difference, 2 error (nothing is printed to stdout)"
+        Exit status: 0 success, 1 --check finds a difference, 2 error (nothing is printed to stdout)")
 )]
 pub(super) struct Arguments {
     #[command(subcommand)]
@@ -112,7 +111,7 @@ pub(super) struct ProbeArguments {
 #[derive(Debug, Args)]
 #[command(
     override_usage = "cib-gen spec {--live | --from <FILE>}\n       cib-gen spec --discover <URI>... [NODE:DOMAIN]...\n       \
-        cib-gen spec --uri <URI> [NODE:DOMAIN]... --domains <FILE>...",
+        cib-gen spec --uri <URI> [NODE:DOMAIN]... --domains <FILE>...\n       cib-gen spec --uri <URI> {--live | --base <FILE>}",
     after_help = "Examples:\n  cib-gen spec --live >cluster.toml\n\nExit status: 0 success, 2 error (nothing is printed to stdout)"
 )]
 pub(super) struct SpecArguments {
@@ -206,7 +205,7 @@ fn parse_release(text: &str) -> Result<Version, String> {
     version.ok_or_else(|| "write a release such as 2.1.5".to_owned())
 }
 
-/// Parses the arguments of the process, and explains a misspelt command, which would count as a file or node.
+/// Parses the arguments of the process.
 pub(super) fn parse() -> Result<Arguments, clap::Error> {
     const COMMON: [&str; 8] = [
         "uri", "discover", "base", "live", "format", "diff", "output", "from",
@@ -221,28 +220,13 @@ pub(super) fn parse() -> Result<Arguments, clap::Error> {
         words.push("--help".into());
         return Arguments::try_parse_from(words);
     }
-    let has_nodes = words.iter().filter_map(|word| word.to_str()).any(|word| {
-        ["--uri", "--hypervisor-uri", "--discover"]
-            .iter()
-            .any(|flag| word.starts_with(flag))
-    });
-    if let Some(word) = words.get(1).and_then(|word| word.to_str())
-        && !has_nodes
-        && !word.starts_with('-')
-        && !std::path::Path::new(word).exists()
-    {
-        let mut command = <Arguments as clap::CommandFactory>::command();
-        if command.find_subcommand(word).is_none()
-            && let Some(meant) = cib_model::text::suggest(
-                word,
-                ["spec", "checklist", "probe", "completions"].into_iter(),
-            )
-        {
-            return Err(command.error(
-                clap::error::ErrorKind::InvalidSubcommand,
-                format!("`{word}` is not a command or a file; did you mean `cib-gen {meant}`?"),
-            ));
+    first_word::check(&words)?;
+    cib_lint::system::manual::short_help::parse(&words, &COMMON).map_err(|error| {
+        match error.get(ContextKind::InvalidArg) {
+            Some(ContextValue::Strings(missing)) if missing == &["<SPEC>..."] => {
+                first_word::how_to_begin("a specification or `--uri` is required")
+            }
+            _ => error,
         }
-    }
-    cib_lint::system::manual::short_help::parse(&words, &COMMON)
+    })
 }

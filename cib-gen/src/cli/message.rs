@@ -3,12 +3,11 @@
 use std::io::{self, IsTerminal as _, Write as _};
 
 use anstyle::AnsiColor;
-use cib_lint::Severity;
 use cib_lint::system::atomic_write::WriteError;
 use cib_lint::system::cibadmin::LiveError;
 use cib_lint::system::terminal;
 use cib_model::SourceFile;
-use cib_model::input::{DecodeError, EncodingError};
+use cib_model::input::DecodeError;
 use cib_model::secrets::Secrets;
 use clap::ColorChoice;
 
@@ -16,8 +15,9 @@ use super::discover::DiscoveryError;
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
-use crate::diagnostic::text::{abbreviated_list, escape_unprintable};
+use crate::diagnostic::text::escape_unprintable;
 use crate::review::findings::{self, LintMessage};
+use crate::review::warnings::{Kind, Message};
 
 /// A fatal error of the command.
 #[derive(Debug, thiserror::Error)]
@@ -28,8 +28,6 @@ pub(super) enum Failure {
     Read { name: String, source: io::Error },
     #[error(transparent)]
     Text(#[from] DecodeError),
-    #[error("the result cannot have the encoding of {name}: {source}")]
-    Encoding { name: String, source: EncodingError },
     #[error("cannot write: {0}")]
     Write(io::Error),
     #[error("cannot write {name}: {reason}; the file is unchanged")]
@@ -118,7 +116,7 @@ impl Failure {
             Self::DiscoveryError(all) => all.first().map(DiscoveryError::help),
             Self::Refused { help, .. } => help.clone(),
             Self::File { .. } => Some("remove `--output` to write to stdout".to_owned()),
-            Self::Read { .. } | Self::Text { .. } | Self::Encoding { .. } | Self::Write(_) => None,
+            Self::Read { .. } | Self::Text { .. } | Self::Write(_) => None,
         }
     }
 }
@@ -150,6 +148,14 @@ pub(super) fn use_color(choice: ColorChoice, is_terminal: bool) -> bool {
     }
 }
 
+/// Returns the width at which a stream is wrapped. A log is not.
+pub(super) fn line_width(is_terminal: bool) -> usize {
+    let is_for_screen = is_terminal || std::env::var_os("COLUMNS").is_some();
+    terminal::width()
+        .filter(|_| is_for_screen)
+        .unwrap_or(usize::MAX)
+}
+
 /// Writes formatted, optionally coloured messages to stderr.
 pub(super) struct Messages {
     color: bool,
@@ -157,16 +163,16 @@ pub(super) struct Messages {
     width: usize,
     /// Whether the last line was empty.
     is_after_gap: bool,
+    deferred: Option<String>,
 }
 
 impl Messages {
     pub(super) fn new(color: bool) -> Self {
-        let is_for_screen = io::stderr().is_terminal() || std::env::var_os("COLUMNS").is_some();
-        let width = terminal::width().filter(|_| is_for_screen);
         Self {
             color,
-            width: width.unwrap_or(usize::MAX),
+            width: line_width(io::stderr().is_terminal()),
             is_after_gap: false,
+            deferred: None,
         }
     }
 
@@ -220,14 +226,23 @@ impl Messages {
         self.write(&self.format_note(false, message));
     }
 
-    pub(super) fn finding(&mut self, said: &LintMessage) {
-        let mut message = format!("{} ({})", said.message, said.rule);
-        if !said.other_devices.is_empty() {
-            message.extend(["; likewise ", &abbreviated_list(&said.other_devices)]);
-        }
-        let mut text = self.format_note(said.severity > Severity::Info, &message);
-        self.push_location_and_help(&mut text, said.place.as_deref(), said.help.as_deref());
+    /// Prints a message of the review. `secrets` also has those that only the text of the specification shows.
+    pub(super) fn message(&mut self, mut message: Message, secrets: &Secrets<'_>) {
+        secrets.hide_in_message(&mut message.text);
+        let mut text = self.format_note(message.kind == Kind::Warning, &message.text);
+        self.push_location_and_help(&mut text, message.place.as_deref(), message.help.as_deref());
         self.write(&text);
+    }
+
+    /// Holds the following messages back until [`flush`](Self::flush).
+    pub(super) fn defer(&mut self) {
+        self.deferred = Some(String::new());
+    }
+
+    pub(super) fn flush(&mut self) {
+        if let Some(text) = self.deferred.take().filter(|text| !text.is_empty()) {
+            self.write(&format!("\n{text}"));
+        }
     }
 
     fn format_note(&self, is_warning: bool, message: &str) -> String {
@@ -270,6 +285,9 @@ impl Messages {
 
     fn write(&mut self, text: &str) {
         self.is_after_gap = text == "\n";
+        if let Some(deferred) = &mut self.deferred {
+            return deferred.push_str(text);
+        }
         // A failure to write to stderr cannot be reported anywhere.
         let _ = io::stderr().write_all(text.as_bytes());
     }

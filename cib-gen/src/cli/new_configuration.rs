@@ -7,6 +7,7 @@ use cib_lint::system::cibadmin::{self, LiveError};
 use cib_model::{Cluster, Parsed, SourceFile, parse};
 
 use super::message::{Failure, Messages};
+use super::output::stdout_pipe;
 use crate::emit::Format;
 
 const HELP: &str = "add `--live` to add the fencing to this cluster, or `--new` to write a configuration that has only the fencing";
@@ -45,10 +46,9 @@ fn resources_at_risk() -> Option<String> {
     Some("`cibadmin --query` shows a cluster with resources".to_owned())
 }
 
-/// Whether stdout is a pipe that `cibadmin` reads. Linux gives both ends the same name, such as `pipe:[4711]`. Only root
-/// sees the pipes of other users.
+/// Whether stdout is a pipe that `cibadmin` reads. Only root sees the pipes of other users.
 fn is_piped_to_cibadmin() -> bool {
-    let Ok(stdout) = fs::read_link("/proc/self/fd/1") else {
+    let Some(stdout) = stdout_pipe() else {
         return false;
     };
     let is_reader = |process: &Path| {
@@ -56,7 +56,6 @@ fn is_piped_to_cibadmin() -> bool {
             && fs::read_link(process.join("fd/0")).is_ok_and(|stdin| stdin == stdout)
     };
 
-    stdout.to_string_lossy().starts_with("pipe:")
-        && fs::read_dir("/proc")
-            .is_ok_and(|entries| entries.flatten().any(|entry| is_reader(&entry.path())))
+    fs::read_dir("/proc")
+        .is_ok_and(|entries| entries.flatten().any(|entry| is_reader(&entry.path())))
 }

@@ -1,7 +1,7 @@
 //! The format of the result, and where it is written.
 
 use std::ffi::OsString;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use cib_lint::system::atomic_write;
 use cib_model::SourceFile;
@@ -9,12 +9,7 @@ use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 
 use super::message::Failure;
-use crate::diagnostic::note::Note;
 use crate::emit::Format;
-
-/// The danger of the formats `xml` and `configuration` without a base.
-const DELETES_EVERYTHING: &str = "this is a new configuration: with `--scope configuration`, `cibadmin --replace` deletes all \
-    resources and nodes of a cluster; use `--live` to add the fencing to one";
 
 #[derive(Debug, Args)]
 pub(super) struct OutputArguments {
@@ -95,51 +90,8 @@ impl OutputArguments {
         output.is_some() && output == whole(file)
     }
 
-    /// Returns the danger of the selected format.
-    pub(super) fn warning(&self, base: Option<&SourceFile>) -> Option<String> {
-        match (self.format, base) {
-            (Format::Configuration, Some(_)) => Some(Note::Unguarded.to_string()),
-            (Format::Configuration, None) => Some(DELETES_EVERYTHING.to_owned()),
-            _ => None,
-        }
-    }
-
-    /// Returns the summary's note about a result without a base, unless the format already has a warning.
-    pub(super) fn note_without_base(&self) -> Option<&'static str> {
-        match self.format {
-            Format::Configuration => None,
-            Format::Xml => Some(DELETES_EVERYTHING),
-            Format::Patch | Format::Crmsh | Format::Pcs | Format::Json => Some(
-                "these are the changes to an empty configuration: use `--live` to add the fencing to a running cluster",
-            ),
-        }
-    }
-
-    /// Writes the text to the output file, or returns the bytes for stdout. A whole configuration keeps the encoding of
-    /// its base, except that `cibadmin` cannot read UTF-16 from a pipe.
-    pub(super) fn write_or_return(
-        &self,
-        text: String,
-        base: Option<&SourceFile>,
-    ) -> Result<Vec<u8>, Failure> {
-        let is_piped = |base: &SourceFile| {
-            self.output.is_none() && base.encoding().name().starts_with("UTF-16")
-        };
-        if self.format == Format::Xml && base.is_some_and(is_piped) {
-            return Ok(relabel_as_utf8(&text).into_bytes());
-        }
-
-        let bytes = match base.filter(|_| self.format == Format::Xml) {
-            None => text.into_bytes(),
-            Some(base) => {
-                let result = base.with_text(text);
-                let bytes = result.to_bytes().map_err(|source| Failure::Encoding {
-                    name: base.name().to_owned(),
-                    source,
-                })?;
-                bytes.into_owned()
-            }
-        };
+    /// Writes the bytes to the output file, or returns them for stdout.
+    pub(super) fn write_or_return(&self, bytes: Vec<u8>) -> Result<Vec<u8>, Failure> {
         let Some(output) = &self.output else {
             return Ok(bytes);
         };
@@ -153,20 +105,8 @@ impl OutputArguments {
     }
 }
 
-/// Removes the byte order mark, and changes UTF-16 to UTF-8 in the XML declaration.
-fn relabel_as_utf8(text: &str) -> String {
-    let text = text.trim_start_matches('\u{feff}');
-    let declaration = text.find("?>").filter(|_| text.starts_with("<?xml"));
-    let (declaration, rest) = text.split_at(declaration.unwrap_or_default());
-    let lower = declaration.to_ascii_lowercase();
-    let Some(start) = lower.find("utf-16") else {
-        return text.to_owned();
-    };
-    let name = declaration[start..].split(['"', '\'']).next();
-    let end = start + name.map_or(0, str::len);
-    format!(
-        "{}UTF-8{}{rest}",
-        &declaration[..start],
-        &declaration[end..]
-    )
+/// Returns the name of the pipe that stdout is. Linux gives both ends the same one, such as `pipe:[4711]`.
+pub(super) fn stdout_pipe() -> Option<PathBuf> {
+    let name = std::fs::read_link("/proc/self/fd/1").ok()?;
+    name.to_string_lossy().starts_with("pipe:").then_some(name)
 }

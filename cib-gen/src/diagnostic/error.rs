@@ -6,6 +6,7 @@ mod inventory;
 mod problem;
 
 use cib_model::Span;
+pub(crate) use help::safe_way;
 pub use inventory::InventoryProblem;
 pub use problem::Problem;
 

@@ -4,6 +4,7 @@ use std::fmt;
 
 use cib_lint::hazards::Hazard;
 use cib_model::secrets::Secrets;
+use cib_rules::internal::distribution_advice;
 
 use crate::diagnostic::text::{
     abbreviated_list, escape_unprintable, quoted_alternatives, quoted_list,
@@ -528,7 +529,7 @@ impl Note {
             Self::PromptChanged { device } => format!("`ssh_options` of `{device}` changes: `fence_virsh` before fence-agents 4.6.0 does not recognize the old prompt"),
             Self::DelayNotCertain { device } => format!("either node can survive a split: `{device}` has a random delay (`pcmk_delay_max`)"),
             Self::FrozenForDlm { resource } => format!("`no-quorum-policy` is now `freeze`: DLM (`{resource}`) cannot stop without quorum"),
-            Self::NoMajorityWithout { hosts, members } => format!("the cluster of {members} nodes loses quorum if {} fails: distribute the nodes over three hosts, or evenly over two with a quorum device on a third", quoted_alternatives(hosts)),
+            Self::NoMajorityWithout { hosts, members } => format!("the cluster of {members} nodes loses quorum if {} fails: {}", quoted_alternatives(hosts), distribution_advice(*members)),
             Self::LeftToChance { device } => format!("either node can survive a split: this release of Pacemaker cannot delay `{device}` for one target only"),
             Self::DelayNotRead { version } => format!("no delay is set, because Pacemaker {version} ignores `pcmk_delay_base` (new in 1.1.18): in a split, both nodes can fence each other"),
             Self::RandomDelayLeftOut => "`delay-max` is ignored: it has an effect only in a cluster of two nodes".to_owned(),

@@ -42,6 +42,12 @@ pub(crate) fn abbreviated_list(names: &[String]) -> String {
     truncated_list(names.iter().map(quoted), MAX_LISTED_NAMES)
 }
 
+/// Formats "1 ban" or "2 bans".
+pub(crate) fn pluralize(number: usize, noun: &str) -> String {
+    let plural = if number == 1 { "" } else { "s" };
+    format!("{number} {noun}{plural}")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

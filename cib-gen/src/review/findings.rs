@@ -4,7 +4,10 @@
 use std::collections::{HashMap, HashSet};
 
 use cib_lint::compare::DiffReport;
-use cib_lint::{Area, Config, FileReport, Linter, ReportedFinding, Rule, Severity};
+use cib_lint::hazards::{Hazard, HazardKind};
+use cib_lint::{
+    Area, Config, CoreResult, CoreStatus, FileReport, Linter, ReportedFinding, Rule, Severity,
+};
 use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 use cib_rules::internal::{FencingEffect, ids, traits};
@@ -30,6 +33,12 @@ pub struct LintMessage {
     pub place: Option<String>,
     /// Advice on how to correct the problem.
     pub help: Option<String>,
+    /// The node that the finding is about.
+    #[serde(skip)]
+    pub(crate) node: Option<String>,
+    /// Whether the correction of another of the findings removes this one.
+    #[serde(skip)]
+    pub(crate) is_consequence: bool,
 }
 
 /// Whether a merge can cause the findings of a rule outside its own devices, or they can explain a refusal.
@@ -37,12 +46,13 @@ pub(super) fn is_about_fencing(rule: &Rule) -> bool {
     matches!(rule.area, Area::Fencing | Area::Quorum) || traits(rule).explains_lost_quorum
 }
 
-/// Lints the result. Returns the errors and warnings that are new, or concern planned devices, conflicting settings,
+/// Lints the result. Returns the errors and warnings that are new, fail a core check, or concern planned devices, conflicting settings,
 /// a fence race or quorum, and all findings about the nodes in `corosync.conf`. Fails if a planned device has an error.
 pub(super) fn relevant_findings(
     generated: &Generated,
     related: &[SourceFile],
     comparison: Option<&DiffReport>,
+    hazards: &[Hazard],
     now: Option<DateTime>,
 ) -> Result<Vec<LintMessage>, Error> {
     let result = SourceFile::new("the result", generated.document.as_str());
@@ -51,7 +61,11 @@ pub(super) fn relevant_findings(
         .chain(related.iter().cloned())
         .collect();
     let linter = linter(Some(generated.plan.version), now);
-    let report = linter.lint_cluster(&sources);
+    let review = linter.review(&sources);
+    let mut checks = review.core_checks();
+    checks.retain(|check| check.outcome.status == CoreStatus::Failed);
+    let fails_check =
+        |finding: &ReportedFinding| checks.iter().any(|check| contributes_to(check, finding));
     let devices = &generated.plan.devices;
     let is_ours = |finding: &ReportedFinding| {
         devices
@@ -75,21 +89,31 @@ pub(super) fn relevant_findings(
 
         let is_new = new_messages.contains(&finding.message);
         if matches!(finding.rule.id, ids::FENCE_RACE | ids::FENCE_DELAYS_EQUAL) {
-            // A new race is a hazard.
-            return !is_new;
+            // A new race is a hazard, unless a broken device still hides it.
+            return !is_new
+                || !hazards
+                    .iter()
+                    .any(|hazard| hazard.kind == HazardKind::FenceRace);
         }
 
         finding.rule.area == Area::Quorum
             || traits.defeats_other_devices
-            || finding.rule.id == ids::RULE_EXPIRED
-            || ((is_new || is_ours(finding)) && !repeats_note(finding, &generated.plan.notes))
+            || matches!(
+                finding.rule.id,
+                ids::RULE_EXPIRED | ids::FENCE_SHARED_HYPERVISOR
+            )
+            || ((is_new || is_ours(finding) || fails_check(finding))
+                && !repeats_note(finding, &generated.plan.notes))
     };
 
     let mut messages: Vec<LintMessage> = Vec::new();
     let mut indexes: HashMap<String, usize> = HashMap::new();
-    for (at, file) in report.files.iter().enumerate() {
+    for (at, file) in review.report.files.iter().enumerate() {
         for finding in file.findings.iter().filter(concerned) {
-            let message = to_message(finding, (at > 0).then_some(file));
+            let mut message = to_message(finding, (at > 0).then_some(file));
+            message.is_consequence = review
+                .cause_of(finding)
+                .is_some_and(|cause| concerned(&cause));
             if is_ours(finding) {
                 if finding.severity == Severity::Error {
                     return Err(to_error(finding));
@@ -109,6 +133,20 @@ pub(super) fn relevant_findings(
         }
     }
     Ok(messages)
+}
+
+/// Whether a finding has a part in the failure of a core check. The warning of a general rule, such as about a repeated
+/// option, does only if the check names it.
+fn contributes_to(check: &CoreResult, finding: &ReportedFinding) -> bool {
+    let id = finding.rule.id;
+    let is_named = check
+        .outcome
+        .reason
+        .iter()
+        .chain(&check.outcome.help)
+        .any(|text| text.contains(id));
+    let can_fail = traits(finding.rule).core_check.is_some() || finding.severity == Severity::Error;
+    is_named || (can_fail && check.rules.contains(&id))
 }
 
 /// Fails if a device that the merge keeps has an error that lets it report success while its target runs.
@@ -155,9 +193,11 @@ fn to_error(finding: &ReportedFinding) -> Error {
 /// Whether a note already says what a finding does.
 fn repeats_note(finding: &ReportedFinding, notes: &[Note]) -> bool {
     if finding.rule.id == ids::NODE_WITHOUT_FENCING {
-        return notes
-            .iter()
-            .any(|note| matches!(note, Note::Uncovered { .. } | Note::OnlyNode { .. }));
+        return notes.iter().any(|note| match note {
+            Note::Uncovered { nodes } => nodes.contains(&finding.subject.id),
+            Note::OnlyNode { .. } => true,
+            _ => false,
+        });
     }
 
     finding.severity == Severity::Warning
@@ -200,6 +240,8 @@ fn to_message(finding: &ReportedFinding, file: Option<&FileReport>) -> LintMessa
         rule: finding.rule.id,
         severity: finding.severity,
         other_devices: Vec::new(),
+        node: (finding.subject.kind == "node").then(|| finding.subject.id.clone()),
+        is_consequence: false,
         message: finding.message.clone(),
         place: file.map(|file| format!("{}:{}:{}", file.name, start.line, start.column)),
         help: finding.help.clone(),

@@ -1,5 +1,6 @@
 //! Parses a specification from TOML. Unknown keys are errors.
 
+mod slips;
 pub(super) mod table;
 mod write;
 pub(super) mod wrong_file;
@@ -129,7 +130,7 @@ fn parse_spec(text: &str, encryption: Encryption) -> Result<Spec, Error> {
             return error;
         }
         let span = error.span().as_ref().map(span_from_range);
-        Problem::Toml(redact_uri(&reword_serde_error(error.message()))).in_spec(span)
+        Problem::Toml(redact_uri(&slips::describe(&error, text))).in_spec(span)
     })?;
     let mut spec = Spec::empty();
     read_durations(&file, &mut spec)?;
@@ -159,7 +160,7 @@ fn parse_spec(text: &str, encryption: Encryption) -> Result<Spec, Error> {
         if let Some(list) = &table.guests {
             guests = span_from_range(&list.span());
         } else if table.migrating.is_empty() {
-            return Err(Problem::Toml("missing key `guests`".to_owned()).in_spec(Some(place)));
+            return Err(Problem::Toml(slips::NO_GUESTS.to_owned()).in_spec(Some(place)));
         }
         let monitor = MonitorOverride {
             interval: table.monitor_interval,
@@ -297,47 +298,6 @@ fn from_table(table: Table, hypervisor: usize, monitor: &Monitor) -> Result<Gues
     })
 }
 
-/// Rewrites a serde error in TOML terms, such as "key" instead of "field".
-fn reword_serde_error(message: &str) -> String {
-    let message = message.trim().replace('\n', "; ");
-    for (theirs, ours) in [
-        ("unknown field", "unknown key"),
-        ("missing field", "missing key"),
-        ("unknown variant", "unknown value"),
-    ] {
-        if let Some(rest) = message.strip_prefix(theirs) {
-            return format!("{ours}{rest}");
-        }
-    }
-    reword_type_error(&message).unwrap_or(message)
-}
-
-/// Rewrites serde's "invalid type" error without the value, which may be a secret.
-fn reword_type_error(message: &str) -> Option<String> {
-    let rest = message.strip_prefix("invalid type: ")?;
-    let (found, expected) = rest.rsplit_once(", expected ")?;
-    let kind = found.split(['`', '"']).next()?.trim_end();
-    let ours = |kind: &str| match kind {
-        "map" | "a map" => "a table".to_owned(),
-        "sequence" | "a sequence" => "an array".to_owned(),
-        "integer" | "floating point" => "a number".to_owned(),
-        "string" | "boolean" => format!("a {kind}"),
-        other if other.starts_with("struct ") => "a table".to_owned(),
-        other => other.to_owned(),
-    };
-    let kind = ours(kind);
-    let expected = ours(expected);
-    let to_do = match (&*kind, &*expected) {
-        ("a number" | "a boolean", "a string") => ": write it in quotes",
-        ("a string", "an array") => ": write it in square brackets",
-        ("a table", "an array") => {
-            ": write `[[hypervisor]]` for a hypervisor, and write guests in square brackets"
-        }
-        _ => "",
-    };
-    Some(format!("{kind} instead of {expected}{to_do}"))
-}
-
 #[cfg(test)]
 mod tests {
     use cib_model::SourceFile;
@@ -393,7 +353,7 @@ guests = [{ node = "D" }]
         let (message, place) =
             error_and_span("[[hypervisor]]\nuri = \"lxc+ssh://h/\"\ngusts = []\n");
         assert!(
-            message.starts_with("unknown key `gusts`, expected one of `uri`"),
+            message.starts_with("unknown key `gusts`: did you mean `guests`?"),
             "{message}"
         );
         assert_eq!(place, "gusts");
@@ -445,7 +405,7 @@ guests = [{ node = "D" }]
             ),
             (
                 "second-level = \"fence_ipmilan hunter2\"",
-                "a string instead of a table",
+                r#"a string instead of a table: write `{ agent = "AGENT", parameters = { ip = "ADDRESS" } }`"#,
             ),
         ] {
             assert_eq!(said(text), expected);

@@ -10,12 +10,41 @@ use crate::diagnostic::error::Problem;
 /// The maximum length of a host name (RFC 1035), and of the file name that libvirt derives from a domain name.
 const LONGEST: usize = 255;
 
+const SEVERAL_NAMES: &str = "this is a list, not one name";
+const ONE_FOR_EACH: &str = r#"write each guest on its own: `["a", "b"]` in a specification, and `a b` on the command line"#;
+const PADDED: &str = "the name starts or ends with a space";
+const WITHOUT_SPACES: &str = "remove the space, as in `NODE:DOMAIN`";
+
 /// Splits `node:domain` into the node and the optional domain.
 pub(crate) fn split_node_and_domain(guest: &str) -> (&str, Option<&str>) {
     match guest.split_once(':') {
         Some((node, domain)) => (node, Some(domain)),
         None => (guest, None),
     }
+}
+
+/// Checks both names of a guest. A slip in writing `NODE:DOMAIN` is more likely than a name that really has such a character.
+pub(super) fn check_guest(node: &str, domain: &str) -> Result<(), Problem> {
+    let is_list = |name: &str| name.trim().contains([',', ';', ' ']);
+    let (what, name, reason, help) = if node.contains('=') || node.contains("->") {
+        (
+            "node",
+            node,
+            "only a colon separates a node from its domain",
+            "write `NODE:DOMAIN`",
+        )
+    } else if is_list(node) {
+        ("node", node, SEVERAL_NAMES, ONE_FOR_EACH)
+    } else if domain.contains([',', ';']) || (is_list(domain) && domain.contains(':')) {
+        ("domain", domain, SEVERAL_NAMES, ONE_FOR_EACH)
+    } else if node.trim() != node {
+        ("node", node, PADDED, WITHOUT_SPACES)
+    } else if domain.trim() != domain {
+        ("domain", domain, PADDED, WITHOUT_SPACES)
+    } else {
+        return check_node(node).and_then(|()| check_domain(domain));
+    };
+    Err(name_problem(what, name, reason, help))
 }
 
 /// Checks that the fencer and the agent can find the node name in a host list.

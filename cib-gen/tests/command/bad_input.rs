@@ -115,7 +115,7 @@ fn identifies_swapped_input_files() {
 fn rejects_invalid_guest_names_with_reason() {
     let long = "n".repeat(300);
     for (guest, words) in [
-        ("a b", "by spaces"),
+        ("a b", "this is a list"),
         ("é", "without accents"),
         ("узел", "without accents"),
         ("a:b:c", "domain `b:c`"),

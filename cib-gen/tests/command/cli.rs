@@ -165,7 +165,7 @@ fn rejects_unusable_uris_and_guests() {
     );
     assert_fails(&["--uri", "qemu+ssh://h/", "a"], "", &["`/system`"]);
     assert_fails(&["--uri", URI, "a", "A"], "", &["named twice"]);
-    assert_fails(&["--uri", URI, "a b"], "", &["separates names by spaces"]);
+    assert_fails(&["--uri", URI, "a b"], "", &["this is a list"]);
     assert_fails(&["--uri", URI, "on"], "", &["a state, not as a node"]);
     assert_fails(&["--uri", URI, "a:17"], "", &["changes at each start"]);
 }
@@ -304,7 +304,11 @@ fn prints_notes_to_stderr() {
     assert_eq!(ran.code, 0);
     let expected = "note: fencing is now enabled: `stonith-enabled` was `false` in `x`\n\
                     warning: no fence device can fence `c`\n";
-    assert_eq!(ran.stderr, expected);
+    assert!(ran.stderr.starts_with(expected), "{}", ran.stderr);
+    // The device of the base fails the check of connections.
+    assert!(
+        ran.stderr.contains("(parameter-missing)") && !ran.stderr.contains("option-value-hidden")
+    );
     let again = cib_gen(&args, &ran.stdout);
     assert_eq!(again.code, 0);
     assert!(

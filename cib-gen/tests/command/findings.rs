@@ -74,10 +74,15 @@ fn warns_about_user_additions_on_every_run() {
 
 #[test]
 fn reports_quorum_findings_with_location() {
-    let conf = |quorum: &str| {
+    let without_addresses = |quorum: &str| {
         format!(
             "totem {{\n  version: 2\n}}\nnodelist {{\n  node {{\n    name: a\n    nodeid: 1\n  }}\n  node {{\n    name: b\n    nodeid: 2\n  }}\n}}\nquorum {{\n  provider: corosync_votequorum\n{quorum}}}\n"
         )
+    };
+    let conf = |quorum: &str| {
+        without_addresses(quorum)
+            .replace("nodeid: 1", "nodeid: 1\nring0_addr: 192.0.2.11")
+            .replace("nodeid: 2", "nodeid: 2\nring0_addr: 192.0.2.12")
     };
     let beside = |corosync: &str, base: &str| {
         let folder = tempfile::tempdir().unwrap();
@@ -107,10 +112,10 @@ fn reports_quorum_findings_with_location() {
     assert_eq!(beside(&two_node, &plain), "");
     assert_eq!(
         beside(&conf(""), &plain),
-        "warning: `a` cannot be fenced, because the other nodes lose quorum with it (two-node-missing)\n\
-         warning: `b` cannot be fenced, because the other nodes lose quorum with it (two-node-missing)\n\
-         warning: `two_node` is not set: when one of the two nodes is lost, the other has no quorum (two-node-missing)\n --> <stdin>:14:1\n  help: set `two_node: 1` in the section `quorum`; then copy corosync.conf to all nodes, and run `corosync-cfgtool -R`\n"
+        "warning: `two_node` is not set: when one of the two nodes is lost, the other has no quorum (two-node-missing); `a`, `b` cannot be fenced\n --> <stdin>:16:1\n  help: set `two_node: 1` in the section `quorum`; then copy corosync.conf to all nodes, and run `corosync-cfgtool -R`\n"
     );
+    let told = beside(&without_addresses("  two_node: 1\n"), &plain);
+    assert!(told.contains("(corosync-node-without-address)"), "{told}");
     let told = beside(&two_node, &ignoring);
     assert!(
         told.starts_with("warning: quorum loss is ignored"),

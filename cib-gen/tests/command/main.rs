@@ -4,11 +4,13 @@ mod advice;
 mod bad_input;
 #[path = "../bases/mod.rs"]
 mod bases;
+mod changes;
 mod cli;
 #[path = "../common/mod.rs"]
 mod common;
 mod discover;
 mod findings;
+mod first_steps;
 mod growth;
 #[path = "../../../cib-lint/tests/library/secrets/marked.rs"]
 mod marked;

@@ -116,7 +116,7 @@ fn probe_reports_reason_for_each_failure() {
         "`virtproxyd-tcp.socket`",
         "`sshd`",
     ] {
-        assert!(ran.stderr.contains(help), "{help}: {ran:?}");
+        assert!(ran.stdout.contains(help), "{help}: {ran:?}");
     }
 }
 
@@ -134,7 +134,8 @@ fn harmless_checklist_commands_print_expected_output() {
     let ran = probe(&host, &text);
     let table = "NODE  DOMAIN  DEVICE   FROM THIS NODE\n\
                  A     a       fence-A  can be fenced (shut off); not checked whether the node runs elsewhere: its state in the cluster is unknown\n\
-                 b     vm-b    fence-b  can be fenced (shut off); not checked whether the node runs elsewhere: its state in the cluster is unknown\n";
+                 b     vm-b    fence-b  can be fenced (shut off); not checked whether the node runs elsewhere: its state in the cluster is unknown\n\n\
+                 Passed: this node can fence 2 guests\n";
     assert_eq!((ran.code, &*ran.stdout), (0, table), "{ran:?}");
     let spec = Spec::from_toml(&text, Encryption::Optional).unwrap();
     let list = checklist(&spec, &ClusterContext::default()).unwrap();
@@ -361,7 +362,7 @@ fn probe_and_checklist_reject_invalid_spec() {
         (&["probe", "-"][..], "", "no guest"),
         (&["probe", "-"], local, "is local"),
         (&["probe", "/nonexistent/s.toml"], "", "cannot read"),
-        (&["probe"], "", "SPEC"),
+        (&["probe"], "", "a specification or `--uri`"),
         (&["probe", "a", "b"], "", "several arguments"),
         (
             &["probe", "--uri", "lxc+tcp://h/", "a"],
@@ -374,7 +375,7 @@ fn probe_and_checklist_reject_invalid_spec() {
             "",
             "only one file can be stdin",
         ),
-        (&["checklist"], "", "SPEC"),
+        (&["checklist"], "", "a specification or `--uri`"),
     ] {
         let ran = cib_gen(args, stdin);
         assert_eq!((ran.code, &*ran.stdout), (2, ""), "{args:?}: {ran:?}");

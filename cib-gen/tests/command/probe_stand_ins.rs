@@ -90,7 +90,12 @@ fn fails_if_the_agent_reports_a_running_domain_as_off() {
     let off = ("fence_virsh", "echo 'Status: OFF'; exit 2");
     let ran = probe(&spec, BASE, &[off]);
     assert_result(&ran, 1, "as off, but libvirt reports it as running");
-    assert!(ran.stderr.contains("`LC_ALL=C`"), "{ran:?}");
+    let lines: Vec<_> = ran.stdout.lines().collect();
+    assert!(
+        lines[2].starts_with("  help: ") && lines[2].contains("`LC_ALL=C`"),
+        "{ran:?}"
+    );
+    assert_eq!(lines.last(), Some(&"Failed for 2 of 2 guests: `a`, `b`"));
     assert_result(
         &probe(&spec, BASE, &[off, ("virsh", "exit 1")]),
         1,

@@ -44,7 +44,7 @@ fn summarizes_the_settings_that_enable_the_devices() {
     let base = cib([&options, &nodes(&["a", "b"]), "", ""]);
     let base = with_section(&base, "rsc_defaults", &meta("d", "target-role", "Stopped"));
     let ran = cib_gen(&["--base", "-", "--uri", URI, "a", "b"], &base);
-    let expected = "and 2 bans; adds 2 location constraints for `symmetric-cluster=false`; sets `target-role=Started` in 2 fence devices\n";
+    let expected = "2 bans and 2 constraints; sets `target-role=Started` in `fence-a`, `fence-b`\n";
     assert!(
         ran.stderr.replace("\n  ", " ").contains(expected),
         "{ran:?}"

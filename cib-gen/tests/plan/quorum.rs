@@ -273,7 +273,7 @@ fn notes_host_with_half_the_members() {
     assert_eq!(four(Some(&tie_breaker)), []);
     assert_eq!(
         said[0].to_string(),
-        "the cluster of 4 nodes loses quorum if `h1` or `h2` fails: distribute the nodes over three hosts, or evenly over two with a quorum device on a third"
+        "the cluster of 4 nodes loses quorum if `h1` or `h2` fails: distribute the nodes evenly over the hosts, with a quorum device on a further host"
     );
 }
 

@@ -10,6 +10,7 @@
 mod bases;
 mod documents;
 mod judge;
+mod library;
 mod specs;
 
 use std::thread;

@@ -67,3 +67,13 @@ fn lacks_delay(cluster: &Cluster<'_>) -> bool {
     let has_delay = |device| cluster.first_parameter(device, &DELAYS).is_some();
     cluster.split_of_two().is_some() && !devices.is_empty() && !devices.iter().any(has_delay)
 }
+
+/// Says how to place this number of nodes, so that the cluster keeps quorum without any one hypervisor.
+pub fn distribution_advice(nodes: usize) -> &'static str {
+    // Of four nodes on three hosts, one host would still have half.
+    if nodes.is_multiple_of(2) {
+        "distribute the nodes evenly over the hosts, with a quorum device on a further host"
+    } else {
+        "distribute the nodes evenly over at least three hosts"
+    }
+}

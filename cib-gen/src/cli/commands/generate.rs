@@ -10,7 +10,6 @@ use crate::cli::arguments::GenerateArguments;
 use crate::cli::done::CommandOutput;
 use crate::cli::message::{Failure, Messages, input_secrets, use_color};
 use crate::cli::{new_configuration, summary};
-use crate::emit::emit;
 use crate::generate::output::Generated;
 use crate::review::{ReviewOptions, generate_for_running_votes};
 
@@ -41,6 +40,11 @@ pub(in crate::cli) fn run(
     let reviewed =
         generate_for_running_votes(&spec, &context, files.running_votes.as_ref(), options)
             .map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
+    // In a terminal, the configuration would push the messages off the screen.
+    let prints_text = arguments.diff || (arguments.output.output.is_none() && !arguments.check);
+    if prints_text && io::stdout().is_terminal() {
+        messages.defer();
+    }
     if context.base.is_none() && !arguments.new {
         new_configuration::check(arguments.output.format, messages)?;
     }
@@ -54,17 +58,20 @@ pub(in crate::cli) fn run(
     } else if arguments.check {
         Vec::new()
     } else {
-        let text = emit(generated, context.base, arguments.output.format);
-        let text =
-            text.map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
-        arguments.output.write_or_return(text, context.base)?
+        let bytes = match arguments.output.output {
+            Some(_) => reviewed.emit_for_file(),
+            None => reviewed.emit(),
+        };
+        let bytes =
+            bytes.map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
+        arguments.output.write_or_return(bytes)?
     };
     if let Some(note) = &files.note {
         messages.remark(&note.to_string());
     }
     if arguments.check {
         let differs =
-            summary::print_check(generated, context.base, arguments.quiet, &secrets, messages);
+            summary::print_check(&reviewed, context.base, arguments.quiet, &secrets, messages);
         return Ok(CommandOutput {
             bytes: output,
             status: u8::from(differs),

@@ -3,10 +3,11 @@
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
+use std::io::{self, IsTerminal as _};
 use std::time::Duration;
 
 use cib_lint::probe::Check;
-use cib_lint::system::{cibadmin, identity};
+use cib_lint::system::{cibadmin, identity, terminal};
 use cib_model::{Cluster, SourceFile};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
@@ -14,9 +15,9 @@ use crate::base::context::ClusterContext;
 use crate::base::read_base;
 use crate::cli::arguments::ProbeArguments;
 use crate::cli::done::CommandOutput;
-use crate::cli::message::{Failure, Messages, input_secrets};
+use crate::cli::message::{Failure, Messages, input_secrets, line_width};
 use crate::cli::{input, table};
-use crate::diagnostic::text::abbreviated_list;
+use crate::diagnostic::text::{abbreviated_list, escape_unprintable, pluralize};
 use crate::generate::plan;
 use crate::plan::devices::startup::note_failed_starts;
 use crate::probe::installed::{DIFFERS, Installed};
@@ -76,7 +77,7 @@ pub(in crate::cli) fn run(
         };
         compare_devices(&installed, &spec, &mut verdicts, messages);
     }
-    Ok(report(&verdicts, messages))
+    Ok(report(&verdicts))
 }
 
 fn compare_devices(
@@ -97,20 +98,40 @@ fn compare_devices(
     }
 }
 
-/// Prints each remedy once, and returns the table.
-fn report(verdicts: &[Verdict], messages: &mut Messages) -> CommandOutput {
-    let found: Vec<_> = verdicts.iter().flat_map(verdict_obstacles).collect();
-    let helps: BTreeSet<_> = found
-        .iter()
-        .filter_map(|obstacle| obstacle.help.as_deref())
-        .collect();
-    for help in helps {
-        messages.help(help);
+/// Returns the table, with each remedy below its row, and the result.
+fn report(verdicts: &[Verdict]) -> CommandOutput {
+    let width = line_width(io::stdout().is_terminal());
+    let rows: Vec<_> = verdicts.iter().map(verdict_row).collect();
+    let mut lines = table::lines(&HEAD, &rows, width);
+    let mut failed = BTreeSet::new();
+    for (verdict, line) in verdicts.iter().zip(&mut lines[1..]) {
+        for obstacle in verdict_obstacles(verdict) {
+            failed.insert(verdict.node.clone());
+            if let Some(help) = &obstacle.help {
+                line.extend([
+                    "\n  help: ",
+                    &terminal::wrap(&escape_unprintable(help), 8, width),
+                ]);
+            }
+        }
     }
-    let table = table::render(&HEAD, &verdicts.iter().map(verdict_row).collect::<Vec<_>>());
+
+    // A migrating guest has a row for each hypervisor.
+    let nodes: BTreeSet<_> = verdicts.iter().map(|verdict| &verdict.node).collect();
+    let guests = pluralize(nodes.len(), "guest");
+    let (result, status) = match failed.len() {
+        0 => (format!("Passed: this node can fence {guests}"), 0),
+        number => (
+            format!(
+                "Failed for {number} of {guests}: {}",
+                abbreviated_list(&Vec::from_iter(failed))
+            ),
+            FAILED,
+        ),
+    };
     CommandOutput {
-        bytes: table.into_bytes(),
-        status: if found.is_empty() { 0 } else { FAILED },
+        bytes: format!("{}\n\n{result}\n", lines.join("\n")).into_bytes(),
+        status,
     }
 }
 

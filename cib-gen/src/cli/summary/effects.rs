@@ -8,6 +8,7 @@ use cib_model::text::truncated_list;
 
 use super::{Line, MAX_NAMES};
 use crate::review::Safety;
+use crate::review::warnings::NODE_FENCED;
 
 /// Returns the predicted actions and the traps.
 pub(super) fn lines(comparison: &DiffReport, safety: Safety) -> Vec<Line> {
@@ -18,6 +19,8 @@ pub(super) fn lines(comparison: &DiffReport, safety: Safety) -> Vec<Line> {
     let traps = comparison
         .traps
         .iter()
+        // A node that is fenced has a warning, with the remedy for its state.
+        .filter(|trap| trap.kind != NODE_FENCED)
         .map(|trap| ("side effect", format!("{}; {}", trap.message, trap.help)));
     [("actions", actions)].into_iter().chain(traps).collect()
 }

@@ -4,6 +4,8 @@ mod base;
 mod plan;
 mod spec;
 
+pub(crate) use plan::safe_way;
+
 use super::problem::Problem;
 use crate::diagnostic::text::escape_unprintable;
 

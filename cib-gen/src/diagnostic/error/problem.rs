@@ -505,6 +505,27 @@ pub enum Problem {
         /// The id of the resource.
         resource: String,
     },
+    /// The encoding of the base lacks a character of the result.
+    #[error("the result cannot have the encoding of {name}: {reason}")]
+    #[non_exhaustive]
+    Encoding {
+        /// The name of the base.
+        name: String,
+        /// The character that the encoding lacks, as a sentence.
+        reason: String,
+    },
+    /// The changes of a merge were requested without its base.
+    #[error("the result of a merge needs its base for this format")]
+    BaseMissing,
+    /// A guest has the name of its domain first, and that of its node second.
+    #[error("`{domain}` is not a node, but its domain `{node}` is: the two are reversed")]
+    #[non_exhaustive]
+    ReversedGuest {
+        /// The node, which was given as the domain.
+        node: String,
+        /// The domain, which was given as the node.
+        domain: String,
+    },
 }
 
 fn join_hazards(hazards: &[Hazard]) -> String {

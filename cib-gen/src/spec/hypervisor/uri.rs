@@ -108,6 +108,12 @@ fn check_driver(uri: &LibvirtUri<'_>) -> Result<(), UriRejection> {
         let names: Vec<_> = drivers.map(|driver| driver.name).collect();
         format!("use one of the drivers of libvirt: {}", quoted_list(&names))
     };
+    if name == "ssh" {
+        return Err((
+            "has no driver".to_owned(),
+            "write the driver before the transport, as in `qemu+ssh://root@HOST/system`".to_owned(),
+        ));
+    }
     let Some(driver) = uri.known_driver() else {
         return Err((
             format!("has the driver `{name}`, which libvirt does not support"),

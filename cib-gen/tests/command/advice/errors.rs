@@ -2,7 +2,7 @@
 
 use cib_gen::{
     Agent, ClusterContext, Encryption, Error, Format, FoundDomain, Hypervisor, HypervisorDomains,
-    Inventory, Naming, Note, Spec, emit, generate, recover,
+    Inventory, Naming, Note, ReviewOptions, Spec, emit, generate, generate_reviewed, recover,
 };
 use cib_model::{SourceFile, Version, facts};
 
@@ -59,6 +59,7 @@ pub(crate) fn all() -> Vec<Attempt> {
     let errors = errors
         .chain(review_errors())
         .chain(prune_error())
+        .chain(merge_errors())
         .chain(corosync_errors());
     let uris = uris()
         .into_iter()
@@ -172,6 +173,30 @@ fn invalid_specs() -> Vec<Attempt> {
     ];
     let tried = texts.iter().map(|text| Attempt::new(text, None, None));
     tried.collect()
+}
+
+/// Returns the errors for a reversed pair, a result without its base, and a character that the encoding of the base lacks.
+fn merge_errors() -> [Error; 3] {
+    let text = cib([ON, &nodes(&["a", "b"]), "", ""]);
+    let declaration = r#"<?xml version="1.0" encoding="ISO-8859-1"?>"#;
+    let base = SourceFile::decode(
+        "base",
+        [declaration.as_bytes(), b"<!--\xfc-->", text.as_bytes()].concat(),
+    )
+    .unwrap();
+    let context = ClusterContext::of(&base);
+    let mut result = generate_reviewed(
+        &crate::bases::spec(&["a", "b"]),
+        &context,
+        ReviewOptions::default(),
+    )
+    .unwrap();
+    result.generated.document.push_str("<!-- ★ -->");
+    [
+        generate(&crate::bases::spec(&["vm-a:a"]), &context).unwrap_err(),
+        emit(&result.generated, None, Format::Patch).unwrap_err(),
+        result.emit().unwrap_err(),
+    ]
 }
 
 /// Returns the error for pruning a device that is still referenced.

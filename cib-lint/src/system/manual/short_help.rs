@@ -84,14 +84,20 @@ fn shorten(mut command: Command, common: &[&str]) -> Command {
         .get_after_help()
         .map(ToString::to_string)
         .unwrap_or_default();
-    if let Some((_, rest)) = after.split_once("Examples:\n") {
+    if let Some((start, rest)) = after.split_once("Examples:\n") {
         let examples: Vec<_> = rest
             .lines()
             .take_while(|line| line.starts_with(' '))
             .take(MAX_EXAMPLES)
             .collect();
+        // A file that the examples need stands before them.
+        let file = if start.starts_with("A specification") {
+            start
+        } else {
+            ""
+        };
         command = command
-            .before_help(format!("Examples:\n{}", examples.join("\n")))
+            .before_help(format!("{file}Examples:\n{}", examples.join("\n")))
             .help_template(TEMPLATE);
     }
     command

@@ -7,6 +7,7 @@ use foldhash::HashSet;
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
+use crate::shared::quorum_advice::distribution_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-depends-on-one-hypervisor",
@@ -119,9 +120,7 @@ fn check(cx: &mut Context<'_>) {
                 .related_in(file, span, "the host of the quorum device")
                 .help("run `corosync-qnetd` on a host that runs no cluster node, and write that host in `host`")
                 .edits_corosync(&["quorum.device.net.host"]),
-            // Three hosts cannot have fewer than half of four nodes each.
-None if members.len() % 2 == 0 => finding(&host, guests, None).help("distribute the nodes evenly over the hosts, with a quorum device on a further host"),
-None => finding(&host, guests, None).help("distribute the nodes evenly over at least three hosts"),
+None => finding(&host, guests, None).help(distribution_advice(members.len())),
         });
     }
 }

@@ -1,5 +1,7 @@
 //! Help texts for unusable input files, and for changes that a format cannot express.
 
+use cib_model::text::suggest;
+
 use crate::diagnostic::error::problem::Problem;
 use crate::diagnostic::text::quoted_list;
 
@@ -27,8 +29,9 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
             "use the format `patch`, `xml` or `configuration`: they can express every change"
         }
         Problem::NoDevices => {
-            "write a specification of the guests in libvirt with `cib-gen spec --discover URI`"
+            "write a specification of the guests in libvirt with `cib-gen spec --discover URI`, or of all nodes with `cib-gen spec --base FILE --uri URI`"
         }
+        Problem::BaseMissing => "pass the base, or call `Reviewed::emit`",
         other => return help_with_names(other),
     };
     Some(help.to_owned())
@@ -46,18 +49,68 @@ fn help_with_names(problem: &Problem) -> Option<String> {
                 "correct the base first, the cluster would reject the result: `cib-lint FILE` shows the mistake{others}"
             )
         }
-        Problem::NoSuchNode { known, .. } => format!(
-            "if the node is new, let it join the cluster, and run cib-gen again; otherwise use one of its nodes: {}",
-            quoted_list(known)
+        Problem::NoSuchNode { name, known } => unknown_node_help(
+            name,
+            known,
+            "let it join the cluster, and run cib-gen again",
         ),
-        Problem::NotInNodelist { known, .. } => {
-            format!("use one of its nodes: {}", quoted_list(known))
+        Problem::NotInNodelist { name, known } => {
+            unknown_node_help(name, known, "add it to `nodelist`")
+        }
+        Problem::ReversedGuest { node, domain } => {
+            format!("write the node first: `{node}:{domain}`")
         }
         Problem::NotSaid { id, .. } => format!(
             "correct `{id}` in the configuration, or write the specification by hand: docs/cib-gen/specification.md shows one"
         ),
         _ => return None,
     })
+}
+
+/// Names the most likely reason why a guest is none of the `known` nodes. `if_new` is the step for a new node.
+fn unknown_node_help(name: &str, known: &[String], if_new: &str) -> String {
+    let host = |name: &str| {
+        name.split('.')
+            .next()
+            .unwrap_or_default()
+            .to_ascii_lowercase()
+    };
+    let letters = |name: &str| host(name).replace(|c: char| !c.is_alphabetic(), "");
+    let number = |name: &str| {
+        host(name)
+            .replace(|c: char| !c.is_ascii_digit(), "")
+            .parse::<u64>()
+            .ok()
+    };
+    // `node3` is similar to `node1`, but another machine.
+    let numbered_alike = known
+        .iter()
+        .map(String::as_str)
+        .filter(|node| number(node) == number(name));
+
+    // `web1.example.com`, `ct-web1`, `web1-vm`
+    let is_part = |node: &&str| {
+        format!("-{}-", host(name).replace('_', "-"))
+            .contains(&format!("-{}-", host(node).replace('_', "-")))
+    };
+    if let Some(node) = numbered_alike
+        .clone()
+        .filter(is_part)
+        .max_by_key(|node| node.len())
+    {
+        return format!("the node is `{node}`; if its domain is `{name}`, write `{node}:{name}`");
+    }
+
+    let nodes = quoted_list(known);
+    match suggest(name, numbered_alike).filter(|_| name.len() > 2) {
+        Some(node) => format!("did you mean `{node}`? The nodes are {nodes}"),
+        None if known.iter().any(|node| letters(node) == letters(name)) => {
+            format!("if the node is new, {if_new}; otherwise use one of its nodes: {nodes}")
+        }
+        None => format!(
+            "if `{name}` is a domain, write `NODE:{name}` with one of the nodes: {nodes}; if the node is new, {if_new}"
+        ),
+    }
 }
 
 /// Returns help for an invalid CIB version number. Only a configuration change resets `num_updates` to 0.

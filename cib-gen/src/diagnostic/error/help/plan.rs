@@ -92,7 +92,8 @@ fn help_with_names(problem: &Problem) -> Option<String> {
     })
 }
 
-fn safe_way(hazard: &Hazard) -> &str {
+/// Returns the way to avoid a hazard for which a change is refused.
+pub(crate) fn safe_way(hazard: &Hazard) -> &str {
     if let Some(help) = &hazard.help {
         return help;
     }

@@ -1,63 +1,12 @@
-//! The notes and warnings of the summary. A note, a finding and a weakness about the same thing are one entry.
+//! Describes what the failure of a hypervisor does to the fencing, with a remedy in the terms of the specification.
 
 use cib_lint::fencing::{Coverage, FencingReport};
-use cib_model::secrets::Secrets;
-use cib_rules::internal::ids;
 
-use crate::cli::message::Messages;
-use crate::diagnostic::note::Note;
 use crate::diagnostic::text::quoted_list;
 use crate::plan::Plan;
-use crate::review::Reviewed;
 
 /// A message and its remedy.
 type Risk = (String, &'static str);
-
-/// Prints the notes, the findings, and what the failure of a hypervisor does. `has_table` says whether the changes were listed.
-pub(super) fn print(
-    reviewed: &Reviewed,
-    has_table: bool,
-    secrets: &Secrets<'_>,
-    messages: &mut Messages,
-) {
-    let plan = &reviewed.generated.plan;
-    let has_finding = |rule| reviewed.findings.iter().any(|finding| finding.rule == rule);
-    for note in &plan.notes {
-        match note {
-            Note::FencingWasOff { .. } if has_table => {}
-            Note::NoMajorityWithout { .. }
-                if has_finding(ids::QUORUM_DEPENDS_ON_ONE_HYPERVISOR) => {}
-            Note::FencingBroken { reason, .. }
-                if reviewed
-                    .findings
-                    .iter()
-                    .any(|finding| reason.ends_with(&format!("({})", finding.rule)))
-                    && has_table => {}
-            _ => messages.note(note, secrets),
-        }
-    }
-
-    // These risks replace the finding, because their remedy is in the terms of the specification.
-    let is_warning = has_finding(ids::FENCE_SHARED_HYPERVISOR);
-    let risks = match &reviewed.fencing {
-        Some(report) if has_table || is_warning => host_risks(report, plan),
-        _ => Vec::new(),
-    };
-    for finding in &reviewed.findings {
-        if finding.rule != ids::FENCE_SHARED_HYPERVISOR || risks.is_empty() {
-            messages.finding(finding);
-        }
-    }
-    for (mut message, help) in risks {
-        secrets.hide_in_message(&mut message);
-        if is_warning {
-            messages.warning(&format!("{message} ({})", ids::FENCE_SHARED_HYPERVISOR));
-        } else {
-            messages.remark(&message);
-        }
-        messages.help(help);
-    }
-}
 
 fn shared_host_risk(report: &FencingReport) -> Option<String> {
     let covered = report
@@ -73,7 +22,7 @@ fn shared_host_risk(report: &FencingReport) -> Option<String> {
 }
 
 /// Describes which guests cannot be fenced after a hypervisor has failed.
-fn host_risks(report: &FencingReport, plan: &Plan) -> Vec<Risk> {
+pub(super) fn host_risks(report: &FencingReport, plan: &Plan) -> Vec<Risk> {
     let mut fixed = Vec::new();
     let mut migrating = Vec::new();
     for node in &report.nodes {

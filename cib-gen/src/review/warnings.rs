@@ -1,0 +1,342 @@
+//! Joins the notes, hazards and findings of a review into one list. Those about the same thing are one entry, with one remedy.
+
+use std::fmt;
+
+use cib_lint::Severity;
+use cib_lint::hazards::{Hazard, HazardKind};
+use cib_model::SourceFile;
+use cib_model::secrets::Secrets;
+use cib_rules::internal::ids;
+
+use super::host_risks::host_risks;
+use super::{LintMessage, Reviewed};
+use crate::diagnostic::error::{Problem, safe_way};
+use crate::diagnostic::note::Note;
+use crate::diagnostic::text::{abbreviated_list, escape_unprintable};
+use crate::emit::Format;
+
+/// The danger of the formats `xml` and `configuration` without a base.
+const DELETES_EVERYTHING: &str = "this is a new configuration: with `--scope configuration`, `cibadmin --replace` deletes all \
+    resources and nodes of a cluster; use `--live` to add the fencing to one";
+
+const STARTS_FROM_NOTHING: &str = "these are the changes to an empty configuration: use `--live` to add the fencing to a running cluster";
+
+/// The kind of the side effect that a warning about a fenced node replaces.
+pub(crate) const NODE_FENCED: &str = "node-fenced";
+
+/// A warning or a note, as the command prints it. Secrets are masked.
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
+#[non_exhaustive]
+pub struct Message {
+    /// The description. That of a finding of cib-lint has the id of its rule.
+    pub text: String,
+    /// The remedy, unless the text has it.
+    pub help: Option<String>,
+    /// The location as `file:line:column`, if it is in an input file.
+    pub place: Option<String>,
+    #[serde(skip)]
+    pub(crate) kind: Kind,
+}
+
+/// The importance of a message, in the order in which the command prints them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Kind {
+    /// A note that repeats one of the [`Reviewed::changes`], for output without them.
+    Change,
+    Note,
+    /// A note that is true of most runs, and accompanies only the summary of a change.
+    Background,
+    Warning,
+}
+
+impl Message {
+    fn new(kind: Kind, text: impl Into<String>, help: Option<&str>) -> Self {
+        Self {
+            text: text.into(),
+            help: help.map(str::to_owned),
+            place: None,
+            kind,
+        }
+    }
+
+    fn of_note(note: &Note, help: Option<&str>) -> Self {
+        let kind = match note {
+            Note::FencingWasOff { .. } | Note::Pruned { .. } | Note::DelayRemoved { .. } => {
+                Kind::Change
+            }
+            _ if note.is_warning() => Kind::Warning,
+            _ => Kind::Note,
+        };
+        Self::new(kind, note.to_string(), help)
+    }
+
+    fn of_finding(finding: &LintMessage) -> Self {
+        let mut text = format!("{} ({})", finding.message, finding.rule);
+        if !finding.other_devices.is_empty() {
+            text.extend(["; likewise ", &abbreviated_list(&finding.other_devices)]);
+        }
+        let kind = if finding.severity == Severity::Info {
+            Kind::Note
+        } else {
+            Kind::Warning
+        };
+        Self {
+            place: finding.place.clone(),
+            ..Self::new(kind, text, finding.help.as_deref())
+        }
+    }
+
+    /// Takes over the facts of another message about the same thing, and keeps its own remedy.
+    fn absorb(&mut self, other: Self) {
+        self.text.extend(["; ", &other.text]);
+        self.help = self.help.take().or(other.help);
+        self.place = self.place.take().or(other.place);
+    }
+}
+
+impl fmt::Display for Message {
+    /// Writes the text, and the location and the help on further lines.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.text)?;
+        if let Some(place) = &self.place {
+            write!(f, "\n --> {place}")?;
+        }
+        match &self.help {
+            Some(help) => write!(f, "\n  help: {help}"),
+            None => Ok(()),
+        }
+    }
+}
+
+impl Reviewed {
+    /// Returns all that the command warns of: the risks of the change, of its format, and of the resulting cluster.
+    pub fn warnings(&self) -> Vec<Message> {
+        let mut messages = self.messages();
+        messages.retain(|message| message.kind == Kind::Warning);
+        messages
+    }
+
+    /// Returns the notes of the command's summary, which need no decision.
+    pub fn notes(&self) -> Vec<Message> {
+        let mut messages = self.messages();
+        messages.retain(|message| matches!(message.kind, Kind::Note | Kind::Background));
+        messages
+    }
+
+    /// Returns all notes, and then all warnings.
+    pub(crate) fn messages(&self) -> Vec<Message> {
+        let mut hazards = Hazards::of(self);
+        let notes = self.generated.plan.notes.iter();
+        let mut messages: Vec<_> = notes
+            .filter_map(|note| self.describe_note(note, &hazards))
+            .collect();
+
+        // These risks replace their finding, because their remedy is in the terms of the specification.
+        let risks = self.describe_host_risks();
+        for finding in &self.findings {
+            let is_replaced = finding.rule == ids::FENCE_SHARED_HYPERVISOR && !risks.is_empty();
+            if is_replaced || finding.is_consequence {
+                continue;
+            }
+            match hazards.explained_by(finding) {
+                Some(hazard) => hazard.absorb(Message::of_finding(finding)),
+                None => messages.push(self.describe_finding(finding)),
+            }
+        }
+        messages.extend(risks);
+        messages.extend(self.describe_format());
+        messages.extend(hazards.0.into_iter().map(|(_, message)| message));
+        messages.sort_by_key(|message| message.kind);
+
+        self.hide_secrets(messages.iter_mut().flat_map(|message| {
+            [
+                Some(&mut message.text),
+                message.help.as_mut(),
+                message.place.as_mut(),
+            ]
+            .into_iter()
+            .flatten()
+        }));
+        messages
+    }
+
+    /// Masks the secrets of the base and of the result, and escapes what a terminal would interpret.
+    pub(super) fn hide_secrets<'t>(&self, texts: impl IntoIterator<Item = &'t mut String>) {
+        let result = SourceFile::new("the result", self.generated.document.as_str());
+        let secrets = Secrets::of(self.inputs.base.iter().chain([&result]));
+        for text in texts {
+            secrets.hide_in_message(text);
+            *text = escape_unprintable(text);
+        }
+    }
+
+    /// Returns the message for a note, unless a hazard or a finding says the same.
+    fn describe_note(&self, note: &Note, hazards: &Hazards<'_>) -> Option<Message> {
+        let mut rules = self.findings.iter().map(|finding| finding.rule);
+        match note {
+            Note::Hazard(_) => None,
+            Note::NoMajorityWithout { .. }
+                if rules.any(|rule| rule == ids::QUORUM_DEPENDS_ON_ONE_HYPERVISOR) =>
+            {
+                None
+            }
+            Note::FencingBroken { reason, .. } if rules.any(|rule| reason.contains(rule)) => None,
+            Note::Uncovered { nodes } => {
+                let mut nodes = nodes.clone();
+                nodes.retain(|node| !hazards.concern(node));
+                let help = "list each node that is a libvirt guest among the guests, and give any other a fence device of its own";
+                (!nodes.is_empty())
+                    .then(|| Message::of_note(&Note::Uncovered { nodes }, Some(help)))
+            }
+            Note::Secret {
+                host, parameter, ..
+            } => {
+                let hosts = self.hosts_with_secret(parameter);
+                let (first, others) = hosts.split_first()?;
+                let mut message = Message::of_note(note, None);
+                if !others.is_empty() {
+                    message
+                        .text
+                        .extend(["; likewise for ", &abbreviated_list(others)]);
+                }
+                (first == host).then_some(message)
+            }
+            Note::FencedAtOnce { node } => {
+                let mut traps = self.comparison.iter().flat_map(|report| &report.traps);
+                let own = traps.find(|trap| {
+                    trap.kind == NODE_FENCED && trap.message.contains(&format!("`{node}`"))
+                });
+                Some(Message::of_note(note, own.map(|trap| &*trap.help)))
+            }
+            Note::ActionPending { action, resource } => {
+                let problem = Problem::ActionPending {
+                    action: action.clone(),
+                    resource: resource.clone(),
+                };
+                Some(Message::of_note(note, problem.help().as_deref()))
+            }
+            _ => Some(Message::of_note(note, None)),
+        }
+    }
+
+    /// Returns the message for a finding, with the guests whose fencing it breaks.
+    fn describe_finding(&self, finding: &LintMessage) -> Message {
+        let broken_node = |note: &Note| match note {
+            Note::FencingBroken { node, reason } if reason.contains(finding.rule) => {
+                Some(node.clone())
+            }
+            _ => None,
+        };
+        let nodes: Vec<_> = self
+            .generated
+            .plan
+            .notes
+            .iter()
+            .filter_map(broken_node)
+            .collect();
+        let mut message = Message::of_finding(finding);
+        if !nodes.is_empty() {
+            message
+                .text
+                .extend(["; ", &abbreviated_list(&nodes), " cannot be fenced"]);
+        }
+        message
+    }
+
+    /// Returns the hosts whose device has a readable secret with this name.
+    fn hosts_with_secret(&self, name: &str) -> Vec<String> {
+        let host_of = |note: &Note| match note {
+            Note::Secret {
+                host, parameter, ..
+            } if parameter == name => Some(host.clone()),
+            _ => None,
+        };
+        self.generated
+            .plan
+            .notes
+            .iter()
+            .filter_map(host_of)
+            .collect()
+    }
+
+    fn describe_host_risks(&self) -> Vec<Message> {
+        let rule = ids::FENCE_SHARED_HYPERVISOR;
+        let is_warning = self.findings.iter().any(|finding| finding.rule == rule);
+        let is_unchanged = self.inputs.base.is_some() && self.generated.edits.is_empty();
+        let risks = match &self.fencing {
+            Some(report) if is_warning || !is_unchanged => host_risks(report, &self.generated.plan),
+            _ => Vec::new(),
+        };
+        let describe = |(text, help)| {
+            if is_warning {
+                Message::new(Kind::Warning, format!("{text} ({rule})"), Some(help))
+            } else {
+                Message::new(Kind::Background, text, Some(help))
+            }
+        };
+        risks.into_iter().map(describe).collect()
+    }
+
+    fn describe_format(&self) -> Option<Message> {
+        Some(match (self.inputs.format, &self.inputs.base) {
+            (Format::Configuration, Some(_)) => Message::of_note(&Note::Unguarded, None),
+            (Format::Configuration, None) => Message::new(Kind::Warning, DELETES_EVERYTHING, None),
+            (Format::Xml, None) => Message::new(Kind::Background, DELETES_EVERYTHING, None),
+            (_, None) => Message::new(Kind::Background, STARTS_FROM_NOTHING, None),
+            (_, Some(_)) => return None,
+        })
+    }
+}
+
+/// The messages about the hazards of a change, each with the first hazard that it describes.
+struct Hazards<'r>(Vec<(&'r Hazard, Message)>);
+
+impl<'r> Hazards<'r> {
+    fn of(reviewed: &'r Reviewed) -> Self {
+        let mut hazards: Vec<&Hazard> = Vec::new();
+        for note in &reviewed.generated.plan.notes {
+            if let Note::Hazard(hazard) = note {
+                hazards.push(hazard);
+            }
+        }
+        // The state of a node explains the other hazards with its remedy, such as the stop of its services.
+        hazards.sort_by_key(|hazard| hazard.node.is_none());
+
+        let mut entries: Vec<(&Hazard, Message)> = Vec::new();
+        for hazard in hazards {
+            let help = if hazard.kind.is_harm() {
+                Some(safe_way(hazard))
+            } else {
+                hazard.help.as_deref()
+            };
+            let message = Message::new(Kind::Warning, &hazard.message, help);
+            let is_same_risk = |earlier: &Hazard| match &hazard.help {
+                Some(_) => earlier.help == hazard.help,
+                None => earlier.kind == hazard.kind && hazard.kind == HazardKind::FallbackLost,
+            };
+            match entries
+                .iter_mut()
+                .find(|(earlier, _)| is_same_risk(earlier))
+            {
+                Some((_, first)) => first.absorb(message),
+                None => entries.push((hazard, message)),
+            }
+        }
+        Self(entries)
+    }
+
+    fn concern(&self, name: &str) -> bool {
+        self.0
+            .iter()
+            .any(|(hazard, _)| hazard.node.as_deref() == Some(name))
+    }
+
+    /// Returns the hazard that has the node or the remedy of a finding.
+    fn explained_by(&mut self, finding: &LintMessage) -> Option<&mut Message> {
+        let (_, message) = self.0.iter_mut().find(|(hazard, message)| {
+            (hazard.node.is_some() && hazard.node == finding.node)
+                || (finding.help.is_some() && finding.help == message.help)
+        })?;
+        Some(message)
+    }
+}

@@ -1,0 +1,257 @@
+//! Describes an error of the TOML parser by the likely slip. No description repeats a value, which can be a secret.
+
+use cib_model::text::suggest;
+use serde::de::DeserializeOwned;
+
+use super::{File, HypervisorTable, Table};
+use crate::spec::hypervisor::second_level;
+use crate::spec::sbd;
+
+pub(super) const NO_GUESTS: &str = r#"missing key `guests`: add the nodes of this hypervisor, as in `guests = ["node1", "node2"]`"#;
+const NO_URI: &str = r#"missing key `uri`: add the libvirt URI of this hypervisor, as in `uri = "qemu+ssh://root@HOST/system"`"#;
+const LIST: &str = r#"write each name in its own quotes, as in `["a", "b"]`"#;
+
+/// The words that other tools have for a key.
+const SYNONYMS: [(&str, &[&str]); 5] = [
+    (
+        "guests",
+        &["containers", "domains", "hostlist", "hosts", "nodes", "vms"],
+    ),
+    (
+        "uri",
+        &["address", "connect", "host", "hypervisor-uri", "url"],
+    ),
+    ("hypervisor", &["host", "hosts"]),
+    ("node", &["host", "name"]),
+    ("domain", &["plug", "port", "vm"]),
+];
+
+/// Returns what is wrong, and how to correct it.
+pub(super) fn describe(error: &toml::de::Error, text: &str) -> String {
+    let message = reword_serde_error(error.message());
+    let position = Position::new(text, error.span().map_or(0, |span| span.start));
+    let slip = match message
+        .strip_prefix("unknown key `")
+        .and_then(|rest| rest.split_once('`'))
+    {
+        Some((key, expected)) => unknown_key(key, expected),
+        None if message == "missing key `uri`" => Some(NO_URI.to_owned()),
+        None if message.starts_with("duplicate key") => Some(duplicate_key(&position).to_owned()),
+        None if text.parse::<toml::Table>().is_err() => syntax_slip(&position, &message),
+        None => wrong_type(&position, &message),
+    };
+    slip.unwrap_or(message)
+}
+
+/// The place of an error in the text.
+struct Position<'t> {
+    /// All text before the error.
+    before: &'t str,
+    /// The rest of the line, from the error on.
+    after: &'t str,
+    line: &'t str,
+}
+
+impl<'t> Position<'t> {
+    fn new(text: &'t str, offset: usize) -> Self {
+        let (before, after) = text.split_at_checked(offset).unwrap_or((text, ""));
+        let start = before.rfind('\n').map_or(0, |end| end + 1);
+        let first_line = |text: &'t str| text.lines().next().unwrap_or_default();
+        Self {
+            before,
+            after: first_line(after),
+            line: first_line(&text[start..]).trim(),
+        }
+    }
+
+    /// Returns the key with which the line starts.
+    fn key(&self) -> &'t str {
+        self.line
+            .split(['=', ':', ' ', '\t'])
+            .next()
+            .unwrap_or_default()
+    }
+
+    /// Returns the last header above the error, such as `[[hypervisor]]`.
+    fn header(&self) -> Option<&'t str> {
+        self.before
+            .lines()
+            .map(str::trim)
+            .rfind(|line| line.starts_with('['))
+    }
+}
+
+/// Returns whether a table has a key. serde lists its keys only in an error.
+fn has_key<T: DeserializeOwned>(key: &str) -> bool {
+    let table = toml::Table::from_iter([(key.to_owned(), toml::Value::Boolean(false))]);
+    !table
+        .try_into::<T>()
+        .is_err_and(|error| error.message().starts_with("unknown field"))
+}
+
+/// Finds the right spelling or the right table. `expected` has the keys of the present table, in backticks.
+fn unknown_key(key: &str, expected: &str) -> Option<String> {
+    let known: Vec<_> = expected.split('`').skip(1).step_by(2).collect();
+    let is_top_level = known.contains(&"hypervisor");
+    let usual = key.to_lowercase().replace('_', "-");
+    let synonyms = SYNONYMS
+        .iter()
+        .filter(|(_, words)| words.contains(&&*usual));
+    let mut names = [&*usual].into_iter().chain(synonyms.map(|(name, _)| *name));
+    if let Some(meant) = names.find(|name| known.contains(name)) {
+        return Some(format!("unknown key `{key}`: did you mean `{meant}`?"));
+    }
+
+    let remedy = match &*usual {
+        "second-level" | "parameters" if is_top_level => {
+            format!("write `[hypervisor.{usual}]` below the keys of its hypervisor")
+        }
+        _ if has_key::<HypervisorTable>(&usual) && is_top_level => {
+            "add the line `[[hypervisor]]` above it".to_owned()
+        }
+        _ if has_key::<HypervisorTable>(&usual) => {
+            "move it directly below its `[[hypervisor]]`".to_owned()
+        }
+        "sbd" => "write `[sbd]` once, for all hypervisors".to_owned(),
+        _ if has_key::<File>(&usual) => {
+            format!("move `{usual}` to the top of the file, above the first `[[hypervisor]]`")
+        }
+        _ if has_key::<Table>(&usual) => {
+            r#"write `guests = ["NODE:DOMAIN"]` below `[[hypervisor]]`"#.to_owned()
+        }
+        _ if has_key::<sbd::Table>(&usual) => "write it below the line `[sbd]`".to_owned(),
+        _ if has_key::<second_level::Table>(&usual) => "write it in `second-level`".to_owned(),
+        _ => return other_key(key, &usual, &known),
+    };
+    Some(format!("the key `{key}` is in the wrong table: {remedy}"))
+}
+
+/// Describes a key that no table has.
+fn other_key(key: &str, usual: &str, known: &[&str]) -> Option<String> {
+    let remedy = match (suggest(usual, known.iter().copied()), usual) {
+        (Some(meant), _) => format!("did you mean `{meant}`?"),
+        (None, _) if known.contains(&"plug") => {
+            format!("if the agent has this parameter, write `parameters.{key}`")
+        }
+        (None, "user" | "username" | "login") => {
+            "write the user into `uri`, as in `qemu+ssh://root@HOST/system`".to_owned()
+        }
+        (None, "keyfile" | "identity-file" | "ssh-key") => {
+            "add `?keyfile=PATH` to `uri`".to_owned()
+        }
+        (None, _) => return None,
+    };
+    Some(format!("unknown key `{key}`: {remedy}"))
+}
+
+fn duplicate_key(position: &Position<'_>) -> &'static str {
+    match position.key() {
+        "uri" => "duplicate key `uri`: add the line `[[hypervisor]]` above each hypervisor",
+        "guests" => {
+            "duplicate key `guests`: write one list for each hypervisor, below its own line `[[hypervisor]]`"
+        }
+        "[hypervisor]" | "[[hypervisor]]" => {
+            "duplicate key `hypervisor`: write `[[hypervisor]]`, with two brackets, for each hypervisor"
+        }
+        _ => "duplicate key: keep only one of the two",
+    }
+}
+
+fn syntax_slip(position: &Position<'_>, message: &str) -> Option<String> {
+    let Position {
+        before,
+        after,
+        line,
+    } = *position;
+    let key = position.key();
+    let rest = line[key.len()..].trim_start();
+    let is_list = matches!(key, "guests" | "migrating" | "devices");
+    let starts_value = before.trim_end().ends_with(['=', '[', ',']) && !line.starts_with('[');
+    let value = rest.strip_prefix('=').map(str::trim_start);
+
+    Some(if line.contains(['“', '”', '„', '‘', '’']) {
+        "TOML has no typographic quotes: write `\"`".to_owned()
+    } else if line.starts_with("//") || line.starts_with(';') {
+        "invalid comment: start it with `#`".to_owned()
+    } else if rest.starts_with(':') || line.starts_with('-') {
+        r#"a specification is TOML, not YAML: write `[[hypervisor]]`, and below it `uri = "..."` and `guests = ["a", "b"]`"#.to_owned()
+    } else if line.matches('"').count() % 2 == 1 {
+        "a quote is missing in this line: write `\"` before and after each value".to_owned()
+    } else if is_list && value.is_some_and(|value| !value.starts_with('[')) {
+        format!("the list has no square brackets: {LIST}")
+    } else if is_list && after.starts_with([':', '=']) {
+        r#"a node and its domain are one string: write `"NODE:DOMAIN"`"#.to_owned()
+    } else if starts_value && after.starts_with(|c: char| c.is_alphanumeric() || c == '/') {
+        let remedy = if is_list {
+            LIST
+        } else {
+            "write it as `\"...\"`"
+        };
+        format!("the value has no quotes: {remedy}")
+    } else if matches!(after.trim(), "," | ";") {
+        format!(
+            "{message}: remove the `{}` at the end of the line",
+            after.trim()
+        )
+    } else {
+        return None;
+    })
+}
+
+fn wrong_type(position: &Position<'_>, message: &str) -> Option<String> {
+    let is_in_parameters = position
+        .header()
+        .is_some_and(|header| header.contains(".parameters]"));
+    Some(match position.key() {
+        key @ ("guests" | "migrating") if is_in_parameters => {
+            format!("the key `{key}` is in the wrong table: move it directly below its `[[hypervisor]]`")
+        }
+        "guests" | "migrating" if message.starts_with("a string instead") => format!("a string instead of an array: {LIST}"),
+"second-level" if message.starts_with("a string instead") => format!(r#"{message}: write `{{ agent = "AGENT", parameters = {{ ip = "ADDRESS" }} }}`"#),
+        "hypervisor" if message.starts_with("a string instead") => {
+            r#"a hypervisor is a table: write the line `[[hypervisor]]`, and below it `uri = "..."`"#.to_owned()
+        }
+        _ => return None,
+    })
+}
+
+/// Rewrites a serde error in TOML terms, such as "key" instead of "field".
+fn reword_serde_error(message: &str) -> String {
+    let message = message.trim().replace('\n', "; ");
+    for (theirs, ours) in [
+        ("unknown field", "unknown key"),
+        ("missing field", "missing key"),
+        ("unknown variant", "unknown value"),
+    ] {
+        if let Some(rest) = message.strip_prefix(theirs) {
+            return format!("{ours}{rest}");
+        }
+    }
+    reword_type_error(&message).unwrap_or(message)
+}
+
+/// Rewrites serde's "invalid type" error without the value, which may be a secret.
+fn reword_type_error(message: &str) -> Option<String> {
+    let rest = message.strip_prefix("invalid type: ")?;
+    let (found, expected) = rest.rsplit_once(", expected ")?;
+    let kind = found.split(['`', '"']).next()?.trim_end();
+    let ours = |kind: &str| match kind {
+        "map" | "a map" => "a table".to_owned(),
+        "sequence" | "a sequence" => "an array".to_owned(),
+        "integer" | "floating point" => "a number".to_owned(),
+        "string" | "boolean" => format!("a {kind}"),
+        other if other.starts_with("struct ") => "a table".to_owned(),
+        other => other.to_owned(),
+    };
+    let kind = ours(kind);
+    let expected = ours(expected);
+    let to_do = match (&*kind, &*expected) {
+        ("a number" | "a boolean", "a string") => ": write it in quotes",
+        ("a string", "an array") => ": write it in square brackets",
+        ("a table", "an array") => {
+            ": write `[[hypervisor]]` for a hypervisor, and write guests in square brackets"
+        }
+        _ => "",
+    };
+    Some(format!("{kind} instead of {expected}{to_do}"))
+}
