@@ -351,3 +351,17 @@ fn fencing_names_a_risk_or_a_tolerated_failure() {
         assert!(ran.code == 0 && ran.stdout.contains(start), "{ran:?}");
     }
 }
+
+#[test]
+fn ignored_level_after_kdump_fails_the_run() {
+    let examples = cases::good(cib_rules::find("fencing-level-heuristic-late").unwrap());
+    let example = examples
+        .iter()
+        .find(|example| example.title == "Another level that the fencer does not take");
+    let cib = completed(example.unwrap()).remove(0);
+    let ran = Sandbox::new(&[]).feed(&["--fail-on=error", "-"], cib.text().as_bytes());
+    assert!(
+        ran.code == 1 && ran.stderr.contains("give the ignored level `l2`"),
+        "{ran:?}"
+    );
+}

@@ -4,7 +4,7 @@ use std::cell::Cell;
 
 use cib_model::Cluster;
 use cib_model::change::Change;
-use cib_model::cib::Attr;
+use cib_model::cib::{Attr, FencingLevel};
 use cib_model::cluster::{
     ClusterNode, Connection, FenceDevice, FencingVerdict, NodeFencing, NodeKind, OnOwnTarget,
     StepDevice, Target,
@@ -210,8 +210,16 @@ fn finding<'c>(
         Obstacle::OnlyByItself(_) => describe_self_fencing(cx.cluster, fencing),
         Obstacle::AllLevelsFail => (
             format!("every fencing level of the node {name} fails or stops nothing"),
-            "correct one level: all its devices must exist and be able to fence the node"
-                .to_owned(),
+            match ignored_level(cx.cluster, fencing) {
+                Some(level) => format!(
+                    "give the ignored level {} an index of its own, from 1 to 9",
+                    quote_value(level.id())
+                ),
+                None => {
+                    "correct one level: all its devices must exist and be able to fence the node"
+                        .to_owned()
+                }
+            },
         ),
         Obstacle::DeviceFails(device) => (
             format!("no fence device of the node {name} can be used"),
@@ -304,6 +312,20 @@ fn has_only_heuristics<'c>(cluster: &Cluster<'c>, fencing: &NodeFencing<'_, 'c>)
         has_levels(fencing) || configured.any(|device| !cluster.is_in_topology(device));
     is_reported
         && devices(fencing).all(|device| device.is_heuristic() && device.is_usable() != Some(false))
+        && ignored_level(cluster, fencing).is_none()
+}
+
+/// Returns a level for the node that the fencer ignores, because its index is invalid or repeated.
+fn ignored_level<'c>(
+    cluster: &Cluster<'c>,
+    fencing: &NodeFencing<'_, 'c>,
+) -> Option<&'c FencingLevel<'c>> {
+    let used: Vec<_> = fencing.steps.iter().filter_map(|step| step.level).collect();
+    let written = cluster.levels_like(used.first()?);
+    written
+        .iter()
+        .copied()
+        .find(|level| !used.iter().any(|other| std::ptr::eq(*other, *level)))
 }
 
 /// Returns the id of a constraint without which another node could use the device that runs only on its target.
