@@ -141,7 +141,7 @@ fn refuses_to_write_if_metadata_would_be_lost() {
         let expected = format!("cib-lint: cannot write cib.xml: its {what} would be lost: ");
         assert!(result.stderr.starts_with(&expected), "{}", result.stderr);
         assert!(
-            result.stderr.ends_with("; nothing was written\n"),
+            result.other_messages().ends_with("; nothing was written\n"),
             "{}",
             result.stderr
         );

@@ -184,10 +184,19 @@ impl Comparison {
             (Outcome::Failed, "failed")
             | (Outcome::Unknown, "not-checked")
             | (Outcome::Passed, "passed") => true,
+            // Failures in the status section leave the check alone, but keep both outcomes from passing.
+            (Outcome::Unknown, "passed") => {
+                let mut entries = case.check.not_checked.iter();
+                let mut verdicts = case.check.nodes.iter().map(|node| node.verdict);
+                entries.any(|entry| entry.cause.name() == "status")
+                    && verdicts.all(|verdict| {
+                        matches!(verdict, Fenceability::Fenceable | Fenceability::Unused)
+                    })
+                    && outcome != Outcome::Passed
+            }
             // The check also asks whether the cluster waits for fencing, and whether fencing endangers data.
             (_, "failed") => cib_rules::ALL.iter().any(|rule| {
-                rule.category == cib_rules::Category::Safety
-                    && check["help"].to_string().contains(rule.id)
+                rule.category == cib_rules::Category::Safety && check.to_string().contains(rule.id)
             }),
             _ => false,
         };
