@@ -6,7 +6,6 @@ use cib_model::SourceFile;
 use cib_model::input::FileKind;
 
 use crate::compare::DiffReport;
-use crate::compare::clusters::ClusterFiles;
 use crate::linter::Linter;
 use crate::linter::project::have_same_texts;
 use crate::linter::review::Review;
@@ -50,7 +49,7 @@ impl ReviewedChange {
         linter: &Linter,
     ) -> Result<Self, InvalidBaseline> {
         let baseline = Baseline::read_for(old, new, linter)?;
-        let mut review = linter.review_before_previews(new, None);
+        let mut review = linter.review_before_previews(new);
         let main_files: Vec<_> = review
             .origins
             .iter()
@@ -69,14 +68,11 @@ impl ReviewedChange {
             sources: &sources,
         };
         let old_files = baseline.apply_to(&mut review, &run);
-        review.add_previews(linter.previews(&review, 0, new, None));
+        review.add_previews(linter.previews(&review, 0, new));
 
         let mut predictions = Predictions::new();
         for (main_file, old) in old_files {
-            let new = ClusterFiles {
-                sources: &sources(main_file),
-                play: None,
-            };
+            let new = &sources(main_file);
             predictions.extend(predict(&old, new, linter).map(|report| (main_file, report)));
         }
         Ok(Self {
@@ -95,29 +91,21 @@ impl ReviewedChange {
 /// Compares the files of a cluster with its old ones. `None` if there are no old ones, or if they are the same.
 pub(crate) fn predict(
     old: &[SourceFile],
-    new: ClusterFiles<'_>,
+    new: &[SourceFile],
     linter: &Linter,
 ) -> Option<DiffReport> {
     // A lone CIB was linted with the new related files.
     let mut files: Vec<_> = old.iter().collect();
     if matches!(old, [cib] if FileKind::is_read_as_cib(cib)) {
-        files.extend(
-            new.sources
-                .iter()
-                .filter(|file| !FileKind::is_read_as_cib(file)),
-        );
+        files.extend(new.iter().filter(|file| !FileKind::is_read_as_cib(file)));
     }
     let sources: Vec<_> = files
         .into_iter()
         .map(|file| file.with_text(file.text()))
         .collect();
-    if old.is_empty() || have_same_texts(&sources, new.sources) {
+    if old.is_empty() || have_same_texts(&sources, new) {
         return None;
     }
 
-    let old = ClusterFiles {
-        sources: &sources,
-        play: None,
-    };
-    Some(DiffReport::within_budget(old, new, linter))
+    Some(DiffReport::within_budget(&sources, new, linter))
 }

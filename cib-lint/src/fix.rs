@@ -148,7 +148,7 @@ impl Linter {
         let linter = if needs_commands { &rounds.linter } else { self };
         let files = rounds.with_related(&text);
         let mut review = linter.open_findings(&files);
-        review.add_previews(linter.previews(&review, 0, &files, None));
+        review.add_previews(linter.previews(&review, 0, &files));
         add_commands(&mut refused, &review);
         Refusals::new(&refused).mark(&mut review, 0);
 

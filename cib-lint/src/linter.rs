@@ -51,7 +51,6 @@ mod translated;
 pub(crate) mod trial;
 
 use cib_model::internal::Budget;
-use cib_model::internal::Play;
 use cib_model::{Cluster, SourceFile};
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Severity};
@@ -143,14 +142,14 @@ impl Linter {
     /// Accepted findings are left out; [`review`](Self::review) returns them too.
     pub fn lint_cluster(&self, sources: &[SourceFile]) -> Report {
         let mut review = self.open_findings(sources);
-        review.add_previews(self.previews(&review, 0, sources, None));
+        review.add_previews(self.previews(&review, 0, sources));
         review.report
     }
 
     /// Returns the findings that are not accepted, with their proposals, but without causes and core checks.
     pub(crate) fn open_findings(&self, sources: &[SourceFile]) -> Review {
-        let all = self.find_all(sources, None, RunOptions::ONLY_FINDINGS);
-        self.apply_allows(all, sources, None)
+        let all = self.find_all(sources, RunOptions::ONLY_FINDINGS);
+        self.apply_allows(all, sources)
     }
 
     /// Lints the files of one cluster like [`lint_cluster`](Self::lint_cluster), and also returns the findings accepted
@@ -160,26 +159,22 @@ impl Linter {
     /// you offer its fixes, call [`verify_fixes`](Self::verify_fixes).
     pub fn review(&self, sources: &[SourceFile]) -> Review {
         // Parse the sources, run the rules, and answer the core checks.
-        let all = self.find_all(sources, None, RunOptions::REVIEW);
+        let all = self.find_all(sources, RunOptions::REVIEW);
 
         // Set aside what the settings and comments accept.
-        let mut review = self.apply_allows(all, sources, None);
+        let mut review = self.apply_allows(all, sources);
 
         // Try the suggestion of each remaining finding on a copy, and add its command and its effect.
-        let previews = self.previews(&review, 0, sources, None);
+        let previews = self.previews(&review, 0, sources);
         review.add_previews(previews);
         review
     }
 
-    /// Runs the first two steps of [`review`](Self::review), for callers that apply a baseline before the previews. With a
-    /// play, the first source is its joined text.
-    pub(crate) fn review_before_previews(
-        &self,
-        sources: &[SourceFile],
-        play: Option<&Play>,
-    ) -> Review {
-        let all = self.find_all(sources, play, RunOptions::REVIEW);
-        self.apply_allows(all, sources, play)
+    /// Runs the first two steps of [`review`](Self::review), for callers that apply a baseline before the previews.
+
+    pub(crate) fn review_before_previews(&self, sources: &[SourceFile]) -> Review {
+        let all = self.find_all(sources, RunOptions::REVIEW);
+        self.apply_allows(all, sources)
     }
 
     /// Returns what is left for trials in a cluster, after the rules and other work. [`Config::drill`] lifts the limit.

@@ -83,8 +83,6 @@ pub use crate::facts::synonyms::parameter_synonyms;
 pub use crate::host::disk_name::DiskName;
 pub use crate::host::sbd::environment_file;
 pub use crate::input::companions::GENERATED_COROSYNC;
-#[cfg(feature = "readers")]
-pub use crate::input::companions::add_embedded_files;
 pub use crate::input::host_files::running_votes;
 pub use crate::libvirt::daemon::syntax::expected_syntax;
 pub use crate::libvirt::uri::{parse_hypervisor_uri, simulating_driver};
@@ -98,12 +96,12 @@ pub use crate::readers::translation::{
     generated::{GeneratedFiles, generated_files},
     has_guessed_lines,
     literals::{is_editable, literal_edit},
-    mistakes, operations, sets_up_cluster, switch_of, translate, translate_in_context, unfollowed,
+    mistakes, operations, sets_up_cluster, switch_of, translate_in_context, unfollowed,
     unsupported_commands,
 };
 #[cfg(feature = "readers")]
 pub use crate::readers::{
-    comments::{comments_above_lines, comments_of},
+    comments::comments_above_lines,
     document::format::is_program_source,
     document::play::{
         Play,
@@ -116,8 +114,6 @@ pub use crate::readers::{
 };
 pub use crate::resolved::sbd::sbd_values;
 pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_secrets};
-#[cfg(feature = "readers")]
-pub use crate::secrets::hidden::hide_by_translation;
 pub use crate::secrets::hidden::{part_of, without_password};
 #[cfg(feature = "simulation")]
 pub use crate::simulation::change::{
@@ -150,6 +146,7 @@ pub use crate::simulation::plan::{causes::verify_causes, header::add_review};
 #[cfg(feature = "simulation")]
 pub use crate::simulation::priorities::with_priorities;
 pub use crate::text::quote::escape_unprintable;
+pub use crate::text::source::renamed;
 pub use crate::text::suggest::suggest_name;
 pub use crate::value::placeholder::{is_description, is_omission, is_stand_in, is_unknown};
 pub use crate::xml::recovery::without_surrounding_text;

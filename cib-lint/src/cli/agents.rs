@@ -6,7 +6,6 @@ use std::error::Error;
 use cib_model::SourceFile;
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::facts::Agent;
-use cib_model::internal::Play;
 use cib_model::text::quote_value;
 
 use super::args::AgentArgs;
@@ -20,7 +19,7 @@ use crate::text::sanitize::plain;
 /// stderr.
 pub(super) fn load<'s>(
     args: &AgentArgs,
-    sources: impl Iterator<Item = (&'s SourceFile, Option<&'s Play>)>,
+    sources: impl Iterator<Item = &'s SourceFile>,
 ) -> Result<Vec<Agent>, Box<dyn Error>> {
     let mut agents = crate::settings::agents::load_folders(&args.folders)?;
     if args.installed_agents {
@@ -50,13 +49,11 @@ fn warn_no_metadata(name: &str, reason: &NoMetadata) {
 }
 
 /// Returns the names of all agents that the resources in these CIBs use.
-fn used_agent_names<'s>(
-    sources: impl Iterator<Item = (&'s SourceFile, Option<&'s Play>)>,
-) -> BTreeSet<String> {
+fn used_agent_names<'s>(sources: impl Iterator<Item = &'s SourceFile>) -> BTreeSet<String> {
     let config = Config::default();
     let mut names = BTreeSet::new();
-    for (source, play) in sources {
-        Project::load_each_with_play(std::slice::from_ref(source), play, &config, |project| {
+    for source in sources {
+        Project::load_each(std::slice::from_ref(source), &config, |project| {
             let primitives = project.cluster.primitives().iter();
             names.extend(primitives.map(ResolvedPrimitive::agent_name));
             Some(())

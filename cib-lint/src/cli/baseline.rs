@@ -14,7 +14,6 @@ use super::settings::scope::SettingsScope;
 use super::sides::{OtherSide, RevisionFiles, SideError, Source, ensure_apart, replace_start};
 use super::{output, parallel};
 use crate::change::{Predictions, predict};
-use crate::compare::clusters::ClusterFiles;
 use crate::linter::pairing::OldSide;
 use crate::linter::review::Review;
 use crate::linter::suppress::baseline::{Baseline, InvalidBaseline, OldFiles, Run};
@@ -65,10 +64,7 @@ pub(super) fn predict_all(
         &Vec::from_iter(old_files),
         "clusters compared",
         |(main_file, old)| {
-            let new = ClusterFiles {
-                sources: &checked.cluster(*main_file),
-                play: checked.play(*main_file),
-            };
+            let new = &checked.cluster(*main_file);
             let linter = &scopes[checked.scope_of_file[*main_file]].linter;
             Some((*main_file, predict(old, new, linter)?))
         },
@@ -328,16 +324,10 @@ fn lint<'s>(
 ) -> Baseline {
     let mut all = Review::default();
     let mut all_sources = Vec::new();
-    for mut files in inputs.clusters {
-        let play = files.first_mut().and_then(|file| file.play.take());
+    for files in inputs.clusters {
         let mut sources: Vec<_> = files.into_iter().map(|file| file.source).collect();
         let linter = &scope_of(&sources).linter;
-        all.append(Baseline::review_old(
-            &sources,
-            play.as_ref(),
-            current,
-            linter,
-        ));
+        all.append(Baseline::review_old(&sources, current, linter));
         all_sources.append(&mut sources);
     }
     Baseline::from_sources(&all, all_sources, side)

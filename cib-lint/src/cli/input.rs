@@ -57,8 +57,13 @@ pub(super) struct InputFile {
     pub(super) source: SourceFile,
     /// The file, folder or archive where the search for `cib-lint.toml` starts.
     pub(super) origin: PathBuf,
-    /// Set if the source joins the files of an Ansible playbook or role, or the crm files of a folder.
-    pub(super) play: Option<Play>,
+}
+
+impl InputFile {
+    /// Returns the play if the source joins the files of a playbook or role, or the crm files of a folder.
+    pub(super) fn play(&self) -> Option<&Play> {
+        Play::of(&self.source)
+    }
 }
 
 /// The reason why an input cannot be linted.
@@ -136,7 +141,6 @@ impl Input {
             origin: self.path().unwrap_or(Path::new(".")).to_owned(),
             input: self,
             source,
-            play: None,
         })
     }
 

@@ -32,14 +32,8 @@ impl LintResults {
         self.swap_plays();
         let preview = |files: &Range<usize>| {
             let linter = &scopes[self.scope_of_file[files.start]].linter;
-            let split = self.plays.iter().find(|split| split.owner == files.start);
             let sources = &self.sources[files.clone()];
-            linter.previews(
-                &self.review,
-                files.start,
-                sources,
-                split.map(|split| &split.play),
-            )
+            linter.previews(&self.review, files.start, sources)
         };
         let previews = match &self.jobs[..] {
             [job] => vec![parallel::with_progress("previewing", || preview(job))],
@@ -85,13 +79,9 @@ impl LintResults {
     }
 
     pub(super) fn plays(&self) -> impl Iterator<Item = &Play> {
-        self.plays.iter().map(|split| &split.play)
-    }
-
-    /// Returns the play whose first file this is.
-    pub(super) fn play(&self, main_file: usize) -> Option<&Play> {
-        let split = self.plays.iter().find(|split| split.owner == main_file)?;
-        Some(&split.play)
+        self.plays
+            .iter()
+            .filter_map(|split| Play::of(&split.joined))
     }
 
     fn swap_plays(&mut self) {
@@ -110,13 +100,12 @@ pub(super) fn lint_all(
         jobs.push(ClusterJob {
             scope: 0,
             files: Vec::new(),
-            play: None,
         });
     }
     let review = |job: &ClusterJob<SourceFile>| {
         let linter = &scopes[job.scope].linter;
         crash::with_files(job.files.iter().map(SourceFile::name), || {
-            linter.review_before_previews(&job.files, job.play.as_ref())
+            linter.review_before_previews(&job.files)
         })
     };
     let reviews = match &jobs[..] {
@@ -125,7 +114,6 @@ pub(super) fn lint_all(
     };
 
     let mut checked = LintResults::default();
-    let mut plays = Vec::new();
     let mut unused: Vec<Option<Vec<usize>>> = vec![None; scopes.len()];
     for (job, mut review) in jobs.into_iter().zip(reviews) {
         let own = std::mem::take(&mut review.unused);
@@ -133,9 +121,8 @@ pub(super) fn lint_all(
             Some(unused) => unused.retain(|at| own.binary_search(at).is_ok()),
             first => *first = Some(own),
         }
-        if let ([source, ..], Some(play)) = (&job.files[..], job.play) {
-            review.locate_unchecked_tasks(source, &play);
-            plays.push((checked.sources.len(), play));
+        for source in &job.files {
+            review.locate_unchecked_tasks(source);
         }
         checked.review.append(review);
         let first = checked.sources.len();
@@ -154,7 +141,7 @@ pub(super) fn lint_all(
         .iter()
         .map(|origin| origin.main_file)
         .collect();
-    checked.plays = checked.review.split_plays(plays, &mut checked.sources);
+    checked.plays = checked.review.split_plays(&mut checked.sources);
     for play in &checked.plays {
         let scope = checked.scope_of_file[play.owner];
         checked

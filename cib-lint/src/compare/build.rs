@@ -204,7 +204,7 @@ pub(crate) fn load<T>(
     let read_alone = |source: &SourceFile, context: &CrmContext| {
         let mut context = context.clone();
         context.nodes.retain(|_| !has_export);
-        translate_in_context(source, None, &context)
+        translate_in_context(source, &context)
     };
     let report = loader(old, new).load(read_alone, |old_project| {
         let is_script = Cell::new(false);

@@ -11,31 +11,25 @@ use super::{CompareError, DiffReport};
 use crate::linter::Linter;
 use crate::linter::project::{Project, cibs, unreadable_parts};
 
-/// The files of a cluster on one side.
-#[derive(Clone, Copy)]
-pub(crate) struct ClusterFiles<'f> {
-    pub(crate) sources: &'f [SourceFile],
-    /// Set if the first source is joined from several files.
-    pub(crate) play: Option<&'f Play>,
-}
-
-impl ClusterFiles<'_> {
-    /// Returns the name of the CIB, or else that of the first file.
-    pub(crate) fn name(&self) -> &str {
-        let main = cibs(self.sources).chain(self.sources).next();
-        main.map_or("", SourceFile::name)
-    }
+/// Returns the name of the CIB, or else that of the first file.
+fn main_name(sources: &[SourceFile]) -> &str {
+    let main = cibs(sources).chain(sources).next();
+    main.map_or("", SourceFile::name)
 }
 
 impl DiffReport {
     /// Compares two versions of a cluster. Unlike in [`new`](Self::new), only unreadable input is an error, and a script is
     /// never applied.
     pub(crate) fn of_versions(
-        old: ClusterFiles<'_>,
-        new: ClusterFiles<'_>,
+        old: &[SourceFile],
+        new: &[SourceFile],
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        if new.play.is_some_and(|play| !play.is_crm) {
+        if old
+            .iter()
+            .chain(new)
+            .any(|source| Play::of_ansible(source).is_some())
+        {
             return Ok(Self::unpredicted(
                 old,
                 new,
@@ -53,35 +47,25 @@ impl DiffReport {
 
     /// Like [`new`](Self::new), but names no line of a text that is joined from several files.
     pub(crate) fn of_files(
-        old: ClusterFiles<'_>,
-        new: ClusterFiles<'_>,
+        old: &[SourceFile],
+        new: &[SourceFile],
         kind: NewSide,
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        let result = Self::between(old.sources, new.sources, kind, linter);
-        if old.play.or(new.play).is_none() {
-            return result;
-        }
-
-        let mut report = result.map_err(|error| match error {
-            CompareError::Unreadable(_) => CompareError::Unreadable(unreadable_parts(new.name())),
-            other => other,
-        })?;
-        for change in report.changes.iter_mut().chain(&mut report.state) {
-            change.line = None;
-            for property in &mut change.properties {
-                property.line = None;
+        let is_joined = old
+            .iter()
+            .chain(new)
+            .any(|source| Play::of(source).is_some());
+        Self::between(old, new, kind, linter).map_err(|error| match error {
+            CompareError::Unreadable(_) if is_joined => {
+                CompareError::Unreadable(unreadable_parts(main_name(new)))
             }
-        }
-        Ok(report)
+            other => other,
+        })
     }
 
     /// Like [`of_versions`](Self::of_versions), for a report of the lint, whose budget a large cluster exceeds.
-    pub(crate) fn within_budget(
-        old: ClusterFiles<'_>,
-        new: ClusterFiles<'_>,
-        linter: &Linter,
-    ) -> Self {
+    pub(crate) fn within_budget(old: &[SourceFile], new: &[SourceFile], linter: &Linter) -> Self {
         let fits = |project: &Project<'_>| {
             let cluster = project.cluster;
             Budget::admits_events(
@@ -89,8 +73,8 @@ impl DiffReport {
                 cluster.known_nodes().len() + cluster.primitives().len(),
             )
         };
-        let is_too_large = |side: ClusterFiles<'_>| {
-            Project::load(side.sources, linter.config(), fits).is_ok_and(|fits| !fits)
+        let is_too_large = |side: &[SourceFile]| {
+            Project::load(side, linter.config(), fits).is_ok_and(|fits| !fits)
         };
         if !linter.config().drill && (is_too_large(new) || is_too_large(old)) {
             return Self::unpredicted(
@@ -108,10 +92,8 @@ impl DiffReport {
 
     /// Describes a cluster that the change adds. Its findings are all new.
     #[cfg(feature = "cli")]
-    pub(crate) fn of_added(new: ClusterFiles<'_>, linter: &Linter) -> Self {
-        let review = linter
-            .without_previews()
-            .review_before_previews(new.sources, new.play);
+    pub(crate) fn of_added(new: &[SourceFile], linter: &Linter) -> Self {
+        let review = linter.without_previews().review_before_previews(new);
         let findings = review.report.findings().map(|finding| {
             describe_finding(Unmatched {
                 finding,
@@ -119,7 +101,7 @@ impl DiffReport {
                 objects: None,
             })
         });
-        let mut report = Self::of_whole_cluster(new.name(), ChangeKind::Added);
+        let mut report = Self::of_whole_cluster(main_name(new), ChangeKind::Added);
         report.worse = findings.collect();
         report.not_checked.clone_from(&review.not_checked);
         report
@@ -127,8 +109,8 @@ impl DiffReport {
 
     /// Describes a cluster whose files the change deletes.
     #[cfg(feature = "cli")]
-    pub(crate) fn of_removed(old: ClusterFiles<'_>) -> Self {
-        Self::of_whole_cluster(old.name(), ChangeKind::Removed)
+    pub(crate) fn of_removed(old: &[SourceFile]) -> Self {
+        Self::of_whole_cluster(main_name(old), ChangeKind::Removed)
     }
 
     #[cfg(feature = "cli")]
@@ -146,13 +128,13 @@ impl DiffReport {
         report
     }
 
-    fn unpredicted(old: ClusterFiles<'_>, new: ClusterFiles<'_>, reason: &str) -> Self {
+    fn unpredicted(old: &[SourceFile], new: &[SourceFile], reason: &str) -> Self {
         Self {
             known: false,
             reason: Some(reason.to_owned()),
             // Like a script, such files may change the cluster although no change is listed.
             is_script: true,
-            ..Self::empty(old.name(), new.name())
+            ..Self::empty(main_name(old), main_name(new))
         }
     }
 

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use cib_model::SourceFile;
 use cib_model::input::{FileId, FileKind};
-use cib_model::internal::Play;
 use cib_model::secrets::Secrets;
 use cib_rules::internal::Meaning;
 use foldhash::HashSet;
@@ -24,12 +23,7 @@ use crate::report::{FileReport, ReportedFinding};
 
 impl Linter {
     /// Returns all findings, accepted or not, and the record of what was not checked.
-    pub(super) fn find_all(
-        &self,
-        sources: &[SourceFile],
-        play: Option<&Play>,
-        options: RunOptions,
-    ) -> Review {
+    pub(super) fn find_all(&self, sources: &[SourceFile], options: RunOptions) -> Review {
         let (cibs, others): (Vec<_>, Vec<_>) =
             (0..sources.len()).partition(|index| FileKind::is_read_as_cib(&sources[*index]));
         let main_file = match cibs[..] {
@@ -37,7 +31,7 @@ impl Linter {
             _ => others.first().copied().unwrap_or_default(),
         };
 
-        let related = RelatedFiles::with_play(sources, play);
+        let related = RelatedFiles::read(sources);
         let secrets = Secrets::of(sources);
         let placeholder = placeholder_cib();
         let mut review = self.empty_review(sources, main_file);

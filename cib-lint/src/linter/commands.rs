@@ -23,10 +23,10 @@ impl Linter {
         &self,
         source: &SourceFile,
         translation: &Translation,
-        play: Option<&Play>,
         parsed: &Parsed<'_>,
         info: &mut CibInfo,
     ) -> Diagnostics {
+        let play = Play::of_ansible(source);
         let entries = &mut info.unjudged;
         if let Some(play) = play {
             entries.extend(plays::entries(source, play, translation));

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use cib_model::diff::{Diff, DiffOptions};
 use cib_model::input::FileKind;
-use cib_model::internal::{FailoverCheck, Play};
+use cib_model::internal::FailoverCheck;
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, Parsed, SourceFile};
 use cib_rules::{Category, Safety, Severity};
@@ -109,7 +109,6 @@ impl Linter {
         review: &Review,
         first_file: usize,
         sources: &[SourceFile],
-        play: Option<&Play>,
     ) -> HashMap<FindingId, Preview> {
         let mut previews = HashMap::default();
         if self.previews == Previews::None {
@@ -136,7 +135,7 @@ impl Linter {
             return previews;
         }
 
-        let related = RelatedFiles::with_play(sources, play);
+        let related = RelatedFiles::read(sources);
         let none = RelatedFiles::default();
         let secrets = Secrets::of(sources);
         let has_several_cibs = cibs(sources).nth(1).is_some();

@@ -30,8 +30,6 @@ pub struct Project<'p> {
     pub source: &'p SourceFile,
     /// The translation of `source`, unless it is XML.
     pub translation: Option<&'p Translation>,
-    /// Whether `source` joins the files of a play, so that its lines mean nothing to the user.
-    is_joined: bool,
 }
 
 /// The reason why a set of files is not exactly one readable cluster.
@@ -59,10 +57,7 @@ impl Project<'_> {
         config: &Config,
         read: impl FnOnce(&Project<'_>) -> T,
     ) -> Result<T, LoadError> {
-        Loader::new(sources, config).load(
-            |source, context| translate_in_context(source, None, context),
-            read,
-        )
+        Loader::new(sources, config).load(translate_in_context, read)
     }
 
     /// Calls `read` for each CIB, and returns one entry for each file, for reports that accompany the findings.
@@ -72,16 +67,6 @@ impl Project<'_> {
     pub fn load_each<T>(
         sources: &[SourceFile],
         config: &Config,
-        read: impl FnMut(&Project<'_>) -> Option<T>,
-    ) -> Vec<Option<T>> {
-        Self::load_each_with_play(sources, None, config, read)
-    }
-
-    /// Like [`Self::load_each`]. With a play, the first source is its joined text.
-    pub(crate) fn load_each_with_play<T>(
-        sources: &[SourceFile],
-        play: Option<&Play>,
-        config: &Config,
         mut read: impl FnMut(&Project<'_>) -> Option<T>,
     ) -> Vec<Option<T>> {
         let is_one_cluster = cibs(sources).count() == 1;
@@ -89,13 +74,8 @@ impl Project<'_> {
             FileKind::is_read_as_cib(source).then_some(())?;
             let alone = std::slice::from_ref(source);
             let mut loader = Loader::new(if is_one_cluster { sources } else { alone }, config);
-            (loader.is_strict, loader.play) = (false, play);
-            loader
-                .load(
-                    |source, context| translate_in_context(source, play, context),
-                    &mut read,
-                )
-                .ok()?
+            loader.is_strict = false;
+            loader.load(translate_in_context, &mut read).ok()?
         });
         results.collect()
     }
@@ -121,7 +101,9 @@ impl Project<'_> {
         let span = self
             .translation
             .map_or(Some(span), |it| it.original(span))?;
-        (!span.is_none() && !self.is_joined).then(|| self.source.position(span.start()).line)
+        // The lines of a joined text mean nothing to the user.
+        (!span.is_none() && Play::of(self.source).is_none())
+            .then(|| self.source.position(span.start()).line)
     }
 }
 
@@ -133,7 +115,6 @@ pub(crate) struct Loader<'l> {
     pub(crate) others: &'l [SourceFile],
     /// Whether a line that cannot be read is an error.
     is_strict: bool,
-    play: Option<&'l Play>,
 }
 
 impl<'l> Loader<'l> {
@@ -143,7 +124,6 @@ impl<'l> Loader<'l> {
             config,
             others: &[],
             is_strict: true,
-            play: None,
         }
     }
 
@@ -157,7 +137,7 @@ impl<'l> Loader<'l> {
             sources, config, ..
         } = *self;
         let source = self.single_cib()?;
-        let related = RelatedFiles::with_play(sources, self.play);
+        let related = RelatedFiles::read(sources);
         let translation = translate(source, &related.context(config));
         let translation = translation.as_ref();
         let parsed = translation.map_or_else(|| parse(source), Translation::parse);
@@ -199,7 +179,6 @@ impl<'l> Loader<'l> {
             unread,
             source,
             translation,
-            is_joined: self.play.is_some(),
         }))
     }
 

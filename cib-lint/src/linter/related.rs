@@ -2,10 +2,7 @@
 
 use cib_model::corosync::Entry;
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
-use cib_model::internal::{
-    CrmContext, GeneratedFiles, Play, add_embedded_files, generated_files, translate,
-    translate_in_context,
-};
+use cib_model::internal::{CrmContext, GeneratedFiles, generated_files, translate_in_context};
 use cib_model::{SourceFile, Span};
 use cib_rules::Label;
 use cib_rules::finding::Finding;
@@ -19,8 +16,6 @@ pub(super) struct RelatedFiles<'c> {
     pub(super) companions: Companions<'c>,
     pub(super) hosts: HostFiles<'c>,
     sources: &'c [SourceFile],
-    /// The play whose joined text is the only source.
-    pub(super) play: Option<&'c Play>,
 }
 
 impl<'c> RelatedFiles<'c> {
@@ -29,30 +24,12 @@ impl<'c> RelatedFiles<'c> {
             companions: Companions::read(sources),
             hosts: HostFiles::read(sources),
             sources,
-            play: None,
-        }
-    }
-
-    /// Like [`Self::read`]. A play has only the related files that its tasks write.
-    pub(super) fn with_play(sources: &'c [SourceFile], play: Option<&'c Play>) -> Self {
-        let ([source], Some(Play { is_crm: false, .. })) = (sources, play) else {
-            return Self::read(sources);
-        };
-        let mut companions = Companions::default();
-        if let Some(translation) = translate(source, play) {
-            add_embedded_files(&mut companions, FileId::Companion(0), source, &translation);
-        }
-        Self {
-            companions,
-            hosts: HostFiles::default(),
-            sources,
-            play,
         }
     }
 
     /// Translates the CIB, unless it is XML.
     pub(super) fn translate(&self, cib: &SourceFile, config: &Config) -> Option<Translation> {
-        translate_in_context(cib, self.play, &self.context(config))
+        translate_in_context(cib, &self.context(config))
     }
 
     /// Returns what these files and the settings say about a crm file. One of several CIBs has no related files, and is
@@ -113,7 +90,7 @@ impl<'c> RelatedFiles<'c> {
     /// Adds the files that the commands or the Ansible role write. Returns `None` if there are none.
     pub(super) fn with_generated(&self, translation: &'c Translation) -> Option<Self> {
         let generated = generated_files(translation)?;
-        let mut files = Self::with_play(self.sources, self.play);
+        let mut files = Self::read(self.sources);
         if let Some(companions) = generated.complete(&files.companions) {
             files.companions = companions;
         }

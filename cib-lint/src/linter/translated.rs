@@ -1,7 +1,7 @@
 //! Lints crm and pcs text, scripts, guides and playbooks through their translation to XML.
 
 use cib_model::input::{FileId, Translation};
-use cib_model::internal::generated_files;
+use cib_model::internal::{Play, generated_files};
 use cib_model::text::Language;
 use cib_model::{SourceFile, Span};
 use cib_rules::reading;
@@ -49,7 +49,7 @@ impl Linter {
             return findings;
         };
 
-        findings.extend(self.check_commands(source, translation, related.play, &parsed, info));
+        findings.extend(self.check_commands(source, translation, &parsed, info));
         for finding in translation.role().into_iter().flat_map(role::ignored_keys) {
             self.push_if_enabled(&mut findings, reading::ROLE_VARIABLE_IGNORED, finding);
         }
@@ -59,7 +59,7 @@ impl Linter {
         let related = with_generated.as_ref().unwrap_or(related);
 
         // The next run of Ansible would undo the change of a command.
-        let is_ansible = translation.role().is_some() || related.play.is_some();
+        let is_ansible = translation.role().is_some() || Play::of_ansible(source).is_some();
         let options = RunOptions {
             document: Document::Translated,
             language: translation.language(),
@@ -126,7 +126,7 @@ impl Linter {
         related: &RelatedFiles<'_>,
         mut options: RunOptions,
     ) {
-        if related.play.is_some() {
+        if Play::of_ansible(source).is_some() {
             return;
         }
         let Some((restored, _)) = restore_backslashes(source, translation) else {

@@ -117,7 +117,7 @@ impl<'c> Companions<'c> {
 
 /// Adds the `corosync.conf` files within a translated text.
 #[cfg(feature = "readers")]
-pub fn add_embedded_files<'c>(
+fn add_embedded_files<'c>(
     companions: &mut Companions<'c>,
     file: FileId,
     source: &'c SourceFile,

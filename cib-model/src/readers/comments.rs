@@ -2,7 +2,7 @@
 
 use crate::readers::ansible;
 use crate::readers::document::play::Play;
-use crate::readers::translation::translate;
+use crate::readers::translation::Translation;
 use crate::text::{SourceFile, Span};
 use crate::xml::{Comment, Document};
 
@@ -21,15 +21,6 @@ use crate::xml::{Comment, Document};
 /// assert_eq!(source.slice(comments[0].covers.unwrap()), "<node id='1'/>");
 /// ```
 pub fn comments_with<'a>(source: &'a SourceFile, word: &str) -> Vec<Comment<'a>> {
-    comments_of(source, None, word)
-}
-
-/// Like [`comments_with`]. With a play, `source` is its joined text.
-pub fn comments_of<'a>(
-    source: &'a SourceFile,
-    play: Option<&Play>,
-    word: &str,
-) -> Vec<Comment<'a>> {
     // Most documents do not contain the word, so avoid parsing them again.
     if memchr::memmem::find(source.text().as_bytes(), word.as_bytes()).is_none() {
         return Vec::new();
@@ -37,10 +28,10 @@ pub fn comments_of<'a>(
 
     let mut comments = match Document::comments(source) {
         Ok(comments) => comments,
-        Err(_) if play.is_none() && ansible::is_role_file(source) => {
+        Err(_) if Play::of(source).is_none() && ansible::is_role_file(source) => {
             ansible::comments(source.text())
         }
-        Err(_) => translate(source, play)
+        Err(_) => Translation::of(source)
             .map_or_else(Vec::new, |it| line_comments(source, it.statements())),
     };
     comments.retain(|comment| comment.text.contains(word));

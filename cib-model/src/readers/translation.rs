@@ -112,6 +112,9 @@ impl Translation {
     }
 
     fn in_context(source: &SourceFile, context: &CrmContext) -> Option<Self> {
+        if let Some(play) = Play::of_ansible(source) {
+            return Some(assembly::translate_play(source, play));
+        }
         if source.is_translated.get() == Some(&false) {
             return None;
         }
@@ -189,7 +192,8 @@ impl Translation {
     /// Returns whether a text is in crm or pcs syntax, and so can be translated.
     pub fn reads(source: &SourceFile) -> bool {
         *source.is_translated.get_or_init(|| {
-            ansible::is_role_file(source)
+            Play::of_ansible(source).is_some()
+                || ansible::is_role_file(source)
                 || pcs::is_json(source.content())
                 || sibling_objects(source).is_some()
                 || document::contents(source).is_some()
@@ -379,21 +383,9 @@ pub fn has_guessed_lines(translation: &Translation) -> bool {
     translation.has_guessed_lines
 }
 
-/// Like [`Translation::of`]. With a play, `source` is its joined text.
-pub fn translate(source: &SourceFile, play: Option<&Play>) -> Option<Translation> {
-    translate_in_context(source, play, &CrmContext::default())
-}
-
-/// Like [`translate`], with what is known about a crm file besides its text.
-pub fn translate_in_context(
-    source: &SourceFile,
-    play: Option<&Play>,
-    context: &CrmContext,
-) -> Option<Translation> {
-    match play {
-        Some(play) if !play.is_crm => Some(assembly::translate_play(source, play)),
-        _ => Translation::in_context(source, context),
-    }
+/// Like [`Translation::of`], with what is known about a crm file besides its text.
+pub fn translate_in_context(source: &SourceFile, context: &CrmContext) -> Option<Translation> {
+    Translation::in_context(source, context)
 }
 
 /// Returns the condition that keeps the tasks of an alternative from running, as in `bootstrap | bool`.

@@ -59,12 +59,6 @@ fn find_hidden(source: &SourceFile) -> HiddenRanges {
     }
 }
 
-/// Decides what is hidden in a source whose translation does not follow from its text, such as that of a play.
-#[cfg(feature = "readers")]
-pub fn hide_by_translation(source: &SourceFile, translation: &crate::input::Translation) {
-    source.hidden_or_init(|source| super::translated::hidden_ranges(source, translation));
-}
-
 /// Returns a part of a source as a file of its own, in which the same text is hidden.
 pub fn part_of(source: &SourceFile, name: &str, span: crate::text::Span) -> SourceFile {
     let Range { start, end } = span.range();

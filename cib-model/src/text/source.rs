@@ -1,7 +1,10 @@
 //! Source files, and the conversion between byte offsets and lines and columns.
 
+use std::any::Any;
+use std::fmt::Debug;
 use std::ops::Range;
-use std::sync::OnceLock;
+use std::panic::RefUnwindSafe;
+use std::sync::{Arc, OnceLock};
 
 use crate::text::compression::Compression;
 use crate::text::encoding::Encoding;
@@ -25,7 +28,12 @@ pub struct SourceFile {
         expect(dead_code, reason = "only that feature reads it")
     )]
     pub(crate) is_translated: OnceLock<bool>,
+    /// Set if the text is joined from several files.
+    pub(crate) play: Option<Arc<dyn JoinedFiles>>,
 }
+
+/// Stands for the `Play` of the readers, which are a higher layer and an optional feature.
+pub(crate) trait JoinedFiles: Any + Debug + Send + Sync + RefUnwindSafe {}
 
 /// The byte ranges of a source file that must not be shown. Both lists are sorted.
 #[derive(Debug, Clone)]
@@ -56,6 +64,14 @@ pub struct Position {
     pub column: u32,
 }
 
+/// Returns the same text under another name.
+pub fn renamed(source: &SourceFile, name: String) -> SourceFile {
+    SourceFile {
+        play: source.play.clone(),
+        ..SourceFile::new(name, source.text())
+    }
+}
+
 impl SourceFile {
     /// Creates a source file from text that is already decoded.
     pub fn new(name: impl Into<String>, text: impl Into<String>) -> Self {
@@ -68,6 +84,7 @@ impl SourceFile {
             index: OnceLock::new(),
             hidden: OnceLock::new(),
             is_translated: OnceLock::new(),
+            play: None,
         }
     }
 
@@ -80,10 +97,13 @@ impl SourceFile {
             reader_release,
             ..
         } = *self;
+        let text = text.into();
         Self {
             encoding,
             compression,
             reader_release,
+            // The spans of a play are valid only for its own text.
+            play: self.play.clone().filter(|_| text == self.text),
             ..Self::new(self.name(), text)
         }
     }

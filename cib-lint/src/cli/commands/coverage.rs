@@ -6,7 +6,7 @@ use cib_model::text::truncated_list;
 use cib_rules::reading;
 
 use crate::cli::input::plays::file_names;
-use crate::cli::input::{Input, Inputs};
+use crate::cli::input::{Input, InputFile, Inputs};
 use crate::cli::results::LintResults;
 use crate::cli::settings::scope::SettingsScope;
 use crate::input::Note;
@@ -36,7 +36,7 @@ impl Coverage {
         let found = files
             .clone()
             .filter(|it| matches!(it.input, Input::Found(_)));
-        let plays = files.clone().filter_map(|file| file.play.as_ref());
+        let plays = files.clone().filter_map(InputFile::play);
         let idle = plays.flat_map(|play| {
             play.idle_tasks
                 .iter()

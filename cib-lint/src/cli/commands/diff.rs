@@ -15,7 +15,6 @@ use crate::cli::output;
 use crate::cli::parallel;
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR};
-use crate::compare::clusters::ClusterFiles;
 use crate::compare::{self, DiffGate, DiffReport};
 use crate::linter::Linter;
 use crate::report::not_checked::lines;
@@ -47,10 +46,8 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
 
     let not_checked = [old.not_checked(), new.not_checked()].concat();
     report::print_assumptions(&not_checked);
-    let [mut old, mut new] = [old, new].map(Inputs::into_files);
+    let [old, new] = [old, new].map(Inputs::into_files);
     let path = scope::settings_path(&args.settings, &new);
-    let plays =
-        [&mut old, &mut new].map(|files| files.iter_mut().find_map(|file| file.play.take()));
     let [old, new] =
         [old, new].map(|files| files.into_iter().map(|it| it.source).collect::<Vec<_>>());
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), old.iter().chain(&new))?;
@@ -82,13 +79,9 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         return print_plan(args, &plan, &report);
     }
 
-    let [old, new] = [(&old, &plays[0]), (&new, &plays[1])].map(|(sources, play)| ClusterFiles {
-        sources,
-        play: play.as_ref(),
-    });
     let kind = sides.kind();
     let mut report = parallel::with_progress("comparing", || {
-        DiffReport::of_files(old, new, kind, &linter)
+        DiffReport::of_files(&old, &new, kind, &linter)
     })?;
     report.not_checked.splice(..0, not_checked);
 

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use cib_model::SourceFile;
 use cib_model::input::{EncodingError, FileKind};
+use cib_model::internal::Play;
 use cib_model::text::shell_word;
 use cib_rules::Safety;
 
@@ -62,8 +63,8 @@ pub(in crate::cli) fn ensure_fixable(read: &InputFile) -> Result<(), WriteBackEr
 }
 
 /// Returns whether the user expects fixes for a file. The playbooks and guides that a search has found are only checked.
-pub(in crate::cli) fn is_wanted(read: &InputFile, job: &ClusterJob<InputFile>) -> bool {
-    !matches!(read.input, Input::Found(_)) || (job.play.is_none() && can_edit(&read.source))
+pub(in crate::cli) fn is_wanted(read: &InputFile) -> bool {
+    !matches!(read.input, Input::Found(_)) || (read.play().is_none() && can_edit(&read.source))
 }
 
 /// Fixes one file of a cluster.
@@ -73,7 +74,7 @@ pub(in crate::cli) fn apply(
     scope: &SettingsScope,
 ) -> Result<Fixed, FixError> {
     // The text of a play is joined from several files.
-    if job.play.is_some() {
+    if Play::of(source).is_some() {
         return Err(FixError::new(source));
     }
 
@@ -175,7 +176,7 @@ pub(in crate::cli) fn diff(
     let mut cibs = 0;
     for job in jobs {
         let SettingsScope { linter, .. } = &scopes[job.scope];
-        for InputFile { source: before, .. } in job.files.iter().filter(|it| is_wanted(it, job)) {
+        for InputFile { source: before, .. } in job.files.iter().filter(|it| is_wanted(it)) {
             let fixed = match apply(before, job, &scopes[job.scope]) {
                 Ok(fixed) => fixed,
                 Err(error) => {

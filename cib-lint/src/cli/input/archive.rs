@@ -98,7 +98,6 @@ impl Archive {
     /// Converts files of this archive to inputs that record their origin.
     pub(super) fn inputs(&self, files: Vec<DecodedFile>) -> Vec<InputFile> {
         let files = files.into_iter().map(|file| InputFile {
-            play: None,
             input: self.input(&file.path, file.is_part),
             source: file.source,
             origin: match self {

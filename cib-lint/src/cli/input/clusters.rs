@@ -7,6 +7,7 @@ use cib_model::SourceFile;
 use cib_model::cluster::FencingHistory;
 use cib_model::host::HostFileKind;
 use cib_model::input::FileKind;
+use cib_model::internal::renamed;
 
 use super::archive::Archive;
 use super::folder::{self, Discovery, Folder};
@@ -146,14 +147,14 @@ fn remove_files_of_plays(parts: &mut Vec<InputItem>) {
     let mut names = HashSet::new();
     for part in &*parts {
         if let InputItem::Document(file) = part
-            && let Some(play) = &file.play
+            && let Some(play) = file.play()
         {
             names.extend(play.files.iter().map(|(name, _)| name.clone()));
         }
     }
     parts.retain(|part| match part {
         InputItem::File(file) | InputItem::Document(file) => {
-            file.play.is_some() || !names.contains(file.source.name())
+            file.play().is_some() || !names.contains(file.source.name())
         }
         InputItem::Note(note) => note
             .entry()
@@ -394,10 +395,7 @@ impl Inputs {
     /// Gives the files other names, also in the notes. `rename` gets texts that start with or contain a path.
     pub(in crate::cli) fn rename(&mut self, rename: impl Fn(&str) -> String) {
         for file in self.clusters.iter_mut().flatten() {
-            file.source = SourceFile::new(rename(file.source.name()), file.source.text());
-            if let Some(play) = &file.play {
-                plays::hide_secrets(&file.source, play);
-            }
+            file.source = renamed(&file.source, rename(file.source.name()));
         }
         for note in &mut self.notes {
             match note {

@@ -257,7 +257,6 @@ fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<InputFile>, Vec<Cop
 
 fn found(path: PathBuf, source: SourceFile) -> InputFile {
     InputFile {
-        play: None,
         origin: path.parent().unwrap_or(&path).to_owned(),
         input: Input::Found(path),
         source,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
-use cib_model::internal::{Play, hide_by_translation, may_be_playbook, translate};
+use cib_model::internal::{Play, may_be_playbook};
 use cib_model::secrets::has_secret;
 
 use super::repository::{self, is_yaml};
@@ -29,7 +29,7 @@ pub(super) fn read_named(path: &Path) -> Plays {
     let mut plays = read(top, &search::nearby_files(top), Some(path));
     plays.files.retain(|file| {
         file.source.text().contains("vars:")
-            || file.play.as_ref().is_some_and(|play| {
+            || file.play().is_some_and(|play| {
                 play.files.len() > 1 || play.has_unread_sources() || !play.unfollowed.is_empty()
             })
     });
@@ -61,13 +61,11 @@ pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Plays 
     };
 
     let mut files = Vec::new();
-    for (source, play) in Play::find_all(&repository, only, |value| has_secret("", value)) {
-        hide_secrets(&source, &play);
+    for source in Play::find_all(&repository, only, |value| has_secret("", value)) {
         files.push(InputFile {
             input: input(source.name().into()),
             origin: source.name().into(),
             source,
-            play: Some(play),
         });
     }
 
@@ -77,16 +75,9 @@ pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Plays 
     }
 }
 
-/// Marks the secrets that the joined text of a play has in its variables.
-pub(in crate::cli) fn hide_secrets(source: &SourceFile, play: &Play) {
-    if let Some(translation) = translate(source, Some(play)) {
-        hide_by_translation(source, &translation);
-    }
-}
-
 /// Returns the names of the files that an input consists of.
 pub(in crate::cli) fn file_names(file: &InputFile) -> Vec<&str> {
-    match &file.play {
+    match file.play() {
         Some(play) => play.files.iter().map(|(name, _)| name.as_str()).collect(),
         None => vec![file.source.name()],
     }

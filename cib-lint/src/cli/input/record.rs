@@ -34,7 +34,7 @@ pub(super) fn clusters(clusters: &[Vec<InputFile>]) {
 
 fn kind(file: &InputFile) -> String {
     let source = &file.source;
-    if let Some(play) = &file.play {
+    if let Some(play) = file.play() {
         let names: Vec<_> = play.files.iter().map(|(name, _)| name.as_str()).collect();
         return format!("an Ansible play ({})", names.join(", "));
     }

@@ -181,7 +181,6 @@ impl From<LiveCorosync> for NodeFiles {
 
 fn live_file(source: SourceFile) -> InputFile {
     InputFile {
-        play: None,
         input: Input::Live,
         source,
         origin: PathBuf::from("."),

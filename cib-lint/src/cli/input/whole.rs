@@ -91,11 +91,10 @@ fn join(mut parts: Vec<InputFile>) -> Option<InputFile> {
 
     let mut sources: Vec<_> = parts.into_iter().map(|file| file.source).collect();
     sources.sort_by(|one, other| one.name().cmp(other.name()));
-    let (source, play) = Play::of_crm_files(&sources)?;
+    let source = Play::of_crm_files(&sources)?;
     Some(InputFile {
         input: Input::Found(source.name().into()),
         origin: source.name().into(),
         source,
-        play: Some(play),
     })
 }

@@ -1,7 +1,6 @@
 //! The reports that accompany the findings: all of them in HTML, and fencing in a table of clusters.
 
 use cib_model::SourceFile;
-use cib_model::internal::Play;
 
 use crate::drill::DrillReport;
 use crate::fencing::{FencingReport, Timeouts};
@@ -26,12 +25,11 @@ impl ClusterReports {
     pub(in crate::cli) fn add(
         &mut self,
         files: &[SourceFile],
-        play: Option<&Play>,
         config: &Config,
         options: &StatusOptions,
         clusters: usize,
     ) {
-        let all = Project::load_each_with_play(files, play, config, |project| {
+        let all = Project::load_each(files, config, |project| {
             Some((
                 FencingReport::of_project_for_display(project),
                 DrillReport::quick(project.cluster, clusters, config)
@@ -79,10 +77,9 @@ impl ClusterReports {
 /// Returns the release and the verdict on fencing, for each file that is a CIB with nodes.
 pub(in crate::cli) fn releases_and_fencing(
     files: &[SourceFile],
-    play: Option<&Play>,
     config: &Config,
 ) -> Vec<Option<[String; 2]>> {
-    Project::load_each_with_play(files, play, config, |project| {
+    Project::load_each(files, config, |project| {
         let cluster = project.cluster;
         let release = if cluster.surely_runs(cluster.version) {
             cluster.version.to_string()

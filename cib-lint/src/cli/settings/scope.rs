@@ -5,7 +5,6 @@ use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
 use cib_model::input::FileKind;
-use cib_model::internal::Play;
 
 use crate::cli::args::{Format, LintArgs, SettingsArgs, Target};
 use crate::cli::input::InputFile;
@@ -32,8 +31,6 @@ pub(in crate::cli) struct SettingsScope {
 pub(in crate::cli) struct ClusterJob<F> {
     pub(in crate::cli) scope: usize,
     pub(in crate::cli) files: Vec<F>,
-    /// The play whose joined text is the first file.
-    pub(in crate::cli) play: Option<Play>,
 }
 
 /// The scopes, at least one, and the clusters in their order.
@@ -46,7 +43,7 @@ pub(in crate::cli) fn assign(
 ) -> Result<ScopesAndJobs, Box<dyn Error>> {
     let mut paths = Vec::new();
     let mut jobs = Vec::new();
-    for (path, mut files) in clusters
+    for (path, files) in clusters
         .into_iter()
         .flat_map(|it| group_by_settings(&args.settings, it))
     {
@@ -54,8 +51,7 @@ pub(in crate::cli) fn assign(
             paths.push(path);
             paths.len() - 1
         });
-        let play = files.first_mut().and_then(|file| file.play.take());
-        jobs.push(ClusterJob { scope, files, play });
+        jobs.push(ClusterJob { scope, files });
     }
 
     if paths.is_empty() {
@@ -66,11 +62,10 @@ pub(in crate::cli) fn assign(
         ));
     }
     let scopes = paths.iter().enumerate().map(|(at, path)| {
-        let files = jobs.iter().filter(|job| job.scope == at).flat_map(|job| {
-            job.files
-                .iter()
-                .map(|file| (&file.source, job.play.as_ref()))
-        });
+        let files = jobs
+            .iter()
+            .filter(|job| job.scope == at)
+            .flat_map(|job| job.files.iter().map(|file| &file.source));
         SettingsScope::new(args.clone(), path.as_deref(), files, jobs.len() == 1)
     });
     let scopes = scopes.collect::<Result<Vec<_>, _>>()?;
@@ -129,7 +124,7 @@ impl SettingsScope {
         files: impl Iterator<Item = &'r SourceFile>,
     ) -> Result<Self, Box<dyn Error>> {
         let args = LintArgs::with_settings(settings);
-        Self::new(args, path, files.map(|file| (file, None)), true)
+        Self::new(args, path, files, true)
     }
 
     /// Fails if no rule is selected, for commands that report findings.
@@ -143,7 +138,7 @@ impl SettingsScope {
     fn new<'r>(
         mut args: LintArgs,
         path: Option<&Path>,
-        files: impl Iterator<Item = (&'r SourceFile, Option<&'r Play>)>,
+        files: impl Iterator<Item = &'r SourceFile>,
         is_alone: bool,
     ) -> Result<Self, Box<dyn Error>> {
         match path {
@@ -180,7 +175,7 @@ impl SettingsScope {
 fn with_flags<'r>(
     config: Config,
     args: &LintArgs,
-    files: impl Iterator<Item = (&'r SourceFile, Option<&'r Play>)>,
+    files: impl Iterator<Item = &'r SourceFile>,
 ) -> Result<Config, Box<dyn Error>> {
     let (target, platform) = match args.target {
         None => (None, None),

@@ -1,6 +1,7 @@
 //! Parses `<!-- cib-lint: allow(RULE) REASON -->`, which accepts findings in the next element.
 
-use cib_model::internal::{Play, comments_above_lines, comments_of};
+use cib_model::input::comments_with;
+use cib_model::internal::comments_above_lines;
 use cib_model::text::{quote_value, suggest};
 use cib_model::xml::Comment;
 use cib_model::{SourceFile, Span};
@@ -32,8 +33,8 @@ pub(crate) struct CommentAllow {
 }
 
 impl Directives {
-    pub(crate) fn parse(source: &SourceFile, play: Option<&Play>, known: &[&'static Rule]) -> Self {
-        Self::among(source, comments_of(source, play, PREFIX), known)
+    pub(crate) fn parse(source: &SourceFile, known: &[&'static Rule]) -> Self {
+        Self::among(source, comments_with(source, PREFIX), known)
     }
 
     /// Parses the comments of a script. Each applies to the next line, whichever program that runs.

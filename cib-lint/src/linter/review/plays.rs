@@ -22,32 +22,30 @@ pub(crate) struct SplitPlay {
     /// The index of the playbook among the sources.
     pub(crate) owner: usize,
     pub(crate) joined: SourceFile,
-    pub(crate) play: Play,
     /// The number of its other files that were appended to the sources.
     pub(crate) added_files: usize,
 }
 
 impl Review {
     /// Replaces each joined source with its playbook, and appends the other files that findings refer to.
-    /// Each play comes with the index of its source.
-    pub(crate) fn split_plays(
-        &mut self,
-        all: Vec<(usize, Play)>,
-        sources: &mut Vec<SourceFile>,
-    ) -> Vec<SplitPlay> {
+    pub(crate) fn split_plays(&mut self, sources: &mut Vec<SourceFile>) -> Vec<SplitPlay> {
         let original_count = sources.len();
         let mut plays = Vec::new();
-        for (owner, play) in all {
+        for owner in 0..original_count {
+            let Some(play) = Play::of(&sources[owner]) else {
+                continue;
+            };
             let (name, span) = &play.files[0];
             let playbook = part_of(&sources[owner], name, *span);
             let count = sources.len();
             let joined = std::mem::replace(&mut sources[owner], playbook);
-            self.split_play(&joined, &play, owner, original_count, sources);
+            if let Some(play) = Play::of(&joined) {
+                self.split_play(&joined, play, owner, original_count, sources);
+            }
             let added_files = sources.len() - count;
             plays.push(SplitPlay {
                 owner,
                 joined,
-                play,
                 added_files,
             });
         }
@@ -142,7 +140,10 @@ impl Review {
     }
 
     /// Gives each part that was not checked its own file and line.
-    pub(crate) fn locate_unchecked_tasks(&mut self, joined: &SourceFile, play: &Play) {
+    pub(crate) fn locate_unchecked_tasks(&mut self, joined: &SourceFile) {
+        let Some(play) = Play::of(joined) else {
+            return;
+        };
         for entry in &mut self.not_checked {
             if let Some(position) = &mut entry.position
                 && entry.file == joined.name()

@@ -5,7 +5,6 @@ mod index;
 use std::collections::BTreeSet;
 
 use cib_model::SourceFile;
-use cib_model::internal::Play;
 use cib_model::secrets::Secrets;
 use cib_model::text::quote_value;
 use cib_rules::finding::{Affected, Finding};
@@ -64,7 +63,6 @@ impl Linter {
         &self,
         mut review: Review,
         sources: &[SourceFile],
-        play: Option<&Play>,
     ) -> Review {
         let report = &mut review.report;
         for finding in report.files.iter_mut().flat_map(|file| &mut file.findings) {
@@ -80,7 +78,7 @@ impl Linter {
                 record.has_own_severity = self.configured_severity(record.rule).is_some();
             }
             let before = filter.allowed.len();
-            filter.filter_file(at, source, play, report, &mut origin.records, self);
+            filter.filter_file(at, source, report, &mut origin.records, self);
             for allowed in &filter.allowed[before..] {
                 origin.records.close(&allowed.finding, State::Accepted);
             }
@@ -145,13 +143,12 @@ impl<'c> AllowFilter<'c> {
         &mut self,
         file: usize,
         source: &SourceFile,
-        play: Option<&Play>,
         report: &mut Report,
         records: &mut Records,
         linter: &Linter,
     ) {
         let Directives { allows, mistakes } =
-            Directives::parse(source, play, &linter.config().known_rules());
+            Directives::parse(source, &linter.config().known_rules());
         let Some(report) = report.files.get_mut(file) else {
             return;
         };

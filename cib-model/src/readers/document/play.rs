@@ -22,8 +22,10 @@ mod tasks;
 mod variable_files;
 mod variables;
 
+use std::any::Any;
 use std::collections::{BTreeSet, VecDeque};
 use std::path::Path;
+use std::sync::Arc;
 
 use doubt::Doubt;
 use expressions::Expressions;
@@ -38,6 +40,7 @@ use super::{Block, Contents, PlayOutline, blocks, playbook};
 use crate::readers::ansible::is_role_file;
 use crate::readers::draft::SpannedText;
 use crate::readers::skipped::SkippedCall;
+use crate::text::source::JoinedFiles;
 use crate::text::{SourceFile, Span, SyntaxError};
 
 /// The maximum number of switches whose tasks are checked. A note lists all tasks that do not run.
@@ -76,14 +79,33 @@ pub struct Play {
     skipped: Vec<SkippedCall>,
 }
 
+impl JoinedFiles for Play {}
+
 impl Play {
+    /// Returns the play whose files a source joins.
+    pub fn of(source: &SourceFile) -> Option<&Self> {
+        let play: &dyn Any = source.play.as_deref()?;
+        play.downcast_ref()
+    }
+
+    /// Like [`of`](Self::of), unless the source joins crm files, which are read like a single one.
+    pub fn of_ansible(source: &SourceFile) -> Option<&Self> {
+        Self::of(source).filter(|play| !play.is_crm)
+    }
+
+    fn into_source(self, name: &str, text: String) -> SourceFile {
+        let mut source = SourceFile::new(name, text);
+        source.play = Some(Arc::new(self));
+        source
+    }
+
     /// Returns one source for each playbook and inventory that configure a cluster, and for each role that no playbook
     /// uses. With `only`, just for that playbook. A value for which `is_secret` is true is not filled in.
     pub fn find_all(
         repository: &Repository,
         only: Option<&Path>,
         is_secret: fn(&str) -> bool,
-    ) -> Vec<(SourceFile, Self)> {
+    ) -> Vec<SourceFile> {
         let mut found = Vec::new();
         for path in repository.playbooks() {
             if only.is_some_and(|only| only != path) {
@@ -104,15 +126,16 @@ impl Play {
 
         let included: BTreeSet<_> = found
             .iter()
-            .flat_map(|(_, play)| &play.files[1..])
+            .filter_map(Self::of)
+            .flat_map(|play| &play.files[1..])
             .map(|(name, _)| name.clone())
             .collect();
-        found.retain(|(source, _)| !included.contains(source.name()));
+        found.retain(|source| !included.contains(source.name()));
         found
     }
 
     /// Joins the crm files of one cluster. The result has the name of the first.
-    pub fn of_crm_files(files: &[SourceFile]) -> Option<(SourceFile, Self)> {
+    pub fn of_crm_files(files: &[SourceFile]) -> Option<SourceFile> {
         let mut text = String::new();
         let mut play = Self {
             is_crm: true,
@@ -126,7 +149,7 @@ impl Play {
             // The blank line ends a last statement that has a backslash.
             text.push_str("\n\n");
         }
-        Some((SourceFile::new(files.first()?.name(), text), play))
+        Some(play.into_source(files.first()?.name(), text))
     }
 
     /// Returns whether a source of variables makes values unknown.
@@ -187,7 +210,7 @@ fn read<'r>(
     path: &Path,
     inventory: &Sources<'_>,
     is_secret: fn(&str) -> bool,
-) -> Option<(SourceFile, Play)> {
+) -> Option<SourceFile> {
     let mut files = Files::new(repository);
     files.yaml(path).ok()?;
     let run = |mut files: Files<'r>, switched_on: Vec<String>| {
@@ -256,7 +279,5 @@ fn read<'r>(
         return None;
     }
 
-    let mut source = SourceFile::new(path.to_string_lossy(), files.text);
-    source.is_translated = true.into();
-    Some((source, play))
+    Some(play.into_source(&path.to_string_lossy(), files.text))
 }

@@ -26,7 +26,7 @@ pub(super) fn prepare_sources(
         .files
         .iter()
         .map(|read| {
-            (scope.args.fixes.fix && fix::is_wanted(read, &job))
+            (scope.args.fixes.fix && fix::is_wanted(read))
                 .then(|| fix_file(read, &job, scope, stream))
         })
         .collect();
@@ -49,7 +49,6 @@ pub(super) fn prepare_sources(
     ClusterJob {
         scope: job.scope,
         files,
-        play: job.play,
     }
 }
 

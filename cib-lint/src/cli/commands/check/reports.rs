@@ -29,16 +29,10 @@ pub(super) fn cluster_reports(
     for job in jobs {
         let config = scopes[job.scope].linter.config();
         if is_written_as(&[Format::Html]) {
-            clusters.add(
-                &job.files,
-                job.play.as_ref(),
-                config,
-                &status::options(config),
-                count,
-            );
+            clusters.add(&job.files, config, &status::options(config), count);
         }
         if count > 1 && is_written_as(&[Format::Fancy, Format::Markdown, Format::Html]) {
-            summaries.extend(releases_and_fencing(&job.files, job.play.as_ref(), config));
+            summaries.extend(releases_and_fencing(&job.files, config));
         }
     }
     (clusters, summaries)

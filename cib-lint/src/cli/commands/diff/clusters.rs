@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use cib_model::input::{FileKind, Translation};
-use cib_model::internal::sets_up_cluster;
+use cib_model::internal::{Play, sets_up_cluster};
 
 use crate::cli::input::{Input, InputFile, Inputs};
 use crate::input::{Note, is_document};
@@ -59,14 +59,13 @@ pub(super) fn is_accessory(files: &[InputFile], all: &[Vec<InputFile>]) -> bool 
         InputFile {
             input: Input::Found(path),
             source,
-            play: None,
             ..
         },
     ] = files
     else {
         return false;
     };
-    if !is_document(source) {
+    if Play::of(source).is_some() || !is_document(source) {
         return false;
     }
     if path
@@ -101,6 +100,6 @@ fn plain_cib(files: &[InputFile]) -> Option<&InputFile> {
         .iter()
         .filter(|file| FileKind::is_read_as_cib(&file.source));
     let cib = cibs.next().filter(|_| cibs.next().is_none())?;
-    let is_playbook = cib.play.as_ref().is_some_and(|play| !play.is_crm);
+    let is_playbook = Play::of_ansible(&cib.source).is_some();
     (!is_playbook && !is_document(&cib.source)).then_some(cib)
 }

@@ -4,7 +4,6 @@ use std::io::{self, Write};
 
 use cib_model::SourceFile;
 use cib_model::input::FileKind;
-use cib_model::internal::Play;
 
 use super::clusters::{Clusters, describe_accessory, is_accessory};
 use super::{exit_status, report};
@@ -13,7 +12,6 @@ use crate::cli::args::diff::{DiffArgs, DiffFormat};
 use crate::cli::input::{self, InputFile};
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR, output};
-use crate::compare::clusters::ClusterFiles;
 use crate::compare::{self, DiffGate, DiffReport};
 use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
 use crate::linter::project::have_same_texts;
@@ -27,19 +25,9 @@ struct Cluster {
     sources: Vec<SourceFile>,
     /// The names of these files; on the new side, the names that the old one may have for each.
     names: Vec<Vec<String>>,
-    play: Option<Play>,
     identity: Identity,
     settings: Option<std::path::PathBuf>,
     is_accessory: bool,
-}
-
-impl Cluster {
-    fn files(&self) -> ClusterFiles<'_> {
-        ClusterFiles {
-            sources: &self.sources,
-            play: self.play.as_ref(),
-        }
-    }
 }
 
 pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandResult {
@@ -92,14 +80,14 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
             SettingsScope::for_report(&args.settings, new.settings.as_deref(), new.sources.iter())?
                 .with_rules()?;
         let report = match old {
-            Some(old) => DiffReport::of_versions(old.files(), new.files(), &scope.linter)?,
-            None => DiffReport::of_added(new.files(), &scope.linter),
+            Some(old) => DiffReport::of_versions(&old.sources, &new.sources, &scope.linter)?,
+            None => DiffReport::of_added(&new.sources, &scope.linter),
         };
         reports.push((report, args.strict || scope.args.strict));
     }
     for (index, old) in old.iter().enumerate() {
         if !old.is_accessory && !paired.contains(&Some(index)) {
-            reports.push((DiffReport::of_removed(old.files()), args.strict));
+            reports.push((DiffReport::of_removed(&old.sources), args.strict));
         }
     }
 
@@ -136,7 +124,7 @@ fn split(groups: Vec<Vec<InputFile>>, names: Vec<Vec<String>>, args: &DiffArgs) 
         let (mut cibs, related): (Vec<_>, Vec<_>) = files
             .into_iter()
             .zip(&mut names)
-            .partition(|(file, _)| file.play.is_some() || FileKind::is_read_as_cib(&file.source));
+            .partition(|(file, _)| FileKind::is_read_as_cib(&file.source));
         let parts = if cibs.len() > 1 {
             cibs.into_iter()
                 .map(|cib| vec![cib])
@@ -148,10 +136,9 @@ fn split(groups: Vec<Vec<InputFile>>, names: Vec<Vec<String>>, args: &DiffArgs) 
         };
 
         for part in parts.into_iter().filter(|part| !part.is_empty()) {
-            let (mut files, names): (Vec<_>, Vec<_>) = part.into_iter().unzip();
+            let (files, names): (Vec<_>, Vec<_>) = part.into_iter().unzip();
             clusters.push(Cluster {
                 identity: input::identity(&files[0].source),
-                play: files[0].play.take(),
                 sources: files.into_iter().map(|file| file.source).collect(),
                 names,
                 settings: settings.clone(),

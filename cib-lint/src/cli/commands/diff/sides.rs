@@ -175,11 +175,7 @@ impl<'a> Sides<'a> {
         };
         let files = match source {
             Source::Path => {
-                let plays = new
-                    .clusters
-                    .iter()
-                    .flatten()
-                    .filter_map(|file| file.play.as_ref());
+                let plays = new.clusters.iter().flatten().filter_map(InputFile::play);
                 ensure_apart(argument, plays).map_err(failed(argument))?;
                 return Ok((read(&[argument.to_owned()]), None));
             }
@@ -259,7 +255,6 @@ fn read_script(path: &Path, name: &Path) -> Option<Inputs> {
 
     log::debug!("{}: read as a script of changes", source.name());
     let file = InputFile {
-        play: None,
         input: Input::File(name.to_owned()),
         source,
         origin: name.to_owned(),

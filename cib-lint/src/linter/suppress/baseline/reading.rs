@@ -47,7 +47,7 @@ impl Baseline {
             .iter()
             .map(|file| file.with_text(file.text()))
             .collect();
-        let review = Self::review_old(&sources, None, &Vec::from_iter(current), linter);
+        let review = Self::review_old(&sources, &Vec::from_iter(current), linter);
         let mut entries = review.not_checked.iter();
         match entries.find(|entry| entry.cause == Cause::Input) {
             Some(entry) => Err(InvalidBaseline::OtherFile(plain(&entry.file).into_owned())),
@@ -59,7 +59,6 @@ impl Baseline {
     /// those files may be new, so they are left out.
     pub(crate) fn review_old(
         old: &[SourceFile],
-        play: Option<&Play>,
         current: &[&SourceFile],
         linter: &Linter,
     ) -> Review {
@@ -67,13 +66,13 @@ impl Baseline {
         let (cibs, related): (Vec<&SourceFile>, Vec<_>) = current
             .iter()
             .partition(|file| FileKind::is_read_as_cib(file));
-        let ([cib], [_], None) = (old, &cibs[..], play) else {
-            return linter.review_before_previews(old, play);
+        let ([cib], [_], None) = (old, &cibs[..], old.iter().find_map(Play::of)) else {
+            return linter.review_before_previews(old);
         };
 
         let all = [cib].into_iter().chain(related);
         let sources: Vec<_> = all.map(|file| file.with_text(file.text())).collect();
-        let mut review = linter.review_before_previews(&sources, None);
+        let mut review = linter.review_before_previews(&sources);
         // The findings in the related files still decide the core checks.
         let records: Vec<_> = review.origins[1..]
             .iter()
