@@ -96,8 +96,7 @@ pub use crate::readers::translation::{
     generated::{GeneratedFiles, generated_files},
     has_guessed_lines,
     literals::{is_editable, literal_edit},
-    mistakes, operations, sets_up_cluster, switch_of, translate_in_context, unfollowed,
-    unsupported_commands,
+    mistakes, operations, sets_up_cluster, translate_in_context, unfollowed, unsupported_commands,
 };
 #[cfg(feature = "readers")]
 pub use crate::readers::{
@@ -105,6 +104,7 @@ pub use crate::readers::{
     document::format::is_program_source,
     document::play::{
         Play,
+        discovery::FoundPlays,
         doubt::{Doubt, DoubtCause},
         repository::{Repository, RepositoryEntry, may_be_playbook},
     },

@@ -78,6 +78,15 @@ impl LintResults {
             .collect()
     }
 
+    /// Reports a finding once that several plays have in the same file.
+    pub(super) fn merge_repeated_findings(&mut self) {
+        let plays = self
+            .plays
+            .iter()
+            .filter_map(|split| Play::of(&split.joined));
+        self.review.merge_repeated_findings(plays);
+    }
+
     pub(super) fn plays(&self) -> impl Iterator<Item = &Play> {
         self.plays
             .iter()

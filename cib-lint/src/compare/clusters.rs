@@ -28,7 +28,7 @@ impl DiffReport {
         if old
             .iter()
             .chain(new)
-            .any(|source| Play::of_ansible(source).is_some())
+            .any(|source| Play::of_ansible(source).is_some_and(|play| !play.is_like_file()))
         {
             return Ok(Self::unpredicted(
                 old,

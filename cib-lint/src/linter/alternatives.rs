@@ -2,9 +2,7 @@
 
 use cib_model::SourceFile;
 use cib_model::input::{FileId, Translation};
-use cib_model::internal::{is_description, switch_of};
-use cib_model::text::quote_value;
-use cib_rules::Severity;
+use cib_model::internal::is_description;
 use cib_rules::internal::traits;
 use foldhash::HashSet;
 
@@ -13,7 +11,6 @@ use super::related::RelatedFiles;
 use super::run_options::RunOptions;
 use super::survey::CibInfo;
 use super::{Diagnostics, Linter};
-use crate::report::record::State;
 use crate::report::suggestion::Document;
 
 impl Linter {
@@ -57,26 +54,9 @@ impl Linter {
                 !spans.contains(&(record.rule.id, finding.primary.span))
                     && !messages.contains(&(record.rule.id, finding.message.clone()))
             });
-            match switch_of(alternative) {
-                Some(switch) => found.extend(new.filter_map(|found| behind_switch(found, switch))),
-                None => found.extend(new),
-            }
+            found.extend(new);
         }
     }
-}
-
-/// Turns a warning or error about tasks that do not run into an info, which decides no core check.
-fn behind_switch(found: Diagnostic, switch: &str) -> Option<Diagnostic> {
-    if found.severity() == Severity::Info || found.record.state != State::Open {
-        return None;
-    }
-    let mut finding = found.finding.severity(Severity::Info);
-    finding.message = format!(
-        "{} (if {} becomes true)",
-        finding.message,
-        quote_value(switch)
-    );
-    Some(Diagnostic::new(found.record.rule, finding))
 }
 
 /// Returns whether a finding reports a conflict between commands that may never both run.

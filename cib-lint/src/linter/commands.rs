@@ -2,7 +2,8 @@
 
 use cib_model::input::{Companions, Translation};
 use cib_model::internal::{
-    Mistake, Play, ToolReleases, mistakes, sets_up_cluster, tool_releases, unsupported_commands,
+    Mistake, Play, ReleaseOrigin, ToolReleases, mistakes, sets_up_cluster, tool_releases,
+    unsupported_commands,
 };
 use cib_model::{Parsed, SourceFile};
 use cib_rules::Severity;
@@ -71,9 +72,8 @@ impl Linter {
             .config
             .target_release()
             .map(|release| ToolReleases::new(release, self.config.platform));
-        let Some(tools) = of_target.or_else(|| tool_releases(&cluster)) else {
-            return Vec::new();
-        };
+        let is_stated = self.config.release_origin(&cluster) != ReleaseOrigin::Commands;
+        let tools = of_target.or_else(|| tool_releases(&cluster).filter(|_| is_stated));
 
         let is_device =
             |id: &str| Some(cluster.resolved(cluster.resource(id)?)?.class() == "stonith");

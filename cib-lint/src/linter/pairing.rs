@@ -20,6 +20,8 @@ pub(crate) struct NewFile<'f> {
     pub(crate) main_file: usize,
     /// The cluster that it configures, if it is a CIB.
     pub(crate) identity: &'f Identity,
+    /// Whether the file is a part of an Ansible play, so that other clusters can have it too.
+    pub(crate) is_of_play: bool,
 }
 
 /// Where the old clusters come from.
@@ -50,16 +52,7 @@ pub(crate) fn pair(
             || (side == OldSide::Revision && new[main_file].identity.overlaps(old[index].identity))
     };
 
-    let mut by_name = HashMap::default();
-    for (index, cluster) in old.iter().enumerate() {
-        by_name.extend(cluster.files.iter().map(|name| (normalized(name), index)));
-    }
-    let by_own_name = |file: &NewFile<'_>| {
-        let mut names = file.names.iter();
-        let index = *names.find_map(|name| by_name.get(&normalized(name)))?;
-        may_be_edited(file.main_file, index).then_some(index)
-    };
-    let mut paired: Vec<_> = new.iter().map(by_own_name).collect();
+    let mut paired = pair_by_name(old, new, may_be_edited);
 
     let wanted = new.iter().filter(|file| !file.names.is_empty());
     let mut main_files: BTreeSet<_> = wanted.map(|file| file.main_file).collect();
@@ -91,6 +84,52 @@ pub(crate) fn pair(
 
     let of_cluster = |(at, file): (usize, &NewFile<'_>)| paired[at].or(paired[file.main_file]);
     new.iter().enumerate().map(of_cluster).collect()
+}
+
+/// Returns for each file the old cluster that has a file with its name. `may_be_edited` gets a main file and an old cluster.
+fn pair_by_name(
+    old: &[OldCluster<'_>],
+    new: &[NewFile<'_>],
+    may_be_edited: impl Fn(usize, usize) -> bool,
+) -> Vec<Option<usize>> {
+    let mut by_name: HashMap<_, Vec<_>> = HashMap::default();
+    for (index, cluster) in old.iter().enumerate() {
+        for (position, name) in cluster.files.iter().enumerate() {
+            by_name
+                .entry(normalized(name))
+                .or_default()
+                .push((index, position));
+        }
+    }
+
+    let mut paired = vec![None; new.len()];
+    let mut taken = HashSet::default();
+    // The second round is for an inventory that was renamed, or that an older report does not name.
+    for needs_same_inventory in [true, false] {
+        for (at, file) in new.iter().enumerate() {
+            let named = file
+                .names
+                .iter()
+                .find_map(|name| by_name.get(&normalized(name)));
+            let mut candidates = named
+                .into_iter()
+                .flatten()
+                .filter(|(index, _)| may_be_edited(file.main_file, *index));
+            if !file.is_of_play {
+                paired[at] = candidates.next_back().map(|(index, _)| *index);
+            } else if paired[file.main_file].is_none() {
+                // A play is paired as a whole, and never by a role that it merely shares with another.
+                let inventory = &new[file.main_file].identity.inventory;
+                let found = candidates.find(|(index, position)| {
+                    *position == 0
+                        && (!needs_same_inventory || old[*index].identity.inventory == *inventory)
+                        && taken.insert(*index)
+                });
+                paired[file.main_file] = found.map(|(index, _)| *index);
+            }
+        }
+    }
+    paired
 }
 
 /// Returns the item of an iterator that has exactly one.

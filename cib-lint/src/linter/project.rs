@@ -101,9 +101,10 @@ impl Project<'_> {
         let span = self
             .translation
             .map_or(Some(span), |it| it.original(span))?;
-        // The lines of a joined text mean nothing to the user.
-        (!span.is_none() && Play::of(self.source).is_none())
-            .then(|| self.source.position(span.start()).line)
+        // Of a joined text, only the first file has the name of the source.
+        let is_own =
+            Play::of(self.source).is_none_or(|play| !play.is_crm && play.files[0].1.contains(span));
+        (!span.is_none() && is_own).then(|| self.source.position(span.start()).line)
     }
 }
 

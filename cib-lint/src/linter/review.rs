@@ -4,6 +4,8 @@ mod gate;
 mod origin;
 #[cfg(feature = "cli")]
 mod plays;
+#[cfg(feature = "cli")]
+mod repeated;
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -144,6 +146,13 @@ impl Review {
         own.into_iter()
             .chain(&self.origins)
             .find_map(|origin| origin.records.of(finding))
+    }
+
+    /// Returns the name of the cluster with this main file, such as `cib.xml` or `site.yml with staging`.
+    pub(crate) fn cluster_title(&self, main_file: usize) -> String {
+        self.origins[main_file]
+            .identity
+            .title(&self.report.files[main_file].name)
     }
 
     /// Returns the origins of all files whose cluster has its main file in this range.

@@ -174,7 +174,7 @@ impl CibInfo {
         }
         if has_cib {
             origin.main_file = main_file;
-            origin.identity = self.identity.redacted(secrets);
+            origin.identity = self.identity.redacted(secrets).with_inventory_of(source);
             origin.release = self.release;
             origin.profile_note = self.profile_note;
             origin.language = self.language;

@@ -43,11 +43,16 @@ pub(crate) fn change_summary(
     // The key is the main file of a cluster. Settings and unreadable files have none.
     let mut findings: BTreeMap<Option<usize>, Vec<Problem<'_>>> = BTreeMap::new();
     for problem in by_urgency(problems(&review.report, &review.origins)) {
-        let main_file = review
-            .origins
-            .get(problem.first.file)
-            .map(|origin| origin.main_file);
-        findings.entry(main_file).or_default().push(problem);
+        let clusters = problem.first.clusters(&review.origins);
+        for main_file in &clusters {
+            findings
+                .entry(Some(*main_file))
+                .or_default()
+                .push(problem.clone());
+        }
+        if clusters.is_empty() {
+            findings.entry(None).or_default().push(problem);
+        }
     }
     let mut entries: BTreeMap<Option<usize>, Vec<&NotChecked>> = BTreeMap::new();
     for entry in review.unreported() {
@@ -179,7 +184,10 @@ impl Section<'_> {
     }
 
     fn in_brief(&self) -> String {
-        let name = self.origin().identity.name().unwrap_or(self.file());
+        let identity = &self.origin().identity;
+        let name = identity
+            .name()
+            .map_or_else(|| identity.title(self.file()), str::to_owned);
         let has_alarm = self
             .problems
             .iter()
@@ -220,10 +228,11 @@ impl Section<'_> {
     }
 
     fn write(&self, out: &mut dyn Write) -> io::Result<()> {
-        let title = match self.origin().identity.name() {
-            Some(name) => format!("{name} ({})", self.file()),
-            None => self.file().to_owned(),
-        };
+        let identity = &self.origin().identity;
+        let mut title = identity.title(self.file());
+        if let Some(name) = identity.name() {
+            title = format!("{name} ({title})");
+        }
         writeln!(out, "\n#### {}", inline(&title))?;
         self.write_checks(out)?;
         write_findings(&self.problems, &self.entries, Some(self.file()), out)?;

@@ -180,7 +180,15 @@ fn note_lines(review: &Review, rows: &[Row], fragments: &Fragments) -> Vec<Strin
 
         let mut text = note.entry.message_and_help() + &note.remainder();
         if main_files != [&note.entry.file] {
-            text = format!("{}: {text}", plain(&note.entry.file));
+            let cluster = note
+                .entry
+                .main_file
+                .filter(|file| review.report.files[*file].name == note.entry.file);
+            let place = cluster.map_or_else(
+                || note.entry.file.clone(),
+                |file| review.cluster_title(file),
+            );
+            text = format!("{}: {text}", plain(&place));
         }
         lines.push(format!(
             "{}: {text}",

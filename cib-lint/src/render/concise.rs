@@ -55,13 +55,16 @@ fn concise_with_causes(report: &Report, origins: &[Origin], out: &mut dyn Write)
                 line.extend_from_slice(part.as_bytes());
             }
 
-            if !rules.is_empty()
-                && let Some(record) = origins
-                    .get(index)
-                    .and_then(|origin| origin.records.of(finding))
-                && let Some(cause) = record.cause.and_then(|id| rules.get(&id))
-            {
-                write!(line, " (follows from {cause})")?;
+            let origin = origins
+                .get(index)
+                .filter(|origin| origin.is_of_play || !rules.is_empty());
+            if let Some(record) = origin.and_then(|origin| origin.records.of(finding)) {
+                if let Some(cause) = record.cause.and_then(|id| rules.get(&id)) {
+                    write!(line, " (follows from {cause})")?;
+                }
+                if let Some(shared) = &record.shared {
+                    write!(line, " (in {})", plain(&shared.titles))?;
+                }
             }
             line.push(b'\n');
             out.write_all(&line)?;

@@ -3,7 +3,7 @@
 //! The types here define a stable format that changes only by additions, so they are separate from the in-memory report
 //! types.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, BufWriter, Write};
 use std::num::NonZero;
 
@@ -61,7 +61,7 @@ impl Serialize for Review {
         let results = self.core_checks().into_iter();
         report.core_checks = Some(
             results
-                .map(|result| JsonCoreCheck::new(result, &self.report))
+                .map(|result| JsonCoreCheck::new(result, self))
                 .collect(),
         );
         report.allowed = Some(allowed.collect());
@@ -111,6 +111,8 @@ struct JsonReport<'a> {
 #[derive(Serialize)]
 struct JsonCoreCheck<'a> {
     file: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    inventory: Option<&'a str>,
     check: &'static str,
     result: &'static str,
     reason: Option<String>,
@@ -119,9 +121,10 @@ struct JsonCoreCheck<'a> {
 }
 
 impl<'a> JsonCoreCheck<'a> {
-    fn new(result: CoreResult, report: &'a Report) -> Self {
+    fn new(result: CoreResult, review: &'a Review) -> Self {
         Self {
-            file: &report.files[result.file].name,
+            file: &review.report.files[result.file].name,
+            inventory: review.origins[result.file].identity.inventory.as_deref(),
             check: Words::of(result.check).id,
             result: result.outcome.status.name(),
             reason: result.outcome.reason,
@@ -171,6 +174,9 @@ struct JsonFile<'a> {
 struct JsonFinding<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     file: Option<&'a str>,
+    /// For a finding of a play: the positions in `clusters` of those that have it.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    clusters: Vec<usize>,
     rule: &'static str,
     area: &'static str,
     category: &'static str,
@@ -257,8 +263,24 @@ fn findings<S: Serializer>(
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
     let entries = entries(report, origins);
+    let main_files = Vec::from_iter(
+        origins
+            .iter()
+            .map(|origin| origin.main_file)
+            .collect::<BTreeSet<_>>(),
+    );
     serializer.collect_seq(entries.iter().map(|entry| {
+        let is_of_play = origins
+            .get(entry.file)
+            .is_some_and(|origin| origin.is_of_play);
+        let own = is_of_play
+            .then(|| entry.clusters(origins))
+            .into_iter()
+            .flatten();
         JsonFinding {
+            clusters: own
+                .filter_map(|file| main_files.binary_search(&file).ok())
+                .collect(),
             effective_severity: Some(entry.severity.name()),
             fix: entry.finding.fix.as_ref().map(|fix| JsonFix {
                 unverified: entry.is_fix_unverified,
@@ -345,6 +367,7 @@ impl<'a> JsonFinding<'a> {
     fn new(file: &'a str, finding: &'a ReportedFinding, origin: Option<&'a Origin>) -> Self {
         Self {
             file: Some(file),
+            clusters: Vec::new(),
             rule: finding.rule.id,
             area: finding.rule.area.name(),
             category: finding.rule.category.name(),

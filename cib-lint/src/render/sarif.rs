@@ -191,10 +191,16 @@ struct LogicalLocation<'a> {
 impl<'a> Run<'a> {
     fn new(report: &'a Report, origins: &'a [Origin], sources: &[SourceFile]) -> Self {
         let mut problems = causes(report, origins).into_iter().peekable();
+        let mut by_name = BTreeMap::new();
         let mut results = Vec::new();
         for (at, file) in report.files.iter().enumerate() {
-            let source = sources.get(at).filter(|_| !file.findings.is_empty());
-            let mut fingerprints = Fingerprints::new(source);
+            if file.findings.is_empty() {
+                continue;
+            }
+            // Several plays can have findings in one file.
+            let fingerprints = by_name
+                .entry(&file.name)
+                .or_insert_with(|| Fingerprints::new(sources.get(at)));
             for finding in &file.findings {
                 // Consequences count too, so that a fingerprint does not depend on the causes of other findings.
                 let fingerprints = fingerprints.next(finding);

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use cib_model::Cib;
 use cib_model::cib::Attr;
+use cib_model::internal::Play;
 use cib_model::secrets::Secrets;
+use cib_model::{Cib, SourceFile};
 use serde::{Deserialize, Serialize};
 
 use crate::text::phrases::{name, short_list};
@@ -16,6 +17,9 @@ const MAX_NODES: usize = 4;
 pub(crate) struct Identity {
     name: Option<String>,
     nodes: BTreeSet<String>,
+    /// The inventory of a playbook.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) inventory: Option<String>,
 }
 
 impl Identity {
@@ -27,6 +31,21 @@ impl Identity {
         Self {
             name: name.map(|it| it.as_str().to_owned()),
             nodes: nodes.map(|it| it.as_str().to_owned()).collect(),
+            inventory: None,
+        }
+    }
+
+    /// Adds the inventory, if the cluster's file is a playbook.
+    pub(crate) fn with_inventory_of(self, source: &SourceFile) -> Self {
+        let inventory = Play::of(source).and_then(|play| play.inventory.clone());
+        Self { inventory, ..self }
+    }
+
+    /// Returns the name of the cluster's main file, such as `cib.xml` or `site.yml with staging`.
+    pub(crate) fn title(&self, file: &str) -> String {
+        match &self.inventory {
+            Some(inventory) => format!("{file} with {inventory}"),
+            None => file.to_owned(),
         }
     }
 
@@ -87,6 +106,7 @@ impl Identity {
         Self {
             name: self.name.map(redact),
             nodes: self.nodes.into_iter().map(redact).collect(),
+            ..self
         }
     }
 }

@@ -81,6 +81,8 @@ pub(crate) enum Topic {
     Operations,
     UnfollowedTasks,
     IdleTasks,
+    /// The variables of conditions that no file sets.
+    Switches,
     Variables,
     Upgrade,
     /// A release or schema that is newer than this program.

@@ -96,7 +96,18 @@ pub(crate) struct Record {
     pub(crate) proposal: Option<Box<Proposal>>,
     /// The parts of the help, if it has a command or an effect. Secrets are redacted.
     pub(crate) suggestion: Option<Box<Suggestion>>,
+    /// Set if several plays use the file of the finding.
+    pub(crate) shared: Option<Box<SharedBy>>,
     key: Key,
+}
+
+/// The clusters that have a finding in a file that several plays use.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub(crate) struct SharedBy {
+    /// The main file of each.
+    pub(crate) clusters: Vec<usize>,
+    /// Their names, for people.
+    pub(crate) titles: String,
 }
 
 impl Record {
@@ -122,6 +133,7 @@ impl Record {
             plural: None,
             proposal: None,
             suggestion: None,
+            shared: None,
             key: Key(Span::NONE, 0),
         }
     }

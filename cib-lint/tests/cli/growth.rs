@@ -264,3 +264,32 @@ fn allows_and_init_are_not_quadratic() {
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
 }
+
+#[test]
+#[ignore = "growth: needs valgrind"]
+fn work_for_tasks_and_switches_is_linear() {
+    if !require("how the work for a playbook grows", &[Tool::Valgrind]) {
+        return;
+    }
+    let [few, many] = [100, 100 * SCALE_FACTOR].map(|size| {
+        let tasks = (0..size).map(|n| {
+            format!(
+                "  - {{command: 'step {{{{ inventory_hostname }}}}', register: r{n}}}
+  - set_fact: {{on{n}: false}}
+  - {{command: pcs resource create s{n} Dummy, when: on{n}}}\n"
+            )
+        });
+        let sandbox = Sandbox::new(&[("hosts", b"[db]\ndb[1:8]\n")]);
+        sandbox.write(
+            "site.yml",
+            format!(
+                "- hosts: db\n  tasks:\n{}",
+                tasks.collect::<Vec<_>>().concat()
+            ),
+        );
+        let program = Path::new(env!("CARGO_BIN_EXE_cib-lint"));
+        instructions::count(program, [sandbox.0.path()], "").unwrap()
+    });
+    let wrong = superlinear_functions("playbook", &few, &many);
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}

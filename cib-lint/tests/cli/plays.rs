@@ -1,11 +1,17 @@
 //! An Ansible playbook or role is checked as one cluster.
 
 mod ansible;
+mod clusters;
+mod conditions;
 mod layout;
+mod limits;
 #[path = "../../../tests/tests/pacemaker/random.rs"]
 #[expect(dead_code, reason = "other test programs use the rest")]
 mod random;
+mod system_role;
 mod variables;
+
+use serde_json::Value;
 
 use crate::sandbox::Sandbox;
 
@@ -42,6 +48,12 @@ fn repository(more: &[(&str, &str)]) -> Sandbox {
         sandbox.write(name, text);
     }
     sandbox
+}
+
+/// Returns the JSON report.
+fn report(sandbox: &Sandbox, arguments: &[&str]) -> Value {
+    let ran = sandbox.run(&[&["--format", "json"], arguments].concat());
+    serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{ran:?}"))
 }
 
 #[test]

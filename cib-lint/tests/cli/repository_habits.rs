@@ -23,7 +23,7 @@ fn lint(name: &str, text: &str) -> (i32, String) {
 }
 
 #[test]
-fn tasks_behind_a_switch_give_infos() {
+fn tasks_behind_a_switch_are_not_checked() {
     for list in [format!("['{DISABLE}']"), "'{{ commands }}'".to_owned()] {
         let tasks = format!("- when: first | bool\n  block:\n    - command: '{{{{ item }}}}'\n      loop: {list}
     - when: second\n      command: pcs stonith create f fence_apc ip=192.0.2.300 username=u password=Hunter22\n");
@@ -37,9 +37,9 @@ fn tasks_behind_a_switch_give_infos() {
         let (code, output) = run(&files, &["."]);
         assert_eq!(code, 0, "{output}");
         for part in [
-            "info[fencing-disabled]",
-            "(if `first | bool` becomes",
-            "`first | bool and second`",
+            "do not run with these variables",
+            "main.yml:3",
+            "main.yml:5",
             "1 in part",
         ] {
             assert!(output.contains(part), "{part}: {output}");
@@ -160,7 +160,7 @@ fn export_masks_every_secret_of_a_value() {
 #[test]
 fn roles_path_and_other_commands_hide_no_missing_fencing() {
     let tasks = "- command: pcs cluster setup c a b\n- command: pcs resource create v IPaddr2 ip=YOUR_ADDRESS
-- command: '{{ item }}'\n  loop: [pvcreate /dev/sdb]\n";
+- command: '{{ item }}'\n  loop: [pvcreate /dev/sdb]\n- command: pcs cluster standby a\n- command: pcs cluster unstandby a\n";
     let files = [
         ("ansible.cfg", "[defaults]\nroles_path = ./lib/r\n"),
         ("plays/ha.yml", "- hosts: all\n  roles: [ha]\n"),
@@ -168,7 +168,43 @@ fn roles_path_and_other_commands_hide_no_missing_fencing() {
     ];
     let output = run(&files, &["plays/ha.yml"]).1;
     assert!(
-        output.contains("error[no-fence-device]") && !output.contains("YOUR_"),
+        output.contains("error[no-fence-device]")
+            && !output.contains("command-not-checked")
+            && !output.contains("YOUR_"),
         "{output}"
     );
+}
+
+#[test]
+fn pcs_refuses_a_primitive_as_group() {
+    for rest in [" --group web", "\npcs resource group add web vip"] {
+        let script = format!(
+            "pcs resource create web systemd:nginx\npcs resource create vip IPaddr2 ip=192.0.2.1{rest}\n"
+        );
+        let output = run(&[("a.sh", &script)], &["a.sh"]).1;
+        assert!(
+            output.contains("`web` is not a group") && !output.contains("misplaced"),
+            "{output}"
+        );
+    }
+}
+
+#[test]
+fn output_after_any_prompt_belongs_to_its_folder() {
+    let corosync = "totem {\nversion: 2\n}\nquorum {\nprovider: corosync_votequorum\n}\n";
+    for prompt in ["[root@a ~]#", "root@a:~#", "a:~ #", "$"] {
+        let dump = format!(
+            "{prompt} crm configure show\nnode 1: a\nnode 2: b\nproperty dc-version=2.1.5\n"
+        );
+        let output = run(
+            &[("show.txt", &dump), ("corosync.conf", corosync)],
+            &["--format", "json", "."],
+        )
+        .1;
+        assert_eq!(
+            output.matches("\"check\": \"quorum\"").count(),
+            1,
+            "{prompt}"
+        );
+    }
 }

@@ -73,6 +73,14 @@ impl ToolReleases {
         }
     }
 
+    /// Returns the releases from pcs 0.`oldest` to 0.`newest`, with any crmsh.
+    pub(crate) fn of_pcs(oldest: u16, newest: u16) -> Self {
+        Self {
+            pcs: [oldest, newest].map(|minor| Version::new(0, minor, 0)),
+            crmsh: [0, u16::MAX].map(|major| Version::new(major, 0, 0)),
+        }
+    }
+
     /// Returns whether `pcs resource move` leaves a constraint, or `None` if the possible releases differ.
     pub(crate) fn keeps_move_constraint(self) -> Option<bool> {
         let [oldest, newest] = self.pcs.map(|release| release < Version::new(0, 11, 0));
@@ -123,11 +131,7 @@ pub(crate) fn rejected_by_pcs(
     minor: u16,
     command: &str,
 ) -> impl Iterator<Item = &'static CommandForm> {
-    let releases = [Version::new(0, minor, 0); 2];
-    let tools = ToolReleases {
-        pcs: releases,
-        crmsh: releases,
-    };
+    let tools = ToolReleases::of_pcs(minor, minor);
     tools.rejected_forms("pcs", command).map(|(form, _)| form)
 }
 

@@ -26,6 +26,8 @@ use diagnostics::Diagnostics;
 pub(crate) use diagnostics::NamedValue;
 use nodes::Nodes;
 use scopes::Scope;
+pub(super) use scopes::{RoleCall, is_for_secrets};
+pub(super) use tasks::is_role_name;
 
 use crate::cib::gap::Gap;
 use crate::facts;
@@ -34,6 +36,7 @@ use crate::readers::{pcs, yaml};
 use crate::text::{SourceFile, Span, SyntaxError};
 
 /// The result of reading the variables of the role.
+#[derive(Debug, Clone)]
 pub(super) struct RoleDraft {
     pub(super) draft: Draft,
     /// The `corosync.conf` that the role writes.
@@ -119,14 +122,25 @@ pub(super) fn read(text: &SpannedText, is_excerpt: bool) -> RoleDraft {
         }
     };
     let scope = scopes::choose(scopes, &mut diagnostics);
-    let nodes = Nodes::new(&scope, &mut diagnostics);
-    let draft = build_cib(&scope, &nodes, is_excerpt, &mut diagnostics);
-    failures::report(&scope, &nodes, &mut diagnostics);
+    build(&scope, is_excerpt, diagnostics)
+}
+
+/// Like [`read`], for a call in the joined text of a play. Returns `None` if no variable configures a cluster.
+pub(super) fn read_call(call: &RoleCall, text: &str, is_excerpt: bool) -> Option<RoleDraft> {
+    let mut diagnostics = Diagnostics::new(text);
+    let scope = Scope::of_call(call, &mut diagnostics)?;
+    Some(build(&scope, is_excerpt, diagnostics))
+}
+
+fn build(scope: &Scope, is_excerpt: bool, mut diagnostics: Diagnostics) -> RoleDraft {
+    let nodes = Nodes::new(scope, &mut diagnostics);
+    let draft = build_cib(scope, &nodes, is_excerpt, &mut diagnostics);
+    failures::report(scope, &nodes, &mut diagnostics);
     diagnostics.finish();
     RoleDraft {
         draft,
-        corosync: corosync::write(&scope, &nodes),
-        sbd: sbd::write(&scope, &nodes),
+        corosync: corosync::write(scope, &nodes),
+        sbd: sbd::write(scope, &nodes),
         diagnostics,
     }
 }

@@ -28,7 +28,9 @@ pub fn comments_with<'a>(source: &'a SourceFile, word: &str) -> Vec<Comment<'a>>
 
     let mut comments = match Document::comments(source) {
         Ok(comments) => comments,
-        Err(_) if Play::of(source).is_none() && ansible::is_role_file(source) => {
+        Err(_)
+            if Play::of(source).map_or_else(|| ansible::is_role_file(source), Play::calls_role) =>
+        {
             ansible::comments(source.text())
         }
         Err(_) => Translation::of(source)

@@ -41,7 +41,7 @@ use crate::text::hash::{HashMap, HashSet};
 use crate::text::{SourceFile, Span, SyntaxError};
 
 /// A piece of a file that has one origin, such as a code block or a here-document.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct Block {
     text: SpannedText,
     kind: BlockKind,
@@ -124,6 +124,8 @@ pub(super) struct Contents {
     pub(super) skipped: Vec<SkippedCall>,
     /// The text of each call of crm or pcs, including queries.
     pub(super) call_texts: Vec<CallText>,
+    /// The index and the conditions of each of them that has to succeed, unlike those in `pcs ... || pcs ...`.
+    required_calls: Vec<(usize, Vec<Condition>)>,
     /// The spans of the calls that act on the running cluster, and leave nothing to check.
     pub(super) operations: Vec<Span>,
     /// Every program that a script runs, in order. `None` if only the calls of crm and pcs are wanted.
@@ -175,6 +177,11 @@ impl Contents {
         skipped.filter(|call| call.reason != Reason::File || !self.shows_file(call))
     }
 
+    /// Returns whether any command can change the configuration.
+    pub(super) fn has_changes(&self) -> bool {
+        self.has_configuration() || !self.skipped.is_empty()
+    }
+
     /// Returns whether the file has crm or pcs commands or output. A call without operands is not enough.
     pub(super) fn has_configuration(&self) -> bool {
         self.parts.iter().any(|part| match part {
@@ -195,6 +202,8 @@ pub(super) fn split(source: &SourceFile, format: Format) -> Vec<Contents> {
     let variants = template.variants();
     let mut all: Vec<_> = variants.map(|it| split_text(&it, format, true)).collect();
     for contents in &mut all {
+        // A branch can decide a part of any call.
+        contents.required_calls.clear();
         for (part, conditions) in contents.parts.iter().zip(&mut contents.conditions) {
             if !matches!(part, Part::PcsOutput(_)) {
                 conditions.extend_from_slice(template.conditions_at(part.span().start()));

@@ -17,7 +17,7 @@ use crate::text::{Span, SyntaxError};
 use corosync::CorosyncSetup;
 
 /// The result of reading a crm or pcs text, before it is written as XML.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Draft {
     /// The `<configuration>` element, with only the sections that the text contains.
     pub(crate) configuration: Element,

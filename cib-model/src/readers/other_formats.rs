@@ -2,6 +2,7 @@
 //!
 //! Each format is recognized by features that are unique to it: `corosync.conf` and cib-gen specifications never match.
 
+use crate::readers::shell::prompt::has_prompt;
 use crate::readers::{crmsh, paste, pcs};
 use crate::text::{SourceFile, Span};
 use crate::xml::root::{self, root_tag};
@@ -168,7 +169,10 @@ fn content_lines(text: &str) -> impl Iterator<Item = &str> {
         .lines()
         .map(|line| line.trim().trim_start_matches("* "));
     lines.filter(|line| {
-        let is_prompt = line.contains("]# ") || line.contains("]$ ") || line.starts_with("crm(");
+        let is_prompt = line.contains("]# ")
+            || line.contains("]$ ")
+            || line.starts_with("crm(")
+            || has_prompt(line);
         !line.is_empty() && !is_prompt && !MESSAGES.iter().any(|message| line.starts_with(message))
     })
 }

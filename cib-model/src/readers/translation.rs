@@ -75,8 +75,6 @@ pub struct Translation {
     /// Whether the text runs `pcs cluster setup`.
     has_setup: bool,
     implied_release: Option<Version>,
-    /// For an alternative of a play: the condition that is false, and without which its tasks would run.
-    switch: Option<String>,
     kind: DraftKind,
     mistakes: Vec<(Mistake, SyntaxError)>,
     generated: Option<Box<GeneratedFiles>>,
@@ -113,13 +111,17 @@ impl Translation {
 
     fn in_context(source: &SourceFile, context: &CrmContext) -> Option<Self> {
         if let Some(play) = Play::of_ansible(source) {
-            return Some(assembly::translate_play(source, play));
+            let tasks = vec![play.contents()];
+            return Some(match &play.role {
+                Some(role) => Self::of_role(source, role.clone(), tasks),
+                None => assembly::translate(source, tasks),
+            });
         }
         if source.is_translated.get() == Some(&false) {
             return None;
         }
         if ansible::is_role_file(source) {
-            return Some(Self::of_role(source));
+            return Some(Self::of_role_file(source));
         }
         if pcs::is_json(source.content()) {
             return Some(Self::new(
@@ -249,7 +251,6 @@ impl Translation {
             has_commands: false,
             has_setup: false,
             implied_release: None,
-            switch: None,
             kind: DraftKind::Possible,
             mistakes: Vec::new(),
             generated: None,
@@ -388,15 +389,11 @@ pub fn translate_in_context(source: &SourceFile, context: &CrmContext) -> Option
     Translation::in_context(source, context)
 }
 
-/// Returns the condition that keeps the tasks of an alternative from running, as in `bootstrap | bool`.
-pub fn switch_of(alternative: &Translation) -> Option<&str> {
-    alternative.switch.as_deref()
-}
-
-/// Returns an error for each form of a call that these releases reject. `is_device` is `None` for an unknown resource.
+/// Returns an error for each form of a call that these releases reject, or else those that the set-up implies.
+/// `is_device` is `None` for an unknown resource.
 pub fn unsupported_commands(
     translation: &Translation,
-    tools: ToolReleases,
+    tools: Option<ToolReleases>,
     is_device: impl Fn(&str) -> Option<bool>,
 ) -> Vec<SyntaxError> {
     // The result of the script lacks a device that it deletes again.
@@ -404,7 +401,8 @@ pub fn unsupported_commands(
     let created: BTreeSet<_> = calls.clone().filter_map(CallText::created_device).collect();
     let is_device = |id: &str| is_device(id).or(created.contains(id).then_some(true));
     let mut errors: Vec<_> = calls
-        .flat_map(|call| call.rejected_by(tools, is_device))
+        .filter_map(|call| Some(call.rejected_by(tools.or(call.implied_tools)?, is_device)))
+        .flatten()
         .collect();
     errors.sort_by_key(|error| error.span);
     errors.dedup_by_key(|error| error.span);

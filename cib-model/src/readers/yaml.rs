@@ -48,6 +48,16 @@ pub(super) struct Entry {
     pub(super) replaces: Option<Span>,
 }
 
+impl Entry {
+    pub(super) fn new(key: SpannedText, value: Rc<Node>) -> Self {
+        Self {
+            key: Node::from_text(key),
+            value,
+            replaces: None,
+        }
+    }
+}
+
 impl Node {
     /// Returns the items of a list. Other values have none.
     pub(super) fn items(&self) -> &[Rc<Self>] {

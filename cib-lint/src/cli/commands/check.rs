@@ -79,6 +79,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
         .map(|scope| gate(&scopes[*scope].args));
     results.review.gates = gates.collect();
     let status = results.review.stated_outcome().exit_status();
+    results.merge_repeated_findings();
 
     // Only the summary of a change says what applying it does.
     let has_summary = args

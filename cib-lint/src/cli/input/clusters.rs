@@ -7,7 +7,7 @@ use cib_model::SourceFile;
 use cib_model::cluster::FencingHistory;
 use cib_model::host::HostFileKind;
 use cib_model::input::FileKind;
-use cib_model::internal::renamed;
+use cib_model::internal::{Play, renamed};
 
 use super::archive::Archive;
 use super::folder::{self, Discovery, Folder};
@@ -59,6 +59,8 @@ enum InputItem {
     Archive(Archive, Discovery),
     Agent(String),
     PlayPath(PathBuf),
+    /// A note about a playbook as a whole.
+    PlayNote(Note),
     Note(Note),
 }
 
@@ -84,7 +86,7 @@ pub(in crate::cli) fn read_paths(
 
     let mut parts = Vec::new();
     for path in paths {
-        if extent == Extent::All && add_plays(plays::read_named(path), &mut parts) {
+        if plays::read_named(path).is_some_and(|plays| add_named_plays(plays, extent, &mut parts)) {
             continue;
         }
 
@@ -134,28 +136,48 @@ fn add_file(path: &Path, settings: &SearchSettings<'_>, parts: &mut Vec<InputIte
     }
 }
 
-/// Adds the plays, and returns whether there are any.
-fn add_plays(plays: plays::Plays, parts: &mut Vec<InputItem>) -> bool {
-    let has_plays = !plays.files.is_empty();
-    parts.extend(plays.files.into_iter().map(InputItem::Document));
-    parts.extend(plays.paths.into_iter().map(InputItem::PlayPath));
-    has_plays
+/// Adds the plays of a named file, and returns whether they replace it.
+fn add_named_plays(plays: plays::Plays, extent: Extent, parts: &mut Vec<InputItem>) -> bool {
+    let only = match &plays.files[..] {
+        [file] => file.play(),
+        _ => None,
+    };
+    // The reports on one cluster have no place for the tasks that were not followed.
+    if extent == Extent::One && !only.is_some_and(Play::calls_role) {
+        return false;
+    }
+    let item = if only.is_some_and(Play::is_like_file) {
+        InputItem::File
+    } else {
+        InputItem::Document
+    };
+    let is_replaced = !plays.files.is_empty() || plays.notes.iter().any(Note::is_unread);
+    add_plays(plays, item, parts);
+    is_replaced
 }
 
-/// Removes the files that are checked as part of a playbook or role.
+fn add_plays(plays: plays::Plays, item: fn(InputFile) -> InputItem, parts: &mut Vec<InputItem>) {
+    parts.extend(plays.files.into_iter().map(item));
+    parts.extend(plays.paths.into_iter().map(InputItem::PlayPath));
+    parts.extend(plays.notes.into_iter().map(InputItem::PlayNote));
+}
+
+/// Removes the files that are checked as part of a playbook or role, and the plays that several paths have led to.
 fn remove_files_of_plays(parts: &mut Vec<InputItem>) {
     let mut names = HashSet::new();
     for part in &*parts {
-        if let InputItem::Document(file) = part
-            && let Some(play) = file.play()
+        if let InputItem::File(file) | InputItem::Document(file) = part
+            && let Some(play) = Play::of_ansible(&file.source)
         {
-            names.extend(play.files.iter().map(|(name, _)| name.clone()));
+            names.extend(play.checked_files().cloned());
         }
     }
+    let mut seen = HashSet::new();
     parts.retain(|part| match part {
-        InputItem::File(file) | InputItem::Document(file) => {
-            file.play().is_some() || !names.contains(file.source.name())
-        }
+        InputItem::File(file) | InputItem::Document(file) => match file.play() {
+            Some(play) => seen.insert((file.source.name().to_owned(), play.inventory.clone())),
+            None => !names.contains(file.source.name()),
+        },
         InputItem::Note(note) => note
             .entry()
             .is_none_or(|entry| !names.contains(&entry.file)),
@@ -216,7 +238,14 @@ fn add_folder(
     }
 
     if extent == Extent::All {
-        add_plays(plays::read(path, &paths, None), parts);
+        let plays = plays::read(path, &paths, None);
+        found.folders.retain(|folder, _| {
+            !plays
+                .known_tasks
+                .iter()
+                .any(|tasks| folder.starts_with(tasks))
+        });
+        add_plays(plays, InputItem::Document, parts);
     }
     let read = |(_, files): &(PathBuf, Option<Vec<PathBuf>>)| {
         files
@@ -288,7 +317,7 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
     for part in parts {
         let is_apart = named_cibs > 1 && part.has_cib();
         match part {
-            InputItem::Note(note) => inputs.notes.push(note),
+            InputItem::Note(note) | InputItem::PlayNote(note) => inputs.notes.push(note),
             InputItem::Agent(name) => inputs.agents.push(name),
             InputItem::PlayPath(path) => inputs.play_paths.push(path),
             InputItem::File(file) => inputs.add(&mut of_files, vec![file]),
@@ -498,6 +527,7 @@ impl InputItem {
             | Self::Archive(..)
             | Self::Agent(_)
             | Self::PlayPath(_)
+            | Self::PlayNote(_)
             | Self::Note(_) => false,
         }
     }

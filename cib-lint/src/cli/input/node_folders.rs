@@ -96,6 +96,6 @@ pub(in crate::cli) fn identity(source: &SourceFile) -> Identity {
         .as_ref()
         .map_or_else(|| parse(source), Translation::parse);
     parsed
-        .map(|it| Identity::from_cib(&it.cib))
+        .map(|it| Identity::from_cib(&it.cib).with_inventory_of(source))
         .unwrap_or_default()
 }

@@ -4,11 +4,13 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
-use cib_model::internal::{Play, may_be_playbook};
+use cib_model::internal::{FoundPlays, Play, may_be_playbook};
 use cib_model::secrets::has_secret;
 
 use super::repository::{self, is_yaml};
 use super::{Input, InputFile, search};
+use crate::input::Note;
+use crate::text::sanitize::plain;
 
 #[derive(Default)]
 pub(super) struct Plays {
@@ -16,36 +18,75 @@ pub(super) struct Plays {
     pub(super) files: Vec<InputFile>,
     /// The files that were read for them, and for the playbooks that turned out to be ordinary files.
     pub(super) paths: BTreeSet<PathBuf>,
+    /// The limits that were reached.
+    pub(super) notes: Vec<Note>,
+    /// See [`FoundPlays::known_tasks`].
+    pub(super) known_tasks: Vec<PathBuf>,
 }
 
-/// Reads a named playbook with the files of its project. One that stands alone is an ordinary file.
-pub(super) fn read_named(path: &Path) -> Plays {
-    let is_playbook =
-        |bytes| SourceFile::from_bytes("", bytes).is_ok_and(|source| may_be_playbook(&source));
-    if !is_yaml(path) || !path.is_file() || !super::bytes(path).is_ok_and(is_playbook) {
-        return Plays::default();
+/// Reads a named playbook with the files of its project. For variables of the role `ha_cluster`, reads the plays that use them.
+pub(super) fn read_named(path: &Path) -> Option<Plays> {
+    let is_of_hosts =
+        |folder: &&Path| folder.ends_with("group_vars") || folder.ends_with("host_vars");
+    let variables = path.ancestors().find(is_of_hosts);
+    if !path.is_file() || !(is_yaml(path) || variables.is_some()) {
+        return None;
     }
-    let top = project_folder(path.parent().unwrap_or(path));
-    let mut plays = read(top, &search::nearby_files(top), Some(path));
-    plays.files.retain(|file| {
-        file.source.text().contains("vars:")
-            || file.play().is_some_and(|play| {
-                play.files.len() > 1 || play.has_unread_sources() || !play.unfollowed.is_empty()
-            })
-    });
+    let source = SourceFile::from_bytes("", super::bytes(path).ok()?).ok()?;
+    let playbook = may_be_playbook(&source).then_some(path);
+    let place = playbook.or(variables.filter(|_| source.text().contains("ha_cluster")))?;
+
+    let top = project_folder(place.parent()?);
+    let (paths, is_whole) = search::nearby_files(top, path);
+    let mut plays = read(top, &paths, playbook);
+    let uses_file =
+        |play: &Play| play.calls_role() && play.checked_files().any(|name| path == Path::new(name));
     plays
+        .files
+        .retain(|file| playbook.is_some() || file.play().is_some_and(uses_file));
+    for file in &mut plays.files {
+        file.input = Input::File(file.origin.clone());
+    }
+
+    if !is_whole {
+        let name = path.to_string_lossy();
+        let message = format!(
+            "the project of `{}` has more than {} files, so only the usual folders of Ansible were read; name its folder to read all",
+            plain(&name),
+            search::MAX_ENTRIES
+        );
+        let mut found = plays.files.iter().filter_map(InputFile::play);
+        plays
+            .notes
+            .push(if found.any(|play| !play.unfollowed.is_empty()) {
+                Note::unreadable(&name, message)
+            } else {
+                Note::skipped(&name, message)
+            });
+    }
+    Some(plays)
 }
 
-/// Returns the folder of a playbook, or a near one above it that has `ansible.cfg` or the roles.
+/// Returns the folder of a playbook, or the highest near one that has `ansible.cfg`, roles, inventories or playbooks.
 fn project_folder(folder: &Path) -> &Path {
     const MAX_LEVELS: usize = 3;
-    let is_project =
-        |folder: &&Path| folder.join("ansible.cfg").is_file() || folder.join("roles").is_dir();
-    folder
-        .ancestors()
-        .take(MAX_LEVELS)
-        .find(is_project)
-        .unwrap_or(folder)
+    const MARKS: [&str; 5] = [
+        "ansible.cfg",
+        "roles",
+        "inventory",
+        "inventories",
+        "playbooks",
+    ];
+    let mut project = folder;
+    for above in folder.ancestors().take(MAX_LEVELS) {
+        if MARKS.iter().any(|name| above.join(name).exists()) {
+            project = above;
+        }
+        if above == Path::new(".") || above.join(".git").exists() {
+            break;
+        }
+    }
+    project
 }
 
 /// Reads the plays among these files below `top`, or just the playbook `only`.
@@ -53,24 +94,28 @@ pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Plays 
     let Some(repository) = repository::read(top, paths) else {
         return Plays::default();
     };
-
-    let input = if only.is_some() {
-        Input::File
-    } else {
-        Input::Found
-    };
-
-    let mut files = Vec::new();
-    for source in Play::find_all(&repository, only, |value| has_secret("", value)) {
-        files.push(InputFile {
-            input: input(source.name().into()),
-            origin: source.name().into(),
-            source,
-        });
-    }
+    let found = FoundPlays::new(&repository, only, |value| has_secret("", value));
+    let files = found.sources.into_iter().map(|source| InputFile {
+        input: Input::Found(source.name().into()),
+        origin: source.name().into(),
+        source,
+    });
+    let notes = found.too_large.iter().map(|name| {
+        let message = format!(
+            "not checked as one cluster: `{}` exceeds the limit for the tasks of all hosts; move the plays for the cluster to their own playbook",
+            plain(name)
+        );
+        // In a folder, its files are still checked one by one.
+        match only {
+            Some(_) => Note::unreadable(name, message),
+            None => Note::skipped(name, message),
+        }
+    });
 
     Plays {
-        files,
+        files: files.collect(),
+        notes: notes.collect(),
+        known_tasks: found.known_tasks,
         paths: repository.into_used_paths(),
     }
 }

@@ -15,6 +15,9 @@ use crate::text::sanitize::plain;
 
 const VERSION_CONTROL: [&str; 4] = [".git", ".hg", ".jj", ".svn"];
 
+/// The limit for a search that the user has not asked for, which may be in a home folder.
+pub(super) const MAX_ENTRIES: usize = 10_000;
+
 /// The subfolders and errors found by a search.
 #[derive(Default)]
 pub(super) struct SearchResult {
@@ -63,8 +66,6 @@ pub(super) fn subfolders(top: &Path) -> SearchResult {
 
 /// Returns a note for each subfolder with a configuration or an archive, in a folder that is not searched because it has a CIB.
 pub(super) fn notes_for_unsearched(top: &Path) -> Vec<Note> {
-    // Limit the walk: this may be a home folder, and the user has not asked for a search.
-    const MAX_ENTRIES: usize = 10_000;
     let entries = walker(top).build().take(MAX_ENTRIES).flatten();
     let cibs = entries.filter(|entry| entry.depth() > 1 && may_have_cib(entry.path()));
     let mut folders: Vec<_> = cibs
@@ -88,19 +89,45 @@ pub(super) fn notes_for_unsearched(top: &Path) -> Vec<Note> {
     notes.collect()
 }
 
-/// Lists the files in and below the folder of a named file, up to a limit: this may be a home folder.
-pub(super) fn nearby_files(top: &Path) -> Vec<PathBuf> {
-    const MAX_ENTRIES: usize = 10_000;
-    let start = Path::new(".").join(top);
-    let entries: Vec<_> = walker(&start).build().take(MAX_ENTRIES).flatten().collect();
-    if entries.len() == MAX_ENTRIES {
-        return Vec::new();
+/// Lists the files of the project of a named file, and returns whether these are all. Beyond the limit, only the file's
+/// folder and the usual folders of Ansible are searched.
+pub(super) fn nearby_files(top: &Path, named: &Path) -> (Vec<PathBuf>, bool) {
+    const USUAL: [&str; 7] = [
+        "group_vars",
+        "host_vars",
+        "inventories",
+        "inventory",
+        "roles",
+        "tasks",
+        "vars",
+    ];
+    let list = |folder: &Path, depth| -> Vec<_> {
+        let start = Path::new(".").join(folder);
+        let entries = walker(&start)
+            .max_depth(depth)
+            .build()
+            .take(MAX_ENTRIES)
+            .flatten();
+        entries
+            .filter_map(|entry| Some(folder.join(entry.path().strip_prefix(&start).ok()?)))
+            .collect()
+    };
+
+    let mut paths = list(top, None);
+    let is_whole = paths.len() < MAX_ENTRIES;
+    if !is_whole {
+        paths = vec![named.to_owned()];
+        for folder in named
+            .ancestors()
+            .skip(1)
+            .take_while(|folder| folder.starts_with(top))
+        {
+            paths.extend(list(folder, Some(1)));
+            paths.extend(USUAL.iter().flat_map(|name| list(&folder.join(name), None)));
+        }
     }
-    entries
-        .iter()
-        .filter(|entry| entry.path().is_file())
-        .filter_map(|entry| Some(top.join(entry.path().strip_prefix(&start).ok()?)))
-        .collect()
+    paths.retain(|path| path.is_file());
+    (paths, is_whole)
 }
 
 fn may_have_cib(path: &Path) -> bool {

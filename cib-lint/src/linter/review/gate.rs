@@ -80,7 +80,7 @@ impl Review {
         let mut undecided = Vec::new();
         for result in self.core_checks() {
             if result.outcome.status == Status::NotChecked {
-                let name = &self.report.files[result.file].name;
+                let name = self.cluster_title(result.file);
                 let check = Words::of(result.check).id;
                 undecided.push((
                     result.file,

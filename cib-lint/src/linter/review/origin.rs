@@ -29,6 +29,8 @@ pub(crate) struct Origin {
     pub(crate) release: Option<(Version, ReleaseOrigin)>,
     /// The tool whose syntax the file uses. `None` for XML and for daemon configuration files.
     pub(crate) language: Option<Language>,
+    /// Whether the file is a part of an Ansible play, so that other clusters can have it too.
+    pub(crate) is_of_play: bool,
     /// The records of all findings in this file, open or not.
     pub(crate) records: Records,
     /// The results of the core checks, apart from the findings. `None` unless it is the main file.

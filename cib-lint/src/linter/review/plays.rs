@@ -13,8 +13,8 @@ struct Splitter<'s> {
     /// The index of the joined source.
     owner: usize,
     sources: &'s mut Vec<SourceFile>,
-    /// The number of sources before any was added.
-    original_count: usize,
+    /// The index of the first source that was added for this play. Each play has its own copy of a shared file.
+    first_added: usize,
 }
 
 /// A joined source that was replaced by its playbook.
@@ -29,9 +29,8 @@ pub(crate) struct SplitPlay {
 impl Review {
     /// Replaces each joined source with its playbook, and appends the other files that findings refer to.
     pub(crate) fn split_plays(&mut self, sources: &mut Vec<SourceFile>) -> Vec<SplitPlay> {
-        let original_count = sources.len();
         let mut plays = Vec::new();
-        for owner in 0..original_count {
+        for owner in 0..sources.len() {
             let Some(play) = Play::of(&sources[owner]) else {
                 continue;
             };
@@ -40,7 +39,7 @@ impl Review {
             let count = sources.len();
             let joined = std::mem::replace(&mut sources[owner], playbook);
             if let Some(play) = Play::of(&joined) {
-                self.split_play(&joined, play, owner, original_count, sources);
+                self.split_play(&joined, play, owner, sources);
             }
             let added_files = sources.len() - count;
             plays.push(SplitPlay {
@@ -57,15 +56,14 @@ impl Review {
         joined: &SourceFile,
         play: &Play,
         owner: usize,
-        original_count: usize,
         sources: &mut Vec<SourceFile>,
     ) {
         let mut splitter = Splitter {
             joined,
             play,
             owner,
+            first_added: sources.len(),
             sources,
-            original_count,
         };
         let mut findings = std::mem::take(&mut self.report.files[owner].findings);
         let records = &mut self.origins[owner].records;
@@ -103,30 +101,26 @@ impl Review {
                 name: source.name().to_owned(),
                 findings: Vec::new(),
             });
-            self.origins.push(Origin::new(owner));
+            let mut origin = Origin::new(owner);
+            origin.is_of_play = !play.is_crm;
+            self.origins.push(origin);
         }
+        self.origins[owner].is_of_play = !play.is_crm;
 
         for ((finding, record), home) in findings.into_iter().zip(records).zip(&homes) {
-            // Several playbooks can use one role, and several inventories one playbook.
-            let mut known = self
-                .report
-                .files
-                .iter()
-                .filter(|file| file.name == sources[*home].name())
-                .flat_map(|file| &file.findings);
-            let is_repeated = known.any(|other| {
+            // A task can give the same finding for each host.
+            let known = &mut self.report.files[*home].findings;
+            let is_repeated = known.iter().any(|other| {
                 other.primary.span == finding.primary.span && other.message == finding.message
             });
             if let Some(mut record) = record {
-                // The record of a repeated finding stays with the playbook, whose core check it fails too.
-                let file = if is_repeated { owner } else { *home };
                 record.attach_to(&finding);
                 // Their places are in the joined text.
                 record.alone.clear();
-                self.origins[file].records.extend([record]);
+                self.origins[*home].records.extend([record]);
             }
             if !is_repeated {
-                self.report.files[*home].findings.push(finding);
+                known.push(finding);
             }
         }
 
@@ -183,7 +177,7 @@ impl Splitter<'_> {
     fn move_location(&mut self, location: &mut Location) -> usize {
         let (name, file) = self.play.file_at(location.span.start());
         let known = std::iter::once(self.owner)
-            .chain(self.original_count..self.sources.len())
+            .chain(self.first_added..self.sources.len())
             .find(|index| self.sources[*index].name() == name);
         let index = known.unwrap_or_else(|| {
             self.sources.push(part_of(self.joined, name, *file));

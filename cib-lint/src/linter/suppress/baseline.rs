@@ -41,6 +41,9 @@ pub struct Baseline {
     side: OldSide,
     /// Whether a version wrote the findings that left out those of [`ONCE_IMPLIED`] if it reported their cause.
     lacks_consequences: bool,
+    /// The findings of a saved report that do not list their clusters, by file and with their rule. Earlier versions saved a
+    /// finding once, however many plays had it.
+    unassigned: HashMap<String, Vec<(String, FindingKey, KnownFinding)>>,
 }
 
 /// The rules whose findings an older baseline accepts together with their cause.
@@ -208,8 +211,9 @@ impl Baseline {
                 renames::follow(&mut self, index, &(run.sources)(main_file));
             }
         }
-        self.find_gaps(review, &pairs);
         let mut solved = solved::count(&self, review, &clusters);
+        self.share_unassigned(review, run, &clusters);
+        self.find_gaps(review, &pairs);
 
         // The findings that match are set aside, and come back if a node or a check is worse.
         let mut known = BTreeMap::new();
@@ -263,6 +267,7 @@ impl Baseline {
                 names: (run.names)(at, &file.name),
                 main_file: origin.map_or(0, |origin| origin.main_file),
                 identity: origin.map_or(&unknown, |origin| &origin.identity),
+                is_of_play: origin.is_some_and(|origin| origin.is_of_play),
             });
         }
 
@@ -275,6 +280,31 @@ impl Baseline {
             wanted.collect(),
             pairing::pair(&old.collect::<Vec<_>>(), &files, self.side),
         )
+    }
+
+    /// Gives each play the [unassigned](Self::unassigned) findings in its files. `clusters` has the old cluster of each file.
+    fn share_unassigned(&mut self, review: &Review, run: &Run<'_>, clusters: &[Option<usize>]) {
+        let unassigned = std::mem::take(&mut self.unassigned);
+        let files = review.report.files.iter().zip(&review.origins).enumerate();
+        for (at, (file, _)) in files.filter(|(_, (_, origin))| origin.is_of_play) {
+            let names = (run.names)(at, &file.name);
+            let saved = names
+                .iter()
+                .find_map(|name| unassigned.get(name.trim_start_matches("./")));
+            for (rule, key, finding) in saved.into_iter().flatten() {
+                let cluster = clusters[at];
+                if cluster.is_some() && cluster != key.cluster {
+                    self.add(
+                        rule,
+                        FindingKey {
+                            cluster,
+                            ..key.clone()
+                        },
+                        finding.clone(),
+                    );
+                }
+            }
+        }
     }
 
     /// Records where the fencing of each cluster did not work. Each pair has a main file and the index of its cluster.

@@ -116,18 +116,13 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
         .count();
     let place = (clusters > 1).then(|| {
         let share = format!("in {} of {clusters} clusters", worst.len());
-        let files = worst
-            .iter()
-            .map(|result| &review.report.files[result.file].name);
+        let files = worst.iter().map(|result| review.cluster_title(result.file));
         if !is_plain_pass
             && worst
                 .iter()
                 .any(|result| result.outcome != worst[0].outcome)
         {
-            return format!(
-                "{share}, such as {}",
-                review.report.files[worst[0].file].name
-            );
+            return format!("{share}, such as {}", review.cluster_title(worst[0].file));
         }
         if worst.len() == clusters {
             return share;

@@ -29,15 +29,14 @@ pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
 
     let mut by_cluster: Vec<Vec<Problem<'_>>> = review.origins.iter().map(|_| Vec::new()).collect();
     for problem in problems(&review.report, &review.origins) {
-        if let Some(origin) = review.origins.get(problem.first.file) {
-            by_cluster[origin.main_file].push(problem);
+        for main_file in problem.first.clusters(&review.origins) {
+            by_cluster[main_file].push(problem.clone());
         }
     }
 
     let mut rows = Vec::new();
     for at in clusters {
         let origin = &review.origins[at];
-        let file = &review.report.files[at].name;
         let problems = by_urgency(std::mem::take(&mut by_cluster[at]));
         let totals = Totals::of(&problems);
         let [release, fencing] = origin
@@ -50,7 +49,7 @@ pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
             .unwrap_or_default();
         let row = [
             origin.identity.label().unwrap_or_default().to_owned(),
-            file.clone(),
+            review.cluster_title(at),
             release,
             fencing,
             totals.describe(),

@@ -12,7 +12,7 @@ use foldhash::HashMap;
 use super::consequence::Consequence;
 use super::group::{merge_by_key, names, wording};
 use crate::linter::review::Origin;
-use crate::report::record::Record;
+use crate::report::record::{Record, SharedBy};
 use crate::report::suggestion::Suggestion;
 use crate::report::{Report, ReportedFinding};
 use crate::text::phrases::{count, first_clause};
@@ -43,6 +43,7 @@ pub(crate) struct Entry<'r> {
     plural: Option<&'r str>,
     breaks_fencing: bool,
     pub(crate) suggestion: Option<&'r Suggestion>,
+    shared: Option<&'r SharedBy>,
 }
 
 /// Returns the findings of a report in order. A finding has no cause if that is not in the report, because it is accepted.
@@ -70,6 +71,7 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
                 is_fix_unverified: record.is_some_and(|record| record.is_fix_unverified),
                 breaks_fencing: record.is_some_and(Record::breaks_fencing),
                 suggestion: record.and_then(|record| record.suggestion.as_deref()),
+                shared: record.and_then(|record| record.shared.as_deref()),
                 plural: record.and_then(|record| record.plural.as_deref()),
             });
         }
@@ -127,6 +129,14 @@ pub(crate) fn with_effective_severities<'r>(
 }
 
 impl<'r> Entry<'r> {
+    /// Returns the main file of each cluster that has the finding. A finding about the settings has none.
+    pub(crate) fn clusters(&self, origins: &[Origin]) -> Vec<usize> {
+        match self.shared {
+            Some(shared) => shared.clusters.clone(),
+            None => Vec::from_iter(origins.get(self.file).map(|origin| origin.main_file)),
+        }
+    }
+
     /// Returns the help without the command and the effect of its suggestion.
     pub(crate) fn advice(&self) -> Option<&'r str> {
         match self.suggestion {
@@ -160,6 +170,7 @@ impl<'r> Entry<'r> {
 }
 
 /// A finding that is shown in full, and the findings that it stands for.
+#[derive(Clone)]
 pub(crate) struct Problem<'r> {
     pub(crate) first: Entry<'r>,
     /// The findings of the same rule for other objects.
@@ -190,25 +201,31 @@ pub(crate) fn causes<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Probl
 pub(crate) fn problems<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Problem<'r>> {
     let setting = |Problem { first, .. }: &Problem<'r>| {
         let ReportedFinding { rule, primary, .. } = first.finding;
-        Some((first.file, primary.span, rule.id, first.wording()?))
+        Some((
+            first.file,
+            first.shared,
+            primary.span,
+            rule.id,
+            first.wording()?,
+        ))
     };
     merge_by_key(causes(report, origins), 2, setting, Problem::merge)
 }
 
 /// Also merges the problems that are alike, but in different places.
 #[cfg(feature = "cli")]
-pub(crate) fn merge_similar(problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
+pub(crate) fn merge_similar<'r>(problems: Vec<Problem<'r>>) -> Vec<Problem<'r>> {
     /// The list of a group shows only one name for each finding, so findings that differ in more are merged only if
     /// there are many.
     const MIN_LOOSE_GROUP: usize = 50;
-    let kind = |it: &Problem<'_>| (it.first.finding.rule.id, it.severity);
+    let kind = |it: &Problem<'r>| (it.first.finding.rule.id, it.severity, it.first.shared);
     let problems = merge_by_key(
         problems,
         2,
         |it| Some((kind(it), it.first.wording()?)),
         Problem::merge,
     );
-    let loose = |problem: &Problem<'_>| {
+    let loose = |problem: &Problem<'r>| {
         let finding = problem.first.finding;
         names(finding).next().map(|_| {
             (
@@ -219,7 +236,7 @@ pub(crate) fn merge_similar(problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
     };
     let problems = merge_by_key(problems, MIN_LOOSE_GROUP, loose, Problem::merge);
     // Infos are brief, so one for each rule is enough.
-    let infos = |it: &Problem<'_>| (it.severity == Severity::Info).then(|| kind(it));
+    let infos = |it: &Problem<'r>| (it.severity == Severity::Info).then(|| kind(it));
     merge_by_key(problems, 2, infos, Problem::merge)
 }
 
@@ -334,7 +351,8 @@ impl<'r> Problem<'r> {
         (message, notes)
     }
 
-    /// Returns the lines that follow the message, each with its label: the affected objects, and the consequences.
+    /// Returns the lines that follow the message, each with its label: the affected objects, the consequences, and the
+    /// clusters.
     pub(crate) fn notes(&self) -> Vec<(&'static str, String)> {
         let objects = self.others.first().map(|second| {
             let first = self
@@ -346,7 +364,11 @@ impl<'r> Problem<'r> {
             (label, truncated_list(names.into_iter(), MAX_LISTED))
         });
         let effects = self.effects().into_iter().map(|it| (LEADS_TO, it));
-        objects.into_iter().chain(effects).collect()
+        let clusters = self
+            .first
+            .shared
+            .map(|shared| ("in", shared.titles.clone()));
+        objects.into_iter().chain(effects).chain(clusters).collect()
     }
 
     /// Returns the name of another member, and its place unless that is on the same line: "`db` (line 31)".

@@ -79,7 +79,14 @@ impl Totals {
 }
 
 fn files(report: &Report) -> String {
-    match &report.files[..] {
+    // Each play has its own entry for a file that several use.
+    let mut seen = foldhash::HashSet::default();
+    let files: Vec<_> = report
+        .files
+        .iter()
+        .filter(|file| seen.insert(&file.name))
+        .collect();
+    match &files[..] {
         [file] => plain(&file.name).into_owned(),
         [one, other] => format!("{} and {}", plain(&one.name), plain(&other.name)),
         files => format!("{} files", files.len()),

@@ -25,22 +25,8 @@ pub(crate) fn entries(
         });
     }
 
-    let doubts = play
-        .doubts
-        .iter()
-        .filter(|doubt| !play.invalid_files.contains(&doubt.source));
-    let (assumed, unknown): (Vec<_>, Vec<_>) =
-        doubts.partition(|doubt| doubt.cause.is_assumption());
-    if !unknown.is_empty() {
-        let message = format!("the variables that depend on {}", sources(&unknown));
-        entries
-            .push(NotChecked::new(Cause::Excerpt, source.name(), message).about(Topic::Variables));
-    }
-    if !assumed.is_empty() {
-        let message = format!("no variable is overridden by {}", sources(&assumed));
-        entries
-            .push(NotChecked::new(Cause::Assumed, source.name(), message).about(Topic::Variables));
-    }
+    entries.extend(doubt_entries(source.name(), play));
+
     // A new cluster has no services to disturb.
     let calls = if play.has_setup {
         &[]
@@ -66,6 +52,48 @@ pub(crate) fn entries(
         ),
     ] {
         entries.extend(task_entry(source, play, tasks, topic, lead));
+    }
+    entries
+}
+
+/// Returns the entries for the variables that are unknown or assumed, and for the limits that were reached.
+fn doubt_entries(file: &str, play: &Play) -> Vec<NotChecked> {
+    let mut entries = Vec::new();
+    let (mut assumed, mut unknown, mut unset) = (Vec::new(), Vec::new(), Vec::new());
+    for doubt in &play.doubts {
+        match doubt.cause {
+            _ if play.invalid_files.contains(&doubt.source) => {}
+            DoubtCause::Limit => {
+                let message = format!(
+                    "the variables of some tasks, because of the limit of {}",
+                    doubt.source
+                );
+                entries.push(NotChecked::new(Cause::Rule, file, message).about(Topic::Limit));
+            }
+            DoubtCause::Unset => unset.push(quote_value(&doubt.source)),
+            cause if cause.is_assumption() => assumed.push(doubt),
+            _ => unknown.push(doubt),
+        }
+    }
+
+    if !unset.is_empty() {
+        let message = format!(
+            "which tasks run, because no file sets {}",
+            truncated_list(unset.into_iter(), MAX_NAMES)
+        );
+        entries.push(NotChecked {
+            help: Some("add the inventory, or define each switch in `group_vars`".to_owned()),
+            ..NotChecked::new(Cause::Excerpt, file, message).about(Topic::Switches)
+        });
+    }
+    for (doubts, cause, lead) in [
+        (unknown, Cause::Excerpt, "the variables that depend on"),
+        (assumed, Cause::Assumed, "no variable is overridden by"),
+    ] {
+        if !doubts.is_empty() {
+            let message = format!("{lead} {}", sources(&doubts));
+            entries.push(NotChecked::new(cause, file, message).about(Topic::Variables));
+        }
     }
     entries
 }

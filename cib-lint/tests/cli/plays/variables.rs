@@ -184,7 +184,7 @@ fn task_that_needs_an_override_is_no_pass_and_no_alarm() {
     );
     assert!(
         ran.code == 0
-            && ran.stdout.contains("becomes true)")
+            && !is_disabled(&ran)
             && ran.stdout.contains("cannot follow")
             && ran.stdout.contains("(encrypted)"),
         "{ran:?}"

@@ -4,14 +4,14 @@ use crate::text::hash::HashSet;
 use crate::text::{Span, SyntaxError};
 
 /// A scalar that the role reads, with the name that tells whether it is a secret.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct NamedValue {
     pub(crate) name: String,
     pub(crate) text: String,
     pub(crate) span: Span,
 }
 
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(in crate::readers) struct Diagnostics {
     /// The mistakes that make the play fail.
     pub(in crate::readers) errors: Vec<SyntaxError>,

@@ -74,7 +74,8 @@ impl<'s> Nodes<'s> {
             .chain(&strangers)
             .any(|it| it.name.is_unknown());
         // Other files can rename the hosts, unless this one has their settings.
-        let has_names = scope.has_all_hosts && members.iter().all(|it| it.host.is_some());
+        let has_names = scope.has_all_files
+            || (scope.has_all_hosts && members.iter().all(|it| it.host.is_some()));
         if has_names && !is_partial {
             for stranger in strangers.drain(..) {
                 let problem = format!("{} is not a node", quote_value(stranger.name.as_str()));

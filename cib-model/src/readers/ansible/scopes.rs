@@ -12,11 +12,12 @@ use super::diagnostics::Diagnostics;
 use super::shape::CLUSTER_VARIABLES;
 use super::tasks::{calls_role, module};
 use super::variables::{self, Variable};
-use crate::readers::yaml::{Node, Value};
+use crate::readers::yaml::{Entry, Node, Value};
 use crate::text::Span;
 
 /// The variables of one cluster. A later definition replaces an earlier one as a whole.
 #[derive(Debug, Clone, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "the facts are independent")]
 pub(super) struct Scope {
     variables: BTreeMap<&'static str, Variable>,
     /// The `hosts` of the play.
@@ -25,6 +26,8 @@ pub(super) struct Scope {
     pub(super) hosts: Vec<Host>,
     /// Whether [`hosts`](Self::hosts) are exactly the nodes.
     pub(super) has_all_hosts: bool,
+    /// Whether the variables are those of all files that Ansible loads.
+    pub(super) has_all_files: bool,
     /// Whether the play loads or computes further variables.
     has_other_sources: bool,
     /// Whether the scope is that of a call of the role.
@@ -39,7 +42,48 @@ pub(super) struct Host {
     pub(super) settings: Option<Variable>,
 }
 
+/// A call of the role, as the reader of playbooks resolves it.
+#[derive(Default)]
+pub(in crate::readers) struct RoleCall {
+    /// The name and the variables of each node.
+    pub(in crate::readers) hosts: Vec<Entry>,
+    /// Whether a source of variables was not read.
+    pub(in crate::readers) has_other_sources: bool,
+}
+
 impl Scope {
+    pub(super) fn of_call(call: &RoleCall, diagnostics: &mut Diagnostics) -> Option<Self> {
+        let mut scope = Self {
+            has_all_hosts: true,
+            has_all_files: !call.has_other_sources,
+            has_other_sources: call.has_other_sources,
+            is_call: true,
+            ..Self::default()
+        };
+        scope.add_hosts(&call.hosts, diagnostics);
+        diagnostics
+            .shown
+            .extend(call.hosts.iter().map(|host| host.key.span));
+        scope.configures_cluster().then_some(scope)
+    }
+
+    /// Adds hosts with their variables, and returns whether there were any variables.
+    fn add_hosts(&mut self, hosts: &[Entry], diagnostics: &mut Diagnostics) -> bool {
+        let inherited = self.variables.clone();
+        let mut has_variables = false;
+        // The role builds the CIB with the variables of the first host, so define those last.
+        for host in hosts.iter().rev() {
+            self.variables.clone_from(&inherited);
+            has_variables |= self.define(Some(&host.value), diagnostics);
+            self.hosts.push(Host {
+                name: Rc::clone(&host.key),
+                settings: self.variables.remove("ha_cluster"),
+            });
+        }
+        self.hosts.reverse();
+        has_variables
+    }
+
     /// Returns a variable by its name without `ha_cluster_`.
     pub(super) fn variable(&self, name: &str) -> Option<&Variable> {
         self.variables.get(format!("ha_cluster_{name}").as_str())
@@ -62,7 +106,7 @@ impl Scope {
     /// Returns whether the variables are taken to be the whole configuration. Other files can always define more, but
     /// a file with both the name and the resources of a cluster rarely leaves the rest to them.
     pub(super) fn is_complete(&self) -> bool {
-        self.variable("cluster_name").is_some()
+        (self.has_all_files || self.variable("cluster_name").is_some())
             && !self.list("resource_primitives").is_empty()
             && !self.has_other_sources
             && self.variables.values().all(|it| it.is_whole)
@@ -267,17 +311,8 @@ impl Finder<'_> {
 
         let hosts = group.get("hosts").map_or(&[][..], Node::entries);
         let mut own = scope.clone();
-        // The role builds the CIB with the variables of the first host, so define those last.
-        for host in hosts.iter().rev() {
-            own.variables.clone_from(&scope.variables);
-            has_variables |= own.define(Some(&host.value), self.diagnostics);
-            own.hosts.push(Host {
-                name: Rc::clone(&host.key),
-                settings: own.variables.remove("ha_cluster"),
-            });
-        }
+        has_variables |= own.add_hosts(hosts, self.diagnostics);
 
-        own.hosts.reverse();
         if has_variables && self.scopes.len() == before {
             // A group can also contain other hosts, and `node[1:3]` is a range.
             let with_settings = own.hosts.iter().filter(|it| it.settings.is_some()).count();
@@ -295,9 +330,15 @@ impl Finder<'_> {
 
 /// Returns whether variable files may contain more than passwords, judging by their names.
 fn may_define_cluster(files: &Node) -> bool {
-    const SECRET_WORDS: [&str; 3] = ["vault", "secret", "password"];
     match &files.value {
         Value::List(files) => files.iter().any(|file| may_define_cluster(file)),
-        _ => !SECRET_WORDS.iter().any(|it| files.as_str().contains(it)),
+        _ => !is_for_secrets(files.as_str()),
     }
+}
+
+/// Returns whether the name of a file suggests that it has only passwords.
+pub(in crate::readers) fn is_for_secrets(name: &str) -> bool {
+    ["vault", "secret", "password"]
+        .iter()
+        .any(|word| name.contains(word))
 }

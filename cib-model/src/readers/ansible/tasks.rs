@@ -9,7 +9,7 @@ pub(super) fn module<'n>(task: &'n Node, name: &str) -> Option<&'n Node> {
     entry.map(|it| &*it.value)
 }
 
-/// Returns whether a task or an entry of `roles` calls the role, which has different names in its packages.
+/// Returns whether a task or an entry of `roles` calls the role.
 pub(super) fn calls_role(step: &Node) -> bool {
     let include = module(step, "include_role").or_else(|| module(step, "import_role"));
     let name = include.and_then(|it| it.get("name"));
@@ -23,5 +23,10 @@ pub(super) fn calls_role(step: &Node) -> bool {
         .or(step.get("name").filter(|_| is_entry))
         .unwrap_or(step)
         .as_str();
+    is_role_name(name)
+}
+
+/// Returns whether a name is that of the role, which has a prefix in its packages.
+pub(in crate::readers) fn is_role_name(name: &str) -> bool {
     name.rsplit(['.', '/']).next() == Some("ha_cluster")
 }

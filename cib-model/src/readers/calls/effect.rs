@@ -164,8 +164,9 @@ pub(crate) fn is_reset(program: Program, arguments: &[SpannedText]) -> bool {
             is_listed("start manage clear unmove unmigrate unban", verb)
         }
         (Program::Crm, ["node", verb, _, ..]) => is_listed("online ready", verb),
-        (Program::Pcs, ["node" | "cluster", verb, _, ..]) => {
+        (Program::Pcs, ["node" | "cluster", verb, nodes @ ..]) => {
             is_listed("unstandby unmaintenance", verb)
+                && (!nodes.is_empty() || arguments.iter().any(|word| word.text() == "--all"))
         }
         _ => false,
     }

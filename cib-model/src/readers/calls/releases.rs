@@ -11,6 +11,8 @@ use crate::text::{SyntaxError, quote_value};
 pub(crate) struct CallText {
     program: Program,
     text: SpannedText,
+    /// The releases that the set-up needs, if that runs whenever this call does.
+    pub(crate) implied_tools: Option<ToolReleases>,
 }
 
 impl CallText {
@@ -38,6 +40,7 @@ impl CallText {
         Self {
             program,
             text: SpannedText::join(operands.iter().chain(&options)),
+            implied_tools: None,
         }
     }
 
@@ -49,6 +52,22 @@ impl CallText {
     pub(crate) fn created_device(&self) -> Option<&str> {
         let arguments = self.text.text().strip_prefix("stonith create ")?;
         arguments.split(' ').next()
+    }
+
+    /// Returns the releases that accept this call if it is `pcs cluster setup`.
+    pub(crate) fn releases_of_setup(&self) -> Option<ToolReleases> {
+        let name = self
+            .text
+            .text()
+            .strip_prefix("cluster setup ")?
+            .split(' ')
+            .next()?;
+        if self.contains("--name") {
+            return Some(ToolReleases::of_pcs(9, 9));
+        }
+        // A variable can stand for `--name`.
+        (!values::is_unknown(name) && !name.starts_with('-'))
+            .then(|| ToolReleases::of_pcs(10, u16::MAX))
     }
 
     /// Returns whether only pcs 0.9 accepts the call.

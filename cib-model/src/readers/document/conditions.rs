@@ -4,6 +4,7 @@
 //! the cluster can keep the earlier value, so that configuration is checked too.
 
 use super::{Contents, Part};
+use crate::facts::command_forms::ToolReleases;
 use crate::readers::calls::Call;
 use crate::readers::corosync_setup::Runs;
 use crate::readers::draft::SpannedText;
@@ -26,6 +27,8 @@ pub(in crate::readers) enum Condition {
     NoJump(Jump),
     /// An expression or host, which means the same wherever it is written.
     Named(String),
+    /// The play is for these hosts.
+    Hosts(String),
     /// Someone runs the text at this offset, which is only printed or saved.
     Quoted(u32),
     /// Someone loads this copy of the CIB into the cluster.
@@ -84,6 +87,28 @@ impl Contents {
         }
     }
 
+    /// Gives each call the releases of pcs that the set-up needs, if that runs whenever the call does.
+    pub(in crate::readers) fn assign_pcs_releases(&mut self) {
+        let mut setups = self
+            .required_calls
+            .iter()
+            .filter_map(|(index, conditions)| {
+                Some((self.call_texts[*index].releases_of_setup()?, conditions))
+            });
+        let Some((tools, of_setup)) = setups.next() else {
+            return;
+        };
+        // A guide for a new release also shows the commands of old ones.
+        if setups.any(|(other, _)| other != tools)
+            || (self.is_guide && tools != ToolReleases::of_pcs(9, 9))
+        {
+            return;
+        }
+        for (index, own) in &self.required_calls {
+            self.call_texts[*index].implied_tools = implies(own, of_setup).then_some(tools);
+        }
+    }
+
     /// Returns the calls that change `corosync.conf`, each with whether it runs whenever the first one does.
     pub(in crate::readers) fn corosync_changes(&self) -> impl Iterator<Item = (&Call, Runs)> {
         let first = self.corosync_calls.first();
@@ -128,9 +153,11 @@ impl Contents {
             .zip(&self.conditions)
             .partition(|(part, _)| part.creates_fence_device());
         // A condition of all other commands, such as their host, says nothing about fencing.
-        let mut common = others
+        let first = others
             .first()
-            .map_or_else(Vec::new, |(_, own)| (*own).clone());
+            .map(|(_, own)| *own)
+            .or(self.corosync_calls.first().map(|setup| &setup.conditions));
+        let mut common = first.cloned().unwrap_or_default();
         common.retain(|condition| others.iter().all(|(_, own)| own.contains(condition)));
         !self.is_guide && devices.iter().any(|(_, own)| !implies(&common, own))
     }

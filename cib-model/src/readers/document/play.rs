@@ -5,6 +5,8 @@
 //! Nothing is executed, and no file is opened here.
 
 mod cluster_tasks;
+mod conditions;
+pub(crate) mod discovery;
 pub(crate) mod doubt;
 mod expressions;
 mod facts;
@@ -18,40 +20,34 @@ mod roles;
 mod runner;
 mod settings;
 mod substitution;
+mod system_role;
 mod tasks;
 mod variable_files;
 mod variables;
 
 use std::any::Any;
-use std::collections::{BTreeSet, VecDeque};
-use std::path::Path;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use doubt::Doubt;
-use expressions::Expressions;
-use files::Files;
-use inventory::Inventory;
-use inventory::sources::{self, Sources};
-use repository::Repository;
-use runner::Runner;
-use settings::Settings;
 
-use super::{Block, Contents, PlayOutline, blocks, playbook};
-use crate::readers::ansible::is_role_file;
+use super::{Block, Contents, PlayOutline, blocks};
+use crate::readers::ansible::RoleDraft;
 use crate::readers::draft::SpannedText;
 use crate::readers::skipped::SkippedCall;
 use crate::text::source::JoinedFiles;
 use crate::text::{SourceFile, Span, SyntaxError};
 
-/// The maximum number of switches whose tasks are checked. A note lists all tasks that do not run.
-const MAX_SWITCHES: usize = 12;
-
 /// What is known about a source that joins the files of a playbook or role. That source means nothing without it.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "the facts are independent")]
 pub struct Play {
     /// The name and span of each file, in order. The first is the playbook, or the main file of the role.
     pub files: Vec<(String, Span)>,
+    /// The path of the inventory. If the playbook calls `ha_cluster` for several groups, the group follows: `hosts (db)`.
+    pub inventory: Option<String>,
+    /// The files with variables of `ha_cluster` that this play loads, but does not use.
+    unused_files: Vec<String>,
     /// The span of each evaluated expression, and that of a variable's definition.
     pub definitions: Vec<(Span, Span)>,
     /// The tasks for the cluster that do not run with these variables.
@@ -72,8 +68,12 @@ pub struct Play {
     has_unlikely_tasks: bool,
     /// Whether other playbooks or variables can add to the configuration.
     is_partial: bool,
-    /// For each condition that keeps tasks from running: all tasks if it were true.
-    switched: Vec<(String, Vec<Block>)>,
+    /// Whether the inventory may have hosts for the tasks of the cluster.
+    fits_inventory: bool,
+    /// The cluster that the role `ha_cluster` builds.
+    pub(in crate::readers) role: Option<RoleDraft>,
+    /// The keys of the variables that are meant for that role, including overridden ones.
+    role_definitions: Vec<Span>,
     blocks: Vec<Block>,
     errors: Vec<SyntaxError>,
     skipped: Vec<SkippedCall>,
@@ -99,41 +99,6 @@ impl Play {
         source
     }
 
-    /// Returns one source for each playbook and inventory that configure a cluster, and for each role that no playbook
-    /// uses. With `only`, just for that playbook. A value for which `is_secret` is true is not filled in.
-    pub fn find_all(
-        repository: &Repository,
-        only: Option<&Path>,
-        is_secret: fn(&str) -> bool,
-    ) -> Vec<SourceFile> {
-        let mut found = Vec::new();
-        for path in repository.playbooks() {
-            if only.is_some_and(|only| only != path) {
-                continue;
-            }
-            let settings = Settings::read(repository, path.parent().unwrap_or(path));
-            for inventory in sources::candidates(repository, path, &settings) {
-                found.extend(read(repository, path, &inventory, is_secret));
-            }
-        }
-
-        for path in repository
-            .paths()
-            .filter(|path| only.is_none() && is_main_file(path))
-        {
-            found.extend(read(repository, path, &Sources::default(), is_secret));
-        }
-
-        let included: BTreeSet<_> = found
-            .iter()
-            .filter_map(Self::of)
-            .flat_map(|play| &play.files[1..])
-            .map(|(name, _)| name.clone())
-            .collect();
-        found.retain(|source| !included.contains(source.name()));
-        found
-    }
-
     /// Joins the crm files of one cluster. The result has the name of the first.
     pub fn of_crm_files(files: &[SourceFile]) -> Option<SourceFile> {
         let mut text = String::new();
@@ -152,10 +117,20 @@ impl Play {
         Some(play.into_source(files.first()?.name(), text))
     }
 
-    /// Returns whether a source of variables makes values unknown.
-    pub fn has_unread_sources(&self) -> bool {
-        let mut doubts = self.doubts.iter();
-        !self.invalid_files.is_empty() || doubts.any(|doubt| !doubt.cause.is_assumption())
+    /// Returns whether the role `ha_cluster` builds the cluster.
+    pub fn calls_role(&self) -> bool {
+        self.role.is_some()
+    }
+
+    /// Returns whether the play is like an ordinary file, which can have related files and be compared with another.
+    pub fn is_like_file(&self) -> bool {
+        self.calls_role() || (self.files.len() == 1 && self.unfollowed.is_empty())
+    }
+
+    /// Returns the names of the files that need no check of their own.
+    pub fn checked_files(&self) -> impl Iterator<Item = &String> {
+        let names = self.files.iter().map(|(name, _)| name);
+        names.filter(|name| !self.unused_files.contains(name))
     }
 
     /// Returns the name and span of the file at an offset.
@@ -183,101 +158,4 @@ impl Play {
         }
         contents
     }
-
-    /// Returns each switch that is off, with what would run if it were on.
-    pub(in crate::readers) fn switched_contents(&self) -> impl Iterator<Item = (&str, Contents)> {
-        self.switched.iter().map(|(switch, all)| {
-            let mut contents = Self {
-                is_partial: true,
-                ..Self::default()
-            }
-            .contents();
-            for block in all {
-                blocks::read(block, true, &mut contents);
-            }
-            (switch.as_str(), contents)
-        })
-    }
-}
-
-fn is_main_file(path: &Path) -> bool {
-    path.with_extension("").ends_with("tasks/main")
-}
-
-/// Returns `None` if the files are better checked one by one.
-fn read<'r>(
-    repository: &'r Repository,
-    path: &Path,
-    inventory: &Sources<'_>,
-    is_secret: fn(&str) -> bool,
-) -> Option<SourceFile> {
-    let mut files = Files::new(repository);
-    files.yaml(path).ok()?;
-    let run = |mut files: Files<'r>, switched_on: Vec<String>| {
-        let inventory = Inventory::read(&mut files, inventory);
-        let settings = Settings::read(repository, path.parent()?);
-        let mut runner = Runner::new(files, inventory, settings, Expressions::new(is_secret));
-        runner.switched_on = switched_on;
-        if is_main_file(path) {
-            runner.run_role_alone(path.parent()?.parent()?);
-        } else {
-            runner.run_playbook(path);
-        }
-        Some(runner)
-    };
-    let Runner {
-        mut files,
-        tasks,
-        mut play,
-        expressions,
-        switches,
-        ..
-    } = run(files, Vec::new())?;
-    // The role `ha_cluster` has its own reader.
-    let mut names = files.parts.iter().map(|(name, _)| Path::new(name));
-    if expressions.is_exhausted()
-        || names.any(|name| repository.source(name).is_ok_and(is_role_file))
-    {
-        return None;
-    }
-
-    play.blocks = playbook::task_blocks(&tasks, &mut play.errors, &mut play.skipped).0;
-    play.invalid_files.clone_from(&files.invalid);
-
-    // Run again for each switch. It can reveal further ones.
-    let mut seen: BTreeSet<_> = switches.values().flatten().cloned().collect();
-    let mut pending: VecDeque<_> = seen.iter().map(|switch| vec![switch.clone()]).collect();
-    while let Some(switched_on) = pending
-        .pop_front()
-        .filter(|_| play.switched.len() < MAX_SWITCHES)
-    {
-        let other = run(files, switched_on.clone())?;
-        // A command in a variable shows only now that it is for the cluster.
-        let has_run =
-            |task: &&Span| other.switches.get(task) == Some(&None) && switches[task].is_some();
-        play.idle_tasks.extend(
-            switches
-                .keys()
-                .filter(has_run)
-                .filter(|task| !play.unfollowed.contains(task)),
-        );
-        let revealed = other
-            .switches
-            .into_values()
-            .flatten()
-            .filter(|switch| seen.insert(switch.clone()));
-        pending.extend(revealed.map(|switch| [&switched_on[..], &[switch]].concat()));
-        let blocks = playbook::task_blocks(&other.tasks, &mut Vec::new(), &mut Vec::new()).0;
-        play.switched.push((switched_on.join(" and "), blocks));
-        files = other.files;
-    }
-    play.files = files.parts;
-    play.definitions.sort_unstable();
-    play.definitions.dedup();
-    let has_tasks = !play.idle_tasks.is_empty() || play.has_unlikely_tasks || play.has_setup;
-    if !has_tasks && !play.contents().has_configuration() {
-        return None;
-    }
-
-    Some(play.into_source(&path.to_string_lossy(), files.text))
 }

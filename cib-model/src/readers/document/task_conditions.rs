@@ -45,7 +45,11 @@ impl TaskConditions {
             match key {
                 "when" | "delegate_to" => conditions.extend(tests),
                 "hosts" if value.literals().all(|it| it.text() != "all") => {
-                    conditions.extend(tests);
+                    conditions.extend(
+                        value
+                            .literals()
+                            .map(|group| Condition::Hosts(group.text().to_owned())),
+                    );
                 }
                 "tags" if value.literals().any(|it| it.text().contains("never")) => {
                     conditions.extend(tests);

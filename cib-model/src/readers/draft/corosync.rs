@@ -3,7 +3,7 @@
 use super::{Pair, SpannedText};
 use crate::text::Span;
 
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(in crate::readers) struct CorosyncSetup {
     /// `None` if the text does not set up the cluster, or does so in the syntax of pcs 0.9.
     pub(in crate::readers) totem: Option<Totem>,
@@ -16,7 +16,7 @@ pub(in crate::readers) struct CorosyncSetup {
 }
 
 /// The arguments of `pcs cluster setup` that end up in the section `totem`.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(in crate::readers) struct Totem {
     pub(in crate::readers) cluster_name: Option<SpannedText>,
     pub(in crate::readers) transport: Option<SpannedText>,
@@ -27,14 +27,14 @@ pub(in crate::readers) struct Totem {
     pub(in crate::readers) links: Vec<(Span, Vec<Pair>)>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(in crate::readers) struct Node {
     pub(in crate::readers) name: SpannedText,
     /// The address for each link. If there is none, the name is the address.
     pub(in crate::readers) addresses: Vec<SpannedText>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(in crate::readers) struct QuorumDevice {
     pub(in crate::readers) span: Span,
     pub(in crate::readers) model: SpannedText,

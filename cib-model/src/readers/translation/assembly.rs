@@ -4,7 +4,6 @@ use super::{Translation, early_references, remarks, setup};
 use crate::cib::gap::Gap;
 use crate::facts;
 use crate::readers::calls::Program;
-use crate::readers::document::play::Play;
 use crate::readers::document::{Contents, Part};
 use crate::readers::draft::{Draft, DraftKind, Mistake, Repair, Repairs};
 use crate::readers::parts::Outline;
@@ -23,29 +22,6 @@ const MIN_BLOCK_ERRORS: usize = 3;
 /// Only pcs 0.9 accepts `pcs cluster setup --name`, and it works only up to this release of Pacemaker.
 const LAST_WITH_PCS_0_9: Version = Version::new(1, 1, 24);
 
-/// Translates a play, with an alternative for each switch that is off. What is unreadable there is no error.
-pub(super) fn translate_play(source: &SourceFile, play: &Play) -> Translation {
-    let mut main = translate(source, vec![play.contents()]);
-    for (switch, contents) in play.switched_contents() {
-        let mut other = translate(source, vec![contents]);
-        main.secrets.append(&mut other.secrets);
-        // Only its error makes the masking of an unreadable statement cautious enough.
-        if other.unread.is_empty() && other.ignored.is_empty() {
-            main.statements.append(&mut other.statements);
-        }
-        let further = std::mem::take(&mut other.alternatives);
-        main.alternatives
-            .extend([other].into_iter().chain(further).map(|other| Translation {
-                kind: DraftKind::Example,
-                switch: Some(switch.to_owned()),
-                ..other
-            }));
-    }
-    main.statements.sort_unstable();
-    main.statements.dedup();
-    main
-}
-
 /// Translates all variants of a file. The first configuration is the main one, and has all diagnostics.
 pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Translation {
     let mut notes = Draft::empty();
@@ -62,6 +38,7 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     let mut has_setup = false;
     let mut needs_old_pcs = true;
     for mut contents in variants {
+        contents.assign_pcs_releases();
         secrets.extend(secret_values(&contents));
         drafts.extend(read(source, &mut contents, &mut notes));
         notes
@@ -74,6 +51,11 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
                     .iter()
                     .any(|word| word.text().starts_with("--name"))
         });
+        // A role for several releases has the commands of each.
+        needs_old_pcs &= !contents
+            .call_texts
+            .iter()
+            .any(|call| call.implied_tools.is_none() && call.needs_new_pcs());
         has_setup |= contents.setups().next().is_some();
         has_commands |= contents.has_calls || contents.is_structured;
         call_texts.append(&mut contents.call_texts);

@@ -5,7 +5,7 @@ use super::{Translation, assembly};
 use crate::input::companions::{Companions, FileId, GENERATED_COROSYNC};
 use crate::input::host_files::HostFiles;
 use crate::readers::ansible::{self, NamedValue, RoleDraft};
-use crate::readers::document::{self, Format};
+use crate::readers::document::{self, Contents, Format};
 use crate::readers::draft::SpannedText;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 
@@ -69,24 +69,27 @@ impl Translation {
         self.role.as_deref()
     }
 
-    pub(super) fn of_role(source: &SourceFile) -> Self {
-        // The tasks beside the role are a further configuration.
+    pub(super) fn of_role_file(source: &SourceFile) -> Self {
         let tasks = document::split(source, Format::Yaml);
-        let has_tasks = tasks
-            .iter()
-            .any(|it| it.has_configuration() || !it.skipped.is_empty());
+        let has_tasks = tasks.iter().any(Contents::has_changes);
+        let role = ansible::read(&SpannedText::verbatim(source.text(), 0), has_tasks);
+        Self::of_role(source, role, tasks)
+    }
+
+    /// Translates the variables. The tasks beside the role are a further configuration.
+    pub(super) fn of_role(source: &SourceFile, role: RoleDraft, tasks: Vec<Contents>) -> Self {
         let RoleDraft {
             mut draft,
             corosync,
             sbd,
             mut diagnostics,
-        } = ansible::read(&SpannedText::verbatim(source.text(), 0), has_tasks);
+        } = role;
         draft.unread.extend(diagnostics.errors);
         let mut unread = std::mem::take(&mut draft.unread);
         unread.sort_by_key(|error| error.span);
         let mut translation = Self::new(source, Language::Pcs, draft);
         (translation.unread, translation.ignored) = (unread, diagnostics.unchecked);
-        if has_tasks {
+        if tasks.iter().any(Contents::has_changes) {
             translation.add_tasks(assembly::translate(source, tasks));
             diagnostics.shown.extend(&translation.statements);
         }

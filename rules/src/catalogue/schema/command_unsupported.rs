@@ -14,7 +14,8 @@ pub(crate) static RULE: Rule = Rule {
     summary: "The release of `pcs` or `crm` does not accept a command",
     why: "Each major release of pcs and crmsh removes some forms of commands. A script or playbook that uses one \
           stops there, or goes on without that part of the configuration. The release follows from `--target`, \
-          `--platform` or `--pacemaker`. Without them, cib-lint accepts what any release accepts.",
+          `--platform` or `--pacemaker`. Without them, the form of `pcs cluster setup` tells pcs 0.9 from later \
+          releases, unless that command may not run.",
     remedy: "Write the form that the help names. If the script must also run on older nodes, keep both forms, each \
              under a condition, and allow this finding for the old one.",
     references: &["https://github.com/ClusterLabs/pcs/blob/main/CHANGELOG.md"],

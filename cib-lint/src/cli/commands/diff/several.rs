@@ -4,6 +4,7 @@ use std::io::{self, Write};
 
 use cib_model::SourceFile;
 use cib_model::input::FileKind;
+use cib_model::internal::Play;
 
 use super::clusters::{Clusters, describe_accessory, is_accessory};
 use super::{exit_status, report};
@@ -79,10 +80,11 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
         let scope =
             SettingsScope::for_report(&args.settings, new.settings.as_deref(), new.sources.iter())?
                 .with_rules()?;
-        let report = match old {
+        let mut report = match old {
             Some(old) => DiffReport::of_versions(&old.sources, &new.sources, &scope.linter)?,
             None => DiffReport::of_added(&new.sources, &scope.linter),
         };
+        report.new = new.identity.title(&report.new);
         reports.push((report, args.strict || scope.args.strict));
     }
     for (index, old) in old.iter().enumerate() {
@@ -170,6 +172,7 @@ fn pair(old: &[Cluster], new: &[Cluster], side: OldSide) -> Vec<Option<usize>> {
             names: names.clone(),
             main_file,
             identity: &cluster.identity,
+            is_of_play: Play::of_ansible(&cluster.sources[0]).is_some(),
         }));
     }
     let paired = pairing::pair(&old, &files, side);

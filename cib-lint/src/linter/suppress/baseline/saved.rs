@@ -27,6 +27,7 @@ struct SavedReport {
 #[derive(Deserialize)]
 struct SavedCheck {
     file: String,
+    inventory: Option<String>,
     result: Status,
 }
 
@@ -62,6 +63,8 @@ struct SavedFile {
 struct SavedFinding {
     #[serde(default)]
     file: String,
+    #[serde(default)]
+    clusters: Vec<usize>,
     rule: String,
     subject: SavedSubject,
     affected: Option<Vec<SavedSubject>>,
@@ -116,11 +119,17 @@ pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
 
     for checks in report
         .core_checks
-        .chunk_by(|one, next| one.file == next.file)
+        .chunk_by(|one, next| (&one.file, &one.inventory) == (&next.file, &next.inventory))
     {
-        if let Some(index) = by_file.get(&checks[0].file) {
+        let SavedCheck {
+            file, inventory, ..
+        } = &checks[0];
+        let is_own = |cluster: &&mut SavedCluster| {
+            cluster.identity.inventory == *inventory && cluster.files.contains(file)
+        };
+        if let Some(cluster) = clusters.iter_mut().rfind(is_own) {
             let results: Vec<_> = checks.iter().map(|check| check.result).collect();
-            clusters[*index].checks = results.try_into().ok();
+            cluster.checks = results.try_into().ok();
         }
     }
 
@@ -152,16 +161,34 @@ pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
                     .map(|object| (object.id, object.degree))
                     .collect(),
             });
-        baseline.add(
-            rule,
-            key,
-            KnownFinding {
-                fingerprint: finding.fingerprint,
-                length: finding.primary.map(length),
-                wording: Wording::parse(&finding.message),
-                extent,
-            },
-        );
+        let known = KnownFinding {
+            fingerprint: finding.fingerprint,
+            length: finding.primary.map(length),
+            wording: Wording::parse(&finding.message),
+            extent,
+        };
+        for &index in &finding.clusters {
+            if index < baseline.clusters.len() {
+                let cluster = Some(index);
+                baseline.add(
+                    rule,
+                    FindingKey {
+                        cluster,
+                        ..key.clone()
+                    },
+                    known.clone(),
+                );
+            }
+        }
+        if finding.clusters.is_empty() {
+            let file = finding.file.trim_start_matches("./").to_owned();
+            baseline.unassigned.entry(file).or_default().push((
+                rule.to_owned(),
+                key.clone(),
+                known.clone(),
+            ));
+            baseline.add(rule, key, known);
+        }
     }
     Ok(baseline)
 }

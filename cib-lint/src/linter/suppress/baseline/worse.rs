@@ -97,7 +97,7 @@ pub(super) fn report_removed(baseline: &Baseline, review: &mut Review, clusters:
             let file = cib.map_or(&*cluster.files[0], SourceFile::name);
             let message = format!(
                 "the cluster of `{}` is no longer checked: the change deletes or replaces it, or `exclude` names it",
-                plain(file)
+                plain(&cluster.identity.title(file))
             );
             review
                 .not_checked

@@ -1,6 +1,6 @@
 //! Follows each shell command through its wrappers and inner scripts, for the lint and for `diff`.
 
-use super::{Reader, is_prose};
+use super::{Reader, is_prose, may_call};
 use crate::readers::calls::{self, Call, CallText, Effect, Program, Target, Wrappers, tools};
 use crate::readers::corosync_setup::concerns_corosync;
 use crate::readers::crmsh::{self, CrmText, Trust};
@@ -14,11 +14,14 @@ use crate::text::Span;
 
 /// How a command is reached.
 #[derive(Clone, Copy)]
+#[expect(clippy::struct_excessive_bools, reason = "the facts are independent")]
 struct Position {
     /// Whether it is in a script or after a prompt, so that it cannot be a sentence.
     is_executed: bool,
     is_optional: bool,
     is_piped: bool,
+    /// Whether it is a fallback or has one, as in `pcs host auth || pcs cluster auth`.
+    may_fail: bool,
 }
 
 impl Reader<'_> {
@@ -44,6 +47,9 @@ impl Reader<'_> {
                 is_executed,
                 is_optional: command.is_nested || is_guarded,
                 is_piped: piped.is_some(),
+                may_fail: is_guarded
+                    || (command.separator == Separator::Or
+                        && commands.peek().is_some_and(may_call)),
             };
             is_guarded = command.separator == Separator::Or;
 
@@ -130,6 +136,12 @@ impl Reader<'_> {
                     arguments.push(SpannedText::replaced("$INPUT", command.words[at].span()));
                 }
                 if tool.is_none() && (position.is_executed || !is_prose(&arguments)) {
+                    if !position.may_fail {
+                        let index = self.contents.call_texts.len();
+                        self.contents
+                            .required_calls
+                            .push((index, self.conditions.clone()));
+                    }
                     self.contents
                         .call_texts
                         .push(CallText::new(program, &arguments));
@@ -254,7 +266,12 @@ impl Reader<'_> {
         let mut effect = call.program.effect(&call.arguments);
         // An edit matters only for what earlier commands have defined.
         let follows_own = self.last_program() == Some(call.program);
-        let is_certain = !call.is_optional && !self.contents.is_guide;
+        let is_certain_task = self.contents.play.is_some()
+            && self
+                .conditions
+                .iter()
+                .all(|it| matches!(it, Condition::Hosts(_)));
+        let is_certain = is_certain_task || (!call.is_optional && !self.contents.is_guide);
         if calls::is_reset(call.program, &call.arguments) {
             effect = if follows_own {
                 Effect::Changes

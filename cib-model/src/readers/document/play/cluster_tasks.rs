@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::doubt::Doubt;
+use super::doubt::{Doubt, DoubtCause};
+use super::expressions::words;
 use super::runner::{Context, Runner};
 use super::substitution::Substitution;
 use super::tasks::{is_loop, module, short_name};
@@ -53,13 +54,18 @@ impl Runner<'_> {
             .chain(task.entry("loop_control"))
             .cloned()
             .collect();
-        if context.hosts.is_empty() || context.is_unlikely {
-            if concerns_cluster(&own) {
+        let text = flat_text(&own);
+        // Without the value of its switch, it is not known whether the cluster is meant to run without fencing.
+        let is_switched = disables_fencing(&text)
+            && context
+                .doubts
+                .iter()
+                .any(|doubt| doubt.cause == DoubtCause::Unset);
+        if context.hosts.is_empty() || context.is_unlikely || is_switched {
+            if concerns_cluster(&own)
+                || (runs_variable(&text) && self.may_concern_cluster(&own, context))
+            {
                 self.skip_task(task, context);
-            } else if runs_variable(&flat_text(&own)) {
-                self.switches
-                    .entry(task.span)
-                    .or_insert_with(|| context.switch.clone());
             }
             return;
         }
@@ -82,11 +88,13 @@ impl Runner<'_> {
             let mut definitions = substitution.definitions;
             let doubts = self.expressions.take_doubts();
 
-            for (index, entries) in variants.into_iter().enumerate() {
+            for (index, mut entries) in variants.into_iter().enumerate() {
                 self.record_setup(task, &entries, context);
                 // `register` and `meta` affect the conditions of later tasks.
                 let is_relevant = concerns_cluster(&entries);
-                if !is_relevant && module(task, "register meta").is_none() {
+                entries
+                    .retain(|entry| is_relevant || is_listed("register meta", short_name(entry)));
+                if entries.is_empty() {
                     continue;
                 }
 
@@ -97,10 +105,10 @@ impl Runner<'_> {
                     }
                     self.add_doubts(doubts.iter().chain(&context.doubts));
                     self.play.definitions.append(&mut definitions);
-                    self.switches.insert(task.span, None);
-                    self.play.idle_tasks.retain(|idle| *idle != task.span);
+                    self.active_tasks.insert(task.span);
+                    self.play.fits_inventory |= !self.inventory.lacks(&self.pattern);
                     if !is_exact {
-                        context.add_condition(index.to_string());
+                        context.add_condition(format!("{} {index}", task.span.start()));
                         self.play.unfollowed.push(task.span);
                     }
                 }
@@ -112,20 +120,30 @@ impl Runner<'_> {
     /// Records a task for the cluster that does not run, or only if a source that was not read enables it.
     fn skip_task(&mut self, task: &Node, context: &Context) {
         self.add_doubts(&context.doubts);
-        self.switches
-            .entry(task.span)
-            .or_insert_with(|| context.switch.clone());
-        if !context.hosts.is_empty() {
+        self.play.fits_inventory |= !self.inventory.lacks(&self.pattern);
+        if context.hosts.is_empty() {
+            self.play.idle_tasks.push(task.span);
+        } else {
             self.play.unfollowed.push(task.span);
             self.play.has_unlikely_tasks = true;
-        } else if !self.tasks.iter().any(|added| added.span == task.span)
-            && !self.play.idle_tasks.contains(&task.span)
-        {
-            self.play.idle_tasks.push(task.span);
         }
     }
 
-    fn add_doubts<'d>(&mut self, doubts: impl IntoIterator<Item = &'d Rc<Doubt>>) {
+    /// Returns whether the variables of a skipped task make it one for the cluster, as in `command: "{{ item }}"`.
+    fn may_concern_cluster(&self, entries: &[Entry], context: &Context) -> bool {
+        self.expressions.hosts.keys().any(|host| {
+            let variables = self.variables(host, context);
+            let mut substitution = Substitution::new(&self.expressions, &variables);
+            concerns_cluster(
+                &entries
+                    .iter()
+                    .map(|entry| substitution.entry(entry))
+                    .collect::<Vec<_>>(),
+            )
+        })
+    }
+
+    pub(super) fn add_doubts<'d>(&mut self, doubts: impl IntoIterator<Item = &'d Rc<Doubt>>) {
         let doubts = doubts.into_iter().map(|doubt| Doubt::clone(doubt));
         self.play.doubts.extend(doubts);
     }
@@ -177,6 +195,15 @@ fn runs_variable(text: &str) -> bool {
         .any(|start| text.contains(start))
 }
 
+fn disables_fencing(text: &str) -> bool {
+    let rest = text
+        .split_once("stonith-enabled")
+        .map_or("", |(_, rest)| rest);
+    words(rest)
+        .take(2)
+        .any(|word| is_listed("false no off 0", &word.to_lowercase()))
+}
+
 fn is_setup(text: &str) -> bool {
     text.contains("cluster setup") || text.contains("pcs_cluster ")
 }
@@ -194,11 +221,8 @@ fn with_conditions(task: &Node, mut entries: Vec<Entry>, context: &Context) -> R
 
     for (key, conditions) in [("hosts", &group[..]), ("when", &context.unknown_conditions)] {
         if !conditions.is_empty() {
-            entries.push(Entry {
-                key: Node::from_text(SpannedText::synthetic(key)),
-                value: node(yaml::Value::List(conditions.to_vec())),
-                replaces: None,
-            });
+            let list = node(yaml::Value::List(conditions.to_vec()));
+            entries.push(Entry::new(SpannedText::synthetic(key), list));
         }
     }
     node(yaml::Value::Map(entries))

@@ -39,6 +39,10 @@ pub enum DoubtCause {
     NoInventory,
     /// A role or task file was not followed. It is assumed to override nothing.
     NotFollowed,
+    /// No file sets this variable of a condition, and there is no inventory. It is assumed to have its default.
+    Unset,
+    /// The playbook exceeds this limit.
+    Limit,
 }
 
 impl Doubt {
@@ -46,12 +50,17 @@ impl Doubt {
         let source = source.to_string();
         Self { source, cause }.into()
     }
+
+    pub(super) fn limit(count: usize, unit: &str) -> std::rc::Rc<Self> {
+        log::debug!("limit: a playbook has more than {count} {unit}");
+        Self::new(format!("{count} {unit}"), DoubtCause::Limit)
+    }
 }
 
 impl DoubtCause {
     /// Returns whether the variables keep their values. Otherwise they are unknown.
     pub fn is_assumption(self) -> bool {
-        matches!(self, Self::NoInventory | Self::NotFollowed)
+        matches!(self, Self::NoInventory | Self::NotFollowed | Self::Unset)
     }
 
     /// Returns a few words for a note, such as "encrypted".
@@ -69,6 +78,8 @@ impl DoubtCause {
             Self::Setting => "set in ansible.cfg",
             Self::Precedence => "its precedence varies",
             Self::NotFollowed => "not followed",
+            Self::Unset => "not set",
+            Self::Limit => "exceeded",
         }
     }
 }

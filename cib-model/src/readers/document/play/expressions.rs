@@ -7,7 +7,7 @@ use std::rc::Rc;
 use minijinja::value::ValueKind;
 use minijinja::{Environment, Error, ErrorKind, UndefinedBehavior, Value};
 
-use super::doubt::Doubt;
+use super::doubt::{Doubt, DoubtCause};
 use super::limits::is_shallow;
 use super::numbers::{may_compare_number, number, with_numbers};
 use super::variables::{Binding, Level, Variables};
@@ -23,7 +23,8 @@ const MAX_DEPTH: usize = 16;
 const MAX_VALUE_BYTES: usize = 1 << 16;
 const FUEL: u64 = 20_000;
 /// The variables that Ansible defines, besides those that start with `ansible_`.
-const MAGIC_VARIABLES: &str = "environment inventory_dir inventory_file omit playbook_dir role_name role_names role_path vars";
+const MAGIC_VARIABLES: &str = "environment group_names groups inventory_dir inventory_file inventory_hostname \
+    inventory_hostname_short omit play_hosts playbook_dir role_name role_names role_path vars";
 
 pub(super) struct Expressions {
     environment: Environment<'static>,
@@ -167,7 +168,11 @@ impl Expressions {
             return from_output(&output).filter(|_| output == other);
         };
 
-        let value = self.evaluate(code, variables)?;
+        let Some(value) = self.evaluate(code, variables) else {
+            // The value of `fact or 'text'` is true, but still unknown.
+            let is_false = code.contains(" and ") && self.holds(code, variables) == Some(false);
+            return is_false.then(|| Value::from(false));
+        };
         let keeps_type = match variables.get(code.trim()) {
             Some((_, Binding::Defined(entry))) => !entry.value.is_unknown(),
             Some((_, Binding::Evaluated(_))) => true,
@@ -226,7 +231,12 @@ impl Expressions {
             Some(Binding::Defined(entry)) => self.entry_value(entry, variables)?,
             Some(Binding::Evaluated(value)) => value.clone(),
             Some(Binding::Doubted(doubt)) => return self.doubt(doubt),
-            None if !variables.is_open && !is_magic(name) => Value::UNDEFINED,
+            None if !variables.is_open && !is_magic(name) => {
+                if self.hosts.contains_key("") {
+                    self.doubt(&Doubt::new(name, DoubtCause::Unset));
+                }
+                Value::UNDEFINED
+            }
             Some(Binding::Unknown) | None => return None,
         };
         if let Some(doubt) = &self.merges_mappings
@@ -247,7 +257,7 @@ impl Expressions {
     }
 
     /// Records why a value is unknown.
-    fn doubt(&self, doubt: &Rc<Doubt>) -> Option<Value> {
+    pub(super) fn doubt(&self, doubt: &Rc<Doubt>) -> Option<Value> {
         self.doubts.borrow_mut().insert(Rc::clone(doubt));
         None
     }

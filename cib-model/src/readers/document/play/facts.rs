@@ -60,12 +60,12 @@ impl Runner<'_> {
         let mut variables = Variables::default();
         for (owner, facts) in &self.facts {
             match owner.covers(&own) {
-                Some(true) => variables.extend(facts),
+                Some(true) => variables.merge(facts),
                 Some(false) => {}
                 None => {
                     let doubt =
                         Doubt::new(format!("hosts: {}", owner.name()), DoubtCause::MayApply);
-                    variables.extend(&facts.doubted(&doubt));
+                    variables.merge(&facts.doubted(&doubt));
                 }
             }
         }
@@ -76,8 +76,19 @@ impl Runner<'_> {
         for host in hosts {
             self.facts.push((self.owner(host), facts.clone()));
             let own = self.expressions.hosts.entry(host.clone());
-            own.or_default().extend(facts);
+            own.or_default().merge(facts);
         }
+    }
+
+    /// Makes the result of a task unknown. The hosts that skip the task get it too.
+    pub(super) fn register(&mut self, name: &str) {
+        let hosts = self.expressions.hosts.iter();
+        let new = hosts
+            .filter(|(_, own)| !matches!(own.get(name), Some((Level::Fact, Binding::Unknown))));
+        let new: Vec<_> = new.map(|(host, _)| host.clone()).collect();
+        let mut result = Variables::default();
+        result.set(Level::Fact, name, Binding::Unknown);
+        self.add_facts(&new, &result);
     }
 
     /// Applies a task that sets variables, and returns whether it is one.
@@ -126,6 +137,8 @@ impl Runner<'_> {
                 }
             }
 
+            // While this copy exists, a new fact would copy all earlier ones.
+            drop(variables);
             if task.given("delegate_facts").is_some() {
                 let doubt = Doubt::new("delegate_facts", DoubtCause::Dynamic);
                 self.add_facts(&self.all_hosts(), &new.doubted(&doubt));
@@ -216,7 +229,7 @@ impl Runner<'_> {
         }
     }
 
-    pub(super) fn all_hosts(&self) -> Vec<String> {
+    fn all_hosts(&self) -> Vec<String> {
         self.expressions.hosts.keys().cloned().collect()
     }
 }
@@ -226,11 +239,7 @@ pub(super) fn arguments(task: &Node, given: &Node) -> Vec<Entry> {
     let free_form = given.literal().and_then(|text| words::split(text).ok());
     let pairs = free_form.iter().flatten().filter_map(|word| {
         let (name, value) = word.split_once('=')?;
-        Some(Entry {
-            key: Node::from_text(name),
-            value: Node::from_text(value),
-            replaces: None,
-        })
+        Some(Entry::new(name, Node::from_text(value)))
     });
     let more = task.get("args").map_or(&[][..], Node::entries);
     let mappings = more.iter().chain(given.entries()).cloned();

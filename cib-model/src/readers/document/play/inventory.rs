@@ -12,10 +12,10 @@ use sources::Sources;
 
 use super::doubt::{Doubt, DoubtCause};
 use super::files::Files;
+use crate::readers::draft::SpannedText;
 use crate::readers::yaml::{Entry, Node};
+use crate::text::Span;
 
-/// With more hosts in a play, the hosts count as unknown.
-const MAX_HOSTS: usize = 32;
 /// The limit for groups within groups, which can form a cycle.
 const MAX_DEPTH: usize = 32;
 
@@ -25,6 +25,8 @@ pub(super) struct Inventory {
     folders: Vec<PathBuf>,
     groups: BTreeMap<String, Group>,
     host_variables: BTreeMap<String, Vec<Entry>>,
+    /// The first mention of each host.
+    pub(super) host_spans: BTreeMap<String, Span>,
     /// A part of the inventory that was not read.
     unread: Option<Rc<Doubt>>,
     /// The inventory that results if Ansible gets the whole folder, and one of the further files.
@@ -73,6 +75,16 @@ impl Inventory {
         self.host_variables.is_empty() && self.unread.is_none()
     }
 
+    /// Returns whether a play for this group certainly has no hosts.
+    pub(super) fn lacks(&self, group: &str) -> bool {
+        let group = group.split('[').next().unwrap_or_default();
+        self.unread.is_none()
+            && !self.is_missing()
+            && is_name(group)
+            && group != "localhost"
+            && self.members(group).is_empty()
+    }
+
     fn read_file(&mut self, files: &mut Files<'_>, path: &Path) -> Result<(), DoubtCause> {
         let is_ini = path.extension().is_none_or(|extension| extension == "ini");
         if sources::is_script(path) {
@@ -93,12 +105,14 @@ impl Inventory {
         self.groups.entry(name.to_owned()).or_default()
     }
 
-    fn add_host(&mut self, group: &str, pattern: &str, variables: &[Entry]) {
+    fn add_host(&mut self, group: &str, name: &SpannedText, variables: &[Entry]) {
+        let pattern = name.text();
         let pattern = match pattern.rsplit_once(':') {
             Some((host, port)) if port.parse::<u16>().is_ok() => host,
             _ => pattern,
         };
         for host in expand_range(pattern).unwrap_or_else(|| vec![pattern.to_owned()]) {
+            self.host_spans.entry(host.clone()).or_insert(name.span());
             self.group(group).hosts.push(host.clone());
             self.group("all").hosts.push(host.clone());
             self.host_variables
@@ -112,7 +126,7 @@ impl Inventory {
         for Entry { key, value, .. } in groups {
             let part = |name| value.get(name).map_or(&[][..], Node::entries);
             for host in part("hosts") {
-                self.add_host(key.as_str(), host.key.as_str(), host.value.entries());
+                self.add_host(key.as_str(), &host.key.text(), host.value.entries());
             }
             let group = self.group(key.as_str());
             group.variables.extend_from_slice(part("vars"));
@@ -209,12 +223,13 @@ impl Inventory {
             }
         }
 
-        let is_name = |host: &String| {
-            host.chars()
-                .all(|c| c.is_alphanumeric() || "._-".contains(c))
-        };
-        ((1..=MAX_HOSTS).contains(&hosts.len()) && hosts.iter().all(is_name)).then_some(hosts)
+        (!hosts.is_empty() && hosts.iter().all(|host| is_name(host))).then_some(hosts)
     }
+}
+
+fn is_name(word: &str) -> bool {
+    word.chars()
+        .all(|c| c.is_alphanumeric() || "._-".contains(c))
 }
 
 /// Expands `web[01:03]`.

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf};
 
 use super::doubt::DoubtCause;
+use crate::readers::ansible::is_role_name;
 use crate::text::SourceFile;
 
 /// The limit for the links in one path, which can form a cycle.
@@ -129,6 +130,16 @@ impl Repository {
             .iter()
             .filter_map(|playbook| playbook.parent());
         homes.any(|home| path.starts_with(home) && !folder.starts_with(home))
+    }
+
+    /// Returns whether a folder has the system role `ha_cluster`. Teams give that name to their own roles too.
+    pub(super) fn is_copy_of_system_role(&self, role: &Path) -> bool {
+        let has_its_defaults =
+            |file: &SourceFile| file.text().contains("ha_cluster_cluster_present");
+        is_role_name(&role.to_string_lossy())
+            && self
+                .source(&role.join("defaults/main.yml"))
+                .is_ok_and(has_its_defaults)
     }
 
     /// Replaces the links in a path.

@@ -23,7 +23,7 @@ impl Runner<'_> {
                 let variables = self.visible_variables(&role, call, context);
                 self.export(&variables);
                 self.find_imports_of_role(&role, "main", context, &mut imports);
-            } else {
+            } else if !self.is_system_role(call, context) {
                 self.assume_no_variables(role_name(call));
             }
         }
@@ -156,6 +156,9 @@ impl Runner<'_> {
                 .collect();
             context.variables.add(Level::RoleParameter, &parameters);
             self.apply_conditions(call, &mut context);
+            if self.call_system_role(call, &context) {
+                continue;
+            }
             if self
                 .find_role(call, &context)
                 .and_then(|role| self.run_role(&role, "main", &call_variables(call), context))
@@ -191,7 +194,13 @@ impl Runner<'_> {
         self.run_role(&role, tasks_from(call), &Variables::default(), context)
     }
 
-    pub(super) fn find_role(&self, call: &Node, context: &Context) -> Option<PathBuf> {
+    /// Returns the folder of a role whose tasks are followed.
+    fn find_role(&self, call: &Node, context: &Context) -> Option<PathBuf> {
+        self.role_folder(call, context)
+            .filter(|_| !self.is_system_role(call, context))
+    }
+
+    pub(super) fn role_folder(&self, call: &Node, context: &Context) -> Option<PathBuf> {
         let name = self.fill(role_name(call).literal()?, context);
         // A role of a collection has the name `namespace.collection.role`.
         let name = name
@@ -269,7 +278,7 @@ fn tasks_from(call: &Node) -> &str {
     call.get("tasks_from").map_or("main", Node::as_str)
 }
 
-fn call_variables(call: &Node) -> Variables {
+pub(super) fn call_variables(call: &Node) -> Variables {
     let mut variables = Variables::default();
     variables.add_own(Level::Role, call);
     variables

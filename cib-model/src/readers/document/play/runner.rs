@@ -18,9 +18,13 @@ use super::repository::Repository;
 use super::settings::Settings;
 use super::tasks::module;
 use super::variables::{Binding, Level, Variables};
+use crate::readers::ansible::RoleCall;
 use crate::readers::draft::SpannedText;
 use crate::readers::yaml::Node;
 use crate::text::Span;
+
+/// With more hosts in a play, the hosts count as unknown.
+const MAX_HOSTS: usize = 32;
 
 /// The variables in which Ansible lists the hosts of a play.
 const HOST_LISTS: [&str; 4] = [
@@ -61,10 +65,10 @@ pub(super) struct Runner<'r> {
     /// The result for the whole playbook.
     pub(super) play: Play,
     pub(super) first_runs: FirstRuns,
-    /// The conditions that this run takes to be true.
-    pub(super) switched_on: Vec<String>,
-    /// For each task for the cluster: the condition that keeps it from running. `None` once it has run.
-    pub(super) switches: BTreeMap<Span, Option<String>>,
+    /// The calls of the role `ha_cluster`, by the `hosts` of their play.
+    pub(super) role_calls: BTreeMap<String, RoleCall>,
+    /// The tasks for the cluster that have run on any host.
+    pub(super) active_tasks: BTreeSet<Span>,
     /// The handlers that certainly run if a task does, each with the conditions of that task.
     pub(super) notified: BTreeMap<String, Vec<Rc<Node>>>,
 }
@@ -89,8 +93,6 @@ pub(super) struct Context {
     pub(super) doubts: BTreeSet<Rc<Doubt>>,
     /// Whether the task runs only if one of these sources overrides a variable.
     pub(super) is_unlikely: bool,
-    /// The first condition that is false, or probably so, on all hosts.
-    pub(super) switch: Option<String>,
     /// The folders in which included files are searched, last first.
     pub(super) folders: Vec<PathBuf>,
 }
@@ -149,8 +151,8 @@ impl<'r> Runner<'r> {
             tasks: Vec::new(),
             play: Play::default(),
             first_runs: FirstRuns::default(),
-            switched_on: Vec::new(),
-            switches: BTreeMap::new(),
+            role_calls: BTreeMap::new(),
+            active_tasks: BTreeSet::new(),
             notified: BTreeMap::new(),
         }
     }
@@ -209,11 +211,15 @@ impl<'r> Runner<'r> {
         let context = self.start_play("");
         self.run_role(role, "main", &Variables::default(), context);
         self.run_handlers();
-        self.play.is_partial = !self.play.idle_tasks.is_empty();
+        self.play.is_partial = self
+            .play
+            .idle_tasks
+            .iter()
+            .any(|task| !self.active_tasks.contains(task));
     }
 
     /// Selects the hosts of a play, and forgets the roles of the one before.
-    fn start_play(&mut self, pattern: &str) -> Context {
+    pub(super) fn start_play(&mut self, pattern: &str) -> Context {
         self.role_variables = Variables::default();
         self.expressions.hosts.clear();
         pattern.clone_into(&mut self.pattern);
@@ -224,7 +230,13 @@ impl<'r> Runner<'r> {
             host_group: pattern.split('[').next().unwrap_or_default().to_owned(),
             ..Context::default()
         };
-        let Some(hosts) = self.inventory.select(pattern) else {
+        let mut hosts = self.inventory.select(pattern);
+        if hosts.take_if(|hosts| hosts.len() > MAX_HOSTS).is_some() {
+            context
+                .doubts
+                .insert(Doubt::limit(MAX_HOSTS, "hosts in a play"));
+        }
+        let Some(hosts) = hosts else {
             // One host without a name stands for all.
             let variables = self.inventory.variables_of_any_host(
                 &context.host_group,
@@ -237,7 +249,11 @@ impl<'r> Runner<'r> {
         };
 
         // `hostvars` also has the hosts outside the play.
-        for host in self.inventory.select("all").as_ref().unwrap_or(&hosts) {
+        let all = self
+            .inventory
+            .select("all")
+            .filter(|all| all.len() <= MAX_HOSTS);
+        for host in all.as_ref().unwrap_or(&hosts) {
             self.add_inventory_host(host);
         }
         for name in HOST_LISTS {

@@ -57,6 +57,10 @@ impl Runner<'_> {
 
     pub(super) fn run_tasks(&mut self, tasks: &[Rc<Node>], outer: &Context) {
         for task in tasks {
+            if self.expressions.is_exhausted() {
+                return;
+            }
+
             let mut context = outer.clone();
             let is_include = module(task, "include include_tasks include_role").is_some();
             let level = if is_include {
@@ -77,9 +81,7 @@ impl Runner<'_> {
                 list => self.run_task(task, context, list),
             }
             if let Some(name) = task.get("register") {
-                let mut result = Variables::default();
-                result.set(Level::Fact, name.as_str(), Binding::Unknown);
-                self.add_facts(&self.all_hosts(), &result);
+                self.register(name.as_str());
             }
         }
     }
@@ -164,7 +166,8 @@ impl Runner<'_> {
             _ => return None,
         };
         if all.len() > MAX_ITEMS {
-            log::debug!("limit: a loop of a play has more than {MAX_ITEMS} items");
+            self.expressions
+                .doubt(&Doubt::limit(MAX_ITEMS, "items in a loop"));
             return None;
         }
         Some(all)
@@ -188,7 +191,9 @@ impl Runner<'_> {
                 self.give_up(file, file.get("file").unwrap_or(file));
             }
         } else if let Some(call) = module(task, "import_role include_role") {
-            if self.include_role(task, call, context).is_none() {
+            if !self.call_system_role(call, &context)
+                && self.include_role(task, call, context).is_none()
+            {
                 self.give_up(call, role_name(call));
             }
         } else if !self.set_variables(task, &context) {
@@ -243,53 +248,6 @@ impl Runner<'_> {
                     .entry(name.text().to_owned())
                     .or_insert_with(|| context.unknown_conditions.clone());
             }
-        }
-    }
-
-    /// Removes the hosts that skip a task, and records the conditions that are unknown.
-    pub(super) fn apply_conditions(&self, task: &Node, context: &mut Context) {
-        for condition in task.get("when").into_iter().flat_map(Node::literals) {
-            let text = condition.text().trim();
-            if context.hosts.is_empty() || self.switched_on.iter().any(|switch| switch == text) {
-                continue;
-            }
-
-            let mut is_known = true;
-            let mut is_unlikely = true;
-            self.expressions.take_doubts();
-
-            for host in std::mem::take(&mut context.hosts) {
-                let variables = self.variables(&host, context);
-                let holds = |variables: &Variables| {
-                    let result = self.expressions.evaluate(condition.text(), variables);
-                    result.map(|value| value.is_true())
-                };
-                let result = holds(&variables);
-                is_known &= result.is_some();
-                if result != Some(false) {
-                    is_unlikely &=
-                        result.is_none() && holds(&variables.without_doubts()) == Some(false);
-                    context.hosts.push(host);
-                }
-            }
-
-            context.doubts.append(&mut self.expressions.take_doubts());
-            if context.hosts.is_empty() || is_unlikely {
-                context.switch.get_or_insert_with(|| text.to_owned());
-            }
-            if !is_known {
-                context.is_unlikely |= is_unlikely;
-                context.add_condition(condition.text());
-            }
-        }
-
-        if task
-            .get("tags")
-            .into_iter()
-            .flat_map(Node::literals)
-            .any(|tag| tag.text().split(',').any(|tag| tag.trim() == "never"))
-        {
-            context.hosts.clear();
         }
     }
 

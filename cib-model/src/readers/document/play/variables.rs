@@ -37,7 +37,8 @@ pub(super) enum Binding {
 #[derive(Clone)]
 struct Layer {
     level: Level,
-    bindings: Rc<BTreeMap<String, Binding>>,
+    /// The bindings of each name, the oldest first.
+    bindings: Rc<BTreeMap<String, Vec<Binding>>>,
     /// The binding of every other name, for a source that was not read.
     others: Option<Binding>,
 }
@@ -47,6 +48,7 @@ pub(super) struct Variables {
     layers: Vec<Layer>,
     /// Whether something that was not read can define further variables.
     pub(super) is_open: bool,
+    ignores_doubts: bool,
 }
 
 impl Variables {
@@ -54,7 +56,7 @@ impl Variables {
         let bindings = entries.iter().map(|entry| {
             (
                 entry.key.as_str().to_owned(),
-                Binding::Defined(entry.clone()),
+                vec![Binding::Defined(entry.clone())],
             )
         });
         self.push(level, bindings.collect());
@@ -86,10 +88,10 @@ impl Variables {
     }
 
     pub(super) fn set(&mut self, level: Level, name: &str, binding: Binding) {
-        self.push(level, [(name.to_owned(), binding)].into());
+        self.push(level, [(name.to_owned(), vec![binding])].into());
     }
 
-    fn push(&mut self, level: Level, bindings: BTreeMap<String, Binding>) {
+    fn push(&mut self, level: Level, bindings: BTreeMap<String, Vec<Binding>>) {
         if !bindings.is_empty() {
             self.layers.push(Layer {
                 level,
@@ -101,6 +103,28 @@ impl Variables {
 
     pub(super) fn extend(&mut self, other: &Self) {
         self.layers.extend_from_slice(&other.layers);
+        self.is_open |= other.is_open;
+    }
+
+    /// Like [`extend`](Self::extend), for facts: with a layer for each task, every lookup would get slower.
+    pub(super) fn merge(&mut self, other: &Self) {
+        for new in &other.layers {
+            match self
+                .layers
+                .iter_mut()
+                .rfind(|layer| layer.level == new.level)
+            {
+                Some(last) if last.others.is_none() && new.others.is_none() => {
+                    let all = Rc::make_mut(&mut last.bindings);
+                    for (name, bindings) in new.bindings.iter() {
+                        all.entry(name.clone())
+                            .or_default()
+                            .extend_from_slice(bindings);
+                    }
+                }
+                _ => self.layers.push(new.clone()),
+            }
+        }
         self.is_open |= other.is_open;
     }
 
@@ -122,10 +146,13 @@ impl Variables {
 
     /// Returns all bindings of a name, including those that are overridden.
     pub(super) fn bindings(&self, name: &str) -> impl Iterator<Item = (Level, &Binding)> {
-        self.layers.iter().filter_map(move |layer| {
-            let binding = layer.bindings.get(name).or(layer.others.as_ref())?;
-            Some((layer.level, binding))
-        })
+        let all = self.layers.iter().flat_map(move |layer| {
+            let named = layer.bindings.get(name).into_iter().flatten();
+            named
+                .chain(&layer.others)
+                .map(|binding| (layer.level, binding))
+        });
+        all.filter(|(_, binding)| !(self.ignores_doubts && matches!(binding, Binding::Doubted(_))))
     }
 
     pub(super) fn names(&self) -> impl Iterator<Item = (Level, &str)> {
@@ -146,7 +173,7 @@ impl Variables {
         let mut doubted = self.clone();
         for layer in &mut doubted.layers {
             for binding in Rc::make_mut(&mut layer.bindings).values_mut() {
-                *binding = Binding::Doubted(Rc::clone(doubt));
+                *binding = vec![Binding::Doubted(Rc::clone(doubt))];
             }
         }
         doubted
@@ -154,12 +181,22 @@ impl Variables {
 
     /// Returns the values that the variables have if no doubted source sets them.
     pub(super) fn without_doubts(&self) -> Self {
-        let is_certain = |binding: &Binding| !matches!(binding, Binding::Doubted(_));
-        let mut certain = self.clone();
-        certain
+        Self {
+            is_open: true,
+            ignores_doubts: true,
+            ..self.clone()
+        }
+    }
+
+    /// Removes the sources that were not read, and returns them.
+    pub(super) fn take_unread(&mut self) -> Vec<Rc<Doubt>> {
+        let sources = self
             .layers
-            .retain(|layer| layer.others.is_none() && layer.bindings.values().all(is_certain));
-        certain.is_open = true;
-        certain
+            .iter_mut()
+            .filter_map(|layer| match layer.others.take()? {
+                Binding::Doubted(doubt) => Some(doubt),
+                _ => None,
+            });
+        sources.collect()
     }
 }

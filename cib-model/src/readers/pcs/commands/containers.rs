@@ -1,11 +1,12 @@
 //! Applies the pcs commands for groups, clones and bundles.
 
 use crate::readers::calls::pcs_arguments::{Arguments, split_at_keywords};
-use crate::readers::draft::{Element, SpannedText};
+use crate::readers::draft::{Element, SpannedText, values};
 use crate::readers::pcs::builder::DraftBuilder;
 use crate::readers::pcs::pairs;
 use crate::readers::store::GroupPosition;
 use crate::readers::store::nvsets;
+use crate::text::{SyntaxError, quote_value};
 
 /// Creates an empty clone for a resource from `clone [ID] NAME=VALUE ... [meta NAME=VALUE ...]`.
 pub(super) fn new_clone(
@@ -78,10 +79,33 @@ pub(super) fn add_group_members(
     members: &[SpannedText],
     state: &mut DraftBuilder,
 ) {
+    if !check_group(id, state) {
+        return;
+    }
     let members = state.store.take_members(id.text(), members);
     state
         .store
         .add_to_group(verb, id, members, group_position(call));
+}
+
+/// Returns whether resources can join a group with this id, and reports it if they cannot.
+pub(super) fn check_group(id: &SpannedText, state: &mut DraftBuilder) -> bool {
+    let is_other = state
+        .store
+        .find(id)
+        .is_ok_and(|resource| resource.tag() != "group");
+    if is_other && !values::is_unknown(id.text()) {
+        let message = format!(
+            "pcs rejects this command: {} is not a group",
+            quote_value(id.text())
+        );
+        state.unread.push(SyntaxError::new(
+            id.span(),
+            message,
+            "give the group an id that no other resource has",
+        ));
+    }
+    !is_other
 }
 
 /// Returns the position in a group that `--before` or `--after` specifies.

@@ -87,7 +87,7 @@ pub(super) fn create(
             container.push(primitive);
             state.store.add(container);
         }
-        (None, Some(group), _) => {
+        (None, Some(group), _) if containers::check_group(group, state) => {
             let before = named("before").map(GroupPosition::Before);
             let beside = before.or_else(|| named("after").map(GroupPosition::After));
             let beside = beside.or_else(|| containers::group_position(call));
@@ -96,7 +96,7 @@ pub(super) fn create(
                 .add_to_group(verb, group, vec![primitive], beside);
         }
         (None, None, Some(bundle)) => state.store.add_member(bundle.text(), primitive),
-        (None, None, None) => state.store.add(primitive),
+        (None, ..) => state.store.add(primitive),
     }
 }
 

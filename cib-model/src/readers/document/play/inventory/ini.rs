@@ -30,7 +30,7 @@ pub(super) fn read(text: &SpannedText, inventory: &mut Inventory) -> Option<()> 
             let words = words::split(&content).ok()?;
             let (name, pairs) = words.split_first()?;
             let variables: Option<Vec<_>> = pairs.iter().map(assignment).collect();
-            inventory.add_host(&section, name.text(), &variables?);
+            inventory.add_host(&section, name, &variables?);
         }
     }
     Some(())
@@ -56,11 +56,8 @@ fn assignment(text: &SpannedText) -> Option<Entry> {
     let value = value.trimmed();
     // A comment can follow a literal, but is part of any other text.
     let literal = python_literal(&without_comment(&value));
-    Some(Entry {
-        key: Node::from_text(name.trimmed()),
-        value: literal.unwrap_or_else(|| Node::from_text(value)),
-        replaces: None,
-    })
+    let value = literal.unwrap_or_else(|| Node::from_text(value));
+    Some(Entry::new(name.trimmed(), value))
 }
 
 /// Returns `None` for a text that is no literal, such as `false` or `10s`. A rare kind of literal is unknown.

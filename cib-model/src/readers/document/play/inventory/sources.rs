@@ -10,8 +10,6 @@ use crate::readers::document::play::repository::Repository;
 use crate::readers::document::play::settings::Settings;
 use crate::readers::draft::values::is_listed;
 
-/// With more inventories, the hosts count as unknown.
-const MAX_INVENTORIES: usize = 8;
 const NAMES: &str = "hosts inventory inventories production staging";
 
 /// The files of one inventory.
@@ -21,7 +19,18 @@ pub(in crate::readers::document::play) struct Sources<'r> {
     /// The other files of its folder, which Ansible reads too if it gets the folder.
     pub(super) siblings: Vec<&'r Path>,
     /// The folders with its `group_vars` and `host_vars`.
-    pub(super) folders: Vec<PathBuf>,
+    pub(in crate::readers::document::play) folders: Vec<PathBuf>,
+}
+
+impl Sources<'_> {
+    /// Returns the path of the first file from the folder that it shares with the playbook, which is the same in any checkout.
+    pub(in crate::readers::document::play) fn name(&self, playbook: &Path) -> Option<String> {
+        let file = self.files.first()?;
+        let inner = playbook
+            .ancestors()
+            .find_map(|folder| file.strip_prefix(folder).ok())?;
+        Some(inner.display().to_string())
+    }
 }
 
 /// Returns the inventory of `ansible.cfg`, and those beside a playbook or one folder up. Without any, one is empty.
@@ -53,10 +62,6 @@ pub(in crate::readers::document::play) fn candidates<'r>(
         }
     }
 
-    if found.len() > MAX_INVENTORIES {
-        // An empty inventory gives a note, also beside that of `ansible.cfg`.
-        found = vec![Sources::default()];
-    }
     if found.is_empty() || !default.files.is_empty() {
         found.insert(0, default);
     }
@@ -165,7 +170,7 @@ fn separate<'r>(
             Some(DoubtCause::Excluded) => with_hosts().next().is_none(),
             Some(_) => !with_hosts().any(|(other, _)| are_siblings(path, other)),
         };
-        if is_own && found.len() <= MAX_INVENTORIES {
+        if is_own {
             let siblings = all.iter().filter(|(other_path, other)| {
                 are_siblings(path, other_path) && !are_alternatives(inventory, other)
             });

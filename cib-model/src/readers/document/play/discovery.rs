@@ -1,0 +1,185 @@
+//! Finds the clusters of a repository: one for each playbook and inventory.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use super::Play;
+use super::expressions::Expressions;
+use super::files::Files;
+use super::inventory::Inventory;
+use super::inventory::sources::{self, Sources};
+use super::repository::Repository;
+use super::runner::Runner;
+use super::settings::Settings;
+use crate::readers::ansible::{self, is_role_file};
+use crate::readers::document::playbook;
+use crate::text::{SourceFile, Span};
+
+/// The plays that configure a cluster.
+#[derive(Debug, Default)]
+pub struct FoundPlays {
+    /// The joined text of each play.
+    pub sources: Vec<SourceFile>,
+    /// The playbooks and roles that exceed the budget of a cluster.
+    pub too_large: BTreeSet<String>,
+    /// The folders with the tasks of the role `ha_cluster`, which need no check: its variables tell what they do.
+    pub known_tasks: Vec<PathBuf>,
+}
+
+impl FoundPlays {
+    /// Reads all playbooks, and the roles and variables of `ha_cluster` that no playbook uses. With `only`, reads just
+    /// that playbook. A value for which `is_secret` is true is not filled in.
+    pub fn new(repository: &Repository, only: Option<&Path>, is_secret: fn(&str) -> bool) -> Self {
+        let mut found = Self::default();
+        for path in repository.playbooks() {
+            if only.is_none_or(|only| only == path) {
+                found.add(repository, path, is_secret);
+            }
+        }
+        for path in repository.paths().filter(|_| only.is_none()) {
+            let is_start = is_main_file(path)
+                || (group_of(path).is_some() && repository.source(path).is_ok_and(is_role_file));
+            let role = path
+                .ancestors()
+                .nth(2)
+                .filter(|role| is_main_file(path) && repository.is_copy_of_system_role(role));
+            if let Some(role) = role {
+                found.known_tasks.push(role.join("tasks"));
+            } else if is_start && !found.included_files().any(|name| path == Path::new(name)) {
+                found.add(repository, path, is_secret);
+            }
+        }
+
+        let included: BTreeSet<_> = found.included_files().cloned().collect();
+        found
+            .sources
+            .retain(|source| !included.contains(source.name()));
+        found
+    }
+
+    fn included_files(&self) -> impl Iterator<Item = &String> {
+        let plays = self.sources.iter().filter_map(Play::of);
+        plays.flat_map(|play| play.checked_files().skip(1))
+    }
+
+    /// Reads a playbook, role or file of `group_vars` with each inventory.
+    fn add(
+        &mut self,
+        repository: &Repository,
+        path: &Path,
+        is_secret: fn(&str) -> bool,
+    ) -> Option<()> {
+        let group = group_of(path);
+        // A playbook for the group would lie beside `group_vars`.
+        let place = group.map_or(path, |(folder, _)| folder);
+        let folder = place.parent()?;
+        let inventories = if is_main_file(path) {
+            vec![Sources::default()]
+        } else {
+            sources::candidates(repository, place, &Settings::read(repository, folder))
+        };
+
+        let mut found = Vec::new();
+        for sources in inventories {
+            let mut files = Files::new(repository);
+            files.yaml(path).ok()?;
+            let inventory = Inventory::read(&mut files, &sources);
+            let settings = Settings::read(repository, folder);
+            let mut runner = Runner::new(files, inventory, settings, Expressions::new(is_secret));
+            runner.play.inventory = sources.name(path);
+            match group {
+                Some((_, group)) if sources.folders.iter().any(|own| own.starts_with(folder)) => {
+                    folder.clone_into(&mut runner.folder);
+                    let context = runner.start_play(group);
+                    runner.add_role_call(Span::new(0, 0), &context);
+                }
+                Some(_) => {}
+                None if is_main_file(path) => runner.run_role_alone(folder.parent()?),
+                None => _ = runner.run_playbook(path),
+            }
+
+            if runner.expressions.is_exhausted() {
+                log::debug!("limit: a playbook exceeds its budget");
+                self.too_large.insert(path.display().to_string());
+            } else {
+                found.extend(runner.into_sources());
+            }
+        }
+
+        // The other inventories are for other playbooks.
+        let fits = |source: &SourceFile| Play::of(source).is_some_and(|play| play.fits_inventory);
+        if found.iter().any(fits) {
+            found.retain(fits);
+        }
+        self.sources.extend(found);
+        Some(())
+    }
+}
+
+impl Runner<'_> {
+    /// Returns a source for each cluster. There is none if the files are better checked one by one.
+    fn into_sources(self) -> Vec<SourceFile> {
+        let Self {
+            files, mut play, ..
+        } = self;
+        for (name, span) in &files.parts {
+            let is_used = play.role_definitions.iter().any(|key| span.contains(*key));
+            if !is_used
+                && self
+                    .repository
+                    .source(Path::new(name))
+                    .is_ok_and(is_role_file)
+            {
+                play.unused_files.push(name.clone());
+            }
+        }
+        play.files = files.parts;
+        let name = play.files[0].0.clone();
+        if play.unused_files.contains(&name) {
+            return Vec::new();
+        }
+
+        play.blocks = playbook::task_blocks(&self.tasks, &mut play.errors, &mut play.skipped).0;
+        play.invalid_files = files.invalid;
+        play.idle_tasks
+            .retain(|task| !self.active_tasks.contains(task));
+        play.definitions.sort_unstable();
+        play.definitions.dedup();
+        let contents = play.contents();
+
+        let mut sources = Vec::new();
+        for (group, call) in &self.role_calls {
+            let mut own = play.clone();
+            own.role = ansible::read_call(call, &files.text, contents.has_changes());
+            if self.role_calls.len() > 1 {
+                own.inventory = own.inventory.map(|path| format!("{path} ({group})"));
+            }
+            if own.calls_role() {
+                sources.push(own.into_source(&name, files.text.clone()));
+            }
+        }
+        let has_tasks = !play.idle_tasks.is_empty()
+            || play.has_unlikely_tasks
+            || play.has_setup
+            || contents.has_configuration();
+        if sources.is_empty() && has_tasks {
+            sources.push(play.into_source(&name, files.text));
+        }
+        sources
+    }
+}
+
+fn is_main_file(path: &Path) -> bool {
+    path.with_extension("").ends_with("tasks/main")
+}
+
+/// Returns the folder `group_vars` and the group, for `group_vars/db.yml` or `group_vars/db/main.yml`. `all` usually has
+/// more hosts than the nodes.
+fn group_of(path: &Path) -> Option<(&Path, &str)> {
+    let folder = path
+        .ancestors()
+        .find(|folder| folder.ends_with("group_vars"))?;
+    let first = path.strip_prefix(folder).ok()?.iter().next()?;
+    let group = Path::new(first).file_stem()?.to_str()?;
+    (group != "all").then_some((folder, group))
+}
