@@ -171,7 +171,6 @@ impl Linter {
     }
 
     /// Runs the first two steps of [`review`](Self::review), for callers that apply a baseline before the previews.
-
     pub(crate) fn review_before_previews(&self, sources: &[SourceFile]) -> Review {
         let all = self.find_all(sources, RunOptions::REVIEW);
         self.apply_allows(all, sources)

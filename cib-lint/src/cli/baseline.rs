@@ -223,7 +223,15 @@ impl Reader<'_> {
 
     /// Says so if the revision cannot be the one that the user means.
     fn note_wrong_revision(&self, files: &RevisionFiles) -> Result<(), SideError> {
-        let paths = self.scope.args.paths.iter();
+        // A playbook leads to files that were not named.
+        let parts = self
+            .checked
+            .plays()
+            .flat_map(|play| &play.files)
+            .map(|(name, _)| Path::new(name));
+        let named = &self.scope.args.paths;
+        let others = parts.filter(|part| !named.iter().any(|path| part.starts_with(path)));
+        let paths = named.iter().map(PathBuf::as_path).chain(others);
         let tracked: Vec<_> = paths
             .filter_map(|path| files.revision.path_of(path))
             .collect();

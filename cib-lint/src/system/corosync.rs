@@ -14,7 +14,7 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 #[derive(Debug)]
 pub(crate) enum Corosync {
     /// The output of `corosync-quorumtool -s`.
-    Running(SourceFile),
+    Running(Box<SourceFile>),
     /// No corosync runs here, as on a remote node.
     NotRunning,
     /// Only root may ask it.
@@ -33,7 +33,7 @@ impl Corosync {
             let text: String = lines.filter(|line| !line.starts_with("Date:")).collect();
             let source = SourceFile::new("<corosync-quorumtool -s>", text);
             if RunningVotes::parse(&source).is_some() {
-                return Self::Running(source);
+                return Self::Running(Box::new(source));
             }
         }
 

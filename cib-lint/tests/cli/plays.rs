@@ -53,7 +53,7 @@ fn repository(more: &[(&str, &str)]) -> Sandbox {
 /// Returns the JSON report.
 fn report(sandbox: &Sandbox, arguments: &[&str]) -> Value {
     let ran = sandbox.run(&[&["--format", "json"], arguments].concat());
-    serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{ran:?}"))
+    serde_json::from_str(&ran.stdout).unwrap()
 }
 
 #[test]

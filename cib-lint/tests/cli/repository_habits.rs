@@ -208,3 +208,10 @@ fn output_after_any_prompt_belongs_to_its_folder() {
         );
     }
 }
+
+#[test]
+fn quorum_command_without_setup_breaks_no_node() {
+    let script = "pcs stonith create f fence_xvm pcmk_host_list=a,b\npcs quorum device add model net host=q algorithm=ffsplit\n";
+    let output = lint("a.sh", script).1;
+    assert!(output.contains("fencing       not checked"), "{output}");
+}

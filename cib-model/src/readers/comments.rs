@@ -37,6 +37,18 @@ pub fn comments_with<'a>(source: &'a SourceFile, word: &str) -> Vec<Comment<'a>>
             .map_or_else(Vec::new, |it| line_comments(source, it.statements())),
     };
     comments.retain(|comment| comment.text.contains(word));
+    // The comment of a task that does not run must not apply to the next one.
+    for task in Play::of(source)
+        .into_iter()
+        .flat_map(|play| &play.skipped_tasks)
+    {
+        comments.retain(|comment| {
+            task.end() < comment.span.start()
+                || comment
+                    .covers
+                    .is_some_and(|next| next.start() < task.start())
+        });
+    }
     comments
 }
 

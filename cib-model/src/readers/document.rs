@@ -41,7 +41,7 @@ use crate::text::hash::{HashMap, HashSet};
 use crate::text::{SourceFile, Span, SyntaxError};
 
 /// A piece of a file that has one origin, such as a code block or a here-document.
-#[derive(Debug, Clone)]
+#[derive(Debug)]
 struct Block {
     text: SpannedText,
     kind: BlockKind,

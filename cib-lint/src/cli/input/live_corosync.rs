@@ -45,6 +45,7 @@ impl LiveCorosync {
             // The file of a remote node is an old copy, or the example of the package.
             Corosync::NotRunning => return live,
             Corosync::Running(output) => {
+                let output = *output;
                 live.running = Some(output);
                 None
             }
@@ -136,7 +137,10 @@ mod tests {
 
     #[test]
     fn keeps_running_votes_beside_file_of_another_cluster() {
-        let live = read("debian", Corosync::Running(SourceFile::new("votes", "")));
+        let live = read(
+            "debian",
+            Corosync::Running(SourceFile::new("votes", "").into()),
+        );
         assert!(live.conf.is_none() && live.running.is_some());
     }
 }

@@ -9,6 +9,7 @@ use cib_model::secrets::has_secret;
 
 use super::repository::{self, is_yaml};
 use super::{Input, InputFile, search};
+use crate::cli::settings::find_nearest;
 use crate::input::Note;
 use crate::text::sanitize::plain;
 
@@ -45,7 +46,7 @@ pub(super) fn read_named(path: &Path) -> Option<Plays> {
         .files
         .retain(|file| playbook.is_some() || file.play().is_some_and(uses_file));
     for file in &mut plays.files {
-        file.input = Input::File(file.origin.clone());
+        file.input = Input::File(file.source.name().into());
     }
 
     if !is_whole {
@@ -97,7 +98,7 @@ pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Plays 
     let found = FoundPlays::new(&repository, only, |value| has_secret("", value));
     let files = found.sources.into_iter().map(|source| InputFile {
         input: Input::Found(source.name().into()),
-        origin: source.name().into(),
+        origin: settings_origin(&source),
         source,
     });
     let notes = found.too_large.iter().map(|name| {
@@ -118,6 +119,14 @@ pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Plays 
         known_tasks: found.known_tasks,
         paths: repository.into_used_paths(),
     }
+}
+
+/// Returns the playbook, or the variables of `ha_cluster` if a `cib-lint.toml` is nearer to them.
+fn settings_origin(source: &SourceFile) -> PathBuf {
+    let variables = Play::of(source).into_iter().flat_map(Play::role_files);
+    let paths = variables.map(PathBuf::from).chain([source.name().into()]);
+    let depth = |path: &PathBuf| Some(find_nearest(path)?.canonicalize().ok()?.iter().count());
+    paths.max_by_key(depth).unwrap_or_default()
 }
 
 /// Returns the names of the files that an input consists of.

@@ -1,6 +1,7 @@
 //! The reports that accompany the findings: all of them in HTML, and fencing in a table of clusters.
 
 use cib_model::SourceFile;
+use cib_model::internal::Play;
 
 use crate::drill::DrillReport;
 use crate::fencing::{FencingReport, Timeouts};
@@ -86,6 +87,9 @@ pub(in crate::cli) fn releases_and_fencing(
         } else {
             "not known".to_owned()
         };
+        if Play::of(project.source).is_some_and(|play| !play.unfollowed.is_empty()) {
+            return Some([release, "not known".to_owned()]);
+        }
         Some([
             release,
             FencingReport::of_project_for_display(project)?.summary(),

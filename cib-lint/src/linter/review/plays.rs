@@ -3,6 +3,8 @@
 use cib_model::internal::{Play, part_of};
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
+use cib_rules::reading::ALLOW_WITHOUT_EFFECT;
+use foldhash::HashMap;
 
 use super::{Origin, Review};
 use crate::report::{FileReport, Location, ReportedFinding};
@@ -48,7 +50,29 @@ impl Review {
                 added_files,
             });
         }
+        self.drop_allows_of_other_plays(&plays);
         plays
+    }
+
+    /// Reports a comment in a shared file once, and only if it has no effect in any play.
+    fn drop_allows_of_other_plays(&mut self, plays: &[SplitPlay]) {
+        let files = plays
+            .iter()
+            .filter_map(|split| Play::of(&split.joined))
+            .flat_map(|play| &play.files);
+        let mut counts: HashMap<_, usize> = HashMap::default();
+        for file in &mut self.report.files {
+            file.findings.retain(|finding| {
+                if finding.rule.id != ALLOW_WITHOUT_EFFECT.id {
+                    return true;
+                }
+                let count = counts
+                    .entry((&file.name, finding.primary.span))
+                    .or_default();
+                *count += 1;
+                *count >= files.clone().filter(|(name, _)| *name == file.name).count()
+            });
+        }
     }
 
     fn split_play(

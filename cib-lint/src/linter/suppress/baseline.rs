@@ -30,6 +30,7 @@ use crate::linter::review::{Origin, Past, Review};
 use crate::report::ReportedFinding;
 use crate::report::core_outcome::Status;
 use crate::report::identity::Identity;
+use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::objects::{FencingGaps, KnownObjects, has_arbitrary_id};
 use crate::report::record::State;
 
@@ -283,14 +284,16 @@ impl Baseline {
     }
 
     /// Gives each play the [unassigned](Self::unassigned) findings in its files. `clusters` has the old cluster of each file.
-    fn share_unassigned(&mut self, review: &Review, run: &Run<'_>, clusters: &[Option<usize>]) {
+    fn share_unassigned(&mut self, review: &mut Review, run: &Run<'_>, clusters: &[Option<usize>]) {
         let unassigned = std::mem::take(&mut self.unassigned);
+        let mut ambiguous = None;
         let files = review.report.files.iter().zip(&review.origins).enumerate();
         for (at, (file, _)) in files.filter(|(_, (_, origin))| origin.is_of_play) {
             let names = (run.names)(at, &file.name);
             let saved = names
                 .iter()
                 .find_map(|name| unassigned.get(name.trim_start_matches("./")));
+            ambiguous = ambiguous.or(saved.map(|_| &file.name));
             for (rule, key, finding) in saved.into_iter().flatten() {
                 let cluster = clusters[at];
                 if cluster.is_some() && cluster != key.cluster {
@@ -304,6 +307,20 @@ impl Baseline {
                     );
                 }
             }
+        }
+
+        let plays = review
+            .origins
+            .iter()
+            .filter(|origin| origin.is_of_play && origin.core.is_some());
+        if let Some(file) = ambiguous
+            && plays.count() > 1
+        {
+            let message = "the baseline does not say which playbook or inventory has its findings, so they count as known for all";
+            review.not_checked.push(NotChecked {
+                help: Some("save the baseline again".to_owned()),
+                ..NotChecked::new(Cause::Regression, file, message)
+            });
         }
     }
 

@@ -103,6 +103,15 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
         .filter(|result| result.outcome.status == status)
         .collect();
 
+    let failed_before = |result: &&CoreResult| {
+        let past = review.origins[result.file].past.as_ref();
+        past.is_none_or(|past| {
+            past.is_paired && past.status(check).is_none_or(|old| old == Status::Failed)
+        })
+    };
+    // The row quotes the first, and a new failure matters most.
+    worst.sort_by_key(failed_before);
+
     let is_at_risk = worst.iter().copied().any(is_at_risk);
     if is_at_risk {
         worst.retain(|result| !result.rules.is_empty());
@@ -132,12 +141,6 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
         }
         format!("{share} ({})", truncated_list(files, MAX_FILES))
     });
-    let failed_before = |result: &&CoreResult| {
-        let past = review.origins[result.file].past.as_ref();
-        past.is_none_or(|past| {
-            past.is_paired && past.status(check).is_none_or(|old| old == Status::Failed)
-        })
-    };
     Some(Row {
         is_new_failure: status == Status::Failed && !worst.iter().all(failed_before),
         name: Words::of(check).id,

@@ -190,6 +190,65 @@ fn older_baseline_covers_all_plays_of_a_role() {
         }
         sandbox.write("known.json", saved.to_string());
         let ran = sandbox.run(&["--baseline", "known.json", "."]);
-        assert_eq!((ran.code, &*ran.stdout), (0, ""), "{layout:?}");
+        assert!(
+            ran.code == 0
+                && ran.stdout.lines().count() == 1
+                && ran.stdout.contains("save the baseline again"),
+            "{ran:?}"
+        );
+    }
+}
+
+#[test]
+fn importing_two_playbooks_keeps_their_clusters_apart() {
+    let play = |group: &str, fenced: &str| {
+        format!(
+            "- hosts: {group}[0]\n  tasks:
+  - command: pcs cluster setup {group} {group}1 {group}2 {group}3\n- hosts: {group}\n  tasks:
+  - command: pcs stonith create f fence_xvm pcmk_host_list={fenced}\n"
+        )
+    };
+    for hosts in ["[db]\ndb[1:3]\n[web]\nweb[1:3]\n", ""] {
+        let sandbox = Sandbox::new(&[("hosts", hosts.as_bytes())]);
+        sandbox.write("db.yml", play("db", "db1,db2"));
+        sandbox.write("web.yml", play("web", "web1,web2,web3"));
+        sandbox.write("site.yml", "- hosts: all\n  tasks: [{command: date, register: now}]\n- import_playbook: db.yml\n- import_playbook: web.yml\n");
+        let checks = &report(&sandbox, &["."])["core_checks"];
+        assert_eq!(
+            [&checks[0]["result"], &checks[4]["result"]],
+            ["failed", "passed"],
+            "{checks}"
+        );
+    }
+}
+
+#[test]
+fn allow_needs_an_effect_in_only_one_cluster() {
+    const ALLOW: &str =
+        "# cib-lint: allow(fencing-disabled) a lab\n- command: pcs property set stonith-enabled=";
+    let switched = format!("{ALLOW}false\n  when: not fencing\n");
+    for (tasks, second, rule) in [
+        (format!("{ALLOW}{{{{ fencing }}}}\n"), DISABLED, None),
+        (
+            format!("{ALLOW}{{{{ fencing }}}}\n"),
+            HEALTHY,
+            Some("allow-without-effect"),
+        ),
+        (switched.clone(), HEALTHY, None),
+        (
+            switched + "- command: pcs property set stonith-enabled=false\n",
+            HEALTHY,
+            Some("fencing-disabled"),
+        ),
+    ] {
+        let sandbox = Layout::Inventories.repository(&[("a", HEALTHY), ("b", second)]);
+        sandbox.write("roles/ha/tasks/main.yml", &tasks);
+        sandbox.write("roles/ha/tasks/pause.yml", "");
+        let findings = &report(&sandbox, &["."])["findings"];
+        assert_eq!(
+            [0, 1].map(|at| findings[at]["rule"].as_str()),
+            [rule, None],
+            "{tasks}"
+        );
     }
 }

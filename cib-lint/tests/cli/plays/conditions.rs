@@ -163,3 +163,15 @@ fn follows_standby_and_its_end() {
         );
     }
 }
+
+#[test]
+fn follows_standby_that_depends_on_a_fact() {
+    let fact = "ansible_os_family == 'RedHat'";
+    let ran = lint(&[
+        (SETUP, "up"),
+        ("pcs node standby a", fact),
+        (DEVICE, "up"),
+        ("pcs node unstandby a", fact),
+    ]);
+    assert_eq!(ran.code, 0, "{ran:?}");
+}

@@ -65,6 +65,7 @@ fn combines_the_variables_as_ansible_does() {
     for (files, expected) in [
         (&[FOUR_HOSTS, ("site.yml", "")][..], &["failed"][..]),
         (&[("group_vars/all.yml", off)], &["failed"]),
+        (&[("host_vars/p2.yml", off)], &["passed", "failed"]),
         (
             &[("host_vars/p3.yml", "ha_cluster: {node_name: other}")],
             &["failed"],
@@ -118,4 +119,36 @@ fn baseline_of_the_variables_alone_still_applies() {
     let sandbox = repository(&[(FILE, &text), ("known.json", &saved)]);
     assert_eq!(sandbox.run(&["."]).code, 1);
     assert_eq!(sandbox.run(&["--baseline", "known.json", "."]).code, 0);
+}
+
+#[test]
+fn fills_in_values_but_no_secrets() {
+    let text = VARIABLES.replace(
+        "p1 p2 p3}",
+        "'{{ fenced }}'}, {name: passwd, value: '{{ word }}'}",
+    ) + "fenced: p1 p2\nword: Kq81zzp\n";
+    let sandbox = repository(&[(FILE, &text)]);
+    for command in [&["--format", "html", "."][..], &["export", "site.yml"]] {
+        let output = sandbox.run(command).stdout;
+        assert!(
+            output.contains("p3") && !output.contains("Kq81"),
+            "{output}"
+        );
+    }
+    assert!(
+        sandbox
+            .run(&["."])
+            .stdout
+            .contains("can fence the node `p3`")
+    );
+}
+
+#[test]
+fn settings_beside_the_variables_apply() {
+    let settings = (
+        "group_vars/cib-lint.toml",
+        "ignore = ['node-without-fencing']",
+    );
+    let ran = repository(&[FOUR_HOSTS, ("cib-lint.toml", ""), settings]).run(&["."]);
+    assert_eq!(ran.code, 0, "{ran:?}");
 }

@@ -37,6 +37,19 @@ pub(in crate::readers) enum Condition {
     NotOverwritten,
 }
 
+impl Condition {
+    /// Returns whether only the hosts or their facts decide the condition, so that it stays the same during a play.
+    pub(super) fn is_constant(&self) -> bool {
+        match self {
+            Self::Hosts(_) => true,
+            Self::Named(code) => {
+                code.starts_with("ansible_") || code.starts_with("inventory_hostname")
+            }
+            _ => false,
+        }
+    }
+}
+
 impl Contents {
     /// Gives these conditions to the parts that have none yet.
     pub(super) fn record_conditions(&mut self, conditions: &[Condition]) {

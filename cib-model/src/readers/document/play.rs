@@ -19,6 +19,7 @@ pub(crate) mod repository;
 mod roles;
 mod runner;
 mod settings;
+mod setups;
 mod substitution;
 mod system_role;
 mod tasks;
@@ -39,12 +40,12 @@ use crate::text::source::JoinedFiles;
 use crate::text::{SourceFile, Span, SyntaxError};
 
 /// What is known about a source that joins the files of a playbook or role. That source means nothing without it.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "the facts are independent")]
 pub struct Play {
     /// The name and span of each file, in order. The first is the playbook, or the main file of the role.
     pub files: Vec<(String, Span)>,
-    /// The path of the inventory. If the playbook calls `ha_cluster` for several groups, the group follows: `hosts (db)`.
+    /// The path of the inventory. If the playbook sets up several clusters, the host group follows: `hosts (db)`.
     pub inventory: Option<String>,
     /// The files with variables of `ha_cluster` that this play loads, but does not use.
     unused_files: Vec<String>,
@@ -64,8 +65,8 @@ pub struct Play {
     pub is_crm: bool,
     /// The hosts that get a `corosync.conf`. Empty if there is no inventory.
     corosync_hosts: Option<Vec<SpannedText>>,
-    /// Whether a task for the cluster runs only if one of the `doubts` overrides a variable.
-    has_unlikely_tasks: bool,
+    /// The tasks for the cluster that certainly or probably do not run, each up to its command.
+    pub(in crate::readers) skipped_tasks: Vec<Span>,
     /// Whether other playbooks or variables can add to the configuration.
     is_partial: bool,
     /// Whether the inventory may have hosts for the tasks of the cluster.
@@ -120,6 +121,13 @@ impl Play {
     /// Returns whether the role `ha_cluster` builds the cluster.
     pub fn calls_role(&self) -> bool {
         self.role.is_some()
+    }
+
+    /// Returns the names of the files with the variables of that role, with repetitions.
+    pub fn role_files(&self) -> impl Iterator<Item = &String> {
+        self.role_definitions
+            .iter()
+            .map(|key| &self.file_at(key.start()).0)
     }
 
     /// Returns whether the play is like an ordinary file, which can have related files and be compared with another.

@@ -1,6 +1,7 @@
 //! `corosync-nodelist-missing`: a corosync.conf without nodes
 
 use cib_model::corosync::Generation;
+use cib_model::internal::GENERATED_COROSYNC;
 
 use crate::prelude::*;
 use crate::shared::corosync::confs_after_corosync_1;
@@ -63,6 +64,10 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     for conf in confs_after_corosync_1(cx) {
+        // pcs always writes the list, even if the commands do not show the nodes.
+        if conf.file == GENERATED_COROSYNC {
+            continue;
+        }
         let (Some(totem), true) = (conf.section("totem"), conf.members().is_empty()) else {
             continue;
         };

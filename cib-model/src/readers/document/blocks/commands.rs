@@ -265,13 +265,12 @@ impl Reader<'_> {
         self.contents.has_calls = true;
         let mut effect = call.program.effect(&call.arguments);
         // An edit matters only for what earlier commands have defined.
-        let follows_own = self.last_program() == Some(call.program);
-        let is_certain_task = self.contents.play.is_some()
-            && self
-                .conditions
-                .iter()
-                .all(|it| matches!(it, Condition::Hosts(_)));
-        let is_certain = is_certain_task || (!call.is_optional && !self.contents.is_guide);
+        let setup = self.contents.setups().next().map(|setup| setup.program);
+        let follows_own = self.last_program().or(setup) == Some(call.program);
+        // Under such conditions, a later task can certainly undo the edit.
+        let is_plain_task =
+            self.contents.play.is_some() && self.conditions.iter().all(Condition::is_constant);
+        let is_certain = is_plain_task || (!call.is_optional && !self.contents.is_guide);
         if calls::is_reset(call.program, &call.arguments) {
             effect = if follows_own {
                 Effect::Changes

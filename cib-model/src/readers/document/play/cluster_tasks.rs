@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::doubt::{Doubt, DoubtCause};
 use super::expressions::words;
-use super::runner::{Context, Runner};
+use super::runner::{Context, Runner, group_of};
 use super::substitution::Substitution;
 use super::tasks::{is_loop, module, short_name};
 use crate::readers::calls::mentions_program;
@@ -13,6 +13,7 @@ use crate::readers::draft::SpannedText;
 use crate::readers::draft::values::is_listed;
 use crate::readers::shell::includes::runs_other_script;
 use crate::readers::yaml::{self, Entry, Node};
+use crate::text::Span;
 
 /// The keys of a task that are evaluated here, or only describe it.
 const KEYWORDS: &str =
@@ -65,6 +66,10 @@ impl Runner<'_> {
             if concerns_cluster(&own)
                 || (runs_variable(&text) && self.may_concern_cluster(&own, context))
             {
+                let keys = own.iter().map(|entry| entry.key.span);
+                self.play
+                    .skipped_tasks
+                    .push(keys.fold(task.span, Span::union));
                 self.skip_task(task, context);
             }
             return;
@@ -105,8 +110,8 @@ impl Runner<'_> {
                     }
                     self.add_doubts(doubts.iter().chain(&context.doubts));
                     self.play.definitions.append(&mut definitions);
-                    self.active_tasks.insert(task.span);
-                    self.play.fits_inventory |= !self.inventory.lacks(&self.pattern);
+                    self.active_tasks.insert(task.span.start());
+                    self.play.fits_inventory |= !self.inventory.lacks(group_of(&self.pattern));
                     if !is_exact {
                         context.add_condition(format!("{} {index}", task.span.start()));
                         self.play.unfollowed.push(task.span);
@@ -120,12 +125,11 @@ impl Runner<'_> {
     /// Records a task for the cluster that does not run, or only if a source that was not read enables it.
     fn skip_task(&mut self, task: &Node, context: &Context) {
         self.add_doubts(&context.doubts);
-        self.play.fits_inventory |= !self.inventory.lacks(&self.pattern);
+        self.play.fits_inventory |= !self.inventory.lacks(group_of(&self.pattern));
         if context.hosts.is_empty() {
             self.play.idle_tasks.push(task.span);
         } else {
             self.play.unfollowed.push(task.span);
-            self.play.has_unlikely_tasks = true;
         }
     }
 
@@ -163,6 +167,9 @@ impl Runner<'_> {
                     .map(|host| SpannedText::replaced(host, task.span))
                     .collect(),
             );
+        }
+        if is_setup(&text) {
+            self.add_setup();
         }
         if (writes_corosync || is_setup(&text)) && !self.play.has_setup {
             // Nothing can configure a cluster that does not exist yet.

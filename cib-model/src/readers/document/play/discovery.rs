@@ -1,6 +1,6 @@
 //! Finds the clusters of a repository: one for each playbook and inventory.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
 use std::path::{Path, PathBuf};
 
 use super::Play;
@@ -11,6 +11,7 @@ use super::inventory::sources::{self, Sources};
 use super::repository::Repository;
 use super::runner::Runner;
 use super::settings::Settings;
+use super::setups::Setups;
 use crate::readers::ansible::{self, is_role_file};
 use crate::readers::document::playbook;
 use crate::text::{SourceFile, Span};
@@ -38,7 +39,8 @@ impl FoundPlays {
         }
         for path in repository.paths().filter(|_| only.is_none()) {
             let is_start = is_main_file(path)
-                || (group_of(path).is_some() && repository.source(path).is_ok_and(is_role_file));
+                || (variable_group(path).is_some()
+                    && repository.source(path).is_ok_and(is_role_file));
             let role = path
                 .ancestors()
                 .nth(2)
@@ -69,7 +71,7 @@ impl FoundPlays {
         path: &Path,
         is_secret: fn(&str) -> bool,
     ) -> Option<()> {
-        let group = group_of(path);
+        let group = variable_group(path);
         // A playbook for the group would lie beside `group_vars`.
         let place = group.map_or(path, |(folder, _)| folder);
         let folder = place.parent()?;
@@ -80,13 +82,22 @@ impl FoundPlays {
         };
 
         let mut found = Vec::new();
-        for sources in inventories {
+        let mut pending: VecDeque<_> = inventories
+            .iter()
+            .map(|sources| (sources, Setups::default()))
+            .collect();
+        while let Some((sources, setups)) = pending.pop_front() {
             let mut files = Files::new(repository);
             files.yaml(path).ok()?;
-            let inventory = Inventory::read(&mut files, &sources);
+            let inventory = Inventory::read(&mut files, sources);
             let settings = Settings::read(repository, folder);
             let mut runner = Runner::new(files, inventory, settings, Expressions::new(is_secret));
             runner.play.inventory = sources.name(path);
+            if let Some(index) = setups.selected {
+                let inventory = runner.play.inventory.as_deref().unwrap_or("no inventory");
+                runner.play.inventory = Some(format!("{inventory} ({})", setups.groups[index].0));
+            }
+            runner.setups = setups;
             match group {
                 Some((_, group)) if sources.folders.iter().any(|own| own.starts_with(folder)) => {
                     folder.clone_into(&mut runner.folder);
@@ -101,8 +112,13 @@ impl FoundPlays {
             if runner.expressions.is_exhausted() {
                 log::debug!("limit: a playbook exceeds its budget");
                 self.too_large.insert(path.display().to_string());
+            } else if runner.setups.selected.is_none() && runner.setups.groups.len() > 1 {
+                for index in 0..runner.setups.groups.len() {
+                    runner.setups.selected = Some(index);
+                    pending.push_back((sources, runner.setups.clone()));
+                }
             } else {
-                found.extend(runner.into_sources());
+                found.extend(runner.into_source());
             }
         }
 
@@ -117,8 +133,8 @@ impl FoundPlays {
 }
 
 impl Runner<'_> {
-    /// Returns a source for each cluster. There is none if the files are better checked one by one.
-    fn into_sources(self) -> Vec<SourceFile> {
+    /// Returns `None` if there is no cluster, or if the files are better checked one by one.
+    fn into_source(self) -> Option<SourceFile> {
         let Self {
             files, mut play, ..
         } = self;
@@ -136,36 +152,26 @@ impl Runner<'_> {
         play.files = files.parts;
         let name = play.files[0].0.clone();
         if play.unused_files.contains(&name) {
-            return Vec::new();
+            return None;
         }
 
         play.blocks = playbook::task_blocks(&self.tasks, &mut play.errors, &mut play.skipped).0;
         play.invalid_files = files.invalid;
-        play.idle_tasks
-            .retain(|task| !self.active_tasks.contains(task));
+        for tasks in [&mut play.idle_tasks, &mut play.skipped_tasks] {
+            tasks.retain(|task| !self.active_tasks.contains(&task.start()));
+        }
         play.definitions.sort_unstable();
         play.definitions.dedup();
         let contents = play.contents();
 
-        let mut sources = Vec::new();
-        for (group, call) in &self.role_calls {
-            let mut own = play.clone();
-            own.role = ansible::read_call(call, &files.text, contents.has_changes());
-            if self.role_calls.len() > 1 {
-                own.inventory = own.inventory.map(|path| format!("{path} ({group})"));
-            }
-            if own.calls_role() {
-                sources.push(own.into_source(&name, files.text.clone()));
-            }
-        }
-        let has_tasks = !play.idle_tasks.is_empty()
-            || play.has_unlikely_tasks
+        play.role = self
+            .role_call
+            .and_then(|call| ansible::read_call(&call, &files.text, contents.has_changes()));
+        let has_cluster = play.calls_role()
             || play.has_setup
+            || !play.skipped_tasks.is_empty()
             || contents.has_configuration();
-        if sources.is_empty() && has_tasks {
-            sources.push(play.into_source(&name, files.text));
-        }
-        sources
+        has_cluster.then(|| play.into_source(&name, files.text))
     }
 }
 
@@ -175,7 +181,7 @@ fn is_main_file(path: &Path) -> bool {
 
 /// Returns the folder `group_vars` and the group, for `group_vars/db.yml` or `group_vars/db/main.yml`. `all` usually has
 /// more hosts than the nodes.
-fn group_of(path: &Path) -> Option<(&Path, &str)> {
+fn variable_group(path: &Path) -> Option<(&Path, &str)> {
     let folder = path
         .ancestors()
         .find(|folder| folder.ends_with("group_vars"))?;

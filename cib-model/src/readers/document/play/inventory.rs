@@ -77,7 +77,6 @@ impl Inventory {
 
     /// Returns whether a play for this group certainly has no hosts.
     pub(super) fn lacks(&self, group: &str) -> bool {
-        let group = group.split('[').next().unwrap_or_default();
         self.unread.is_none()
             && !self.is_missing()
             && is_name(group)

@@ -16,12 +16,12 @@ use super::files::Files;
 use super::inventory::Inventory;
 use super::repository::Repository;
 use super::settings::Settings;
+use super::setups::Setups;
 use super::tasks::module;
 use super::variables::{Binding, Level, Variables};
 use crate::readers::ansible::RoleCall;
 use crate::readers::draft::SpannedText;
 use crate::readers::yaml::Node;
-use crate::text::Span;
 
 /// With more hosts in a play, the hosts count as unknown.
 const MAX_HOSTS: usize = 32;
@@ -65,10 +65,11 @@ pub(super) struct Runner<'r> {
     /// The result for the whole playbook.
     pub(super) play: Play,
     pub(super) first_runs: FirstRuns,
-    /// The calls of the role `ha_cluster`, by the `hosts` of their play.
-    pub(super) role_calls: BTreeMap<String, RoleCall>,
-    /// The tasks for the cluster that have run on any host.
-    pub(super) active_tasks: BTreeSet<Span>,
+    pub(super) setups: Setups,
+    /// The latest call of the role `ha_cluster`.
+    pub(super) role_call: Option<RoleCall>,
+    /// The offsets of the tasks for the cluster that have run on any host.
+    pub(super) active_tasks: BTreeSet<u32>,
     /// The handlers that certainly run if a task does, each with the conditions of that task.
     pub(super) notified: BTreeMap<String, Vec<Rc<Node>>>,
 }
@@ -151,7 +152,8 @@ impl<'r> Runner<'r> {
             tasks: Vec::new(),
             play: Play::default(),
             first_runs: FirstRuns::default(),
-            role_calls: BTreeMap::new(),
+            setups: Setups::default(),
+            role_call: None,
             active_tasks: BTreeSet::new(),
             notified: BTreeMap::new(),
         }
@@ -215,7 +217,7 @@ impl<'r> Runner<'r> {
             .play
             .idle_tasks
             .iter()
-            .any(|task| !self.active_tasks.contains(task));
+            .any(|task| !self.active_tasks.contains(&task.start()));
     }
 
     /// Selects the hosts of a play, and forgets the roles of the one before.
@@ -226,8 +228,7 @@ impl<'r> Runner<'r> {
 
         let mut context = Context {
             folders: vec![self.folder.clone()],
-            // `nodes[0]` acts on the cluster of `nodes`.
-            host_group: pattern.split('[').next().unwrap_or_default().to_owned(),
+            host_group: group_of(pattern).to_owned(),
             ..Context::default()
         };
         let mut hosts = self.inventory.select(pattern);
@@ -304,6 +305,12 @@ impl<'r> Runner<'r> {
             .map(SpannedText::text)
             .collect();
         let mut context = self.start_play(&patterns.join(","));
+        if !self
+            .setups
+            .enter_play(group_of(&self.pattern), &mut context)
+        {
+            return;
+        }
         context.variables.add_own(Level::Play, play);
         context.variables.extend(outer);
 
@@ -329,6 +336,13 @@ impl<'r> Runner<'r> {
         if self.tasks.len() > earlier_tasks {
             self.clusters.push((context.hosts, context.host_group));
         }
+    }
+
+    /// Records that the current play sets up a cluster.
+    pub(super) fn add_setup(&mut self) {
+        let group = group_of(&self.pattern);
+        self.setups
+            .add(group, self.inventory.select(group).unwrap_or_default());
     }
 
     pub(super) fn add_handlers(&mut self, tasks: &[Rc<Node>], context: &Context) {
@@ -365,4 +379,9 @@ impl<'r> Runner<'r> {
         let doubt = Doubt::new(name, DoubtCause::NotFollowed);
         self.expressions.assumptions.insert((Level::Fact, doubt));
     }
+}
+
+/// Returns a pattern without its index: `nodes[0]` acts on the cluster of `nodes`.
+pub(super) fn group_of(pattern: &str) -> &str {
+    pattern.split('[').next().unwrap_or_default()
 }

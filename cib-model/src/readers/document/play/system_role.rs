@@ -7,6 +7,7 @@ use std::rc::Rc;
 use super::roles::{call_variables, role_name};
 use super::runner::{Context, Runner};
 use super::variables::{Binding, Level, Variables};
+use crate::facts::is_secret;
 use crate::readers::ansible::{RoleCall, is_for_secrets, is_role_name};
 use crate::readers::draft::SpannedText;
 use crate::readers::yaml::{Entry, Node, Value};
@@ -45,6 +46,7 @@ impl Runner<'_> {
         let mut call = RoleCall::default();
         for host in &context.hosts {
             let Some(&mention) = self.inventory.host_spans.get(host) else {
+                self.add_doubts(&context.doubts);
                 // The hosts are unknown, so each file of variables is checked on its own.
                 return self.play.unfollowed.push(span);
             };
@@ -54,43 +56,88 @@ impl Runner<'_> {
             call.has_other_sources |= !unread.is_empty();
             self.add_doubts(&unread);
 
-            let value = Value::Map(self.role_entries(&variables, span));
-            let name = SpannedText::replaced(host, mention);
-            call.hosts
-                .push(Entry::new(name, Rc::new(Node { span, value })));
-        }
+            let value = Value::Map(role_entries(&variables, span));
+            let own = self.fill_values(&Rc::new(Node { span, value }), &variables);
+            // A quorum device is no node, and neither is a host whose cluster the play removes.
+            if own
+                .entry("ha_cluster_cluster_present")
+                .is_some_and(|entry| !entry.value.is_truthy())
+            {
+                continue;
+            }
 
-        // A play for a quorum device, or one that removes the cluster, has no nodes.
-        call.hosts.retain(|host| {
-            let present = host.value.entry("ha_cluster_cluster_present");
-            present.is_none_or(|entry| entry.value.is_truthy())
-        });
-        if !call.hosts.is_empty() {
-            // The role replaces the whole configuration.
-            self.play.unfollowed.clear();
-            self.play.fits_inventory = true;
-            self.role_calls.insert(self.pattern.clone(), call);
-        }
-    }
-
-    /// Returns the definitions that can be meant for the role. A value that a task decides is unknown.
-    fn role_entries(&mut self, variables: &Variables, call: Span) -> Vec<Entry> {
-        let names = variables.names().map(|(_, name)| name);
-        let names: BTreeSet<_> = names
-            .filter(|name| name.starts_with("ha") && name.contains("cluster"))
-            .collect();
-        let mut entries = Vec::new();
-        for name in names {
-            for (_, binding) in variables.bindings(name) {
+            // The variables of the first node decide the CIB. What other nodes have instead is checked on its own.
+            let names = own.entries().iter().map(|entry| entry.key.as_str());
+            let used = names.filter(|name| call.hosts.is_empty() || *name == "ha_cluster");
+            for (_, binding) in used.flat_map(|name| variables.bindings(name)) {
                 if let Binding::Defined(entry) = binding {
                     self.play.role_definitions.push(entry.key.span);
                 }
             }
-            entries.push(match variables.get(name) {
-                Some((_, Binding::Defined(entry))) => entry.clone(),
-                _ => Entry::new(SpannedText::replaced(name, call), Node::unknown(call)),
-            });
+            call.hosts
+                .push(Entry::new(SpannedText::replaced(host, mention), own));
         }
-        entries
+
+        if !call.hosts.is_empty() {
+            // The role replaces the whole configuration.
+            self.play.unfollowed.clear();
+            self.play.fits_inventory = true;
+            self.role_call = Some(call);
+            self.add_setup();
+        }
     }
+
+    /// Evaluates the Jinja in single values, except in secrets.
+    fn fill_values(&self, node: &Rc<Node>, variables: &Variables) -> Rc<Node> {
+        let may_be_secret = |name: &Node| name.is_unknown() || is_secret(name.as_str());
+        let value = match &node.value {
+            Value::List(items) => Value::List(
+                items
+                    .iter()
+                    .map(|item| self.fill_values(item, variables))
+                    .collect(),
+            ),
+            Value::Map(entries) if !node.get("name").is_some_and(may_be_secret) => {
+                let mut entries = entries.clone();
+                for entry in entries
+                    .iter_mut()
+                    .filter(|entry| !may_be_secret(&entry.key))
+                {
+                    entry.value = self.fill_values(&entry.value, variables);
+                }
+                Value::Map(entries)
+            }
+            Value::Scalar(_) if node.is_unknown() => {
+                let text = self
+                    .expressions
+                    .value(node, variables)
+                    .map(|value| value.to_string());
+                let text = text.filter(|text| {
+                    !text.starts_with(['[', '{']) && self.expressions.can_show(text)
+                });
+                return text.map_or_else(
+                    || Rc::clone(node),
+                    |text| Node::from_text(SpannedText::replaced(text, node.span)),
+                );
+            }
+            _ => return Rc::clone(node),
+        };
+        Rc::new(Node {
+            span: node.span,
+            value,
+        })
+    }
+}
+
+/// Returns the definitions that can be meant for the role. A value that a task decides is unknown.
+fn role_entries(variables: &Variables, call: Span) -> Vec<Entry> {
+    let names = variables.names().map(|(_, name)| name);
+    let names: BTreeSet<_> = names
+        .filter(|name| name.starts_with("ha") && name.contains("cluster"))
+        .collect();
+    let entry = |name| match variables.get(name) {
+        Some((_, Binding::Defined(entry))) => entry.clone(),
+        _ => Entry::new(SpannedText::replaced(name, call), Node::unknown(call)),
+    };
+    names.into_iter().map(entry).collect()
 }
