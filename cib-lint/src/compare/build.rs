@@ -5,7 +5,7 @@ use std::cell::Cell;
 use cib_model::diff::{self, ActionKind, Diff, DiffOptions, PropertyKind};
 use cib_model::input::Translation;
 use cib_model::internal::{
-    CrmContext, Phase, predictions, translate_in_context, unknown_failures, verify_causes,
+    CrmContext, Phase, Play, predictions, translate_in_context, unknown_failures, verify_causes,
 };
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
@@ -240,10 +240,13 @@ pub(crate) fn load<T>(
 }
 
 /// Returns whether a file is another version of the text that defines the old cluster, as `setup.sh` is of `main:setup.sh`.
+/// Two playbooks always are, and the role `ha_cluster` replaces any configuration.
 fn is_other_version(source: &SourceFile, old: &Project<'_>) -> bool {
     let [new_name, old_name] =
         [source, old.source].map(|file| file.name().rsplit(['/', ':', '!']).next());
-    old.translation.is_some() && new_name == old_name
+    let is_play = Play::of_ansible(source)
+        .is_some_and(|play| play.calls_role() || Play::of_ansible(old.source).is_some());
+    is_play || (old.translation.is_some() && new_name == old_name)
 }
 
 fn notes(diff: &Diff) -> Vec<String> {

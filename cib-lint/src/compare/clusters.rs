@@ -55,7 +55,7 @@ impl DiffReport {
         let is_joined = old
             .iter()
             .chain(new)
-            .any(|source| Play::of(source).is_some());
+            .any(|source| Play::of(source).is_some_and(|play| play.files.len() > 1));
         Self::between(old, new, kind, linter).map_err(|error| match error {
             CompareError::Unreadable(_) if is_joined => {
                 CompareError::Unreadable(unreadable_parts(main_name(new)))

@@ -223,7 +223,7 @@ pub(crate) fn have_same_texts(old: &[SourceFile], new: &[SourceFile]) -> bool {
     old == new
 }
 
-/// Returns the error for crm files that are joined, whose line numbers only the lint can resolve.
+/// Returns the error for files that are joined, whose line numbers only the lint can resolve.
 pub(crate) fn unreadable_parts(first: &str) -> String {
     format!(
         "`{}` or a file beside it cannot be read completely; run `cib-lint` on their folder to see where",

@@ -23,7 +23,7 @@ fn several_files_have_one_summary() {
     assert_eq!(
         result
             .stdout
-            .matches("No errors or warnings in b.xml and b.xml")
+            .matches("No errors or warnings in b.xml,")
             .count(),
         1
     );

@@ -27,7 +27,7 @@ pub(crate) use diagnostics::NamedValue;
 use nodes::Nodes;
 use scopes::Scope;
 pub(super) use scopes::{RoleCall, is_for_secrets};
-pub(super) use tasks::is_role_name;
+pub(super) use tasks::{is_role_name, module, short_name};
 
 use crate::cib::gap::Gap;
 use crate::facts;

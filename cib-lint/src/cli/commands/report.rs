@@ -53,7 +53,9 @@ pub(super) fn load<T>(
     let mut not_checked = inputs.not_checked();
     let files = inputs.into_files();
     let path = scope::settings_path(&args.settings, &files);
-    let joined = files.iter().find(|file| file.play().is_some());
+    let joined = files
+        .iter()
+        .find(|file| file.play().is_some_and(|play| play.files.len() > 1));
     let joined = joined.map(|file| unreadable_parts(file.source.name()));
     let sources: Vec<_> = files.into_iter().map(|it| it.source).collect();
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), sources.iter())?;

@@ -138,15 +138,13 @@ fn add_file(path: &Path, settings: &SearchSettings<'_>, parts: &mut Vec<InputIte
 
 /// Adds the plays of a named file, and returns whether they replace it.
 fn add_named_plays(plays: plays::Plays, extent: Extent, parts: &mut Vec<InputItem>) -> bool {
-    let only = match &plays.files[..] {
-        [file] => file.play(),
-        _ => None,
-    };
+    let is_like_file =
+        matches!(&plays.files[..], [file] if file.play().is_some_and(Play::is_like_file));
     // The reports on one cluster have no place for the tasks that were not followed.
-    if extent == Extent::One && !only.is_some_and(Play::calls_role) {
+    if extent == Extent::One && !is_like_file {
         return false;
     }
-    let item = if only.is_some_and(Play::is_like_file) {
+    let item = if is_like_file {
         InputItem::File
     } else {
         InputItem::Document

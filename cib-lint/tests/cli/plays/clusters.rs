@@ -208,7 +208,7 @@ fn importing_two_playbooks_keeps_their_clusters_apart() {
   - command: pcs stonith create f fence_xvm pcmk_host_list={fenced}\n"
         )
     };
-    for hosts in ["[db]\ndb[1:3]\n[web]\nweb[1:3]\n", ""] {
+    for hosts in ["[db]\ndb[1:3]\n[web]\nweb[1:3]\n", "[web]\nweb[1:3]\n", ""] {
         let sandbox = Sandbox::new(&[("hosts", hosts.as_bytes())]);
         sandbox.write("db.yml", play("db", "db1,db2"));
         sandbox.write("web.yml", play("web", "web1,web2,web3"));
@@ -249,6 +249,67 @@ fn allow_needs_an_effect_in_only_one_cluster() {
             [0, 1].map(|at| findings[at]["rule"].as_str()),
             [rule, None],
             "{tasks}"
+        );
+    }
+}
+
+#[test]
+fn task_acts_on_the_cluster_of_its_host() {
+    let play = |group: &str| {
+        format!(
+            "- hosts: {group}\n  tasks:
+  - command: pcs cluster setup {group} {group}1 {group}2 {group}3
+  - command: pcs property set stonith-enabled=false
+  - command: pcs stonith create f fence_xvm pcmk_host_list={group}1,{group}2,{group}3\n"
+        )
+    };
+    for (hosts, keyword, expected) in [
+        ("all", "become: true", ["passed", "passed"]),
+        ("db:web", "run_once: true", ["passed", "failed"]),
+        ("web", "delegate_to: db1", ["passed", "failed"]),
+        ("localhost", "delegate_to: web1", ["failed", "passed"]),
+    ] {
+        let sandbox = Sandbox::new(&[("hosts", b"[db]\ndb[1:3]\n[web]\nweb[1:3]\n")]);
+        let last = format!(
+            "- hosts: {hosts}\n  tasks:\n  - command: pcs property set stonith-enabled=true\n    {keyword}\n"
+        );
+        sandbox.write("site.yml", [play("db"), play("web"), last].concat());
+        let checks = &report(&sandbox, &["."])["core_checks"];
+        assert_eq!(
+            [&checks[0]["result"], &checks[4]["result"]],
+            expected,
+            "{hosts}: {checks}"
+        );
+    }
+}
+
+#[test]
+fn diff_of_named_playbooks_uses_their_variables() {
+    let sandbox = Sandbox::new(&[]);
+    for (name, last) in [("old.yml", 1), ("new.yml", 2)] {
+        sandbox.write(name, format!("- hosts: db\n  vars: {{ip: 192.0.2.{last}}}\n  tasks:
+  - command: pcs cluster setup db a b c\n  - command: pcs resource create vip IPaddr2 ip={{{{ ip }}}}\n"));
+    }
+    let ran = sandbox.run(&["diff", "old.yml", "new.yml"]);
+    assert!(ran.stdout.contains("192.0.2.2"), "{ran:?}");
+}
+
+#[test]
+fn import_with_other_variables_hides_no_playbook() {
+    for importer in [
+        (
+            "lab.yml",
+            "- import_playbook: site.yml\n  vars: {fencing: true}\n",
+        ),
+        (
+            "molecule/default/converge.yml",
+            "- import_playbook: ../../site.yml\n",
+        ),
+    ] {
+        let ran = repository(&[importer, ("hosts", "[web]\nn[1:2] fencing=False\n")]).run(&["."]);
+        assert!(
+            ran.stdout.contains("at once (in ./site.yml with hosts)"),
+            "{ran:?}"
         );
     }
 }

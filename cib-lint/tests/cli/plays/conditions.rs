@@ -77,10 +77,11 @@ fn unset_switch_is_named_and_no_error() {
 }
 
 #[test]
-fn tasks_that_probably_run_are_checked() {
+fn mistakes_that_no_switch_chooses_are_reported() {
     let wrong = "pcs resource create vip IPaddr2 ip=192.0.2.300";
     for task in [
         (wrong, "vip is defined"),
+        (wrong, "create | default(false)"),
         (wrong, "create | default(true)"),
         (DISABLE, "inventory_hostname == first"),
         (DISABLE, "groups.db is defined"),
@@ -174,4 +175,19 @@ fn follows_standby_that_depends_on_a_fact() {
         ("pcs node unstandby a", fact),
     ]);
     assert_eq!(ran.code, 0, "{ran:?}");
+}
+
+#[test]
+fn unrelated_switch_hides_no_missing_fencing() {
+    for command in ["pcs status", "pcs property set maintenance-mode=true"] {
+        let ran = lint(&[
+            (SETUP, "up"),
+            (SERVICE, "up"),
+            (command, "debug | default(false)"),
+        ]);
+        assert!(
+            ran.stdout.contains("error[no-fence-device]") && !ran.stdout.contains("maintenance"),
+            "{ran:?}"
+        );
+    }
 }

@@ -65,6 +65,10 @@ fn combines_the_variables_as_ansible_does() {
     for (files, expected) in [
         (&[FOUR_HOSTS, ("site.yml", "")][..], &["failed"][..]),
         (&[("group_vars/all.yml", off)], &["failed"]),
+        (
+            &[("inventory.yml", "plugin: aws_ec2")],
+            &["passed", "not-checked"],
+        ),
         (&[("host_vars/p2.yml", off)], &["passed", "failed"]),
         (
             &[("host_vars/p3.yml", "ha_cluster: {node_name: other}")],
@@ -151,4 +155,23 @@ fn settings_beside_the_variables_apply() {
     );
     let ran = repository(&[FOUR_HOSTS, ("cib-lint.toml", ""), settings]).run(&["."]);
     assert_eq!(ran.code, 0, "{ran:?}");
+}
+
+#[test]
+fn unrelated_tasks_hide_no_missing_fencing() {
+    let variables = "ha_cluster_resource_primitives: [{id: a, agent: 'systemd:a'}]";
+    let device = "pcs stonith create f fence_xvm";
+    for (hosts, command, is_missing) in [
+        ("proxy", "pcs resource defaults update priority=1", true),
+        ("web", device, true),
+        ("proxy", device, false),
+    ] {
+        let play = format!("{PLAY}- hosts: {hosts}\n  tasks: [command: {command}]\n");
+        let ran = repository(&[FOUR_HOSTS, (FILE, variables), ("site.yml", &play)]).run(&["."]);
+        assert_eq!(
+            ran.stdout.contains("error[no-fence-device]"),
+            is_missing,
+            "{play}: {ran:?}"
+        );
+    }
 }

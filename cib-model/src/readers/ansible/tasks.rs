@@ -1,17 +1,23 @@
-//! Recognizes the tasks of a playbook that call the role.
+//! Recognizes the module of a task, and the tasks that call the role.
 
-use crate::readers::yaml::Node;
+use crate::readers::draft::values::is_listed;
+use crate::readers::yaml::{Entry, Node};
 
-/// Returns the arguments of a task that uses a built-in module.
-pub(super) fn module<'n>(task: &'n Node, name: &str) -> Option<&'n Node> {
+/// Returns the arguments of the task's module, if it has one of these names.
+pub(in crate::readers) fn module<'t>(task: &'t Node, names: &str) -> Option<&'t Node> {
     let mut entries = task.entries().iter();
-    let entry = entries.find(|it| it.key.as_str().trim_start_matches("ansible.builtin.") == name);
-    entry.map(|it| &*it.value)
+    let entry = entries.find(|entry| is_listed(names, short_name(entry)))?;
+    Some(&entry.value)
+}
+
+pub(in crate::readers) fn short_name(entry: &Entry) -> &str {
+    let name = entry.key.as_str().trim_start_matches("ansible.builtin.");
+    name.trim_start_matches("ansible.legacy.")
 }
 
 /// Returns whether a task or an entry of `roles` calls the role.
 pub(super) fn calls_role(step: &Node) -> bool {
-    let include = module(step, "include_role").or_else(|| module(step, "import_role"));
+    let include = module(step, "include_role import_role");
     let name = include.and_then(|it| it.get("name"));
     // An entry of `roles` can have `name` instead of `role`. Unlike a task, it has no module.
     let mut keys = step.entries().iter().map(|entry| entry.key.as_str());

@@ -28,6 +28,7 @@ mod variables;
 
 use std::any::Any;
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use doubt::Doubt;
@@ -45,10 +46,12 @@ use crate::text::{SourceFile, Span, SyntaxError};
 pub struct Play {
     /// The name and span of each file, in order. The first is the playbook, or the main file of the role.
     pub files: Vec<(String, Span)>,
-    /// The path of the inventory. If the playbook sets up several clusters, the host group follows: `hosts (db)`.
+    /// The name of the inventory. If the playbook sets up several clusters, the host group follows: `hosts (db)`.
     pub inventory: Option<String>,
-    /// The files with variables of `ha_cluster` that this play loads, but does not use.
-    unused_files: Vec<String>,
+    inventory_file: Option<PathBuf>,
+    /// The files that also need a check of their own: unused variables of `ha_cluster`, and playbooks that are imported with
+    /// other variables.
+    separate_files: Vec<String>,
     /// The span of each evaluated expression, and that of a variable's definition.
     pub definitions: Vec<(Span, Span)>,
     /// The tasks for the cluster that do not run with these variables.
@@ -138,7 +141,7 @@ impl Play {
     /// Returns the names of the files that need no check of their own.
     pub fn checked_files(&self) -> impl Iterator<Item = &String> {
         let names = self.files.iter().map(|(name, _)| name);
-        names.filter(|name| !self.unused_files.contains(name))
+        names.filter(|name| !self.separate_files.contains(name))
     }
 
     /// Returns the name and span of the file at an offset.

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
 use cib_model::input::Translation;
+use cib_model::internal::may_be_playbook;
 
 use super::clusters::Clusters;
 use crate::cli::args::LintArgs;
@@ -251,7 +252,8 @@ fn read_script(path: &Path, name: &Path) -> Option<Inputs> {
     let is_plain_file = path.is_file() && !input::is_folder_or_archive(path);
     let bytes = is_plain_file.then(|| input::bytes(path).ok())??;
     let source = SourceFile::from_bytes(name.to_string_lossy(), bytes).ok();
-    let source = source.filter(Translation::is_shell_script)?;
+    let source =
+        source.filter(|source| !may_be_playbook(source) && Translation::is_shell_script(source))?;
 
     log::debug!("{}: read as a script of changes", source.name());
     let file = InputFile {

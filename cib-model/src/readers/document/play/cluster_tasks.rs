@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::doubt::{Doubt, DoubtCause};
-use super::expressions::words;
+use super::conditions::Skip;
+use super::doubt::Doubt;
 use super::runner::{Context, Runner, group_of};
 use super::substitution::Substitution;
-use super::tasks::{is_loop, module, short_name};
+use super::tasks::is_loop;
+use crate::readers::ansible::{module, short_name};
 use crate::readers::calls::mentions_program;
 use crate::readers::draft::SpannedText;
 use crate::readers::draft::values::is_listed;
@@ -55,22 +56,13 @@ impl Runner<'_> {
             .chain(task.entry("loop_control"))
             .cloned()
             .collect();
-        let text = flat_text(&own);
-        // Without the value of its switch, it is not known whether the cluster is meant to run without fencing.
-        let is_switched = disables_fencing(&text)
-            && context
-                .doubts
-                .iter()
-                .any(|doubt| doubt.cause == DoubtCause::Unset);
-        if context.hosts.is_empty() || context.is_unlikely || is_switched {
-            if concerns_cluster(&own)
-                || (runs_variable(&text) && self.may_concern_cluster(&own, context))
-            {
-                let keys = own.iter().map(|entry| entry.key.span);
-                self.play
-                    .skipped_tasks
-                    .push(keys.fold(task.span, Span::union));
-                self.skip_task(task, context);
+        let extent = own
+            .iter()
+            .map(|entry| entry.key.span)
+            .fold(task.span, Span::union);
+        if let Some(skip) = Skip::of(&flat_text(&own), context) {
+            if self.may_concern_cluster(&own, context) {
+                self.skip_task(extent, skip, context);
             }
             return;
         }
@@ -94,6 +86,19 @@ impl Runner<'_> {
             let doubts = self.expressions.take_doubts();
 
             for (index, mut entries) in variants.into_iter().enumerate() {
+                let delegate = entries
+                    .iter()
+                    .find(|entry| entry.key.as_str() == "delegate_to");
+                let is_own_node = self
+                    .setups
+                    .is_own_node(delegate.map_or(host, |entry| entry.value.as_str()));
+                if !is_own_node.unwrap_or(!self.setups.is_other_play) {
+                    self.play
+                        .skipped_tasks
+                        .extend(concerns_cluster(&entries).then_some(extent));
+                    continue;
+                }
+
                 self.record_setup(task, &entries, context);
                 // `register` and `meta` affect the conditions of later tasks.
                 let is_relevant = concerns_cluster(&entries);
@@ -104,6 +109,11 @@ impl Runner<'_> {
                 }
 
                 let mut context = context.clone();
+                if is_own_node.is_some() {
+                    // Whichever play has led here, the task acts on this cluster.
+                    "all".clone_into(&mut context.host_group);
+                    entries.retain(|entry| entry.key.as_str() != "delegate_to");
+                }
                 if is_relevant {
                     if self.first_runs.differs(task, host, flat_text(&entries)) {
                         context.add_condition(host);
@@ -111,7 +121,8 @@ impl Runner<'_> {
                     self.add_doubts(doubts.iter().chain(&context.doubts));
                     self.play.definitions.append(&mut definitions);
                     self.active_tasks.insert(task.span.start());
-                    self.play.fits_inventory |= !self.inventory.lacks(group_of(&self.pattern));
+                    self.cluster_groups
+                        .insert(group_of(&self.pattern).to_owned());
                     if !is_exact {
                         context.add_condition(format!("{} {index}", task.span.start()));
                         self.play.unfollowed.push(task.span);
@@ -122,29 +133,36 @@ impl Runner<'_> {
         }
     }
 
-    /// Records a task for the cluster that does not run, or only if a source that was not read enables it.
-    fn skip_task(&mut self, task: &Node, context: &Context) {
+    fn skip_task(&mut self, task: Span, skip: Skip, context: &Context) {
+        self.play.skipped_tasks.push(task);
+        if self.setups.is_other_play {
+            return;
+        }
         self.add_doubts(&context.doubts);
-        self.play.fits_inventory |= !self.inventory.lacks(group_of(&self.pattern));
-        if context.hosts.is_empty() {
-            self.play.idle_tasks.push(task.span);
-        } else {
-            self.play.unfollowed.push(task.span);
+        self.cluster_groups
+            .insert(group_of(&self.pattern).to_owned());
+        match skip {
+            Skip::Idle => self.play.idle_tasks.push(task),
+            Skip::Undecided => self.play.unfollowed.push(task),
         }
     }
 
-    /// Returns whether the variables of a skipped task make it one for the cluster, as in `command: "{{ item }}"`.
+    /// Returns whether a skipped task is one for the cluster. For `command: "{{ item }}"`, only its variables tell.
     fn may_concern_cluster(&self, entries: &[Entry], context: &Context) -> bool {
-        self.expressions.hosts.keys().any(|host| {
-            let variables = self.variables(host, context);
-            let mut substitution = Substitution::new(&self.expressions, &variables);
-            concerns_cluster(
-                &entries
-                    .iter()
-                    .map(|entry| substitution.entry(entry))
-                    .collect::<Vec<_>>(),
-            )
-        })
+        if concerns_cluster(entries) {
+            return true;
+        }
+        runs_variable(&flat_text(entries))
+            && self.expressions.hosts.keys().any(|host| {
+                let variables = self.variables(host, context);
+                let mut substitution = Substitution::new(&self.expressions, &variables);
+                concerns_cluster(
+                    &entries
+                        .iter()
+                        .map(|entry| substitution.entry(entry))
+                        .collect::<Vec<_>>(),
+                )
+            })
     }
 
     pub(super) fn add_doubts<'d>(&mut self, doubts: impl IntoIterator<Item = &'d Rc<Doubt>>) {
@@ -168,7 +186,7 @@ impl Runner<'_> {
                     .collect(),
             );
         }
-        if is_setup(&text) {
+        if is_setup(&text) || text.contains("crm cluster init") {
             self.add_setup();
         }
         if (writes_corosync || is_setup(&text)) && !self.play.has_setup {
@@ -200,15 +218,6 @@ fn runs_variable(text: &str) -> bool {
     ["shell {{", "command {{", "cmd {{"]
         .iter()
         .any(|start| text.contains(start))
-}
-
-fn disables_fencing(text: &str) -> bool {
-    let rest = text
-        .split_once("stonith-enabled")
-        .map_or("", |(_, rest)| rest);
-    words(rest)
-        .take(2)
-        .any(|word| is_listed("false no off 0", &word.to_lowercase()))
 }
 
 fn is_setup(text: &str) -> bool {

@@ -1,11 +1,61 @@
 //! Evaluates `when` with three values: true, false and unknown.
 
 use super::doubt::DoubtCause;
-use super::expressions::{Expressions, only_expression};
+use super::expressions::{Expressions, only_expression, words};
 use super::limits::is_shallow;
 use super::runner::{Context, Runner};
 use super::variables::Variables;
+use crate::readers::draft::values::is_listed;
 use crate::readers::yaml::Node;
+
+/// The subcommands that stop or remove something, or set an option.
+const CHOICES: &str =
+    "ban delete destroy disable maintenance move property remove standby stop unmanage";
+
+/// The reason why a task is not checked.
+#[derive(Clone, Copy)]
+pub(super) enum Skip {
+    /// It does not run with the known variables.
+    Idle,
+    /// A source that was not read may let it run, and so decide a core check.
+    Undecided,
+}
+
+impl Skip {
+    /// Decides for a task with this text. Behind a switch that no file sets, a definition is still checked, because its
+    /// mistakes do not depend on the switch. To stop, remove or set something is what the switch chooses.
+    pub(super) fn of(task: &str, context: &Context) -> Option<Self> {
+        let has = |list| words(task).any(|word| is_listed(list, word));
+        let has_switch = context
+            .doubts
+            .iter()
+            .any(|doubt| doubt.cause == DoubtCause::Unset);
+        if context.hosts.is_empty() {
+            return Some(Self::Idle);
+        }
+        if context.is_unlikely || (has_switch && disables_fencing(task)) {
+            return Some(Self::Undecided);
+        }
+        let is_choice =
+            context.is_off_by_default && has(CHOICES) && !has("create primitive order setup");
+        is_choice.then(|| {
+            if has("stonith quorum") {
+                Self::Undecided
+            } else {
+                Self::Idle
+            }
+        })
+    }
+}
+
+fn disables_fencing(task: &str) -> bool {
+    let rest = task
+        .split_once("stonith-enabled")
+        .map_or("", |(_, rest)| rest);
+    words(rest)
+        .take(2)
+        .any(|word| is_listed("false no off 0", &word.to_lowercase()))
+}
 
 impl Runner<'_> {
     /// Removes the hosts that skip a task, and records the conditions that are unknown.
@@ -31,7 +81,7 @@ impl Runner<'_> {
         for host in std::mem::take(&mut context.hosts) {
             let mut variables = self.variables(&host, context);
             let mut result = self.expressions.holds(code, &variables);
-            let mut likely =
+            let likely =
                 result.or_else(|| self.expressions.holds(code, &variables.without_doubts()));
             context.doubts.append(&mut self.expressions.take_doubts());
 
@@ -44,8 +94,10 @@ impl Runner<'_> {
                     doubts.filter(|doubt| by_default.is_some() && doubt.cause == DoubtCause::Unset),
                 );
                 // `vip is defined` asks for a parameter, which the inventory probably has.
-                likely = by_default.filter(|_| code.contains("default") || code.contains("d("));
-                result = likely.filter(|is_on| *is_on);
+                let by_default =
+                    by_default.filter(|_| code.contains("default") || code.contains("d("));
+                context.is_off_by_default |= by_default == Some(false);
+                result = by_default.filter(|is_on| *is_on);
             }
 
             is_known &= result.is_some();

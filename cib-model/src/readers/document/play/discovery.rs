@@ -1,6 +1,6 @@
 //! Finds the clusters of a repository: one for each playbook and inventory.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::path::{Path, PathBuf};
 
 use super::Play;
@@ -12,6 +12,7 @@ use super::repository::Repository;
 use super::runner::Runner;
 use super::settings::Settings;
 use super::setups::Setups;
+use crate::cib::gap::Gap;
 use crate::readers::ansible::{self, is_role_file};
 use crate::readers::document::playbook;
 use crate::text::{SourceFile, Span};
@@ -47,21 +48,30 @@ impl FoundPlays {
                 .filter(|role| is_main_file(path) && repository.is_copy_of_system_role(role));
             if let Some(role) = role {
                 found.known_tasks.push(role.join("tasks"));
-            } else if is_start && !found.included_files().any(|name| path == Path::new(name)) {
+            } else if is_start && found.plays_including(path).next().is_none() {
                 found.add(repository, path, is_secret);
             }
         }
 
-        let included: BTreeSet<_> = found.included_files().cloned().collect();
-        found
-            .sources
-            .retain(|source| !included.contains(source.name()));
+        // The importer, such as a test, may not run with the inventory of an imported playbook.
+        let plays = found.sources.iter().filter_map(Play::of);
+        let is_included: Vec<_> = plays
+            .map(|play| {
+                let mut outer = found.plays_including(Path::new(&play.files[0].0));
+                outer.any(|outer| {
+                    play.inventory_file.is_none() || outer.inventory_file == play.inventory_file
+                })
+            })
+            .collect();
+        let mut is_included = is_included.into_iter();
+        found.sources.retain(|_| is_included.next() == Some(false));
         found
     }
 
-    fn included_files(&self) -> impl Iterator<Item = &String> {
+    fn plays_including(&self, path: &Path) -> impl Iterator<Item = &Play> {
+        let is_it = move |name: &String| path == Path::new(name);
         let plays = self.sources.iter().filter_map(Play::of);
-        plays.flat_map(|play| play.checked_files().skip(1))
+        plays.filter(move |play| !is_it(&play.files[0].0) && play.checked_files().any(is_it))
     }
 
     /// Reads a playbook, role or file of `group_vars` with each inventory.
@@ -81,7 +91,7 @@ impl FoundPlays {
             sources::candidates(repository, place, &Settings::read(repository, folder))
         };
 
-        let mut found = Vec::new();
+        let mut found: BTreeMap<_, Vec<_>> = BTreeMap::new();
         let mut pending: VecDeque<_> = inventories
             .iter()
             .map(|sources| (sources, Setups::default()))
@@ -92,11 +102,9 @@ impl FoundPlays {
             let inventory = Inventory::read(&mut files, sources);
             let settings = Settings::read(repository, folder);
             let mut runner = Runner::new(files, inventory, settings, Expressions::new(is_secret));
-            runner.play.inventory = sources.name(path);
-            if let Some(index) = setups.selected {
-                let inventory = runner.play.inventory.as_deref().unwrap_or("no inventory");
-                runner.play.inventory = Some(format!("{inventory} ({})", setups.groups[index].0));
-            }
+            let cluster = setups.selected.map(|index| setups.groups[index].0.clone());
+            runner.play.inventory = sources.name(path, cluster.as_deref());
+            runner.play.inventory_file = sources.files.first().map(PathBuf::from);
             runner.setups = setups;
             match group {
                 Some((_, group)) if sources.folders.iter().any(|own| own.starts_with(folder)) => {
@@ -118,16 +126,21 @@ impl FoundPlays {
                     pending.push_back((sources, runner.setups.clone()));
                 }
             } else {
-                found.extend(runner.into_source());
+                found
+                    .entry(cluster)
+                    .or_default()
+                    .extend(runner.into_source());
             }
         }
 
         // The other inventories are for other playbooks.
         let fits = |source: &SourceFile| Play::of(source).is_some_and(|play| play.fits_inventory);
-        if found.iter().any(fits) {
-            found.retain(fits);
+        for mut sources in found.into_values() {
+            if sources.iter().any(fits) {
+                sources.retain(fits);
+            }
+            self.sources.extend(sources);
         }
-        self.sources.extend(found);
         Some(())
     }
 }
@@ -146,16 +159,20 @@ impl Runner<'_> {
                     .source(Path::new(name))
                     .is_ok_and(is_role_file)
             {
-                play.unused_files.push(name.clone());
+                play.separate_files.push(name.clone());
             }
         }
         play.files = files.parts;
         let name = play.files[0].0.clone();
-        if play.unused_files.contains(&name) {
+        if play.separate_files.contains(&name) && self.setups.selected.is_none() {
             return None;
         }
 
         play.blocks = playbook::task_blocks(&self.tasks, &mut play.errors, &mut play.skipped).0;
+        play.fits_inventory = self
+            .cluster_groups
+            .iter()
+            .any(|group| !self.inventory.lacks(group));
         play.invalid_files = files.invalid;
         for tasks in [&mut play.idle_tasks, &mut play.skipped_tasks] {
             tasks.retain(|task| !self.active_tasks.contains(&task.start()));
@@ -164,12 +181,19 @@ impl Runner<'_> {
         play.definitions.dedup();
         let contents = play.contents();
 
+        // Tasks beside the role hide that fencing is missing only if they can add it.
+        let mut texts = play.blocks.iter().map(|block| block.text.text());
+        let may_add_fencing = !contents.skipped.is_empty()
+            || (contents.has_changes() && texts.any(|text| text.contains("stonith")));
         play.role = self
             .role_call
-            .and_then(|call| ansible::read_call(&call, &files.text, contents.has_changes()));
+            .and_then(|call| ansible::read_call(&call, &files.text, may_add_fencing));
+        if let Some(role) = play.role.as_mut().filter(|_| contents.has_changes()) {
+            role.draft.gaps.extend([Gap::Services, Gap::Constraints]);
+        }
         let has_cluster = play.calls_role()
             || play.has_setup
-            || !play.skipped_tasks.is_empty()
+            || (!play.skipped_tasks.is_empty() && self.setups.selected.is_none())
             || contents.has_configuration();
         has_cluster.then(|| play.into_source(&name, files.text))
     }

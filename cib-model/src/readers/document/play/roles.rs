@@ -6,8 +6,8 @@ use std::rc::Rc;
 use super::doubt::{Doubt, DoubtCause};
 use super::repository::OF_ROLE;
 use super::runner::{Context, Runner};
-use super::tasks::module;
 use super::variables::{Level, Variables};
+use crate::readers::ansible::module;
 use crate::readers::draft::values::is_listed;
 use crate::readers::yaml::Node;
 

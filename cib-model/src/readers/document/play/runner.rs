@@ -17,9 +17,8 @@ use super::inventory::Inventory;
 use super::repository::Repository;
 use super::settings::Settings;
 use super::setups::Setups;
-use super::tasks::module;
 use super::variables::{Binding, Level, Variables};
-use crate::readers::ansible::RoleCall;
+use crate::readers::ansible::{RoleCall, module};
 use crate::readers::draft::SpannedText;
 use crate::readers::yaml::Node;
 
@@ -66,6 +65,8 @@ pub(super) struct Runner<'r> {
     pub(super) play: Play,
     pub(super) first_runs: FirstRuns,
     pub(super) setups: Setups,
+    /// The host groups of the plays with tasks for the cluster.
+    pub(super) cluster_groups: BTreeSet<String>,
     /// The latest call of the role `ha_cluster`.
     pub(super) role_call: Option<RoleCall>,
     /// The offsets of the tasks for the cluster that have run on any host.
@@ -94,6 +95,8 @@ pub(super) struct Context {
     pub(super) doubts: BTreeSet<Rc<Doubt>>,
     /// Whether the task runs only if one of these sources overrides a variable.
     pub(super) is_unlikely: bool,
+    /// Whether the task runs only if a switch that no file sets does not have its default.
+    pub(super) is_off_by_default: bool,
     /// The folders in which included files are searched, last first.
     pub(super) folders: Vec<PathBuf>,
 }
@@ -154,6 +157,7 @@ impl<'r> Runner<'r> {
             first_runs: FirstRuns::default(),
             setups: Setups::default(),
             role_call: None,
+            cluster_groups: BTreeSet::new(),
             active_tasks: BTreeSet::new(),
             notified: BTreeMap::new(),
         }
@@ -179,7 +183,18 @@ impl<'r> Runner<'r> {
     }
 
     pub(super) fn run_playbook(&mut self, path: &Path) -> Option<()> {
-        self.import_playbook(path, &Variables::default())
+        self.import_playbook(path, &Variables::default())?;
+        // The role has all nodes as its hosts, so the commands on other hosts are for another cluster.
+        for group in self
+            .cluster_groups
+            .iter()
+            .filter(|_| self.role_call.is_some())
+        {
+            if let Some(hosts) = self.inventory.select(group) {
+                self.setups.add(group, hosts);
+            }
+        }
+        Some(())
     }
 
     fn import_playbook(&mut self, path: &Path, variables: &Variables) -> Option<()> {
@@ -196,6 +211,11 @@ impl<'r> Runner<'r> {
                 own.extend(variables);
                 let other = runner.folder.join(name.as_str().trim_start_matches("./"));
                 let other = runner.repository.file(&other);
+                if let Some(other) = other
+                    && play.get("vars").is_some()
+                {
+                    runner.play.separate_files.push(other.display().to_string());
+                }
                 // The condition of an import would apply to each of its tasks, which is not modelled.
                 let is_followed = play.get("when").is_none()
                     && other.is_some_and(|other| runner.import_playbook(other, &own).is_some());
@@ -305,12 +325,12 @@ impl<'r> Runner<'r> {
             .map(SpannedText::text)
             .collect();
         let mut context = self.start_play(&patterns.join(","));
-        if !self
+        self.setups
+            .enter_play(group_of(&self.pattern), &context.hosts);
+        let unfollowed = self
             .setups
-            .enter_play(group_of(&self.pattern), &mut context)
-        {
-            return;
-        }
+            .is_other_play
+            .then(|| self.play.unfollowed.clone());
         context.variables.add_own(Level::Play, play);
         context.variables.extend(outer);
 
@@ -333,6 +353,9 @@ impl<'r> Runner<'r> {
         self.run_tasks(play.list("post_tasks"), &context);
         self.add_handlers(play.list("handlers"), &context);
         self.run_handlers();
+        if let Some(earlier) = unfollowed {
+            self.play.unfollowed = earlier;
+        }
         if self.tasks.len() > earlier_tasks {
             self.clusters.push((context.hosts, context.host_group));
         }

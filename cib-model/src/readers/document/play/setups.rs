@@ -1,7 +1,5 @@
 //! Tells the clusters of one playbook apart by the plays that set them up.
 
-use super::runner::Context;
-
 /// The host groups for which a playbook sets up a cluster.
 #[derive(Clone, Default)]
 pub(super) struct Setups {
@@ -11,6 +9,8 @@ pub(super) struct Setups {
     pub(super) selected: Option<usize>,
     /// The index of the cluster of the latest play.
     latest: usize,
+    /// Whether the current play is for another cluster than the selected one.
+    pub(super) is_other_play: bool,
 }
 
 impl Setups {
@@ -20,23 +20,26 @@ impl Setups {
         }
     }
 
-    /// Removes the hosts of other clusters from a play for this group, and returns whether it concerns the selected cluster.
-    pub(super) fn enter_play(&mut self, group: &str, context: &mut Context) -> bool {
+    pub(super) fn enter_play(&mut self, group: &str, hosts: &[String]) {
         let Some(selected) = self.selected else {
-            return true;
+            return;
         };
-        let clusters = self.clusters_of(group, &context.hosts);
+        let clusters = self.clusters_of(group, hosts);
         if let [only] = clusters[..] {
             self.latest = only;
         }
-        for other in clusters.iter().filter(|index| **index != selected) {
-            context
-                .hosts
-                .retain(|host| !self.groups[*other].1.contains(host));
-        }
-        // A play for other hosts, such as `db_standby` after `db_primary`, continues the one before.
-        let is_continued = self.latest == selected || matches!(group, "all" | "localhost");
-        clusters.contains(&selected) || (clusters.is_empty() && is_continued)
+        self.is_other_play = if clusters.is_empty() {
+            // A play for other hosts, such as `db_standby` after `db_primary`, continues the one before.
+            self.latest != selected && !matches!(group, "all" | "localhost")
+        } else {
+            !clusters.contains(&selected)
+        };
+    }
+
+    /// Returns whether a host is a node of the selected cluster, or of another one. `None` if neither is known.
+    pub(super) fn is_own_node(&self, host: &str) -> Option<bool> {
+        let mut groups = self.groups.iter();
+        Some(self.selected? == groups.position(|(_, hosts)| hosts.iter().any(|own| own == host))?)
     }
 
     fn clusters_of(&self, group: &str, hosts: &[String]) -> Vec<usize> {

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::rc::Rc;
 
 use super::roles::{call_variables, role_name};
-use super::runner::{Context, Runner};
+use super::runner::{Context, Runner, group_of};
 use super::variables::{Binding, Level, Variables};
 use crate::facts::is_secret;
 use crate::readers::ansible::{RoleCall, is_for_secrets, is_role_name};
@@ -25,7 +25,7 @@ impl Runner<'_> {
     /// Returns whether a role is a system role. All but `ha_cluster` leave the cluster alone.
     pub(super) fn call_system_role(&mut self, call: &Node, outer: &Context) -> bool {
         let is_system_role = self.is_system_role(call, outer);
-        if is_system_role && is_role_name(role_name(call).as_str()) {
+        if is_system_role && !self.setups.is_other_play && is_role_name(role_name(call).as_str()) {
             let mut context = outer.clone();
             context.variables.extend(&call_variables(call));
             // Some teams edit the defaults of their copy.
@@ -43,11 +43,16 @@ impl Runner<'_> {
     }
 
     pub(super) fn add_role_call(&mut self, span: Span, context: &Context) {
+        let group = group_of(&self.pattern).to_owned();
         let mut call = RoleCall::default();
         for host in &context.hosts {
             let Some(&mention) = self.inventory.host_spans.get(host) else {
                 self.add_doubts(&context.doubts);
                 // The hosts are unknown, so each file of variables is checked on its own.
+                if !self.inventory.is_missing() && !self.inventory.lacks(&group) {
+                    self.play.skipped_tasks.push(span);
+                    self.cluster_groups.insert(group);
+                }
                 return self.play.unfollowed.push(span);
             };
             let mut variables = self.variables(host, context);
@@ -81,7 +86,7 @@ impl Runner<'_> {
         if !call.hosts.is_empty() {
             // The role replaces the whole configuration.
             self.play.unfollowed.clear();
-            self.play.fits_inventory = true;
+            self.cluster_groups.insert(group);
             self.role_call = Some(call);
             self.add_setup();
         }

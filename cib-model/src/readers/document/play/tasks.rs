@@ -14,27 +14,11 @@ use super::roles::role_name;
 use super::runner::{Context, Runner};
 use super::substitution::Substitution;
 use super::variables::{Binding, Level, Variables};
+use crate::readers::ansible::module;
 use crate::readers::draft::SpannedText;
-use crate::readers::draft::values::is_listed;
 use crate::readers::yaml::{Entry, Node};
 
 const MAX_ITEMS: usize = 1000;
-
-/// Returns the arguments of the task's module, if it has one of these names.
-pub(super) fn module<'t>(task: &'t Node, names: &str) -> Option<&'t Node> {
-    Some(
-        &task
-            .entries()
-            .iter()
-            .find(|entry| is_listed(names, short_name(entry)))?
-            .value,
-    )
-}
-
-pub(super) fn short_name(entry: &Entry) -> &str {
-    let name = entry.key.as_str().trim_start_matches("ansible.builtin.");
-    name.trim_start_matches("ansible.legacy.")
-}
 
 pub(super) fn is_loop(entry: &Entry) -> bool {
     entry.key.as_str() == "loop" || entry.key.as_str().starts_with("with_")

@@ -15,7 +15,7 @@ const NAMES: &str = "hosts inventory inventories production staging";
 /// The files of one inventory.
 #[derive(Default)]
 pub(in crate::readers::document::play) struct Sources<'r> {
-    pub(super) files: Vec<&'r Path>,
+    pub(in crate::readers::document::play) files: Vec<&'r Path>,
     /// The other files of its folder, which Ansible reads too if it gets the folder.
     pub(super) siblings: Vec<&'r Path>,
     /// The folders with its `group_vars` and `host_vars`.
@@ -24,12 +24,23 @@ pub(in crate::readers::document::play) struct Sources<'r> {
 
 impl Sources<'_> {
     /// Returns the path of the first file from the folder that it shares with the playbook, which is the same in any checkout.
-    pub(in crate::readers::document::play) fn name(&self, playbook: &Path) -> Option<String> {
-        let file = self.files.first()?;
+    /// The host group follows, if the playbook has several clusters.
+    pub(in crate::readers::document::play) fn name(
+        &self,
+        playbook: &Path,
+        group: Option<&str>,
+    ) -> Option<String> {
         let inner = playbook
             .ancestors()
-            .find_map(|folder| file.strip_prefix(folder).ok())?;
-        Some(inner.display().to_string())
+            .find_map(|folder| self.files.first()?.strip_prefix(folder).ok());
+        let name = inner.map(|path| path.display().to_string());
+        match group {
+            Some(group) => Some(format!(
+                "{} ({group})",
+                name.as_deref().unwrap_or("no inventory")
+            )),
+            None => name,
+        }
     }
 }
 
