@@ -78,8 +78,10 @@ fn project_folder(folder: &Path) -> &Path {
         "inventories",
         "playbooks",
     ];
+    // The test of a role lies deeper, as in `roles/ha/molecule/default`.
+    let roles = folder.ancestors().find(|above| above.ends_with("roles"));
     let mut project = folder;
-    for above in folder.ancestors().take(MAX_LEVELS) {
+    for above in roles.unwrap_or(folder).ancestors().take(MAX_LEVELS) {
         if MARKS.iter().any(|name| above.join(name).exists()) {
             project = above;
         }

@@ -116,6 +116,13 @@ fn named_playbook_gets_the_results_of_its_folder() {
     for (sandbox, path) in [
         (Sandbox::new(&[("a.yml", alone.as_bytes())]), "./a.yml"),
         (nested, "./playbooks/a.yml"),
+        (
+            repository(&[
+                ("site.yml", ""),
+                ("roles/ha/tests/a.yml", "- hosts: web\n  roles: [ha]\n"),
+            ]),
+            "./roles/ha/tests/a.yml",
+        ),
     ] {
         let [named, found] = [path, "."].map(|path| results(&report(&sandbox, &[path]), 0));
         assert_eq!(named, found);
