@@ -236,3 +236,20 @@ fn masks_password_in_mistyped_uri() {
         }
     }
 }
+
+#[test]
+fn fencing_masks_a_secret_of_corosync_conf() {
+    let cib = "node 1: a\nnode 2: b\nprimitive f stonith:fence_xvm params pcmk_host_list=a,b\nproperty dc-version=2.1.5\n";
+    let conf = "totem {\nversion: 2\ntoken: https://root:Kq81zzp@host/\n}\n";
+    let sandbox = Sandbox::new(&[
+        ("cib.crm", cib.as_bytes()),
+        ("corosync.conf", conf.as_bytes()),
+    ]);
+    for command in [&["fencing", "."][..], &["--format", "html", "."]] {
+        let report = sandbox.run(command).stdout;
+        assert!(
+            report.contains("corosync-value-refused") && !report.contains("Kq81"),
+            "{report}"
+        );
+    }
+}

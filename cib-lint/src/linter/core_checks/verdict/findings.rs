@@ -7,6 +7,7 @@ use cib_model::cluster::{FencingVerdict, NodeFencing};
 use cib_model::input::{Companions, HostFiles};
 use cib_model::internal::{describe_lingering_bans, fencing_nodes};
 use cib_model::schema::ValidationReport;
+use cib_model::secrets::Secrets;
 use cib_rules::finding::Finding;
 use cib_rules::internal::{CoreCheck, Impact, Meaning, ids, traits};
 use cib_rules::{Area, Category, Context, Rule, Severity};
@@ -64,7 +65,9 @@ impl FencingFindings {
         context.hosts = hosts;
         context.now = cluster.now();
 
-        let secrets = cluster.secrets();
+        // A finding about the votes can quote `corosync.conf`.
+        let confs = companions.corosync.iter().map(|conf| conf.source);
+        let secrets = Secrets::of(confs.chain([cluster.parsed().source]));
         let found = run_rules(&mut context, config);
         let mut judge = Judge::new(cluster, companions);
         for (rule, finding, meaning) in &found {
