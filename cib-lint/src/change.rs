@@ -51,9 +51,9 @@ impl ReviewedChange {
         let baseline = Baseline::read_for(old, new, linter)?;
         let mut review = linter.review_before_previews(new);
         let main_files: Vec<_> = review
-            .origins
+            .file_infos
             .iter()
-            .map(|origin| origin.main_file)
+            .map(|file_info| file_info.main_file)
             .collect();
         let sources = |main_file: usize| -> Vec<_> {
             let own = new

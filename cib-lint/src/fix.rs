@@ -200,7 +200,7 @@ fn related_files<'f>(
 fn add_commands(refused: &mut [(Attempt, FixRejection)], review: &Review) {
     let mut suggestions = HashMap::default();
     for finding in &review.report.files[0].findings {
-        if let Some(record) = review.origins[0].records.of(finding)
+        if let Some(record) = review.file_infos[0].records.of(finding)
             && let Some(suggestion) = &record.suggestion
         {
             suggestions.insert(Problem::of(finding), suggestion);

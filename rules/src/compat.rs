@@ -103,8 +103,8 @@ impl From<Finding> for finding::Finding {
         Self {
             affected: Vec::new(),
             correction: Vec::new(),
-            meaning: None,
-            is_suspicion: None,
+            classification: None,
+            is_uncertain: None,
             safety_of_changes: None,
             corosync_edit: finding::CorosyncEdit::default(),
             plural: None,

@@ -62,9 +62,9 @@ pub struct Finding {
     /// The message for several findings of this kind, without their number: "nodes cannot be fenced".
     pub plural: Option<Cow<'static, str>>,
     /// The core check and the effect, if they differ from the traits of the rule.
-    pub(crate) meaning: Option<(Option<CoreCheck>, FencingEffect)>,
+    pub(crate) classification: Option<(Option<CoreCheck>, FencingEffect)>,
     /// Whether the cluster may still work, depending on what its files do not show. `None` leaves that to the rule.
-    pub(crate) is_suspicion: Option<bool>,
+    pub(crate) is_uncertain: Option<bool>,
     /// The safety of the fix that the changes become. `None` if they are a decision, which has only a command.
     pub(crate) safety_of_changes: Option<Safety>,
     pub(crate) corosync_edit: CorosyncEdit,
@@ -109,8 +109,8 @@ impl Finding {
             fix: None,
             correction: Vec::new(),
             plural: None,
-            meaning: None,
-            is_suspicion: None,
+            classification: None,
+            is_uncertain: None,
             safety_of_changes: None,
             corosync_edit: CorosyncEdit::default(),
         }
@@ -233,29 +233,29 @@ impl Finding {
 impl Finding {
     /// Declares a core check and an effect that differ from the traits of the rule.
     #[must_use]
-    pub(crate) fn means(mut self, check: CoreCheck, effect: FencingEffect) -> Self {
-        self.meaning = Some((Some(check), effect));
+    pub(crate) fn classified_as(mut self, check: CoreCheck, effect: FencingEffect) -> Self {
+        self.classification = Some((Some(check), effect));
         self
     }
 
     /// Declares that this finding concerns no core check, although others of its rule do.
     #[must_use]
     pub(crate) fn not_core(mut self) -> Self {
-        self.meaning = Some((None, FencingEffect::None));
+        self.classification = Some((None, FencingEffect::None));
         self
     }
 
     /// Declares that the cluster may still work, although it does not with other findings of this rule.
     #[must_use]
-    pub(crate) fn suspected(mut self) -> Self {
-        self.is_suspicion = Some(true);
+    pub(crate) fn uncertain(mut self) -> Self {
+        self.is_uncertain = Some(true);
         self
     }
 
     /// Declares that the cluster does not work, although it may with other warnings of this rule.
     #[must_use]
-    pub(crate) fn evident(mut self) -> Self {
-        self.is_suspicion = Some(false);
+    pub(crate) fn certain(mut self) -> Self {
+        self.is_uncertain = Some(false);
         self
     }
 

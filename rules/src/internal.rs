@@ -1,8 +1,8 @@
 //! What only cib-lint and cib-gen need. This module is not part of the API.
 
-mod meaning;
+mod classify;
 
-pub use meaning::{may_concern_core_check, meaning};
+pub use classify::{classify, may_concern_core_check};
 
 pub use crate::assumptions::lower_in_guide;
 pub use crate::catalogue::{declared_traits, ids};
@@ -11,7 +11,7 @@ pub use crate::context::Skip;
 use crate::rule::Rule;
 pub use crate::shared::absent_nodes::{absent_node_advice, confirmation_advice};
 pub use crate::shared::quorum_advice::distribution_advice;
-pub use crate::traits::{CoreCheck, FencingEffect, Impact, Meaning, Traits, Words};
+pub use crate::traits::{Classification, CoreCheck, FencingEffect, Impact, Traits, Words};
 
 /// Returns the traits of a rule. A rule that declares none, such as a team's own check, has [`Traits::NOT_CORE`].
 pub fn traits(rule: &Rule) -> &'static Traits {

@@ -68,7 +68,7 @@ pub enum FencingEffect {
     /// Fencing works, but a second mistake or failure makes it do harm unnoticed.
     Unreliable,
     /// A target cannot be fenced by the device, and the verdict of the model already says so.
-    InVerdict,
+    KnownToModel,
     /// The device may fail. The fencer then tries the next one.
     DeviceFails,
     /// The device may report success while the node keeps running. The fencer then tries no other.
@@ -107,7 +107,7 @@ pub struct Traits {
     /// Whether the rule checks all resources, so that the check and the effect apply only to fence devices.
     pub checks_any_resource: bool,
     /// Whether a cluster with a warning of this rule may still work, depending on what its files do not show.
-    pub warns_on_suspicion: bool,
+    pub has_uncertain_warnings: bool,
     /// Whether a finding points to the first wrong entry of a host list, but concerns all.
     pub concerns_whole_list: bool,
     /// Whether a finding about a fixed plug for several targets spares the target that the plug belongs to.
@@ -138,7 +138,7 @@ impl Traits {
         core_check: None,
         effect: FencingEffect::None,
         checks_any_resource: false,
-        warns_on_suspicion: false,
+        has_uncertain_warnings: false,
         concerns_whole_list: false,
         spares_owner_of_plug: false,
         needs_working_devices: false,
@@ -177,15 +177,15 @@ impl Traits {
 pub enum Impact {
     /// The thing works, as an unencrypted URI does. The check passes, and names the finding.
     Warns,
-    /// The finding is a suspicion. The check neither passes nor fails.
+    /// The files can neither confirm nor rule out the problem. The check neither passes nor fails.
     LeavesOpen,
     /// The thing does not work, or endangers data.
     Fails,
 }
 
-/// What one finding means.
+/// The core check of one finding, and its effect on that check and on the fencing of nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Meaning {
+pub struct Classification {
     /// The core check that the finding belongs to.
     pub core_check: Option<CoreCheck>,
     /// The effect on the fencing of a failed node.
@@ -194,8 +194,8 @@ pub struct Meaning {
     pub impact: Impact,
 }
 
-impl Meaning {
-    /// The meaning of a finding that concerns no core check.
+impl Classification {
+    /// The classification of a finding that concerns no core check.
     pub const NOT_CORE: Self = Self {
         core_check: None,
         effect: FencingEffect::None,

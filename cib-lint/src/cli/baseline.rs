@@ -93,8 +93,8 @@ fn apply(
             .get(file)
             .is_some_and(|scope| uses[*scope])
     };
-    // Settings files come last in the report, and have no origin.
-    let files = (0..checked.review.origins.len()).filter(|file| is_wanted(*file));
+    // Settings files come last in the report, and have no `FileInfo`.
+    let files = (0..checked.review.file_infos.len()).filter(|file| is_wanted(*file));
     let current: Vec<_> = files.map(|file| &checked.sources[file]).collect();
 
     let name = plain(&path.to_string_lossy()).into_owned();
@@ -131,8 +131,14 @@ fn apply(
     };
     let old_files = baseline.apply_to(&mut review, &run);
 
-    for (at, (file, origin)) in review.report.files.iter().zip(&review.origins).enumerate() {
-        let is_new = origin.past.as_ref().is_some_and(|past| !past.is_paired);
+    for (at, (file, file_info)) in review
+        .report
+        .files
+        .iter()
+        .zip(&review.file_infos)
+        .enumerate()
+    {
+        let is_new = file_info.past.as_ref().is_some_and(|past| !past.is_paired);
         if is_new && is_wanted(at) && !file.findings.is_empty() {
             output::print_message(&format_args!(
                 "the baseline {name} does not have the cluster of {}: all its findings are new",

@@ -63,7 +63,7 @@ pub(super) fn write_report(
         _ if args.statistics && args.quiet => render::statistics(review, out),
         _ if args.statistics => render::statistics_review(review, out),
         Format::Fancy if args.quiet => {
-            TerminalView::new(&review.report, &review.origins, look, args.verbose)
+            TerminalView::new(&review.report, &review.file_infos, look, args.verbose)
                 .write_findings(sources, out)
         }
         format => write_as(format, reported, look, args.verbose, out),
@@ -117,7 +117,7 @@ fn write_as(
     // A job starts in the root of the repository.
     let root = || env::current_dir().ok();
     match format {
-        Format::Fancy => TerminalView::new(&review.report, &review.origins, look, is_verbose)
+        Format::Fancy => TerminalView::new(&review.report, &review.file_infos, look, is_verbose)
             .write(review, sources, out),
         Format::Concise => render::concise_review(review, out),
         Format::Json => render::json_review(review, out),

@@ -146,9 +146,9 @@ pub(super) fn lint_all(
 
     checked.main_files = checked
         .review
-        .origins
+        .file_infos
         .iter()
-        .map(|origin| origin.main_file)
+        .map(|file_info| file_info.main_file)
         .collect();
     checked.plays = checked.review.split_plays(&mut checked.sources);
     for play in &checked.plays {

@@ -118,12 +118,12 @@ impl Pairing {
 
 /// Returns the findings with their records, except those about the state: a change does not replace the status section.
 fn findings(review: &Review) -> impl Iterator<Item = (&ReportedFinding, Option<&Record>)> {
-    let files = review.report.files.iter().zip(&review.origins);
+    let files = review.report.files.iter().zip(&review.file_infos);
     files
-        .flat_map(|(file, origin)| {
+        .flat_map(|(file, file_info)| {
             file.findings
                 .iter()
-                .map(|finding| (finding, origin.records.of(finding)))
+                .map(|finding| (finding, file_info.records.of(finding)))
         })
         .filter(|(finding, _)| finding.rule.category != Category::State)
 }

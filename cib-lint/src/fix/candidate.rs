@@ -41,7 +41,7 @@ pub(super) fn candidates<'r>(
     let selected = &original.linter.config().selected;
     let mut candidates = Vec::new();
     for finding in &review.report.files[0].findings {
-        let Some(record) = review.origins[0].records.of(finding) else {
+        let Some(record) = review.file_infos[0].records.of(finding) else {
             continue;
         };
         let Some(proposal) = &record.proposal else {
@@ -60,7 +60,7 @@ pub(super) fn candidates<'r>(
             .any(|selector| selector.names_directly(finding.rule));
         let purpose = if finding.severity == Severity::Info && !is_named {
             Purpose::Tidying
-        } else if record.meaning.effect.disputes_fencing()
+        } else if record.classification.effect.disputes_fencing()
             || corrects_agent(original.cluster, finding, fix)
         {
             Purpose::Revival

@@ -91,7 +91,7 @@ impl Linter {
         };
 
         let related = related_files(source, cluster);
-        let work = review.work_in(review.origins.get(file)?.main_file);
+        let work = review.work_in(review.file_infos.get(file)?.main_file);
         let budget = self.with_original(source, &related, |original, _| {
             Some(self.budget(original.cluster, work))
         })?;
@@ -119,7 +119,7 @@ impl Refusals {
             match self.0.get(&Problem::of(finding)) {
                 None | Some(FixRejection::Disruptive) => {}
                 Some(FixRejection::NotVerified) => {
-                    if let Some(record) = review.origins[file].records.of_mut(finding) {
+                    if let Some(record) = review.file_infos[file].records.of_mut(finding) {
                         record.is_fix_unverified = true;
                     }
                 }

@@ -75,7 +75,7 @@ impl<'r> Rounds<'r> {
             let review = self.linter.open_findings(&files);
 
             // Without a fix to try, the text need not be parsed again.
-            let records = &review.origins[0].records;
+            let records = &review.file_infos[0].records;
             let mut tried = review.report.files[0]
                 .findings
                 .iter()

@@ -153,7 +153,7 @@ impl FixVerifier<'_, '_> {
             .collect();
         let is_caused = |new: &Diagnostic| match fixes[0].purpose {
             // Only a device that claims success, or stops the wrong machine, is worse than one that fails.
-            Purpose::Revival => new.record.meaning.effect == FencingEffect::FalseSuccess,
+            Purpose::Revival => new.record.classification.effect == FencingEffect::FalseSuccess,
             // A resource with a wrong colocation and a wrong order gets the second finding once the first is fixed.
             _ if new.finding.fix.is_some() && fixed_elsewhere.contains(&new.finding.subject.id) => {
                 false

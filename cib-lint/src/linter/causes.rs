@@ -171,9 +171,9 @@ impl<'f> Trials<'f, '_> {
 
 /// Returns the core check that a finding fails, and the kind and id of its subject.
 fn failure(found: Found<'_>) -> Option<(CoreCheck, &str, &str)> {
-    let meaning = found.record.meaning;
+    let classification = found.record.classification;
     let (_, kind, id) = found.problem();
-    (meaning.impact == Impact::Fails).then_some((meaning.core_check?, kind, id))
+    (classification.impact == Impact::Fails).then_some((classification.core_check?, kind, id))
 }
 
 /// Returns the warnings and errors that have a correction. Findings with the same one need only one trial.

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use cib_model::SourceFile;
 use cib_model::input::{FileId, FileKind};
 use cib_model::secrets::Secrets;
-use cib_rules::internal::Meaning;
+use cib_rules::internal::Classification;
 use foldhash::HashSet;
 
 use super::Linter;
 use super::diagnostic::Diagnostic;
 use super::document::placeholder_cib;
 use super::related::RelatedFiles;
-use super::review::{Origin, Review};
+use super::review::{FileInfo, Review};
 use super::run_options::RunOptions;
 use super::running::Found;
 use super::survey::CibInfo;
@@ -84,7 +84,7 @@ impl Linter {
         let mut review = Review::default();
         review.report.rules.clone_from(&self.config.rules);
         for source in sources {
-            review.origins.push(Origin::new(main_file));
+            review.file_infos.push(FileInfo::new(main_file));
             review.report.files.push(FileReport {
                 name: source.name().to_owned(),
                 findings: Vec::new(),
@@ -94,7 +94,8 @@ impl Linter {
     }
 }
 
-/// Adds the findings of one cluster to the report of each file, and their records to its origin.
+/// Adds the findings of one cluster to the report of each file, and their records to its [`FileInfo`]. `cib` is the index of
+/// the CIB, or `None` if related files are checked without one.
 fn add_findings(
     mut found: Found,
     cib: Option<usize>,
@@ -126,7 +127,7 @@ fn add_findings(
             continue;
         };
 
-        if record.meaning != Meaning::NOT_CORE || causes.contains(&record.id) {
+        if record.classification != Classification::NOT_CORE || causes.contains(&record.id) {
             record.statement = Some(Box::new(Statement::of(&finding, secrets)));
         }
 
@@ -150,6 +151,6 @@ fn add_findings(
     }
 
     for (file, records) in records {
-        review.origins[file].records.extend(records);
+        review.file_infos[file].records.extend(records);
     }
 }

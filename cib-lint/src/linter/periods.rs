@@ -5,7 +5,7 @@
 use cib_model::Span;
 use cib_model::internal::{Budget, Periods, periods};
 use cib_model::value::DateTime;
-use cib_rules::internal::{FencingEffect, Impact, Meaning, Skip, ids, traits};
+use cib_rules::internal::{Classification, FencingEffect, Impact, Skip, ids, traits};
 use cib_rules::{Category, Rule, Severity};
 use foldhash::{HashMap, HashSet};
 
@@ -174,10 +174,10 @@ fn postponed(mut found: Diagnostic, reported: &HashSet<FindingId>) -> Diagnostic
     let record = &mut found.record;
     record.cause = record.cause.filter(|cause| reported.contains(cause));
     record.is_later = true;
-    record.meaning = Meaning {
+    record.classification = Classification {
         effect: FencingEffect::None,
         impact: Impact::Warns,
-        ..record.meaning
+        ..record.classification
     };
     found
 }

@@ -70,8 +70,8 @@ pub(super) fn add_proposals(found: &mut [Diagnostics], document: Document) {
 impl Review {
     /// Completes the help of the findings that have a preview, and corrects the safety of their fixes.
     pub(crate) fn add_previews(&mut self, mut previews: HashMap<FindingId, Preview>) {
-        for (file, origin) in self.report.files.iter_mut().zip(&mut self.origins) {
-            for record in origin.records.iter_mut() {
+        for (file, file_info) in self.report.files.iter_mut().zip(&mut self.file_infos) {
+            for record in file_info.records.iter_mut() {
                 record.proposal = None;
             }
 
@@ -79,14 +79,14 @@ impl Review {
                 if previews.is_empty() {
                     break;
                 }
-                let Some(record) = origin.records.of_mut(finding) else {
+                let Some(record) = file_info.records.of_mut(finding) else {
                     continue;
                 };
                 let Some(preview) = previews.remove(&record.id) else {
                     continue;
                 };
 
-                origin.work += preview.work;
+                file_info.work += preview.work;
                 if let Some(fix) = &mut finding.fix
                     && preview.is_unsafe
                 {
@@ -116,13 +116,13 @@ impl Linter {
         }
 
         let mut by_cluster: BTreeMap<usize, Vec<&Record>> = BTreeMap::new();
-        for origin in review.origins_of(first_file..first_file + sources.len()) {
-            let open = origin
+        for file_info in review.file_infos_of(first_file..first_file + sources.len()) {
+            let open = file_info
                 .records
                 .iter()
                 .filter(|record| record.state == State::Open);
             by_cluster
-                .entry(origin.main_file - first_file)
+                .entry(file_info.main_file - first_file)
                 .or_default()
                 .extend(open);
         }

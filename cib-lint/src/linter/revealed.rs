@@ -17,7 +17,7 @@ impl Original<'_, '_> {
     pub(super) fn reveal(self, found: &mut [Diagnostics], ignored: &[Diagnostic]) {
         let mut edits = Vec::new();
         for broken in found.iter().flatten().chain(ignored) {
-            let effect = broken.record.meaning.effect;
+            let effect = broken.record.classification.effect;
             if matches!(
                 effect,
                 FencingEffect::DeviceFails | FencingEffect::FalseSuccess

@@ -1,7 +1,7 @@
 //! The result of a lint.
 
+mod file_info;
 mod gate;
-mod origin;
 #[cfg(feature = "cli")]
 mod plays;
 #[cfg(feature = "cli")]
@@ -13,9 +13,9 @@ use std::ops::Range;
 
 use cib_model::internal::RollingUpgrade;
 use cib_rules::{Severity, Subject, reading};
+pub(crate) use file_info::{Excuse, FileInfo, Past};
 use foldhash::HashSet;
 pub use gate::Gate;
-pub(crate) use origin::{Excuse, Origin, Past};
 #[cfg(feature = "cli")]
 pub(crate) use plays::SplitPlay;
 
@@ -42,8 +42,8 @@ pub struct Review {
     pub solved: usize,
     /// The parts of the input that were not checked, whichever rules ran and whichever findings are accepted.
     pub not_checked: Vec<NotChecked>,
-    /// The origin of each file of the report, except for settings files.
-    pub(crate) origins: Vec<Origin>,
+    /// The private data of each file, at the index that it has in `report.files`. Settings files come last there, and have none.
+    pub(crate) file_infos: Vec<FileInfo>,
     /// The gate of each file, once the command has set them.
     pub(crate) gates: Vec<Gate>,
     /// The upgrades that were checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
@@ -74,9 +74,9 @@ impl Review {
     /// Returns the verdict on each node of the cluster that a file of the report belongs to. Empty if the files neither list
     /// nor name the nodes.
     pub fn verdicts(&self, file: usize) -> &[NodeVerdict] {
-        let origin = self.origins.get(file);
-        let main = origin.and_then(|origin| self.origins.get(origin.main_file));
-        main.map_or(&[], |origin| &origin.verdicts)
+        let file_info = self.file_infos.get(file);
+        let main = file_info.and_then(|file_info| self.file_infos.get(file_info.main_file));
+        main.map_or(&[], |file_info| &file_info.verdicts)
     }
 
     /// Returns the warnings about what has become worse or unknown since a baseline, although no open finding reports it.
@@ -95,10 +95,10 @@ impl Review {
     /// Returns the open finding whose correction also removes this one.
     pub fn cause_of(&self, finding: &ReportedFinding) -> Option<&ReportedFinding> {
         let cause = self.record_of(finding)?.cause?;
-        let mut files = self.report.files.iter().zip(&self.origins);
-        files.find_map(|(file, origin)| {
+        let mut files = self.report.files.iter().zip(&self.file_infos);
+        files.find_map(|(file, file_info)| {
             let is_cause = |other: &&_| {
-                origin
+                file_info
                     .records
                     .of(other)
                     .is_some_and(|record| record.id == cause)
@@ -142,30 +142,33 @@ impl Review {
             .files
             .iter()
             .position(has_it)
-            .and_then(|file| self.origins.get(file));
+            .and_then(|file| self.file_infos.get(file));
         own.into_iter()
-            .chain(&self.origins)
-            .find_map(|origin| origin.records.of(finding))
+            .chain(&self.file_infos)
+            .find_map(|file_info| file_info.records.of(finding))
     }
 
     /// Returns the name of the cluster with this main file, such as `cib.xml` or `site.yml with staging`.
     pub(crate) fn cluster_title(&self, main_file: usize) -> String {
-        self.origins[main_file]
+        self.file_infos[main_file]
             .identity
             .title(&self.report.files[main_file].name)
     }
 
-    /// Returns the origins of all files whose cluster has its main file in this range.
-    pub(crate) fn origins_of(&self, main_files: Range<usize>) -> impl Iterator<Item = &Origin> {
-        self.origins
+    /// Returns the data of all files whose cluster has its main file in this range.
+    pub(crate) fn file_infos_of(
+        &self,
+        main_files: Range<usize>,
+    ) -> impl Iterator<Item = &FileInfo> {
+        self.file_infos
             .iter()
-            .filter(move |origin| main_files.contains(&origin.main_file))
+            .filter(move |file_info| main_files.contains(&file_info.main_file))
     }
 
     /// Returns the part of a cluster's budget that trials have used.
     pub(crate) fn work_in(&self, main_file: usize) -> usize {
-        self.origins_of(main_file..main_file + 1)
-            .map(|origin| origin.work)
+        self.file_infos_of(main_file..main_file + 1)
+            .map(|file_info| file_info.work)
             .sum()
     }
 
@@ -246,11 +249,11 @@ impl Review {
             self.not_checked.push(entry);
         }
 
-        self.origins
-            .extend((self.origins.len()..files).map(Origin::new));
-        for mut origin in other.origins {
-            origin.main_file += files;
-            self.origins.push(origin);
+        self.file_infos
+            .extend((self.file_infos.len()..files).map(FileInfo::new));
+        for mut file_info in other.file_infos {
+            file_info.main_file += files;
+            self.file_infos.push(file_info);
         }
 
         self.upgrades.extend(other.upgrades);

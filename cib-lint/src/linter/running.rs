@@ -6,7 +6,7 @@ use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
 use cib_model::{Cluster, Parsed, Span};
 use cib_rules::internal::{
-    Meaning, Skip, ids, lower_in_guide, may_concern_core_check, meaning, simulated_work,
+    Classification, Skip, classify, ids, lower_in_guide, may_concern_core_check, simulated_work,
     take_skips, traits,
 };
 use cib_rules::{Category, Context, Rule, Severity, reading};
@@ -235,7 +235,7 @@ impl Linter {
             skips.extend(own_skips);
             for mut found in findings {
                 found.record.state = State::Ignored;
-                if found.record.meaning != Meaning::NOT_CORE {
+                if found.record.classification != Classification::NOT_CORE {
                     all.push(found);
                 }
             }
@@ -345,7 +345,7 @@ pub(super) fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostic
         }
 
         let mut diagnostic = Diagnostic::new(rule, finding);
-        diagnostic.record.meaning = meaning(context, rule, &diagnostic.finding);
+        diagnostic.record.classification = classify(context, rule, &diagnostic.finding);
         found.push(diagnostic);
     }
     let skips = take_skips(context).into_iter().map(|skip| (rule, skip));

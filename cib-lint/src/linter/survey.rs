@@ -159,28 +159,28 @@ impl CibInfo {
             review.upgrades.extend(self.upgrade);
             review.rolling_upgrades.extend(self.rolling_upgrade);
         }
-        let Some(origin) = review.origins.get_mut(main_file) else {
+        let Some(file_info) = review.file_infos.get_mut(main_file) else {
             return;
         };
 
         if let Some(core) = self.core {
-            origin.core = Some(core.redacted(secrets));
-            origin.verdicts = self.verdicts;
-            for verdict in &mut origin.verdicts {
+            file_info.core = Some(core.redacted(secrets));
+            file_info.verdicts = self.verdicts;
+            for verdict in &mut file_info.verdicts {
                 verdict.redact(secrets);
             }
-            origin.areas = self.areas;
-            origin.work = self.work;
+            file_info.areas = self.areas;
+            file_info.work = self.work;
         }
         if has_cib {
-            origin.main_file = main_file;
-            origin.identity = self.identity.redacted(secrets).with_inventory_of(source);
-            origin.release = self.release;
-            origin.profile_note = self.profile_note;
-            origin.language = self.language;
-            origin.offline_nodes = self.offline_nodes;
-            origin.last_written = self.last_written;
-            if let Some(time) = &mut origin.last_written {
+            file_info.main_file = main_file;
+            file_info.identity = self.identity.redacted(secrets).with_inventory_of(source);
+            file_info.release = self.release;
+            file_info.profile_note = self.profile_note;
+            file_info.language = self.language;
+            file_info.offline_nodes = self.offline_nodes;
+            file_info.last_written = self.last_written;
+            if let Some(time) = &mut file_info.last_written {
                 secrets.hide_in_value(time);
             }
         }

@@ -12,7 +12,7 @@ use crate::change::{Predictions, ReviewedChange};
 use crate::compare::DiffReport;
 use crate::compare::markdown::{in_brief, labelled};
 use crate::linter::core_checks::CoreResult;
-use crate::linter::review::{Gate, Origin, Past, Review};
+use crate::linter::review::{FileInfo, Gate, Past, Review};
 use crate::report::core_outcome::Status;
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::outcome::Outcome;
@@ -42,8 +42,8 @@ pub(crate) fn change_summary(
 ) -> io::Result<()> {
     // The key is the main file of a cluster. Settings and unreadable files have none.
     let mut findings: BTreeMap<Option<usize>, Vec<Problem<'_>>> = BTreeMap::new();
-    for problem in by_urgency(problems(&review.report, &review.origins)) {
-        let clusters = problem.first.clusters(&review.origins);
+    for problem in by_urgency(problems(&review.report, &review.file_infos)) {
+        let clusters = problem.first.clusters(&review.file_infos);
         for main_file in &clusters {
             findings
                 .entry(Some(*main_file))
@@ -148,8 +148,8 @@ struct Section<'r> {
 }
 
 impl Section<'_> {
-    fn origin(&self) -> &Origin {
-        &self.review.origins[self.results[0].file]
+    fn file_info(&self) -> &FileInfo {
+        &self.review.file_infos[self.results[0].file]
     }
 
     fn file(&self) -> &str {
@@ -158,7 +158,7 @@ impl Section<'_> {
 
     /// Returns what the baseline says about the cluster, if it has it.
     fn past(&self) -> Option<&Past> {
-        self.origin().past.as_ref().filter(|past| past.is_paired)
+        self.file_info().past.as_ref().filter(|past| past.is_paired)
     }
 
     fn before(&self, result: &CoreResult) -> Option<Status> {
@@ -176,7 +176,7 @@ impl Section<'_> {
             || !self.problems.is_empty()
             || !self.entries.is_empty()
             || self
-                .origin()
+                .file_info()
                 .past
                 .as_ref()
                 .is_some_and(|past| !past.is_paired || past.solved > 0)
@@ -184,7 +184,7 @@ impl Section<'_> {
     }
 
     fn in_brief(&self) -> String {
-        let identity = &self.origin().identity;
+        let identity = &self.file_info().identity;
         let name = identity
             .name()
             .map_or_else(|| identity.title(self.file()), str::to_owned);
@@ -203,7 +203,7 @@ impl Section<'_> {
             .collect();
 
         let predicate = match self.past() {
-            None if self.origin().past.is_none() => "has no baseline".to_owned(),
+            None if self.file_info().past.is_none() => "has no baseline".to_owned(),
             None if has_alarm => "is new, and has problems".to_owned(),
             None => "is new".to_owned(),
             Some(_) if has_alarm || has_failure => "gets worse".to_owned(),
@@ -228,7 +228,7 @@ impl Section<'_> {
     }
 
     fn write(&self, out: &mut dyn Write) -> io::Result<()> {
-        let identity = &self.origin().identity;
+        let identity = &self.file_info().identity;
         let mut title = identity.title(self.file());
         if let Some(name) = identity.name() {
             title = format!("{name} ({title})");

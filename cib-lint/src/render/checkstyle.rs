@@ -18,7 +18,7 @@ pub fn checkstyle(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 /// Writes the open findings like [`checkstyle`], and an item for each part that was not checked.
 pub fn checkstyle_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(
-        &with_effective_severities(&review.report, &review.origins),
+        &with_effective_severities(&review.report, &review.file_infos),
         &review.skipped(),
         out,
     )

@@ -32,7 +32,7 @@ pub(super) fn notes(review: &Review, rows: &[Row]) -> Vec<String> {
 pub(crate) fn summary_line(review: &Review) -> String {
     result_line(
         review,
-        &Totals::of(&problems(&review.report, &review.origins)),
+        &Totals::of(&problems(&review.report, &review.file_infos)),
     )
 }
 
@@ -48,7 +48,7 @@ pub(crate) fn log_ending(review: &Review) -> (Vec<String>, Vec<String>) {
     }
 
     // A log has no help, except in the line of a failed check.
-    let problems = by_urgency(problems(&review.report, &review.origins));
+    let problems = by_urgency(problems(&review.report, &review.file_infos));
     let mut result = result_line(review, &Totals::of(&problems));
     if let Some(worst) = problems.first()
         && review.stated_outcome() == Outcome::Failed
@@ -150,8 +150,8 @@ fn first_notes(review: &Review, lines: &[String]) -> Vec<String> {
 
 /// Returns the name of the main file of each cluster.
 fn main_files(review: &Review) -> Vec<&str> {
-    let files = review.report.files.iter().zip(&review.origins);
-    let main = files.filter(|(_, origin)| origin.core.is_some());
+    let files = review.report.files.iter().zip(&review.file_infos);
+    let main = files.filter(|(_, file_info)| file_info.core.is_some());
     main.map(|(file, _)| file.name.as_str()).collect()
 }
 

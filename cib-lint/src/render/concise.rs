@@ -5,7 +5,7 @@ use foldhash::HashMap;
 use std::io::{self, Write};
 
 use super::common::problems::with_effective_severities;
-use crate::linter::review::{Origin, Review};
+use crate::linter::review::{FileInfo, Review};
 use crate::report::Report;
 use crate::report::record::State;
 use crate::text::sanitize::plain;
@@ -18,7 +18,7 @@ pub fn concise(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 /// Like [`concise`], and adds `(follows from RULE)` to a consequence of another finding. A cause has the severity of its
 /// worst consequence. Each of the [`Review::regressions`] follows as `warning[regression]`.
 pub fn concise_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    concise_with_causes(&review.report, &review.origins, out)?;
+    concise_with_causes(&review.report, &review.file_infos, out)?;
     for entry in review.regressions() {
         let (line, column) = entry.position.map_or((1, 1), |at| (at.line, at.column));
         let (file, id) = (plain(&entry.file), entry.cause.rule_id());
@@ -31,10 +31,18 @@ pub fn concise_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn concise_with_causes(report: &Report, origins: &[Origin], out: &mut dyn Write) -> io::Result<()> {
-    let report = with_effective_severities(report, origins);
+fn concise_with_causes(
+    report: &Report,
+    file_infos: &[FileInfo],
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let report = with_effective_severities(report, file_infos);
     let mut rules = HashMap::default();
-    let records = || origins.iter().flat_map(|origin| origin.records.iter());
+    let records = || {
+        file_infos
+            .iter()
+            .flat_map(|file_info| file_info.records.iter())
+    };
     if records().any(|record| record.cause.is_some()) {
         let open = records().filter(|record| record.state == State::Open);
         rules.extend(open.map(|record| (record.id, record.rule.id)));
@@ -55,10 +63,10 @@ fn concise_with_causes(report: &Report, origins: &[Origin], out: &mut dyn Write)
                 line.extend_from_slice(part.as_bytes());
             }
 
-            let origin = origins
+            let file_info = file_infos
                 .get(index)
-                .filter(|origin| origin.is_of_play || !rules.is_empty());
-            if let Some(record) = origin.and_then(|origin| origin.records.of(finding)) {
+                .filter(|file_info| file_info.is_of_play || !rules.is_empty());
+            if let Some(record) = file_info.and_then(|file_info| file_info.records.of(finding)) {
                 if let Some(cause) = record.cause.and_then(|id| rules.get(&id)) {
                     write!(line, " (follows from {cause})")?;
                 }

@@ -15,7 +15,7 @@ use super::common::fleet;
 use super::common::problems::{MAX_LISTED, Problem, by_urgency, entries, merge_similar, problems};
 use super::common::result_line::result_line;
 use super::common::summary::{Totals, profile_notes, suppressed_note};
-use crate::linter::review::{Origin, Review};
+use crate::linter::review::{FileInfo, Review};
 use crate::report::Report;
 use crate::report::hints::{DIFF, UNSAFE_FIXES};
 use crate::report::not_checked::lines;
@@ -59,7 +59,7 @@ pub fn fancy_review(
     look: TerminalOptions,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    TerminalView::new(&review.report, &review.origins, look, false).write(review, sources, out)
+    TerminalView::new(&review.report, &review.file_infos, look, false).write(review, sources, out)
 }
 
 /// A report as the terminal shows it.
@@ -74,18 +74,18 @@ pub(crate) struct TerminalView<'r> {
 impl<'r> TerminalView<'r> {
     pub(crate) fn new(
         report: &'r Report,
-        origins: &'r [Origin],
+        file_infos: &'r [FileInfo],
         mut look: TerminalOptions,
         is_verbose: bool,
     ) -> Self {
         look.width = look.width.max(MIN_WIDTH);
         let problems = if is_verbose {
-            entries(report, origins)
+            entries(report, file_infos)
                 .into_iter()
                 .map(Problem::new)
                 .collect()
         } else {
-            problems(report, origins)
+            problems(report, file_infos)
         };
         let mut severities: Vec<_> = problems.iter().map(|problem| problem.severity).collect();
         let problems = if is_verbose {

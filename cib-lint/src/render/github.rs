@@ -11,7 +11,7 @@ use cib_rules::Severity;
 use super::common::fragments;
 use super::common::problems::{Problem, by_urgency, problems};
 use super::common::repository_path;
-use crate::linter::review::{Origin, Review};
+use crate::linter::review::{FileInfo, Review};
 use crate::report::Report;
 use crate::text::sanitize::plain;
 
@@ -22,12 +22,12 @@ pub fn github(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 
 fn write(
     report: &Report,
-    origins: &[Origin],
+    file_infos: &[FileInfo],
     root: Option<&Path>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     // GitHub shows only the first ten annotations of each level.
-    let problems = by_urgency(problems(report, origins));
+    let problems = by_urgency(problems(report, file_infos));
     problems
         .iter()
         .try_for_each(|it| writeln!(out, "{}", command(it, root)))
@@ -45,7 +45,7 @@ pub(crate) fn github_review_in(
     review: &Review,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    write(&review.report, &review.origins, root, out)?;
+    write(&review.report, &review.file_infos, root, out)?;
     for entry in fragments::skipped(review) {
         let level = level(entry.cause.severity());
         let title = entry.cause.rule_id();

@@ -13,7 +13,7 @@ use super::common::fingerprint::SubjectFingerprints;
 use super::common::fragments;
 use super::common::problems::problems;
 use super::common::repository_path;
-use crate::linter::review::{Origin, Review};
+use crate::linter::review::{FileInfo, Review};
 use crate::report::Report;
 use crate::report::not_checked::NotChecked;
 
@@ -46,7 +46,7 @@ pub fn gitlab(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 pub fn gitlab_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(
         &review.report,
-        &review.origins,
+        &review.file_infos,
         &fragments::skipped(review),
         None,
         out,
@@ -62,7 +62,7 @@ pub(crate) fn gitlab_review_in(
 ) -> io::Result<()> {
     write(
         &review.report,
-        &review.origins,
+        &review.file_infos,
         &fragments::skipped(review),
         root,
         out,
@@ -79,14 +79,14 @@ fn level(severity: Severity) -> &'static str {
 
 fn write(
     report: &Report,
-    origins: &[Origin],
+    file_infos: &[FileInfo],
     not_checked: &[NotChecked],
     root: Option<&Path>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let mut issues = Vec::new();
     let mut subjects: BTreeMap<&str, SubjectFingerprints> = BTreeMap::new();
-    for problem in problems(report, origins) {
+    for problem in problems(report, file_infos) {
         let name = problem.first.file_name;
         let finding = problem.first.finding;
         let subjects = subjects

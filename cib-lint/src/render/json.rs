@@ -14,7 +14,7 @@ use serde::{Serialize, Serializer};
 use super::common::problems::entries;
 use crate::linter::core_checks::CoreResult;
 use crate::linter::core_checks::verdict::NodeVerdict;
-use crate::linter::review::{Origin, Review};
+use crate::linter::review::{FileInfo, Review};
 use crate::report::core_outcome::Words;
 use crate::report::effect::Effect;
 use crate::report::identity::Identity;
@@ -52,11 +52,11 @@ impl Serialize for Review {
                 finding: JsonFinding::new(
                     &file.name,
                     &allowed.finding,
-                    self.origins.get(allowed.file),
+                    self.file_infos.get(allowed.file),
                 ),
             })
         });
-        let mut report = JsonReport::new(&self.report, &self.origins);
+        let mut report = JsonReport::new(&self.report, &self.file_infos);
         report.not_checked = Some(&self.not_checked);
         let results = self.core_checks().into_iter();
         report.core_checks = Some(
@@ -96,7 +96,7 @@ struct JsonReport<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     clusters: Vec<JsonCluster<'a>>,
     #[serde(serialize_with = "findings")]
-    findings: (&'a Report, &'a [Origin]),
+    findings: (&'a Report, &'a [FileInfo]),
     summary: JsonCounts,
     #[serde(skip_serializing_if = "Option::is_none")]
     solved: Option<usize>,
@@ -124,7 +124,7 @@ impl<'a> JsonCoreCheck<'a> {
     fn new(result: CoreResult, review: &'a Review) -> Self {
         Self {
             file: &review.report.files[result.file].name,
-            inventory: review.origins[result.file].identity.inventory.as_deref(),
+            inventory: review.file_infos[result.file].identity.inventory.as_deref(),
             check: Words::of(result.check).id,
             result: result.outcome.status.name(),
             reason: result.outcome.reason,
@@ -259,22 +259,22 @@ struct JsonCounts {
 
 /// Serializes the findings one by one: converting all at once would take as much memory as the report.
 fn findings<S: Serializer>(
-    (report, origins): &(&Report, &[Origin]),
+    (report, file_infos): &(&Report, &[FileInfo]),
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
-    let entries = entries(report, origins);
+    let entries = entries(report, file_infos);
     let main_files = Vec::from_iter(
-        origins
+        file_infos
             .iter()
-            .map(|origin| origin.main_file)
+            .map(|file_info| file_info.main_file)
             .collect::<BTreeSet<_>>(),
     );
     serializer.collect_seq(entries.iter().map(|entry| {
-        let is_of_play = origins
+        let is_of_play = file_infos
             .get(entry.file)
-            .is_some_and(|origin| origin.is_of_play);
+            .is_some_and(|file_info| file_info.is_of_play);
         let own = is_of_play
-            .then(|| entry.clusters(origins))
+            .then(|| entry.clusters(file_infos))
             .into_iter()
             .flatten();
         JsonFinding {
@@ -296,23 +296,26 @@ fn findings<S: Serializer>(
             effect: entry
                 .suggestion
                 .and_then(|suggestion| suggestion.effect.as_ref()),
-            ..JsonFinding::new(entry.file_name, entry.finding, origins.get(entry.file))
+            ..JsonFinding::new(entry.file_name, entry.finding, file_infos.get(entry.file))
         }
     }))
 }
 
-fn clusters<'a>(report: &'a Report, origins: &'a [Origin]) -> Vec<JsonCluster<'a>> {
+fn clusters<'a>(report: &'a Report, file_infos: &'a [FileInfo]) -> Vec<JsonCluster<'a>> {
     let mut files: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
-    for (file, origin) in report.files.iter().zip(origins) {
-        files.entry(origin.main_file).or_default().push(&file.name);
+    for (file, file_info) in report.files.iter().zip(file_infos) {
+        files
+            .entry(file_info.main_file)
+            .or_default()
+            .push(&file.name);
     }
     let clusters = files.into_iter().filter_map(|(main_file, files)| {
-        let Origin {
+        let FileInfo {
             identity,
             release,
             verdicts,
             ..
-        } = origins.get(main_file)?;
+        } = file_infos.get(main_file)?;
         Some(JsonCluster {
             identity,
             files,
@@ -335,7 +338,7 @@ fn locations<S: Serializer>(locations: &[Location], serializer: S) -> Result<S::
 }
 
 impl<'a> JsonReport<'a> {
-    fn new(report: &'a Report, origins: &'a [Origin]) -> Self {
+    fn new(report: &'a Report, file_infos: &'a [FileInfo]) -> Self {
         Self {
             schema: 1,
             tool: JsonTool {
@@ -343,8 +346,8 @@ impl<'a> JsonReport<'a> {
                 version: TOOL.1,
             },
             files: report.files.iter().map(JsonFile::new).collect(),
-            clusters: clusters(report, origins),
-            findings: (report, origins),
+            clusters: clusters(report, file_infos),
+            findings: (report, file_infos),
             summary: JsonCounts::new(report.counts()),
             solved: None,
             allowed: None,
@@ -364,7 +367,7 @@ impl<'a> JsonFile<'a> {
 }
 
 impl<'a> JsonFinding<'a> {
-    fn new(file: &'a str, finding: &'a ReportedFinding, origin: Option<&'a Origin>) -> Self {
+    fn new(file: &'a str, finding: &'a ReportedFinding, file_info: Option<&'a FileInfo>) -> Self {
         Self {
             file: Some(file),
             clusters: Vec::new(),
@@ -378,8 +381,8 @@ impl<'a> JsonFinding<'a> {
             command: None,
             effect: None,
             subject: JsonSubject::new(&finding.subject),
-            affected: origin.map(|origin| {
-                objects::affected(finding, origin.records.of(finding))
+            affected: file_info.map(|file_info| {
+                objects::affected(finding, file_info.records.of(finding))
                     .into_iter()
                     .map(|(object, degree)| JsonSubject {
                         degree: NonZero::new(degree),
@@ -387,7 +390,7 @@ impl<'a> JsonFinding<'a> {
                     })
                     .collect()
             }),
-            fingerprint: origin.and_then(|it| it.fingerprint(finding)),
+            fingerprint: file_info.and_then(|it| it.fingerprint(finding)),
             cause: None,
             primary: JsonLocation::new(&finding.primary),
             related: &finding.related,

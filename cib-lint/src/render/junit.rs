@@ -26,7 +26,7 @@ pub fn junit(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 /// could not be read, and a skipped test for anything else.
 pub fn junit_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(
-        &with_effective_severities(&review.report, &review.origins),
+        &with_effective_severities(&review.report, &review.file_infos),
         &review.skipped(),
         out,
     )

@@ -20,7 +20,7 @@ pub fn markdown(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 /// Writes the open findings like [`markdown`], each cause with its consequences, and a list of the core checks and
 /// of what was not checked.
 pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    let problems = problems(&review.report, &review.origins);
+    let problems = problems(&review.report, &review.file_infos);
     write(
         &result_line(review, &Totals::of(&problems)),
         &fleet::rows(review),

@@ -19,7 +19,7 @@ use serde::Serialize;
 
 use super::common::fingerprint::Fingerprints;
 use super::common::problems::{Problem, causes};
-use crate::linter::review::{Origin, Review};
+use crate::linter::review::{FileInfo, Review};
 use crate::linter::selector::is_own_id;
 use crate::report::{FileReport, Location, Report};
 use crate::text::markdown;
@@ -49,7 +49,7 @@ pub fn sarif_review(
     sources: &[SourceFile],
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let mut run = Run::new(&review.report, &review.origins, sources);
+    let mut run = Run::new(&review.report, &review.file_infos, sources);
     run.invocations.push(Invocation::new(review));
     write_log(run, out)
 }
@@ -189,8 +189,8 @@ struct LogicalLocation<'a> {
 }
 
 impl<'a> Run<'a> {
-    fn new(report: &'a Report, origins: &'a [Origin], sources: &[SourceFile]) -> Self {
-        let mut problems = causes(report, origins).into_iter().peekable();
+    fn new(report: &'a Report, file_infos: &'a [FileInfo], sources: &[SourceFile]) -> Self {
+        let mut problems = causes(report, file_infos).into_iter().peekable();
         let mut by_name = BTreeMap::new();
         let mut results = Vec::new();
         for (at, file) in report.files.iter().enumerate() {

@@ -13,7 +13,7 @@ use crate::linter::review::Review;
 
 /// Writes the table of [`statistics`], and the totals.
 pub(crate) fn statistics_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    let report = &*with_effective_severities(&review.report, &review.origins);
+    let report = &*with_effective_severities(&review.report, &review.file_infos);
     if report.files.is_empty() {
         return Ok(());
     }
@@ -30,7 +30,7 @@ pub(crate) fn statistics_review(review: &Review, out: &mut dyn Write) -> io::Res
 
 /// Writes a row for each rule and severity, the most frequent first. Writes nothing if there are no findings.
 pub(crate) fn statistics(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    let report = with_effective_severities(&review.report, &review.origins);
+    let report = with_effective_severities(&review.report, &review.file_infos);
     let mut counts: BTreeMap<_, (usize, usize)> = BTreeMap::new();
     for finding in report.findings() {
         let key = (Reverse(finding.severity), finding.rule.id);

@@ -17,7 +17,7 @@ pub enum Status {
     Passed,
     /// There is nothing to check, such as connections in a cluster that has only SBD.
     NotApplicable,
-    /// The files have too little information, or a finding is a suspicion that they cannot settle.
+    /// The files have too little information, or can neither confirm nor rule out a finding.
     NotChecked,
     /// The user has selected other rules. This is shown as "not checked", but does not fail `--strict`.
     NotSelected,

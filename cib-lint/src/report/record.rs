@@ -10,7 +10,7 @@ use cib_model::input::FileId;
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
 use cib_rules::finding::{Affected, Finding};
-use cib_rules::internal::{FencingEffect, Meaning, ids};
+use cib_rules::internal::{Classification, FencingEffect, ids};
 use cib_rules::{Rule, Severity};
 use foldhash::fast::FixedState;
 
@@ -71,7 +71,7 @@ pub(crate) struct Record {
     pub(crate) has_own_severity: bool,
     /// Whether the budget did not suffice to try the fix.
     pub(crate) is_fix_unverified: bool,
-    pub(crate) meaning: Meaning,
+    pub(crate) classification: Classification,
     /// Whether all nodes were judged with this finding, and none lacks a working device.
     pub(crate) breaks_no_node: bool,
     pub(crate) node_harm: Option<NodeHarm>,
@@ -119,7 +119,7 @@ impl Record {
             severity,
             has_own_severity: false,
             is_fix_unverified: false,
-            meaning: Meaning::NOT_CORE,
+            classification: Classification::NOT_CORE,
             breaks_no_node: false,
             node_harm: None,
             statement: None,
@@ -202,7 +202,7 @@ impl Record {
 
     pub(crate) fn breaks_fencing(&self) -> bool {
         // Enabling fencing is the correction of this one.
-        self.meaning.effect != FencingEffect::None && self.rule.id != ids::FENCING_DISABLED
+        self.classification.effect != FencingEffect::None && self.rule.id != ids::FENCING_DISABLED
     }
 }
 

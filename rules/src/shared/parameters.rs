@@ -77,8 +77,8 @@ pub(crate) fn mark_missing(cluster: &Cluster<'_>, names: &[&str], finding: Findi
         .iter()
         .any(|name| is_connection_parameter(device, name))
     {
-        finding.means(CoreCheck::Connections, FencingEffect::DeviceFails)
+        finding.classified_as(CoreCheck::Connections, FencingEffect::DeviceFails)
     } else {
-        finding.means(CoreCheck::Fencing, FencingEffect::DeviceFails)
+        finding.classified_as(CoreCheck::Fencing, FencingEffect::DeviceFails)
     }
 }

@@ -90,7 +90,7 @@ fn finding<'c>(
     };
     let message = message(cluster, device, conflict, when);
     let finding = Finding::for_device(device, conflict.setting.value.span(), message)
-        .means(CoreCheck::Fencing, effect);
+        .classified_as(CoreCheck::Fencing, effect);
     let finding = match address_help(cluster, device, conflict.setting.name) {
         Some(help) => finding.help(help),
         None => finding

@@ -8,7 +8,7 @@ use cib_lint::{Config, CoreStatus, Fenceability, Linter, Outcome, Project};
 use cib_model::SourceFile;
 use cib_model::schema::ValidationReport;
 use cib_rules::finding::Finding;
-use cib_rules::internal::{CoreCheck, Impact, Meaning, meaning, traits};
+use cib_rules::internal::{Classification, CoreCheck, Impact, classify, traits};
 use cib_rules::{ALL, Context, Example, Rule};
 use cib_tests::cases::{self, completed};
 use cib_tests::differences::{Differences, Known};
@@ -46,7 +46,7 @@ fn core_findings(
     rule: &'static Rule,
     example: &Example,
     sources: &[SourceFile],
-) -> Vec<(Finding, Meaning)> {
+) -> Vec<(Finding, Classification)> {
     let found = Project::load_each(sources, &config(&[rule], example), |project| {
         let validation = ValidationReport::new(project.cluster.parsed(), None, None);
         let mut context = Context::new(project.cluster, &validation, project.companions);
@@ -54,9 +54,9 @@ fn core_findings(
         (rule.check)(&mut context);
         let mut found = Vec::new();
         for finding in context.take_findings() {
-            let meaning = meaning(&context, rule, &finding);
-            if meaning != Meaning::NOT_CORE {
-                found.push((finding, meaning));
+            let classification = classify(&context, rule, &finding);
+            if classification != Classification::NOT_CORE {
+                found.push((finding, classification));
             }
         }
         Some(found)
@@ -128,16 +128,16 @@ fn reports_agree_with_declared_traits() {
                 assert!(agrees, "{name}: {difference}");
             }
 
-            for (finding, meaning) in findings {
+            for (finding, classification) in findings {
                 for result in results
                     .iter()
-                    .filter(|result| meaning.concerns(result.check))
+                    .filter(|result| classification.concerns(result.check))
                 {
                     let status = result.outcome.status;
-                    let agrees = match meaning.impact {
+                    let agrees = match classification.impact {
                         // The nodes decide this, and are checked below.
                         _ if result.check == CoreCheck::Fencing
-                            && meaning.effect.disputes_fencing() =>
+                            && classification.effect.disputes_fencing() =>
                         {
                             true
                         }
@@ -149,7 +149,7 @@ fn reports_agree_with_declared_traits() {
                     differences.add(&name, (!is_right).then(|| format!("{result:?}")));
                 }
 
-                if meaning.effect.disputes_fencing()
+                if classification.effect.disputes_fencing()
                     && let Some(check) = &fencing
                 {
                     disputing += 1;

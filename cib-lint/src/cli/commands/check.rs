@@ -59,8 +59,8 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     // Lint all clusters.
     let (clusters, summaries) = cluster_reports(&args, stream, &scopes, &jobs);
     let mut results = lint_all(&scopes, jobs);
-    for (origin, summary) in results.review.origins.iter_mut().zip(summaries) {
-        origin.release_and_fencing = summary;
+    for (file_info, summary) in results.review.file_infos.iter_mut().zip(summaries) {
+        file_info.release_and_fencing = summary;
     }
 
     // The files that could not be read are listed first.

@@ -88,11 +88,11 @@ fn findings(
         let sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
         let review = linter.review(&sources);
         ensure_parsed(&review)?;
-        let files = review.report.files.iter().zip(&review.origins);
-        for (path, (file, origin)) in paths.into_iter().zip(files) {
+        let files = review.report.files.iter().zip(&review.file_infos);
+        for (path, (file, file_info)) in paths.into_iter().zip(files) {
             let own = findings.entry(path).or_default();
             for finding in &file.findings {
-                own.extend(for_each_object(finding, origin.records.of(finding)));
+                own.extend(for_each_object(finding, file_info.records.of(finding)));
             }
         }
     }

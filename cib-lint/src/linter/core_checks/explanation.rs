@@ -32,7 +32,7 @@ pub(super) fn explained(
     let repeats = |summary: &str| {
         let has_one_name = summary.matches('`').count() == 2;
         message.starts_with(summary)
-            || (has_one_name && first.meaning.effect == FencingEffect::NodeUnfenced)
+            || (has_one_name && first.classification.effect == FencingEffect::NodeUnfenced)
     };
     let fact = match summary {
         _ if of_model.status != status => message.to_owned(),
@@ -98,7 +98,7 @@ fn root_causes<'r>(findings: &[&'r Record], all: &[&'r Record]) -> Vec<&'r Recor
             record.is_later,
             Reverse(record.node_harm),
             // A finding about a device says why its node cannot be fenced.
-            record.meaning.effect == FencingEffect::NodeUnfenced && record.cause.is_none(),
+            record.classification.effect == FencingEffect::NodeUnfenced && record.cause.is_none(),
             Reverse(record.severity),
         )
     });

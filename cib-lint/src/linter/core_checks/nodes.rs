@@ -6,7 +6,7 @@ use cib_model::Cluster;
 use cib_model::cluster::{FencingVerdict, TargetCondition};
 use cib_model::input::Companions;
 use cib_model::internal::{depends_on_itself, fencing_nodes};
-use cib_rules::internal::Meaning;
+use cib_rules::internal::Classification;
 
 use crate::linter::core_checks::verdict::{Doubt, Fenceability, Judge, NodeVerdict};
 use crate::linter::diagnostic::Diagnostic;
@@ -56,7 +56,7 @@ impl NodeSummary {
 
         let mut judge = Judge::new(cluster, companions);
         for Diagnostic { finding, record } in found.iter_mut() {
-            judge.add(record.rule, finding, record.meaning);
+            judge.add(record.rule, finding, record.classification);
         }
 
         let objects =
@@ -90,8 +90,8 @@ impl NodeSummary {
         let breaks_no_node = !summary.is_partial && judge.proves_fallbacks(&verdicts);
         for Diagnostic { finding, record } in found.iter_mut() {
             record.breaks_no_node = breaks_no_node;
-            if record.meaning != Meaning::NOT_CORE {
-                record.node_harm = judge.harm_of(record.rule, finding, record.meaning);
+            if record.classification != Classification::NOT_CORE {
+                record.node_harm = judge.harm_of(record.rule, finding, record.classification);
             }
         }
         for verdict in &verdicts {

@@ -28,7 +28,7 @@ impl Linter {
                 || self.named_checks().any(|check| {
                     let stops_fencing =
                         check == CoreCheck::Fencing && traits(record.rule).explains_lost_quorum;
-                    record.meaning.concerns(check) || stops_fencing
+                    record.classification.concerns(check) || stops_fencing
                 })
         };
         let selected = found.iter_mut().filter(|found| is_selected(&found.record));

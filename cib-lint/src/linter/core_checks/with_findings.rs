@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use cib_rules::internal::{CoreCheck, FencingEffect, Impact, Meaning};
+use cib_rules::internal::{Classification, CoreCheck, FencingEffect, Impact};
 use cib_rules::{Category, Rule};
 use foldhash::{HashMap, HashSet};
 
@@ -43,12 +43,15 @@ impl Review {
     /// ```
     pub fn core_checks(&self) -> Vec<CoreResult> {
         let mut findings: HashMap<usize, Vec<&Record>> = HashMap::default();
-        for origin in &self.origins {
-            let core = origin
+        for file_info in &self.file_infos {
+            let core = file_info
                 .records
                 .iter()
                 .filter(|record| record.statement.is_some());
-            findings.entry(origin.main_file).or_default().extend(core);
+            findings
+                .entry(file_info.main_file)
+                .or_default()
+                .extend(core);
         }
 
         let open = self
@@ -58,17 +61,17 @@ impl Review {
         let incomplete: HashSet<_> = open.filter_map(|entry| entry.main_file).collect();
 
         let mut results = Vec::new();
-        for (file, origin) in self
-            .origins
+        for (file, file_info) in self
+            .file_infos
             .iter()
             .enumerate()
             .take(self.report.files.len())
         {
-            let outcomes = origin.core.iter().flat_map(|outcomes| &outcomes.0);
+            let outcomes = file_info.core.iter().flat_map(|outcomes| &outcomes.0);
             for (check, outcome) in CoreCheck::ALL.into_iter().zip(outcomes) {
                 let all = findings.get(&file).map_or(&[][..], Vec::as_slice);
                 let mut records = all.to_vec();
-                records.retain(|record| record.meaning.concerns(check));
+                records.retain(|record| record.classification.concerns(check));
                 let outcome = match outcome.status {
                     Status::NotSelected => outcome.clone(),
                     Status::Passed | Status::NotApplicable if incomplete.contains(&file) => {
@@ -131,9 +134,9 @@ impl Review {
 impl Record {
     /// Returns what the finding does to a core check. `None` if it does not concern that check.
     pub(crate) fn impact_on(&self, check: CoreCheck) -> Option<Impact> {
-        self.meaning
+        self.classification
             .concerns(check)
-            .then(|| impact_on(check, self.rule, self.meaning, self.breaks_no_node))
+            .then(|| impact_on(check, self.rule, self.classification, self.breaks_no_node))
     }
 }
 
@@ -141,20 +144,20 @@ impl Record {
 pub(super) fn impact_on(
     check: CoreCheck,
     rule: &Rule,
-    meaning: Meaning,
+    classification: Classification,
     breaks_no_node: bool,
 ) -> Impact {
     // The verdicts on the nodes know whether a second device makes up for a broken one.
     let is_in_verdicts =
-        check == CoreCheck::Fencing && meaning.effect.disputes_fencing() && breaks_no_node;
+        check == CoreCheck::Fencing && classification.effect.disputes_fencing() && breaks_no_node;
     // A false success in any level has broken its node. So here, no node uses that device.
-    let fails_despite_fallback = meaning.impact == Impact::Fails
+    let fails_despite_fallback = classification.impact == Impact::Fails
         && rule.category == Category::Safety
-        && meaning.effect != FencingEffect::FalseSuccess;
+        && classification.effect != FencingEffect::FalseSuccess;
     if is_in_verdicts && !fails_despite_fallback {
         return Impact::Warns;
     }
-    meaning.impact
+    classification.impact
 }
 
 /// Combines the outcome that a check has without findings with the worst of the cluster's findings about it.
@@ -175,7 +178,7 @@ fn with_findings(outcome: CoreOutcome, check: CoreCheck, records: &[&Record]) ->
     match (impact, outcome.status) {
         (Some(Impact::Fails), _) | (_, Status::Failed) => {
             if impact != Some(Impact::Fails) {
-                // A stale entry of the node list, for example, is only a suspicion until the votes are counted.
+                // A stale entry of the node list, for example, is uncertain until the votes are counted.
                 worst.retain(|record| check == CoreCheck::Quorum && record.node_harm.is_some());
             }
             worst.extend(responsible_for(NodeHarm::Broken));

@@ -50,8 +50,8 @@ impl Review {
         }
 
         let has_failed = self.report.files.iter().enumerate().any(|(index, file)| {
-            let severity = |finding: &ReportedFinding| match self.origins.get(index) {
-                Some(origin) => origin.records.severity_of(finding),
+            let severity = |finding: &ReportedFinding| match self.file_infos.get(index) {
+                Some(file_info) => file_info.records.severity_of(finding),
                 None => finding.severity,
             };
             let worst = file.findings.iter().map(severity).max();

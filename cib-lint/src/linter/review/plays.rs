@@ -6,7 +6,7 @@ use cib_model::{SourceFile, Span};
 use cib_rules::reading::ALLOW_WITHOUT_EFFECT;
 use foldhash::HashMap;
 
-use super::{Origin, Review};
+use super::{FileInfo, Review};
 use crate::report::{FileReport, Location, ReportedFinding};
 
 struct Splitter<'s> {
@@ -90,7 +90,7 @@ impl Review {
             sources,
         };
         let mut findings = std::mem::take(&mut self.report.files[owner].findings);
-        let records = &mut self.origins[owner].records;
+        let records = &mut self.file_infos[owner].records;
         let records: Vec<_> = findings
             .iter()
             .map(|finding| records.take(finding))
@@ -109,8 +109,8 @@ impl Review {
         }
 
         // A finding in `corosync.conf` can point at a crm file.
-        let files = self.report.files.iter_mut().zip(&self.origins);
-        for (file, _) in files.filter(|(_, origin)| origin.main_file == owner) {
+        let files = self.report.files.iter_mut().zip(&self.file_infos);
+        for (file, _) in files.filter(|(_, file_info)| file_info.main_file == owner) {
             let findings = file.findings.iter_mut();
             for location in findings.flat_map(|finding| &mut finding.related) {
                 if location.elsewhere.as_deref() == Some(joined.name()) {
@@ -125,11 +125,11 @@ impl Review {
                 name: source.name().to_owned(),
                 findings: Vec::new(),
             });
-            let mut origin = Origin::new(owner);
-            origin.is_of_play = !play.is_crm;
-            self.origins.push(origin);
+            let mut file_info = FileInfo::new(owner);
+            file_info.is_of_play = !play.is_crm;
+            self.file_infos.push(file_info);
         }
-        self.origins[owner].is_of_play = !play.is_crm;
+        self.file_infos[owner].is_of_play = !play.is_crm;
 
         for ((finding, record), home) in findings.into_iter().zip(records).zip(&homes) {
             // A task can give the same finding for each host.
@@ -141,7 +141,7 @@ impl Review {
                 record.attach_to(&finding);
                 // Their places are in the joined text.
                 record.alone.clear();
-                self.origins[*home].records.extend([record]);
+                self.file_infos[*home].records.extend([record]);
             }
             if !is_repeated {
                 known.push(finding);
@@ -152,8 +152,8 @@ impl Review {
         for home in std::collections::BTreeSet::from_iter(homes) {
             let findings = &mut self.report.files[home].findings;
             findings.sort_by_key(|finding| (finding.primary.span, finding.rule.id));
-            self.origins[home].language = self.origins[owner].language;
-            self.origins[home].hash_values(findings, &sources[home], &secrets);
+            self.file_infos[home].language = self.file_infos[owner].language;
+            self.file_infos[home].hash_values(findings, &sources[home], &secrets);
         }
     }
 

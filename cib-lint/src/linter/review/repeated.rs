@@ -34,7 +34,7 @@ impl Review {
             }
             let clusters: Vec<_> = copies
                 .iter()
-                .map(|(file, _)| self.origins[*file].main_file)
+                .map(|(file, _)| self.file_infos[*file].main_file)
                 .collect();
             let titles = truncated_list(
                 clusters.iter().map(|file| self.cluster_title(*file)),
@@ -52,7 +52,7 @@ impl Review {
                     finding.related.push(location);
                 }
             }
-            if let Some(record) = self.origins[file].records.of_mut(finding) {
+            if let Some(record) = self.file_infos[file].records.of_mut(finding) {
                 record.shared = Some(Box::new(SharedBy { clusters, titles }));
             }
             repeated.extend_from_slice(&copies[1..]);
@@ -72,7 +72,7 @@ impl Review {
                 (&self.report.files[file].name, finding.primary.span),
                 (finding.rule.id, &finding.message, &finding.help),
                 (
-                    self.origins[file].records.severity_of(finding),
+                    self.file_infos[file].records.severity_of(finding),
                     self.gate_of(file).fail_on,
                 ),
             )
@@ -95,10 +95,11 @@ impl Review {
     fn findings_by_cause(&self) -> BTreeMap<Place, Vec<Place>> {
         let mut places = HashMap::default();
         let mut causes = BTreeMap::new();
-        let files = self.report.files.iter().zip(&self.origins).enumerate();
-        for (file, (report, origin)) in files.filter(|(_, (_, origin))| origin.is_of_play) {
+        let files = self.report.files.iter().zip(&self.file_infos).enumerate();
+        for (file, (report, file_info)) in files.filter(|(_, (_, file_info))| file_info.is_of_play)
+        {
             for (index, finding) in report.findings.iter().enumerate() {
-                if let Some(record) = origin.records.of(finding) {
+                if let Some(record) = file_info.records.of(finding) {
                     places.insert(record.id, (file, index));
                     causes.insert((file, index), record.cause);
                 }

@@ -70,19 +70,19 @@ impl Linter {
         }
 
         let mut filter = AllowFilter::new(&self.config().allows, Secrets::of(sources));
-        for (at, (source, origin)) in sources.iter().zip(&mut review.origins).enumerate() {
+        for (at, (source, file_info)) in sources.iter().zip(&mut review.file_infos).enumerate() {
             if let Some(file) = report.files.get(at).filter(|_| !self.is_brief()) {
-                origin.hash_values(&file.findings, source, &filter.secrets);
+                file_info.hash_values(&file.findings, source, &filter.secrets);
             }
-            for record in origin.records.iter_mut() {
+            for record in file_info.records.iter_mut() {
                 record.has_own_severity = self.configured_severity(record.rule).is_some();
             }
             let before = filter.allowed.len();
-            filter.filter_file(at, source, report, &mut origin.records, self);
+            filter.filter_file(at, source, report, &mut file_info.records, self);
             for allowed in &filter.allowed[before..] {
-                origin.records.close(&allowed.finding, State::Accepted);
+                file_info.records.close(&allowed.finding, State::Accepted);
             }
-            origin.excused_nodes = filter.excuse_nodes(&origin.verdicts, self);
+            file_info.excused_nodes = filter.excuse_nodes(&file_info.verdicts, self);
         }
         review.not_checked.append(&mut filter.notes);
 

@@ -26,7 +26,7 @@ use known::KnownFinding;
 use crate::linter::core_checks::changes::VerdictChanges;
 use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
-use crate::linter::review::{Origin, Past, Review};
+use crate::linter::review::{FileInfo, Past, Review};
 use crate::report::ReportedFinding;
 use crate::report::core_outcome::Status;
 use crate::report::identity::Identity;
@@ -199,8 +199,8 @@ impl Baseline {
     pub(crate) fn apply_to(mut self, review: &mut Review, run: &Run<'_>) -> OldFiles {
         let (wanted, clusters) = self.pair(review, run);
         let is_main = |file: &&usize| {
-            let origin = review.origins.get(**file);
-            origin.is_some_and(|origin| origin.main_file == **file)
+            let file_info = review.file_infos.get(**file);
+            file_info.is_some_and(|file_info| file_info.main_file == **file)
         };
         let main_files: Vec<_> = wanted.iter().filter(is_main).copied().collect();
         let pairs: Vec<_> = main_files
@@ -226,9 +226,9 @@ impl Baseline {
             review.known += findings.len();
             let open = &mut review.report.files[file].findings;
             open.sort_by_key(|finding| (finding.primary.span, finding.rule.id));
-            if let Some(origin) = review.origins.get_mut(file) {
+            if let Some(file_info) = review.file_infos.get_mut(file) {
                 for finding in &findings {
-                    origin.records.close(finding, State::Known);
+                    file_info.records.close(finding, State::Known);
                 }
             }
         }
@@ -241,7 +241,7 @@ impl Baseline {
         solved.retain(|index, _| !declined.contains(index));
         review.solved += solved.values().sum::<usize>();
         for file in main_files {
-            review.origins[file].past = Some(Past {
+            review.file_infos[file].past = Some(Past {
                 is_paired: clusters[file].is_some(),
                 is_saved: !self.is_fresh(),
                 checks: clusters[file].and_then(|index| self.clusters[index].checks),
@@ -263,12 +263,12 @@ impl Baseline {
         let unknown = Identity::default();
         let mut files = Vec::new();
         for (at, file) in review.report.files.iter().enumerate() {
-            let origin = review.origins.get(at);
+            let file_info = review.file_infos.get(at);
             files.push(NewFile {
                 names: (run.names)(at, &file.name),
-                main_file: origin.map_or(0, |origin| origin.main_file),
-                identity: origin.map_or(&unknown, |origin| &origin.identity),
-                is_of_play: origin.is_some_and(|origin| origin.is_of_play),
+                main_file: file_info.map_or(0, |file_info| file_info.main_file),
+                identity: file_info.map_or(&unknown, |file_info| &file_info.identity),
+                is_of_play: file_info.is_some_and(|file_info| file_info.is_of_play),
             });
         }
 
@@ -287,8 +287,13 @@ impl Baseline {
     fn share_unassigned(&mut self, review: &mut Review, run: &Run<'_>, clusters: &[Option<usize>]) {
         let unassigned = std::mem::take(&mut self.unassigned);
         let mut ambiguous = None;
-        let files = review.report.files.iter().zip(&review.origins).enumerate();
-        for (at, (file, _)) in files.filter(|(_, (_, origin))| origin.is_of_play) {
+        let files = review
+            .report
+            .files
+            .iter()
+            .zip(&review.file_infos)
+            .enumerate();
+        for (at, (file, _)) in files.filter(|(_, (_, file_info))| file_info.is_of_play) {
             let names = (run.names)(at, &file.name);
             let saved = names
                 .iter()
@@ -310,9 +315,9 @@ impl Baseline {
         }
 
         let plays = review
-            .origins
+            .file_infos
             .iter()
-            .filter(|origin| origin.is_of_play && origin.core.is_some());
+            .filter(|file_info| file_info.is_of_play && file_info.core.is_some());
         if let Some(file) = ambiguous
             && plays.count() > 1
         {
@@ -347,39 +352,44 @@ impl Baseline {
         cluster: Option<usize>,
     ) -> Vec<ReportedFinding> {
         let file = &mut review.report.files[at];
-        let origin = review.origins.get(at);
+        let file_info = review.file_infos.get(at);
         let mut known = Vec::new();
         // Identical findings first: a similar one must not use up their entry.
         for is_exact in [true, false] {
             let matches = |finding: &mut ReportedFinding| {
-                self.remove_match(cluster, finding, origin, is_exact)
+                self.remove_match(cluster, finding, file_info, is_exact)
             };
             known.extend(file.findings.extract_if(.., matches));
         }
-        let Some(origin) = review.origins.get_mut(at) else {
+        let Some(file_info) = review.file_infos.get_mut(at) else {
             return known;
         };
 
         if self.lacks_consequences {
             let records = known
                 .iter()
-                .filter_map(|finding| origin.records.of(finding));
+                .filter_map(|finding| file_info.records.of(finding));
             let causes: HashSet<_> = records.map(|record| record.id).collect();
             known.extend(file.findings.extract_if(.., |finding| {
-                let cause = origin.records.of(finding).and_then(|record| record.cause);
+                let cause = file_info
+                    .records
+                    .of(finding)
+                    .and_then(|record| record.cause);
                 ONCE_IMPLIED.contains(&finding.rule.id)
                     && cause.is_some_and(|id| causes.contains(&id))
             }));
         }
         for finding in &mut file.findings {
-            let all = origin
+            let all = file_info
                 .records
                 .of(finding)
                 .map_or(0, |record| record.affected.len());
-            if let Some(new) = self.new_objects(cluster, finding, Some(origin))
+            if let Some(new) = self.new_objects(cluster, finding, Some(file_info))
                 && new.len() < all
             {
-                origin.records.name_open_objects(finding, "new for", &new);
+                file_info
+                    .records
+                    .name_open_objects(finding, "new for", &new);
             }
         }
         known
@@ -390,27 +400,27 @@ impl Baseline {
         &self,
         cluster: Option<usize>,
         finding: &ReportedFinding,
-        origin: Option<&Origin>,
+        file_info: Option<&FileInfo>,
     ) -> Option<Vec<String>> {
         let cluster = &self.clusters[cluster?];
         let known = cluster.objects.as_ref()?;
-        known.new_objects(finding, origin?.records.of(finding)?, &cluster.gaps)
+        known.new_objects(finding, file_info?.records.of(finding)?, &cluster.gaps)
     }
 
     fn remove_match(
         &mut self,
         cluster: Option<usize>,
         finding: &ReportedFinding,
-        origin: Option<&Origin>,
+        file_info: Option<&FileInfo>,
         is_exact: bool,
     ) -> bool {
-        match self.new_objects(cluster, finding, origin) {
+        match self.new_objects(cluster, finding, file_info) {
             Some(new) if new.is_empty() => return true,
             Some(_) if !has_arbitrary_id(finding.subject.kind) => return false,
             _ => {}
         }
 
-        let current = KnownFinding::new(finding, origin);
+        let current = KnownFinding::new(finding, file_info);
         let mut key = FindingKey::from_finding(cluster, finding);
         self.generalize(&mut key, &current);
         let is_fresh = self.is_fresh();

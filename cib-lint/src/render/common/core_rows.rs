@@ -104,7 +104,7 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
         .collect();
 
     let failed_before = |result: &&CoreResult| {
-        let past = review.origins[result.file].past.as_ref();
+        let past = review.file_infos[result.file].past.as_ref();
         past.is_none_or(|past| {
             past.is_paired && past.status(check).is_none_or(|old| old == Status::Failed)
         })
@@ -119,9 +119,9 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
     let is_plain_pass = status == Status::Passed && !is_at_risk;
 
     let clusters = review
-        .origins
+        .file_infos
         .iter()
-        .filter(|origin| origin.core.is_some())
+        .filter(|file_info| file_info.core.is_some())
         .count();
     let place = (clusters > 1).then(|| {
         let share = format!("in {} of {clusters} clusters", worst.len());

@@ -21,25 +21,26 @@ pub(crate) const FILE_COLUMN: usize = 1;
 
 /// Returns the rows, worst first, or none for a single cluster.
 pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
-    let is_cluster = |at: &usize| review.origins[*at].identity.label().is_some();
-    let clusters: Vec<_> = (0..review.origins.len()).filter(is_cluster).collect();
+    let is_cluster = |at: &usize| review.file_infos[*at].identity.label().is_some();
+    let clusters: Vec<_> = (0..review.file_infos.len()).filter(is_cluster).collect();
     if clusters.len() < 2 {
         return Vec::new();
     }
 
-    let mut by_cluster: Vec<Vec<Problem<'_>>> = review.origins.iter().map(|_| Vec::new()).collect();
-    for problem in problems(&review.report, &review.origins) {
-        for main_file in problem.first.clusters(&review.origins) {
+    let mut by_cluster: Vec<Vec<Problem<'_>>> =
+        review.file_infos.iter().map(|_| Vec::new()).collect();
+    for problem in problems(&review.report, &review.file_infos) {
+        for main_file in problem.first.clusters(&review.file_infos) {
             by_cluster[main_file].push(problem.clone());
         }
     }
 
     let mut rows = Vec::new();
     for at in clusters {
-        let origin = &review.origins[at];
+        let file_info = &review.file_infos[at];
         let problems = by_urgency(std::mem::take(&mut by_cluster[at]));
         let totals = Totals::of(&problems);
-        let [release, fencing] = origin
+        let [release, fencing] = file_info
             .release_and_fencing
             .clone()
             .unwrap_or_else(|| ["not known"; 2].map(str::to_owned));
@@ -48,7 +49,7 @@ pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
             .map(|problem| problem.by_consequence().0)
             .unwrap_or_default();
         let row = [
-            origin.identity.label().unwrap_or_default().to_owned(),
+            file_info.identity.label().unwrap_or_default().to_owned(),
             review.cluster_title(at),
             release,
             fencing,

@@ -11,7 +11,7 @@ use foldhash::HashMap;
 
 use super::consequence::Consequence;
 use super::group::{merge_by_key, names, wording};
-use crate::linter::review::Origin;
+use crate::linter::review::FileInfo;
 use crate::report::record::{Record, SharedBy};
 use crate::report::suggestion::Suggestion;
 use crate::report::{Report, ReportedFinding};
@@ -47,13 +47,13 @@ pub(crate) struct Entry<'r> {
 }
 
 /// Returns the findings of a report in order. A finding has no cause if that is not in the report, because it is accepted.
-pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entry<'r>> {
+pub(crate) fn entries<'r>(report: &'r Report, file_infos: &'r [FileInfo]) -> Vec<Entry<'r>> {
     let mut entries = Vec::new();
     let mut causes = Vec::new();
     let mut index = HashMap::default();
     for (at, file) in report.files.iter().enumerate() {
         for finding in &file.findings {
-            let records = origins.get(at).map(|origin| &origin.records);
+            let records = file_infos.get(at).map(|file_info| &file_info.records);
             let record = records.and_then(|records| records.of(finding));
             let severity = records.map_or(finding.severity, |records| records.severity_of(finding));
             if let Some(record) = record {
@@ -113,16 +113,18 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
 /// Returns the report with the [severity](Entry::severity) that all formats show for each finding.
 pub(crate) fn with_effective_severities<'r>(
     report: &'r Report,
-    origins: &[Origin],
+    file_infos: &[FileInfo],
 ) -> Cow<'r, Report> {
-    let mut records = origins.iter().flat_map(|origin| origin.records.iter());
+    let mut records = file_infos
+        .iter()
+        .flat_map(|file_info| file_info.records.iter());
     if records.all(|record| record.cause.is_none() && !record.is_raised_to_error()) {
         return Cow::Borrowed(report);
     }
 
     let mut copy = report.clone();
     let findings = copy.files.iter_mut().flat_map(|file| &mut file.findings);
-    for (finding, entry) in findings.zip(entries(report, origins)) {
+    for (finding, entry) in findings.zip(entries(report, file_infos)) {
         finding.severity = entry.severity;
     }
     Cow::Owned(copy)
@@ -130,10 +132,14 @@ pub(crate) fn with_effective_severities<'r>(
 
 impl<'r> Entry<'r> {
     /// Returns the main file of each cluster that has the finding. A finding about the settings has none.
-    pub(crate) fn clusters(&self, origins: &[Origin]) -> Vec<usize> {
+    pub(crate) fn clusters(&self, file_infos: &[FileInfo]) -> Vec<usize> {
         match self.shared {
             Some(shared) => shared.clusters.clone(),
-            None => Vec::from_iter(origins.get(self.file).map(|origin| origin.main_file)),
+            None => Vec::from_iter(
+                file_infos
+                    .get(self.file)
+                    .map(|file_info| file_info.main_file),
+            ),
         }
     }
 
@@ -181,8 +187,8 @@ pub(crate) struct Problem<'r> {
 }
 
 /// Returns each finding that follows from no other, with its consequences, in report order.
-pub(crate) fn causes<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Problem<'r>> {
-    let entries = entries(report, origins);
+pub(crate) fn causes<'r>(report: &'r Report, file_infos: &'r [FileInfo]) -> Vec<Problem<'r>> {
+    let entries = entries(report, file_infos);
     let mut problems: Vec<_> = entries.iter().copied().map(Problem::new).collect();
     for (at, entry) in entries.into_iter().enumerate() {
         match entry.cause {
@@ -198,7 +204,7 @@ pub(crate) fn causes<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Probl
 }
 
 /// Returns the problems in report order. One setting that affects several objects is one problem.
-pub(crate) fn problems<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Problem<'r>> {
+pub(crate) fn problems<'r>(report: &'r Report, file_infos: &'r [FileInfo]) -> Vec<Problem<'r>> {
     let setting = |Problem { first, .. }: &Problem<'r>| {
         let ReportedFinding { rule, primary, .. } = first.finding;
         Some((
@@ -209,7 +215,7 @@ pub(crate) fn problems<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Pro
             first.wording()?,
         ))
     };
-    merge_by_key(causes(report, origins), 2, setting, Problem::merge)
+    merge_by_key(causes(report, file_infos), 2, setting, Problem::merge)
 }
 
 /// Also merges the problems that are alike, but in different places.

@@ -22,9 +22,9 @@ pub(crate) fn result_line(review: &Review, totals: &Totals) -> String {
     let rows = core_rows::rows(review);
     let found = format!("{} in {place}", describe_worst(totals));
     let offline = review
-        .origins
+        .file_infos
         .iter()
-        .flat_map(|origin| origin.offline_nodes.iter().cloned());
+        .flat_map(|file_info| file_info.offline_nodes.iter().cloned());
     let status = unjudged::status_caveat(&review.not_checked, &offline.collect());
 
     let outcome = review.stated_outcome();
@@ -140,7 +140,11 @@ fn failing_checks(review: &Review, rows: &[Row]) -> Option<String> {
     };
     Some(if rows.iter().any(|row| row.is_new_failure) {
         format!("now {clause}")
-    } else if review.origins.iter().any(|origin| origin.past.is_some()) {
+    } else if review
+        .file_infos
+        .iter()
+        .any(|file_info| file_info.past.is_some())
+    {
         format!("{clause}, as before")
     } else {
         clause

@@ -131,8 +131,8 @@ pub(crate) fn solved_note(review: &Review) -> Option<String> {
 #[cfg(feature = "html")]
 pub(crate) fn profile_notes(review: &Review) -> std::collections::BTreeSet<String> {
     review
-        .origins
+        .file_infos
         .iter()
-        .filter_map(|origin| origin.profile_note.clone())
+        .filter_map(|file_info| file_info.profile_note.clone())
         .collect()
 }

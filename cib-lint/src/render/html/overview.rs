@@ -10,7 +10,7 @@ use super::card::advice;
 use super::{HtmlOptions, counts, passed};
 use crate::drill;
 use crate::fencing::{self, Timeouts};
-use crate::linter::review::{Origin, Review};
+use crate::linter::review::{FileInfo, Review};
 use crate::render::common::fleet;
 use crate::render::common::problems::{CAUSE, Problem};
 use crate::render::common::result_line::result_line;
@@ -137,9 +137,9 @@ pub(super) fn head(
                 @if let Some(author) = options.author { p { "Author: " (plain(author)) } }
                 // The table of several clusters has their dates.
                 @if fleet::rows(review).is_empty() {
-                    @for (file, origin) in report.files.iter().zip(&review.origins) {
-                        @if origin.last_written.is_some() {
-                            p { (plain(&file.name)) " " (date(origin)) }
+                    @for (file, file_info) in report.files.iter().zip(&review.file_infos) {
+                        @if file_info.last_written.is_some() {
+                            p { (plain(&file.name)) " " (date(file_info)) }
                         }
                     }
                 }
@@ -165,8 +165,8 @@ pub(super) fn head(
 }
 
 /// Returns a phrase with the date of a CIB, to follow its file name. The output of crm and pcs has no date.
-fn date(origin: &Origin) -> String {
-    match &origin.last_written {
+fn date(file_info: &FileInfo) -> String {
+    match &file_info.last_written {
         Some(time) => format!("was last written on {}", name(time)),
         None => "has no date".to_owned(),
     }
@@ -273,7 +273,7 @@ pub(super) fn sections(report: &Report, clusters: &[ClusterView<'_>]) -> Markup 
 pub(super) fn fleet(review: &Review) -> Markup {
     let rows = fleet::rows(review);
     let names = review.report.files.iter().map(|file| &file.name);
-    let origins: HashMap<_, _> = names.zip(&review.origins).collect();
+    let file_infos: HashMap<_, _> = names.zip(&review.file_infos).collect();
     html! {
         @if !rows.is_empty() {
             section.drill {
@@ -285,8 +285,8 @@ pub(super) fn fleet(review: &Review) -> Markup {
                             @for (column, cell) in row.iter().enumerate() {
                                 td {
                                     (inline_markup(cell))
-                                    @if let Some(origin) = origins.get(cell).filter(|_| column == fleet::FILE_COLUMN) {
-                                        " " span.place { (date(origin)) }
+                                    @if let Some(file_info) = file_infos.get(cell).filter(|_| column == fleet::FILE_COLUMN) {
+                                        " " span.place { (date(file_info)) }
                                     }
                                 }
                             }

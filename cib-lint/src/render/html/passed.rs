@@ -66,13 +66,18 @@ pub(super) fn accepted(review: &Review) -> Markup {
 pub(super) fn areas(review: &Review) -> Markup {
     let mut areas = BTreeSet::<Area>::new();
     if review.is_complete() {
-        areas.extend(review.origins.iter().flat_map(|origin| &origin.areas));
+        areas.extend(
+            review
+                .file_infos
+                .iter()
+                .flat_map(|file_info| &file_info.areas),
+        );
     }
 
     for record in review
-        .origins
+        .file_infos
         .iter()
-        .flat_map(|origin| origin.records.iter())
+        .flat_map(|file_info| file_info.records.iter())
     {
         if record.severity > Severity::Info {
             areas.remove(&record.rule.area);

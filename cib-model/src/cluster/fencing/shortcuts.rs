@@ -62,9 +62,9 @@ impl<'c> Cluster<'c> {
     pub fn required_bmc_of(&self, node: &ClusterNode<'c>) -> Option<Endpoint<'c>> {
         let is_fenced = node.kind != NodeKind::Guest && self.fencing_enabled() != Some(false);
         // Without levels, every device with unknown targets is a candidate for every node, but none of them covers it.
-        let has_way = self.devices_known_to_target(&node.name).next().is_some()
+        let has_device_or_level = self.devices_known_to_target(&node.name).next().is_some()
             || !self.levels_for(node)?.is_empty();
-        if !is_fenced || !has_way {
+        if !is_fenced || !has_device_or_level {
             return None;
         }
         let steps = self.fencing_steps(node)?;

@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
-    warns_on_suspicion: true,
+    has_uncertain_warnings: true,
     is_about_node_list: true,
     explains_lost_quorum: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::Unreliable)
@@ -93,8 +93,8 @@ fn check(cx: &mut Context<'_>) {
                 let help = format!("write the name {} in both files", quote_value(&node.name));
                 // Pacemaker takes the name from corosync, and no host list has that one.
                 finding = finding
-                    .means(CoreCheck::Fencing, FencingEffect::NodeUnfenced)
-                    .suspected()
+                    .classified_as(CoreCheck::Fencing, FencingEffect::NodeUnfenced)
+                    .uncertain()
                     .help(help)
                     .edits_corosync(&["nodelist.node.name"])
                     .related_in(

@@ -115,7 +115,7 @@ fn check(cx: &mut Context<'_>) {
             let subject = Subject::new("fencing-level", id);
             let mut finding = Finding::new(subject, span, message).help(help);
             if !confirms || devices.len() == 1 {
-                finding = finding.means(CoreCheck::Fencing, FencingEffect::None);
+                finding = finding.classified_as(CoreCheck::Fencing, FencingEffect::None);
             }
             cx.report(finding);
         }

@@ -48,7 +48,7 @@ sbd.service        enabled
 };
 
 pub(crate) const TRAITS: Traits = Traits {
-    warns_on_suspicion: true,
+    has_uncertain_warnings: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails)
 };
 
@@ -93,7 +93,9 @@ fn check(cx: &mut Context<'_>) {
                         ));
                 found.push(match name {
                     "sbd" => finding,
-                    "corosync-qdevice" => finding.means(CoreCheck::Quorum, FencingEffect::None),
+                    "corosync-qdevice" => {
+                        finding.classified_as(CoreCheck::Quorum, FencingEffect::None)
+                    }
                     _ => finding.not_core(),
                 });
             }

@@ -147,7 +147,7 @@ fn incomplete_name_finding(primitive: &ResolvedPrimitive<'_>, meant: &[&str]) ->
             meant,
             "the name is incomplete, or the agent is newer than cib-lint",
         )
-        .suspected(),
+        .uncertain(),
     )
 }
 

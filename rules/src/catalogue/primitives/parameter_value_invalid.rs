@@ -71,7 +71,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
-    warns_on_suspicion: true,
+    has_uncertain_warnings: true,
     checks_any_resource: true,
     uses_agent_metadata: true,
     has_fix: true,
@@ -192,7 +192,9 @@ fn finding(cluster: &Cluster<'_>, misfit: &InvalidValue<'_, '_>) -> Finding {
     if is_presence_flag(&misfit.parameter) {
         // With `help` or `version`, a fence agent prints a text and succeeds.
         let finding = match setting.name {
-            "help" | "version" => finding.means(CoreCheck::Fencing, FencingEffect::FalseSuccess),
+            "help" | "version" => {
+                finding.classified_as(CoreCheck::Fencing, FencingEffect::FalseSuccess)
+            }
             _ => finding.not_core(),
         };
         let finding = finding.help(format!(

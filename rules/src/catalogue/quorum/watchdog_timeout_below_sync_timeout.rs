@@ -90,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
     );
     let mut finding = Finding::for_option(&setting, message)
         .help(help)
-        .means(CoreCheck::Quorum, effect_of_early_watchdog(cx.cluster));
+        .classified_as(CoreCheck::Quorum, effect_of_early_watchdog(cx.cluster));
     if let Some(entry) = entry {
         finding = finding.related_in(conf.file, entry.value_span, "the longer timeout");
     }

@@ -1,6 +1,6 @@
 //! Combines the model's analysis of a node with the findings about its devices and levels.
 //!
-//! Some findings are certain, and others only suspicions, so the attempts of the fencer are followed twice:
+//! Some findings are certain, and others depend on what the files do not show, so the attempts of the fencer are followed twice:
 //!
 //! | case | findings that count | what is unknown | verdict |
 //! |---|---|---|---|
@@ -16,7 +16,7 @@ use cib_model::Cluster;
 use cib_model::cluster::{FencingStep, FencingVerdict, NodeFencing, StepDevice};
 use cib_model::internal::uses_reservations;
 use cib_rules::finding::Finding;
-use cib_rules::internal::{FencingEffect, Impact, Meaning};
+use cib_rules::internal::{Classification, FencingEffect, Impact};
 use cib_rules::{Category, Rule, Severity};
 use foldhash::HashMap;
 
@@ -38,7 +38,7 @@ enum Malfunction {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Fault {
     rule: &'static str,
-    /// The harm in the best case. `None` for a suspicion.
+    /// The harm in the best case. `None` for an uncertain finding.
     certain: Malfunction,
     /// The harm in the worst case.
     possible: Malfunction,
@@ -47,23 +47,28 @@ struct Fault {
 }
 
 impl Fault {
-    fn new(cluster: &Cluster<'_>, rule: &Rule, finding: &Finding, meaning: Meaning) -> Self {
-        let possible = match meaning.effect {
+    fn new(
+        cluster: &Cluster<'_>,
+        rule: &Rule,
+        finding: &Finding,
+        classification: Classification,
+    ) -> Self {
+        let possible = match classification.effect {
             FencingEffect::FalseSuccess | FencingEffect::SbdFails => Malfunction::FalseSuccess,
             _ => Malfunction::Failure,
         };
 
         // The file of a libvirt daemon does not say which of several hosts it is from.
-        let is_host_unknown =
-            meaning.effect == FencingEffect::HypervisorFails && !cluster.has_one_hypervisor();
-        let is_suspicion = meaning.impact != Impact::Fails || is_host_unknown;
+        let is_host_unknown = classification.effect == FencingEffect::HypervisorFails
+            && !cluster.has_one_hypervisor();
+        let is_uncertain = classification.impact != Impact::Fails || is_host_unknown;
 
         // Only an error or a finding about safety proves a false success. A device with an unknown domain, for example,
         // certainly does not stop the node, but only some agents then report success.
         let proves_worst_case = rule.category == Category::Safety
             || finding.severity.unwrap_or(rule.severity) == Severity::Error;
 
-        let certain = if is_suspicion {
+        let certain = if is_uncertain {
             Malfunction::None
         } else if proves_worst_case {
             possible
@@ -105,9 +110,9 @@ impl<'v, 'c> Faults<'v, 'c> {
     }
 
     /// Records a finding.
-    pub(super) fn add(&mut self, rule: &Rule, finding: &Finding, meaning: Meaning) {
-        let fault = Fault::new(self.cluster, rule, finding, meaning);
-        for scope in self.scopes(rule, finding, meaning) {
+    pub(super) fn add(&mut self, rule: &Rule, finding: &Finding, classification: Classification) {
+        let fault = Fault::new(self.cluster, rule, finding, classification);
+        for scope in self.scopes(rule, finding, classification) {
             let known = self.by_scope.entry(scope).or_default();
             if !known.contains(&fault) {
                 known.push(fault);
@@ -116,13 +121,18 @@ impl<'v, 'c> Faults<'v, 'c> {
     }
 
     /// Returns what a finding disputes.
-    pub(super) fn scopes(&self, rule: &Rule, finding: &Finding, meaning: Meaning) -> Vec<Scope> {
-        if !meaning.effect.disputes_fencing() {
+    pub(super) fn scopes(
+        &self,
+        rule: &Rule,
+        finding: &Finding,
+        classification: Classification,
+    ) -> Vec<Scope> {
+        if !classification.effect.disputes_fencing() {
             return Vec::new();
         }
 
         let index = self.index.get_or_init(|| ScopeIndex::new(self.cluster));
-        index.find(self.cluster, rule, finding, meaning.effect)
+        index.find(self.cluster, rule, finding, classification.effect)
     }
 
     /// Returns the verdict on a node.
@@ -178,7 +188,7 @@ impl<'v, 'c> Faults<'v, 'c> {
         })
     }
 
-    /// Returns whether the node is stopped even if every suspicion is right.
+    /// Returns whether the node is stopped even if every uncertain finding is right.
     fn surely_works(&self, fencing: &NodeFencing<'_, '_>) -> bool {
         if fencing.verdict.can_be_fenced() != Some(true) || !self.of_node(fencing).is_empty() {
             return false;
@@ -209,7 +219,7 @@ impl<'v, 'c> Faults<'v, 'c> {
         }
     }
 
-    /// Returns whether the node is stopped if every suspicion is wrong, and all that is unknown works.
+    /// Returns whether the node is stopped if every uncertain finding is wrong, and all that is unknown works.
     fn may_work(&self, fencing: &NodeFencing<'_, '_>) -> bool {
         if fencing.verdict.can_be_fenced() == Some(false)
             || certain_harm(&self.of_node(fencing)) != Malfunction::None

@@ -9,7 +9,7 @@ use cib_model::internal::{describe_lingering_bans, fencing_nodes};
 use cib_model::schema::ValidationReport;
 use cib_model::secrets::Secrets;
 use cib_rules::finding::Finding;
-use cib_rules::internal::{CoreCheck, Impact, Meaning, ids, traits};
+use cib_rules::internal::{Classification, CoreCheck, Impact, ids, traits};
 use cib_rules::{Area, Category, Context, Rule, Severity};
 
 use super::NodeVerdict;
@@ -70,8 +70,8 @@ impl FencingFindings {
         let secrets = Secrets::of(confs.chain([cluster.parsed().source]));
         let found = run_rules(&mut context, config);
         let mut judge = Judge::new(cluster, companions);
-        for (rule, finding, meaning) in &found {
-            judge.add(rule, finding, *meaning);
+        for (rule, finding, classification) in &found {
+            judge.add(rule, finding, *classification);
         }
 
         let mut verdicts = Vec::new();
@@ -93,8 +93,8 @@ impl FencingFindings {
                 known.push(format!("{message} ({})", ids::RULE_EXPIRED));
             }
         }
-        for (rule, mut finding, meaning) in found {
-            let scopes = judge.faults.scopes(rule, &finding, meaning);
+        for (rule, mut finding, classification) in found {
+            let scopes = judge.faults.scopes(rule, &finding, classification);
             let mut objects: BTreeSet<_> = scopes.into_iter().map(whole_object).collect();
             if finds_weak_points(rule)
                 && finding.subject.kind == "primitive"
@@ -104,12 +104,14 @@ impl FencingFindings {
             }
 
             secrets.hide_in_message(&mut finding.message);
-            let concerns_fencing = meaning.concerns(CoreCheck::Fencing);
+            let concerns_fencing = classification.concerns(CoreCheck::Fencing);
             // With `no-quorum-policy=ignore`, for example, both sides of a split fence.
             let is_risk = concerns_fencing
-                || (meaning.concerns(CoreCheck::Quorum) && meaning.impact == Impact::Fails);
+                || (classification.concerns(CoreCheck::Quorum)
+                    && classification.impact == Impact::Fails);
             if concerns_fencing
-                && impact_on(CoreCheck::Fencing, rule, meaning, breaks_no_node) == Impact::Fails
+                && impact_on(CoreCheck::Fencing, rule, classification, breaks_no_node)
+                    == Impact::Fails
             {
                 failures.push((rule.id, finding.message.clone()));
             } else if is_risk && risk.is_none() {
@@ -168,7 +170,10 @@ impl FencingFindings {
 }
 
 /// Returns the warnings and errors of the rules that can find something about fencing.
-fn run_rules(context: &mut Context<'_>, config: &Config) -> Vec<(&'static Rule, Finding, Meaning)> {
+fn run_rules(
+    context: &mut Context<'_>,
+    config: &Config,
+) -> Vec<(&'static Rule, Finding, Classification)> {
     let mut found = Vec::new();
     for &rule in cib_rules::ALL {
         if finds_weak_points(rule) || traits(rule).core_check.is_some() {
@@ -179,7 +184,7 @@ fn run_rules(context: &mut Context<'_>, config: &Config) -> Vec<(&'static Rule, 
     let all = std::slice::from_mut(&mut found);
     config.excuse_shipped_agents(context.cluster, all, &mut CibInfo::default());
 
-    let parts = |Diagnostic { finding, record }| (record.rule, finding, record.meaning);
+    let parts = |Diagnostic { finding, record }| (record.rule, finding, record.classification);
     found.into_iter().map(parts).collect()
 }
 

@@ -6,7 +6,7 @@ use cib_model::input::Companions;
 use cib_model::internal::Quorum;
 use cib_rules::Rule;
 use cib_rules::finding::Finding;
-use cib_rules::internal::{Impact, Meaning, traits};
+use cib_rules::internal::{Classification, Impact, traits};
 use foldhash::HashMap;
 
 use super::faults::Faults;
@@ -47,10 +47,15 @@ impl<'v, 'c> Judge<'v, 'c> {
     }
 
     /// Records a finding.
-    pub(in crate::linter) fn add(&mut self, rule: &Rule, finding: &Finding, meaning: Meaning) {
-        self.faults.add(rule, finding, meaning);
-        if explains_lost_quorum(rule, meaning) {
-            self.quorum_impact = self.quorum_impact.max(meaning.impact);
+    pub(in crate::linter) fn add(
+        &mut self,
+        rule: &Rule,
+        finding: &Finding,
+        classification: Classification,
+    ) {
+        self.faults.add(rule, finding, classification);
+        if explains_lost_quorum(rule, classification) {
+            self.quorum_impact = self.quorum_impact.max(classification.impact);
             if !self.quorum_rules.contains(&rule.id) {
                 self.quorum_rules.push(rule.id);
             }
@@ -90,14 +95,18 @@ impl<'v, 'c> Judge<'v, 'c> {
         &self,
         rule: &Rule,
         finding: &Finding,
-        meaning: Meaning,
+        classification: Classification,
     ) -> Option<NodeHarm> {
-        let scopes = self.faults.scopes(rule, finding, meaning).into_iter();
+        let scopes = self
+            .faults
+            .scopes(rule, finding, classification)
+            .into_iter();
         let by_devices = scopes
             .filter_map(|scope| self.harms.get(&(scope, rule.id)).copied())
             .max();
-        // A suspicion is responsible for lost votes only if nothing certain explains them.
-        if explains_lost_quorum(rule, meaning) && meaning.impact == self.quorum_impact {
+        // An uncertain finding is responsible for lost votes only if nothing certain explains them.
+        if explains_lost_quorum(rule, classification) && classification.impact == self.quorum_impact
+        {
             return by_devices.max(self.harm_of_votes);
         }
         by_devices
@@ -151,6 +160,6 @@ impl<'v, 'c> Judge<'v, 'c> {
     }
 }
 
-fn explains_lost_quorum(rule: &Rule, meaning: Meaning) -> bool {
-    traits(rule).explains_lost_quorum && meaning.impact != Impact::Warns
+fn explains_lost_quorum(rule: &Rule, classification: Classification) -> bool {
+    traits(rule).explains_lost_quorum && classification.impact != Impact::Warns
 }

@@ -121,7 +121,7 @@ impl ScopeIndex {
         let devices = cluster.fence_devices().iter();
         let all_targets = |device: &FenceDevice<'_>| Scope::device(device.id());
         match effect {
-            FencingEffect::None | FencingEffect::Unreliable | FencingEffect::InVerdict => {
+            FencingEffect::None | FencingEffect::Unreliable | FencingEffect::KnownToModel => {
                 Vec::new()
             }
             FencingEffect::DeviceFails | FencingEffect::FalseSuccess => {

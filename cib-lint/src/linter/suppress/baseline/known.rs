@@ -3,13 +3,13 @@
 use cib_rules::Severity;
 
 use super::wording::Wording;
-use crate::linter::review::Origin;
+use crate::linter::review::FileInfo;
 use crate::report::{ReportedFinding, objects};
 
 /// The data by which a baseline recognizes a finding.
 #[derive(Debug, Clone)]
 pub(super) struct KnownFinding {
-    /// See [`Origin::fingerprint`]. Reports of version 0.1.0 have none.
+    /// See [`FileInfo::fingerprint`]. Reports of version 0.1.0 have none.
     pub(super) fingerprint: Option<String>,
     /// The length of the offending value in bytes.
     pub(super) length: Option<u32>,
@@ -36,13 +36,13 @@ impl Extent {
 }
 
 impl KnownFinding {
-    pub(super) fn new(finding: &ReportedFinding, origin: Option<&Origin>) -> Self {
+    pub(super) fn new(finding: &ReportedFinding, file_info: Option<&FileInfo>) -> Self {
         Self {
-            fingerprint: origin.and_then(|it| it.fingerprint(finding)),
+            fingerprint: file_info.and_then(|it| it.fingerprint(finding)),
             length: Some(finding.primary.span.len()),
             wording: Wording::parse(&finding.message),
-            extent: origin.map(|origin| {
-                let objects = objects::affected(finding, origin.records.of(finding));
+            extent: file_info.map(|file_info| {
+                let objects = objects::affected(finding, file_info.records.of(finding));
                 Extent {
                     severity: finding.severity,
                     objects: objects

@@ -9,7 +9,7 @@ use super::known::KnownFinding;
 use super::{Baseline, BaselineError, FindingKey, InvalidBaseline, SavedCluster, saved};
 use crate::linter::Linter;
 use crate::linter::pairing::OldSide;
-use crate::linter::review::{Origin, Review};
+use crate::linter::review::{FileInfo, Review};
 use crate::report::Report;
 use crate::report::not_checked::Cause;
 use crate::text::sanitize::plain;
@@ -74,13 +74,13 @@ impl Baseline {
         let sources: Vec<_> = all.map(|file| file.with_text(file.text())).collect();
         let mut review = linter.review_before_previews(&sources);
         // The findings in the related files still decide the core checks.
-        let records: Vec<_> = review.origins[1..]
+        let records: Vec<_> = review.file_infos[1..]
             .iter()
-            .flat_map(|origin| origin.records.iter().cloned())
+            .flat_map(|file_info| file_info.records.iter().cloned())
             .collect();
-        review.origins[0].records.extend(records);
+        review.file_infos[0].records.extend(records);
         review.report.files.truncate(1);
-        review.origins.truncate(1);
+        review.file_infos.truncate(1);
         review
     }
 
@@ -115,8 +115,11 @@ impl Baseline {
 
     /// Creates a baseline from the review of an earlier configuration of one or several clusters.
     pub fn from_review(review: &Review) -> Self {
-        let mut baseline = Self::from_files(&review.report, &review.origins);
-        let main_files = review.origins.iter().map(|origin| origin.main_file);
+        let mut baseline = Self::from_files(&review.report, &review.file_infos);
+        let main_files = review
+            .file_infos
+            .iter()
+            .map(|file_info| file_info.main_file);
         let mut seen = HashSet::default();
         let main_files = main_files.filter(|file| seen.insert(*file));
 
@@ -148,15 +151,15 @@ impl Baseline {
             ..Self::from_review(review)
         };
         let mut indexes = HashMap::default();
-        for (source, origin) in sources.into_iter().zip(&review.origins) {
+        for (source, file_info) in sources.into_iter().zip(&review.file_infos) {
             let next = indexes.len();
-            let index = *indexes.entry(origin.main_file).or_insert(next);
+            let index = *indexes.entry(file_info.main_file).or_insert(next);
             baseline.clusters[index].sources.push(source);
         }
         baseline
     }
 
-    fn from_files(report: &Report, origins: &[Origin]) -> Self {
+    fn from_files(report: &Report, file_infos: &[FileInfo]) -> Self {
         let mut baseline = Self {
             side: OldSide::Files,
             ..Self::default()
@@ -164,10 +167,10 @@ impl Baseline {
 
         let mut by_main_file = HashMap::default();
         for (at, file) in report.files.iter().enumerate() {
-            let origin = origins.get(at);
-            let main_file = origin.map_or(0, |it| it.main_file);
+            let file_info = file_infos.get(at);
+            let main_file = file_info.map_or(0, |it| it.main_file);
             let cluster = *by_main_file.entry(main_file).or_insert_with(|| {
-                let identity = origins.get(main_file).map(|it| it.identity.clone());
+                let identity = file_infos.get(main_file).map(|it| it.identity.clone());
                 baseline.clusters.push(SavedCluster {
                     identity: identity.unwrap_or_default(),
                     ..SavedCluster::default()
@@ -178,7 +181,7 @@ impl Baseline {
 
             for finding in &file.findings {
                 let key = FindingKey::from_finding(Some(cluster), finding);
-                baseline.add(finding.rule.id, key, KnownFinding::new(finding, origin));
+                baseline.add(finding.rule.id, key, KnownFinding::new(finding, file_info));
             }
         }
         baseline

@@ -75,9 +75,9 @@ pub(super) fn count(
         .map(|rule| (rule.original_id(), rule.area))
         .collect();
     for record in review
-        .origins
+        .file_infos
         .iter()
-        .flat_map(|origin| origin.records.iter())
+        .flat_map(|file_info| file_info.records.iter())
     {
         if record.state == State::Ignored {
             areas.remove(record.rule.original_id());

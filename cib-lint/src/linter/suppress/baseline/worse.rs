@@ -136,7 +136,9 @@ impl Comparison<'_> {
             self.warn(message, Some(cover), None);
         }
 
-        let lists_nodes = self.review.origins[self.main_file].identity.lists_nodes();
+        let lists_nodes = self.review.file_infos[self.main_file]
+            .identity
+            .lists_nodes();
         let unknown = changes.unknown(lists_nodes);
         if !unknown.is_empty() {
             let message = format!(
@@ -180,7 +182,7 @@ impl Comparison<'_> {
             return Some(cover);
         }
 
-        let mut excused = self.review.origins[self.main_file].excused_nodes.iter();
+        let mut excused = self.review.file_infos[self.main_file].excused_nodes.iter();
         let excuse = match excused.find(|(name, _)| *name == node.new.node) {
             Some((_, excuse)) => excuse.clone(),
             None if !is_selected => Excuse::Ignore,
@@ -203,13 +205,13 @@ impl Comparison<'_> {
         results: &[CoreResult],
         has_worse_node: bool,
     ) -> bool {
-        let origin = &self.review.origins[self.main_file];
+        let file_info = &self.review.file_infos[self.main_file];
         let files = self
             .review
-            .origins_of(self.main_file..self.main_file + 1)
+            .file_infos_of(self.main_file..self.main_file + 1)
             .count();
         let has_less_input = files < old.files.len()
-            || (old.identity.lists_nodes() && !origin.identity.lists_nodes());
+            || (old.identity.lists_nodes() && !file_info.identity.lists_nodes());
 
         let mut is_worse = false;
         let mut unknown: Vec<&CoreResult> = Vec::new();
@@ -324,11 +326,11 @@ fn finding_for(node: &WorseNode<'_>) -> Finding {
 
 impl Additions {
     fn add_to(mut self, review: &mut Review, main_file: usize, known: &mut Known) {
-        for (file, origin) in review.origins.iter_mut().enumerate() {
-            if origin.main_file != main_file {
+        for (file, file_info) in review.file_infos.iter_mut().enumerate() {
+            if file_info.main_file != main_file {
                 continue;
             }
-            let records = &mut origin.records;
+            let records = &mut file_info.records;
             let open = &mut review.report.files[file].findings;
             if let Some(known) = known.get_mut(&file) {
                 open.extend(known.extract_if(.., |finding| {

@@ -101,7 +101,7 @@ fn check(cx: &mut Context<'_>) {
             .fix_by_removing(cluster, setting.pair, Safety::Unsafe);
         // Clusters usually request `reboot`. If this one requests `off`, the verdict of the model says so.
         if !replaced.contains(&FenceAction::Reboot) {
-            finding = finding.means(CoreCheck::Fencing, FencingEffect::Unreliable);
+            finding = finding.classified_as(CoreCheck::Fencing, FencingEffect::Unreliable);
         }
         cx.report(finding);
     }

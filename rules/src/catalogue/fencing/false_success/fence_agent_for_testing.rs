@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
         let only_pretends = matches!(device.agent(), "fence_dummy" | "null")
             && mode.is_none_or(|mode| mode.value.as_str() != "fail");
         cx.report(if only_pretends {
-            finding.means(CoreCheck::Fencing, FencingEffect::FalseSuccess)
+            finding.classified_as(CoreCheck::Fencing, FencingEffect::FalseSuccess)
         } else {
             finding
         });

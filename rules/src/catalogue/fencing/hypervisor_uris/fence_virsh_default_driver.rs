@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
-    warns_on_suspicion: true,
+    has_uncertain_warnings: true,
     ..Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails)
 };
 

@@ -206,7 +206,7 @@ fn check_domains(cx: &mut Context<'_>) {
             let is_evident = is_member && exact.is_some_and(|name| guest_names.contains(name));
             let finding = finding_from_names(machine, other);
             Some(if is_evident {
-                finding.evident()
+                finding.certain()
             } else {
                 finding
             })

@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
-    warns_on_suspicion: true,
+    has_uncertain_warnings: true,
     uses_agent_metadata: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
 };

@@ -250,7 +250,7 @@ fn finding<'c>(
         let changes = changes_for_shared_device(cx.cluster, fencing);
         finding = changes.into_iter().fold(finding, Finding::change);
         if !cx.cluster.has_one_node() {
-            finding = finding.means(CoreCheck::SelfFencing, FencingEffect::NodeUnfenced);
+            finding = finding.classified_as(CoreCheck::SelfFencing, FencingEffect::NodeUnfenced);
         }
     }
     finding

@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
-    warns_on_suspicion: true,
+    has_uncertain_warnings: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
 };
 
@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
             let finding = Finding::for_device(device, rule.place.tag, message)
                 .help("write values that are always valid, or create one device for each case");
             cx.report(match check_in_doubt(cx.cluster, device, set) {
-                Some(check) => finding.means(check, FencingEffect::DeviceFails),
+                Some(check) => finding.classified_as(check, FencingEffect::DeviceFails),
                 None => finding.not_core(),
             });
         }

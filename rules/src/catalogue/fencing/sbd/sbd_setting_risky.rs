@@ -55,7 +55,7 @@ SBD_WATCHDOG_DEV=/dev/watchdog
 };
 
 pub(crate) const TRAITS: Traits = Traits {
-    warns_on_suspicion: true,
+    has_uncertain_warnings: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails)
 };
 
@@ -107,7 +107,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
             "set `SBD_PACEMAKER=yes`, and remove each `-P`",
         );
         if devices.is_empty() {
-            finding.evident()
+            finding.certain()
         } else {
             finding
         }
@@ -138,7 +138,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
                 &message,
                 "name the disk by its path in `/dev/disk/by-id`",
             )
-            .means(CoreCheck::Fencing, FencingEffect::Unreliable)
+            .classified_as(CoreCheck::Fencing, FencingEffect::Unreliable)
         });
     let clean = config
         .clean_start()

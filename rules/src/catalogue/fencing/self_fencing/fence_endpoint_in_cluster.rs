@@ -98,7 +98,7 @@ fn check_loopback<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Find
         let finding = Finding::for_device(device, host.value.span(), message);
         // A port of its own can be a tunnel, or a virtual BMC.
         match cx.cluster.device_parameter(device, "ipport") {
-            Some(_) => finding.suspected(),
+            Some(_) => finding.uncertain(),
             None => finding,
         }
     })
@@ -164,6 +164,6 @@ fn check_board_address<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option
     Some(
         Finding::for_device(device, endpoint.span(), message)
             .severity(Severity::Warning)
-            .suspected(),
+            .uncertain(),
     )
 }

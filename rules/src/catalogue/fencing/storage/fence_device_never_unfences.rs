@@ -96,7 +96,7 @@ fn check(cx: &mut Context<'_>) {
         let message = format!("the fence device {} {problem}", quote_value(device.id()));
         cx.report(
             Finding::for_device(device, device.span(), message)
-                .means(CoreCheck::Fencing, effect)
+                .classified_as(CoreCheck::Fencing, effect)
                 .help("set its meta-attribute `provides` to `unfencing`")
                 .fix_by(Change::set(
                     ChangeTarget::MetaAttributes(device.id().to_owned()),

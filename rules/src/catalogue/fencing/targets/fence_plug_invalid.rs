@@ -154,7 +154,7 @@ fn form_finding<'c>(
         .help(help);
     // An agent that does not find a key reports its node as off.
     if uses_reservations(device) {
-        finding = finding.means(CoreCheck::Fencing, FencingEffect::FalseSuccess);
+        finding = finding.classified_as(CoreCheck::Fencing, FencingEffect::FalseSuccess);
     }
 
     for other in others.iter().filter_map(|(machine, _)| machine.plug()) {

@@ -48,7 +48,7 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::InVerdict);
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::KnownToModel);
 
 fn check(cx: &mut Context<'_>) {
     for device in cx.cluster.fence_devices() {

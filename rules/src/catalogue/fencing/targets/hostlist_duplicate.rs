@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
-    warns_on_suspicion: true,
+    has_uncertain_warnings: true,
     has_fix: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess)
 };

@@ -188,7 +188,7 @@ fn check_agent_delays<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Op
         .fix_by(set_seconds(device, &name, needed));
     // An agent that only may wait too long usually finishes in time.
     if severity == Severity::Warning {
-        finding = finding.means(CoreCheck::Fencing, FencingEffect::None);
+        finding = finding.classified_as(CoreCheck::Fencing, FencingEffect::None);
     }
 
     for (related, words) in [

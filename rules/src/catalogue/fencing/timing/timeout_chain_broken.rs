@@ -155,19 +155,19 @@ fn finding(cx: &Context<'_>, link: &TimeoutLink<'_>, location: (FileId, Span)) -
         _ => false,
     };
     finding = match longer.timer {
-        _ if waits_for_sbd && lacks_only_margin => finding.suspected(),
+        _ if waits_for_sbd && lacks_only_margin => finding.uncertain(),
         _ if waits_for_sbd => finding,
         // The agent usually finishes long before its own timeout.
-        Timer::DeviceFencing => finding.means(CoreCheck::Fencing, FencingEffect::None),
+        Timer::DeviceFencing => finding.classified_as(CoreCheck::Fencing, FencingEffect::None),
         Timer::Watchdog
             if link
                 .terms
                 .iter()
                 .any(|term| term.timer == Timer::QuorumDevice) =>
         {
-            finding.means(CoreCheck::Quorum, effect_of_early_watchdog(cx.cluster))
+            finding.classified_as(CoreCheck::Quorum, effect_of_early_watchdog(cx.cluster))
         }
-        Timer::Watchdog => finding.means(CoreCheck::Quorum, FencingEffect::None),
+        Timer::Watchdog => finding.classified_as(CoreCheck::Quorum, FencingEffect::None),
         _ => finding.not_core(),
     };
 

@@ -55,9 +55,11 @@ impl<'r> Candidates<'r> {
             }
         };
 
-        let origins = review.origins.iter().enumerate();
-        for (file, origin) in origins.filter(|(_, origin)| origin.main_file == main_file) {
-            let records = &origin.records;
+        let file_infos = review.file_infos.iter().enumerate();
+        for (file, file_info) in
+            file_infos.filter(|(_, file_info)| file_info.main_file == main_file)
+        {
+            let records = &file_info.records;
             let open = review.report.files[file]
                 .findings
                 .iter()

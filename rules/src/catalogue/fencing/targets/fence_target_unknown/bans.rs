@@ -53,7 +53,7 @@ pub(super) fn targets_differ(cx: &Context<'_>) -> Option<Finding> {
     let finding = Finding::for_device(device, target.span, message)
         .related(node.span(), "the ban names this node")
         .help("write the node names in the host lists and bans, not those of hypervisors or BMCs");
-    Some(finding.suspected())
+    Some(finding.uncertain())
 }
 
 /// Returns the node that a constraint names, directly or as the rule `#uname eq NODE`, and its score.

@@ -8,14 +8,14 @@ use crate::context::Context;
 use crate::finding::Finding;
 use crate::rule::{Area, Category, Rule};
 use crate::severity::Severity;
-use crate::traits::{CoreCheck, FencingEffect, Impact, Meaning};
+use crate::traits::{Classification, CoreCheck, FencingEffect, Impact};
 
 /// Returns what a finding means: what its rule declares, unless the rule has marked this finding. That of a general rule,
 /// or about a device that fails, belongs to the core check of the setting that it points to.
-pub fn meaning(cx: &Context<'_>, rule: &Rule, finding: &Finding) -> Meaning {
+pub fn classify(cx: &Context<'_>, rule: &Rule, finding: &Finding) -> Classification {
     let severity = finding.severity.unwrap_or(rule.severity);
     if severity == Severity::Info {
-        return Meaning::NOT_CORE;
+        return Classification::NOT_CORE;
     }
 
     let (declared_check, effect) = declaration(cx, rule, finding);
@@ -27,13 +27,13 @@ pub fn meaning(cx: &Context<'_>, rule: &Rule, finding: &Finding) -> Meaning {
     }
 
     let (check, impact) = match (declared_check, by_location) {
-        (None, None) => return Meaning::NOT_CORE,
+        (None, None) => return Classification::NOT_CORE,
         (None, Some(check)) => (check, general_impact(check, severity)),
         (Some(CoreCheck::Fencing), Some(check @ CoreCheck::Connections)) | (Some(check), _) => {
             (check, declared_impact(rule, finding, check, effect))
         }
     };
-    Meaning {
+    Classification {
         core_check: Some(check),
         effect,
         impact,
@@ -69,7 +69,7 @@ fn declaration(
         return (None, FencingEffect::None);
     }
 
-    if traits.effect == FencingEffect::CorosyncFails && finding.meaning.is_none() {
+    if traits.effect == FencingEffect::CorosyncFails && finding.classification.is_none() {
         // A running corosync keeps the settings that it has loaded, and a single node has nothing to fence.
         let ends_fencing = finding.severity.unwrap_or(rule.severity) == Severity::Error
             && running_votes(cx.hosts).is_none()
@@ -80,7 +80,7 @@ fn declaration(
     }
 
     finding
-        .meaning
+        .classification
         .unwrap_or((traits.core_check, traits.effect))
 }
 
@@ -89,7 +89,7 @@ fn declaration(
 /// | finding | example | impact |
 /// |---|---|---|
 /// | an error | `fencing-disabled` | fails |
-/// | a suspicion | a domain that is only named after another node | leaves the check open |
+/// | an uncertain warning | a domain that is only named after another node | leaves the check open |
 /// | fencing that works, but is unreliable | `fence-method-cycle` | warns |
 /// | any other warning about self-fencing, quorum or safety | a device that prefers its own target | fails |
 /// | a warning about security, or without an effect on fencing | `libvirtd-tcp-without-authentication` | warns |
@@ -106,8 +106,8 @@ fn declared_impact(
 
     // A rule lowers its error to a warning if it is not sure, as for a domain that is only named after another node.
     let is_lowered = rule.severity == Severity::Error && effect.disputes_fencing();
-    let is_declared = traits(rule).warns_on_suspicion && effect == traits(rule).effect;
-    if finding.is_suspicion.unwrap_or(is_lowered || is_declared) {
+    let is_declared = traits(rule).has_uncertain_warnings && effect == traits(rule).effect;
+    if finding.is_uncertain.unwrap_or(is_lowered || is_declared) {
         return Impact::LeavesOpen;
     }
 

@@ -18,9 +18,9 @@ use crate::text::stable_hash;
 /// The maximum number of bytes of a span that are hashed.
 const MAX_VALUE_BYTES: usize = 1000;
 
-/// The cluster and the value hashes of one file in a report.
+/// The private counterpart of a [`FileReport`](crate::report::FileReport), which is released and can get no further field.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Origin {
+pub(crate) struct FileInfo {
     /// The report index of the main file of its cluster: the CIB, if there is one.
     pub(crate) main_file: usize,
     /// The cluster that the file configures. Empty unless the file is a CIB.
@@ -86,7 +86,7 @@ impl Past {
     }
 }
 
-impl Origin {
+impl FileInfo {
     pub(crate) fn new(main_file: usize) -> Self {
         Self {
             main_file,
