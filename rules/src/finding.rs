@@ -184,6 +184,8 @@ impl Finding {
     }
 
     /// Adds a related location in the same file. [`Span::NONE`] is ignored.
+    ///
+    /// If the rule has an effect on fencing, a label at another device or node extends that effect to it.
     #[must_use]
     pub fn related(self, span: Span, text: impl Into<String>) -> Self {
         let file = self.primary.file;

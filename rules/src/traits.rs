@@ -1,4 +1,12 @@
 //! What the findings of a rule mean to the reports. Each rule declares this as `TRAITS`, beside its `RULE`.
+//!
+//! | type | describes | for a URI with `shh` instead of `ssh` |
+//! |---|---|---|
+//! | [`CoreCheck`] | the line of the report that a finding belongs to | `Connections` |
+//! | [`FencingEffect`] | what happens when a node has to be fenced, which decides the verdict on that node | `DeviceFails` |
+//! | [`Impact`] | whether that line can still pass | `Fails` |
+//!
+//! A rule declares the first two in its [`Traits`]. `classify` derives all three for one finding, as its [`Classification`].
 
 /// One of the four questions that every report answers.
 #[derive(
@@ -93,6 +101,8 @@ impl FencingEffect {
 }
 
 /// The properties of a rule that the reports need. [`Rule`](crate::Rule) is released, and can get no field for them.
+///
+/// Most rules need only `Traits::core`. The flags are for special cases, so that the linter need not know rules by their id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(
     clippy::struct_excessive_bools,

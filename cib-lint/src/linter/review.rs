@@ -1,4 +1,7 @@
 //! The result of a lint.
+//!
+//! The types of [`Report`] are released, and can get no further fields. So each file has a private [`FileInfo`] beside it,
+//! and each finding a [`Record`] in that. The methods of [`Review`] join the two halves.
 
 mod file_info;
 mod gate;
@@ -130,7 +133,8 @@ impl Review {
         self.record_of(finding)?.suggestion.as_deref()
     }
 
-    /// Returns the record of a finding. Identical files have identical findings, so the address decides first.
+    /// Returns the record of a finding, which is looked up by its content. Identical files have identical findings, so the
+    /// search starts with the file that the reference points into. A caller's clone points into none.
     fn record_of(&self, finding: &ReportedFinding) -> Option<&Record> {
         let has_it = |file: &FileReport| {
             file.findings
@@ -200,14 +204,15 @@ impl Review {
         lines.collect()
     }
 
-    /// Lets the unread commands pass whose findings an allow or a baseline has removed.
-    pub(crate) fn pass_accepted_commands(&mut self) {
-        let mut rules = self
-            .report
-            .rules
-            .iter()
-            .filter(|it| reading::LINE_UNREADABLE.covers(it));
-        if rules.nth(1).is_none() || self.is_complete() {
+    /// Keeps an unreadable command from making the review incomplete, if an allow or a baseline has removed its finding.
+    pub(crate) fn accept_unread_commands(&mut self) {
+        // Two rules report such commands. Unless both ran, a missing finding does not mean that the user has accepted it.
+        let rules = self.report.rules.iter();
+        let have_both_run = rules
+            .filter(|rule| reading::LINE_UNREADABLE.covers(rule))
+            .count()
+            >= 2;
+        if !have_both_run || self.is_complete() {
             return;
         }
 

@@ -1,4 +1,14 @@
 //! Decides which core check a finding belongs to, and what it does to that check.
+//!
+//! Most rules declare their check. A general rule cannot: the same rule finds an invalid `no-quorum-policy` and an invalid
+//! `batch-limit`, and only the first concerns quorum. So the setting that a finding points to counts as well:
+//!
+//! | the rule declares | the finding points to | its check |
+//! |---|---|---|
+//! | nothing | the address of a web server | none |
+//! | nothing | `no-quorum-policy` | quorum, the check of that setting |
+//! | fencing, with a device that fails | the address or login of that device | connections, which is more specific |
+//! | any check | anything else | the declared one |
 
 use cib_model::input::FileId;
 use cib_model::internal::{fencing_nodes, running_votes};
@@ -10,8 +20,7 @@ use crate::rule::{Area, Category, Rule};
 use crate::severity::Severity;
 use crate::traits::{Classification, CoreCheck, FencingEffect, Impact};
 
-/// Returns what a finding means: what its rule declares, unless the rule has marked this finding. That of a general rule,
-/// or about a device that fails, belongs to the core check of the setting that it points to.
+/// Returns the core check of a finding, and its effects. An info has none.
 pub fn classify(cx: &Context<'_>, rule: &Rule, finding: &Finding) -> Classification {
     let severity = finding.severity.unwrap_or(rule.severity);
     if severity == Severity::Info {
@@ -26,12 +35,15 @@ pub fn classify(cx: &Context<'_>, rule: &Rule, finding: &Finding) -> Classificat
         by_location = cx.core_parts().check_at(cx.cluster, finding.primary.span);
     }
 
+    let impact_on = |check| declared_impact(rule, finding, check, effect);
     let (check, impact) = match (declared_check, by_location) {
         (None, None) => return Classification::NOT_CORE,
         (None, Some(check)) => (check, general_impact(check, severity)),
-        (Some(CoreCheck::Fencing), Some(check @ CoreCheck::Connections)) | (Some(check), _) => {
-            (check, declared_impact(rule, finding, check, effect))
+        // The effect of such a finding still counts for fencing: see `Classification::concerns`.
+        (Some(CoreCheck::Fencing), Some(check @ CoreCheck::Connections)) => {
+            (check, impact_on(check))
         }
+        (Some(declared), _) => (declared, impact_on(declared)),
     };
     Classification {
         core_check: Some(check),
@@ -63,6 +75,7 @@ fn declaration(
 ) -> (Option<CoreCheck>, FencingEffect) {
     let traits = traits(rule);
     let subject = &finding.subject;
+    // `parameter-missing`, for example, breaks fencing only if the resource is a fence device.
     if traits.checks_any_resource
         && (subject.kind != "primitive" || cx.cluster.fence_device(&subject.id).is_none())
     {
@@ -84,7 +97,7 @@ fn declaration(
         .unwrap_or((traits.core_check, traits.effect))
 }
 
-/// Returns what a finding does to its core check, before the verdicts on the nodes are known.
+/// Returns what a finding does to its core check, before the verdicts on the nodes are known. The first row that fits applies.
 ///
 /// | finding | example | impact |
 /// |---|---|---|
@@ -106,20 +119,27 @@ fn declared_impact(
 
     // A rule lowers its error to a warning if it is not sure, as for a domain that is only named after another node.
     let is_lowered = rule.severity == Severity::Error && effect.disputes_fencing();
+    // The trait describes the main condition of the rule, so it does not cover a finding with another effect.
     let is_declared = traits(rule).has_uncertain_warnings && effect == traits(rule).effect;
     if finding.is_uncertain.unwrap_or(is_lowered || is_declared) {
         return Impact::LeavesOpen;
     }
 
-    match (check, rule.category, effect) {
-        // `method=cycle`, or a disk named `/dev/sdb`, is a risk. Every node can still be fenced.
-        (CoreCheck::Fencing, _, FencingEffect::Unreliable) => Impact::Warns,
-        (CoreCheck::SelfFencing | CoreCheck::Quorum, ..) | (_, Category::Safety, _) => {
-            Impact::Fails
-        }
-        (_, Category::Security, _) | (.., FencingEffect::None) => Impact::Warns,
-        _ => Impact::Fails,
+    // `method=cycle`, or a disk named `/dev/sdb`, is a risk. Every node can still be fenced.
+    if check == CoreCheck::Fencing && effect == FencingEffect::Unreliable {
+        return Impact::Warns;
     }
+    // These are wrong even while every node can be fenced, so their effect on fencing does not matter.
+    if matches!(check, CoreCheck::SelfFencing | CoreCheck::Quorum)
+        || rule.category == Category::Safety
+    {
+        return Impact::Fails;
+    }
+    // The other two checks ask whether fencing works, and an insecure connection does work.
+    if rule.category == Category::Security || effect == FencingEffect::None {
+        return Impact::Warns;
+    }
+    Impact::Fails
 }
 
 /// Returns the impact of a finding whose rule does not know what the setting is for.
@@ -127,6 +147,7 @@ fn general_impact(check: CoreCheck, severity: Severity) -> Impact {
     match check {
         // The cluster does not have the policy that is written.
         CoreCheck::Quorum => Impact::Fails,
+        // The ban or the address is invalid, and it is all that these checks are about.
         CoreCheck::SelfFencing | CoreCheck::Connections if severity == Severity::Error => {
             Impact::Fails
         }

@@ -96,7 +96,7 @@ impl Linter {
             .filter(|(_, (allow, used))| !**used && runs(allow));
         review.unused = unused.map(|(at, _)| at).collect();
         review.allowed = filter.allowed;
-        review.pass_accepted_commands();
+        review.accept_unread_commands();
         review
     }
 

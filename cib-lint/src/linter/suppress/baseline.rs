@@ -250,7 +250,7 @@ impl Baseline {
                     .unwrap_or_default(),
             });
         }
-        review.pass_accepted_commands();
+        review.accept_unread_commands();
 
         let take_sources = |(file, index): (usize, usize)| {
             (file, std::mem::take(&mut self.clusters[index].sources))

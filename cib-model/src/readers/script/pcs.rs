@@ -150,7 +150,8 @@ fn change(mut call: Arguments, words: &[&str], span: Span, run: &mut Run<'_>) ->
     let is_plan = run.environment.is_plan;
     run.change(&checked, |store| {
         let old = (!is_plan).then(|| store.clone());
-        let must_change = edit(store, &call, words, span)?;
+        edit(store, &call, words, span)?;
+        let must_change = preconditions::must_change(words);
         // A plan compares its result with the goal instead.
         old.map_or(Ok(()), |old| {
             check_result(must_change.then_some(old), store, span)
@@ -246,8 +247,8 @@ fn full_agent_name(agent: &SpannedText) -> Outcome<SpannedText> {
     }
 }
 
-/// Applies a command. Returns whether pcs fails if the command changes nothing.
-fn edit(store: &mut Store, call: &Arguments, words: &[&str], span: Span) -> Outcome<bool> {
+/// Applies a command.
+fn edit(store: &mut Store, call: &Arguments, words: &[&str], span: Span) -> Outcome {
     if let ["resource" | "stonith", "op", "delete" | "remove", id] = *words {
         let has_operation =
             |it: &&Element| tree::section(it, "operations").any(|it| it.effective_id() == id);
@@ -258,13 +259,13 @@ fn edit(store: &mut Store, call: &Arguments, words: &[&str], span: Span) -> Outc
         let owner = owner.map(|it| it.effective_id().to_owned());
         let owner = owner.and_then(|it| store.resource(&it));
         let operation = owner.and_then(|it| tree::take(it, &|it| it.effective_id() == id));
-        return operation.map_or_else(|| missing("operation", &call.words[3]), |_| Ok(true));
+        return operation.map_or_else(|| missing("operation", &call.words[3]), |_| Ok(()));
     }
-    let must_change = preconditions::check(store, call, words, span)?;
+    preconditions::check(store, call, words, span)?;
     if !apply_to(store, call)? {
         return unsupported(span);
     }
-    Ok(must_change)
+    Ok(())
 }
 
 /// Refuses a result that equals `must_differ_from`, or that has a rule which the reader did not understand.

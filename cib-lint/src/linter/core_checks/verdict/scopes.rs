@@ -1,4 +1,17 @@
 //! Finds the devices, levels and nodes whose fencing a finding disputes.
+//!
+//! A rule declares only the kind of harm, its [`FencingEffect`]. The harmed objects follow from the subject of the finding
+//! and from the spans of its labels, so that no rule has to list them a second time:
+//!
+//! | effect | the finding points to | scope |
+//! |---|---|---|
+//! | a device fails | `vm2` in `pcmk_host_map="node1:vm1;node2:vm2"` | that device, only for `node2` |
+//! | a device fails | its `hypervisor_uri` | that device, for all its targets |
+//! | a level fails | the level, with a related label at `node1` | that level, only for `node1` |
+//! | a node is not fenced | `stonith-enabled`, and no node | the whole cluster |
+//!
+//! Two things follow for the author of a rule. A related label can change a verdict: one in a second device blames that
+//! device too. And a finding without a scope is still reported, but breaks no node.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +28,8 @@ use cib_rules::internal::{FencingEffect, traits};
 pub(super) enum Scope {
     /// The device with this id, for one of its targets in lower case, or for all.
     Device(String, Option<String>),
-    /// The level that starts at this offset, for the node with this name, or for all its targets.
+    /// The level that starts at this offset, for the node with this name, or for all its targets. An id would not do,
+    /// because it can be missing or repeated.
     Level(u32, Option<String>),
     /// The node with this name.
     Node(String),
@@ -49,9 +63,10 @@ impl Scope {
 /// The locations of the parts of a cluster that a finding can point to.
 #[derive(Default)]
 pub(super) struct ScopeIndex {
-    /// Each target and plug.
+    /// The device and target of each name in a host list or map.
     entries: BTreeMap<Span, Scope>,
-    /// The node of each reversed pair, such as `vm1:node1`. The first of a list stands for all.
+    /// For `vm1` in the reversed pair `vm1:node1`, the target that was meant: `node1`. A rule may report only the first
+    /// such pair of a list, so that one has the targets of all.
     reversed: BTreeMap<Span, Vec<Scope>>,
     /// The span and id of each device, by its start.
     devices: BTreeMap<u32, (Span, String)>,
@@ -110,7 +125,7 @@ impl ScopeIndex {
         }
     }
 
-    /// Returns what a finding with this effect disputes.
+    /// Returns what a finding with this effect disputes. If that is empty, the finding changes no verdict.
     pub(super) fn find(
         &self,
         cluster: &Cluster<'_>,
@@ -125,6 +140,7 @@ impl ScopeIndex {
                 Vec::new()
             }
             FencingEffect::DeviceFails | FencingEffect::FalseSuccess => {
+                // With `port=vm1` for two targets, the device still fences the one whose machine is `vm1`.
                 let device = cluster
                     .fence_device(&finding.subject.id)
                     .filter(|_| traits(rule).spares_owner_of_plug);
@@ -166,6 +182,8 @@ impl ScopeIndex {
                     .flatten()
                     .cloned(),
             );
+            // The span can be outside the device, as in its template. So the subject names the device, and the span can
+            // only narrow that to one target.
             scopes.push(match self.device_at(&finding.primary) {
                 Some(Scope::Device(id, target))
                     if id == *subject && !traits(rule).concerns_whole_list =>
@@ -186,6 +204,7 @@ impl ScopeIndex {
         labels.filter_map(|label| self.nodes.get(&label.span).cloned())
     }
 
+    /// Returns the node that a finding is about, or else those that it points to, or else the whole cluster.
     fn nodes_of(&self, finding: &Finding) -> Vec<Scope> {
         let nodes: Vec<_> = self.related_nodes(finding).map(Scope::Node).collect();
 
@@ -219,6 +238,7 @@ impl ScopeIndex {
         (label.span.end() <= whole.end()).then_some(*start)
     }
 
+    /// Returns the target whose entry a label marks, or else the device whose element contains the label.
     fn device_at(&self, label: &Label) -> Option<Scope> {
         if label.file != FileId::Cib {
             return None;
@@ -232,7 +252,8 @@ impl ScopeIndex {
     }
 }
 
-/// Returns the targets that a fixed plug misses, if the host list or map shows that it belongs to exactly one other.
+/// Returns the targets for which a fixed plug switches the wrong machine: `node2`, for `port=node1` and
+/// `pcmk_host_list="node1 node2"`. `None` unless the plug is right for exactly one target, its owner.
 fn targets_beside_owner<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Vec<Scope>> {
     let plug = cluster.fixed_plug(device)?.value.as_str();
     // In a pair, a device with `port=node1` and no host list is used for both nodes, and is right for that one.

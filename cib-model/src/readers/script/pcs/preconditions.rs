@@ -1,4 +1,10 @@
 //! Checks what the pcs reader takes for granted: that the objects exist, and that it understands every argument.
+//!
+//! The reader is lenient, because the lint must accept fragments. A prediction for a script must not be: it would show the
+//! effect of a command that pcs rejects, or that the reader applies only in part. Such a command is refused here.
+//!
+//! The functions get a command twice, with the same indexes: `words` for the slice patterns, and `spanned` for the
+//! location in a message. In `tag update web ...`, the name of the tag is `spanned[2]`.
 
 use crate::readers::calls::pcs_arguments::Arguments;
 use crate::readers::draft::{Element, SpannedText};
@@ -7,89 +13,89 @@ use crate::readers::store::refusal::{Outcome, USE_A_COPY, missing, refuse, unsup
 use crate::readers::store::tree;
 use crate::text::{Span, quote_value};
 
-/// Checks a command. Returns whether pcs fails if the command changes nothing.
-pub(super) fn check(store: &Store, call: &Arguments, words: &[&str], span: Span) -> Outcome<bool> {
-    let all = &call.words;
+/// Returns whether a command is an error if it changes nothing. Setting a value that is already set is fine, but a
+/// removal without an effect names something that does not exist.
+pub(super) fn must_change(words: &[&str]) -> bool {
+    match words {
+        ["property" | "node" | "cluster", ..] => false,
+        ["resource" | "stonith", subcommand @ ..] => !matches!(
+            subcommand,
+            ["update" | "meta" | "utilization" | "clear", _, ..]
+                | [
+                    "enable" | "disable" | "manage" | "unmanage" | "defaults",
+                    ..
+                ]
+                | ["op", "defaults", ..]
+                | ["level", "clear", ..]
+        ),
+        _ => true,
+    }
+}
+
+/// Refuses a command that pcs would reject, or whose effect the reader cannot reproduce.
+pub(super) fn check(store: &Store, call: &Arguments, words: &[&str], span: Span) -> Outcome {
+    let spanned = &call.words;
     let is_tag = |id: &SpannedText| store.elements("tags").any(|it| tree::has_id(it, id.text()));
     match *words {
         ["resource" | "stonith", ..] => return check_resource(store, call, &words[1..], span),
         ["constraint", "delete" | "remove", ..] => {
-            exist(store, "constraints", "constraint", &all[2..])?;
+            exist(store, "constraints", "constraint", &spanned[2..])?;
         }
         ["constraint", "location" | "rule", "delete" | "remove", ..] => {
-            exist(store, "constraints", "constraint", &all[3..])?;
+            exist(store, "constraints", "constraint", &spanned[3..])?;
         }
+        // `constraint order remove RESOURCE...` names no constraint, so only its result can be checked.
         ["constraint", _, "delete" | "remove", ..] => {}
-        ["constraint", "order" | "colocation", ..] if all[2..].iter().any(is_tag) => {
+        ["constraint", "order" | "colocation", ..] if spanned[2..].iter().any(is_tag) => {
             let help = "name the resources of the tag, or use `cibadmin --create`";
             return refuse(span, "pcs does not accept a tag here", help);
         }
+        // pcs wants the id of a clone or bundle, not that of a group or primitive in it.
         ["constraint", ..] if !call.has("--force") => {
             let is_cloned = |id: &&SpannedText| {
                 let parent = store.parent(id.text());
                 let outer = parent.and_then(|it| store.parent(it.effective_id()));
                 outer.or(parent).is_some_and(|it| it.tag() != "group")
             };
-            if let Some(id) = all[2.min(all.len())..].iter().find(is_cloned) {
+            if let Some(id) = spanned.iter().skip(2).find(is_cloned) {
                 let problem = format!("{} is inside a clone or bundle", quote_value(id.text()));
                 return refuse(id.span(), &problem, "use the id of the clone or bundle");
             }
         }
-        ["tag", "delete" | "remove", ..] => exist(store, "tags", "tag", &all[2..])?,
-        ["tag", "update", _, ..] => exist(store, "tags", "tag", &all[2..3])?,
-        ["alert", "delete" | "remove", ..] => exist(store, "alerts", "alert", &all[2..])?,
-        ["alert", "update", _, ..] => exist(store, "alerts", "alert", &all[2..3])?,
+        ["tag", "delete" | "remove", ..] => exist(store, "tags", "tag", &spanned[2..])?,
+        ["tag", "update", _, ..] => exist(store, "tags", "tag", &spanned[2..3])?,
+        ["alert", "delete" | "remove", ..] => exist(store, "alerts", "alert", &spanned[2..])?,
+        ["alert", "update", _, ..] => exist(store, "alerts", "alert", &spanned[2..3])?,
         ["alert", "recipient", verb, ..] if verb != "add" => return unsupported(span),
-        ["property" | "node" | "cluster", ..] => return Ok(false),
         _ => {}
     }
-    Ok(true)
+    Ok(())
 }
 
 /// Checks the words after `resource` or `stonith`.
-fn check_resource(store: &Store, call: &Arguments, words: &[&str], span: Span) -> Outcome<bool> {
-    let all = &call.words[1..];
-    let resources = |ids: &[SpannedText]| ids.iter().try_for_each(|id| store.find(id).map(drop));
+fn check_resource(store: &Store, call: &Arguments, words: &[&str], span: Span) -> Outcome {
+    let spanned = &call.words[1..];
+    let resources_exist =
+        |ids: &[SpannedText]| ids.iter().try_for_each(|id| store.find(id).map(drop));
     match *words {
-        ["create", _, _, ..] => {
-            let after = |keyword: &str| {
-                let at = words[3..].iter().position(|it| *it == keyword);
-                call.value(&format!("--{keyword}"))
-                    .or_else(|| all.get(at? + 4))
-            };
-            check_group(
-                store,
-                after("group"),
-                after("before").or(after("after")),
-                &[],
-            )?;
-            if let Some(id) = after("bundle")
-                && tree::members(of_kind(store, id, "bundle")?)
-                    .next()
-                    .is_some()
-            {
-                return refuse(
-                    id.span(),
-                    "the bundle already has a resource",
-                    "delete that resource first",
-                );
-            }
-        }
+        // create ID AGENT ARGUMENT...
+        ["create", _, _, ..] => check_creation(store, call, &spanned[3..])?,
+        // update ID ARGUMENT...: of a clone, pcs updates only the meta-attributes.
         ["update", _, ..] => {
-            let resource = store.find(&all[1])?;
+            let resource = store.find(&spanned[1])?;
             if resource.tag() != "primitive" && (!tree::is_clone(resource) || words.contains(&"op"))
             {
-                return missing("primitive", &all[1]);
+                return missing("primitive", &spanned[1]);
             }
-            check_role_names(resource, &all[2..])?;
-            return Ok(false);
+            check_role_names(resource, &spanned[2..])?;
         }
-        ["meta" | "utilization" | "clear", _, ..] => return resources(&all[1..2]).map(|()| false),
+        ["meta" | "utilization" | "clear", _, ..] => return resources_exist(&spanned[1..2]),
         ["enable" | "disable" | "manage" | "unmanage", ..] => {
-            return resources(&store.without_tags(&all[1..])).map(|()| false);
+            return resources_exist(&store.without_tags(&spanned[1..]));
         }
+        // For the resource of a remote or guest node, pcs does more than delete the element.
         ["delete" | "remove", ..] => {
-            for id in &all[1..] {
+            for id in &spanned[1..] {
                 let resource = store.find(id)?;
                 if resource.text("type") == Some("remote")
                     || tree::has_pair(resource, "meta_attributes", "remote-node")
@@ -103,25 +109,28 @@ fn check_resource(store: &Store, call: &Arguments, words: &[&str], span: Span) -
             }
         }
         ["op", "add" | "delete" | "remove", ..] => check_operation_change(store, call, words)?,
-        ["defaults", ..] => return check_defaults(store, "rsc_defaults", &all[1..], span),
-        ["op", "defaults", ..] => return check_defaults(store, "op_defaults", &all[2..], span),
-        ["clone" | "promotable" | "unclone", _, ..] => resources(&all[1..2])?,
+        ["defaults", ..] => return check_defaults(store, "rsc_defaults", &spanned[1..], span),
+        ["op", "defaults", ..] => return check_defaults(store, "op_defaults", &spanned[2..], span),
+        ["clone" | "promotable" | "unclone", _, ..] => resources_exist(&spanned[1..2])?,
+        // group add GROUP MEMBER...
         ["group", "add", _, ..] => {
-            all[3..]
+            spanned[3..]
                 .iter()
                 .try_for_each(|id| of_kind(store, id, "primitive").map(drop))?;
             check_group(
                 store,
-                all.get(2),
+                spanned.get(2),
                 call.value("--before").or(call.value("--after")),
-                &all[3..],
+                &spanned[3..],
             )?;
         }
-        ["group", "delete" | "remove", _, ..] => check_members(store, &all[2], &all[3..])?,
-        ["ungroup", _, ..] => check_members(store, &all[1], &all[2..])?,
+        // group delete GROUP MEMBER...
+        ["group", "delete" | "remove", _, ..] => check_members(store, &spanned[2], &spanned[3..])?,
+        ["ungroup", _, ..] => check_members(store, &spanned[1], &spanned[2..])?,
         ["bundle", "update", _, ..] => {
-            of_kind(store, &all[2], "bundle")?;
+            of_kind(store, &spanned[2], "bundle")?;
         }
+        // level add INDEX TARGET DEVICE...: the reader does not know the prefix in `node%n1`.
         ["level", "add", _, target, ..] if target.starts_with("node%") => return unsupported(span),
         ["level", "delete" | "remove", _, _, ..] | ["level", "clear", _, ..]
             if store
@@ -134,26 +143,50 @@ fn check_resource(store: &Store, call: &Arguments, words: &[&str], span: Span) -
                 USE_A_COPY,
             );
         }
-        ["level", "clear", ..] => return Ok(false),
         _ => {}
     }
-    Ok(true)
+    Ok(())
+}
+
+/// Checks the group or bundle that `resource create` puts a resource into.
+fn check_creation(store: &Store, call: &Arguments, arguments: &[SpannedText]) -> Outcome {
+    // Depending on its release, pcs takes `--group web` or `group web`.
+    let value_of = |keyword: &str| {
+        let mut from_keyword = arguments.iter().skip_while(|word| word.text() != keyword);
+        call.value(&format!("--{keyword}")).or(from_keyword.nth(1))
+    };
+    let neighbor = value_of("before").or(value_of("after"));
+    check_group(store, value_of("group"), neighbor, &[])?;
+
+    if let Some(id) = value_of("bundle")
+        && tree::members(of_kind(store, id, "bundle")?)
+            .next()
+            .is_some()
+    {
+        return refuse(
+            id.span(),
+            "the bundle already has a resource",
+            "delete that resource first",
+        );
+    }
+    Ok(())
 }
 
 /// Checks `resource op add` and `resource op remove`.
 fn check_operation_change(store: &Store, call: &Arguments, words: &[&str]) -> Outcome<()> {
-    let all = &call.words[1..];
+    let spanned = &call.words[1..];
     match *words {
+        // op add RESOURCE NAME OPTION...: a second `monitor` needs another role or check level.
         ["op", "add", _, name, ref options @ ..] => {
             let role = options.iter().find_map(|it| it.strip_prefix("role="));
             let has_level = options.iter().any(|it| it.starts_with("OCF_CHECK_LEVEL="));
-            let mut known = tree::section(of_kind(store, &all[2], "primitive")?, "operations");
+            let mut known = tree::section(of_kind(store, &spanned[2], "primitive")?, "operations");
             if !call.has("--force")
                 && !has_level
                 && known.any(|it| it.text("name") == Some(name) && it.text("role") == role)
             {
                 return refuse(
-                    all[3].span(),
+                    spanned[3].span(),
                     "the resource already has this operation",
                     "use `pcs resource update`, or add `--force`",
                 );
@@ -170,8 +203,9 @@ fn check_operation_change(store: &Store, call: &Arguments, words: &[&str]) -> Ou
                 operation.text("name") == Some(name)
                     && (options.is_empty() || own.all(|it| options.contains(&&*it)))
             };
-            if !tree::section(of_kind(store, &all[2], "primitive")?, "operations").any(is_match) {
-                return missing("operation with exactly these attributes named", &all[3]);
+            if !tree::section(of_kind(store, &spanned[2], "primitive")?, "operations").any(is_match)
+            {
+                return missing("operation with exactly these attributes named", &spanned[3]);
             }
         }
         _ => {}
@@ -214,7 +248,9 @@ fn check_group(
         (Some(group), Some(neighbor)) if new.iter().all(|it| it.text() != neighbor.text()) => {
             check_members(store, group, std::slice::from_ref(neighbor))
         }
+        // The neighbor has no group, or is one of the resources that move.
         (_, Some(neighbor)) => unsupported(neighbor.span()),
+        // pcs creates a missing group, but an existing resource must be one.
         (Some(group), None) if store.find(group).is_ok() => check_members(store, group, &[]),
         _ => Ok(()),
     }
@@ -246,16 +282,19 @@ fn check_role_names(resource: &Element, words: &[SpannedText]) -> Outcome {
     Ok(())
 }
 
+/// Checks the words after `defaults`. Without `set`, it must be clear which set they change.
 fn check_defaults(
     store: &Store,
     section: &'static str,
-    all: &[SpannedText],
+    spanned: &[SpannedText],
     span: Span,
-) -> Outcome<bool> {
-    let words: Vec<_> = all.iter().map(SpannedText::text).collect();
+) -> Outcome {
+    let words: Vec<_> = spanned.iter().map(SpannedText::text).collect();
     match words[..] {
-        ["set", "update", _, ..] => exist(store, section, "set of defaults", &all[2..3])?,
-        ["set", "delete" | "remove", ..] => exist(store, section, "set of defaults", &all[2..])?,
+        ["set", "update", _, ..] => exist(store, section, "set of defaults", &spanned[2..3])?,
+        ["set", "delete" | "remove", ..] => {
+            exist(store, section, "set of defaults", &spanned[2..])?
+        }
         ["set", ..] => {}
         _ if store.elements(section).count() > 1 => {
             return refuse(
@@ -266,5 +305,5 @@ fn check_defaults(
         }
         _ => {}
     }
-    Ok(false)
+    Ok(())
 }
