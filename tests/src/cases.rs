@@ -10,6 +10,7 @@
 mod assemble;
 mod completed;
 mod read;
+mod sample;
 mod whole;
 
 use std::collections::BTreeMap;
@@ -19,6 +20,7 @@ use std::sync::LazyLock;
 
 use cib_rules::{ALL, Example, Rule};
 pub use completed::completed;
+pub use sample::{is_core, name, sample_of, sampled_rules, small_sample};
 pub use whole::{unmark, whole_document};
 
 /// Returns the cases in which the rule must report a finding.

@@ -21,6 +21,17 @@ pub struct CorpusFile {
     pub bytes: Vec<u8>,
 }
 
+impl CorpusFile {
+    /// Returns the name of the file, without its folder and extension.
+    pub fn name(&self) -> String {
+        self.path
+            .file_stem()
+            .unwrap_or_default()
+            .to_string_lossy()
+            .into_owned()
+    }
+}
+
 /// Returns all CIBs of the corpus, sorted by path. Without [`LOCATION`], reports `what` as not checked and returns `None`.
 ///
 /// A folder that is unreadable or has no CIB is an error: a test over no files would always pass.

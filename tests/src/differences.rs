@@ -51,6 +51,22 @@ impl Differences {
         self.assert_recorded(&recording(&release));
     }
 
+    /// Like [`assert_known`](Self::assert_known), for a comparison that runs all its cases.
+    ///
+    /// # Panics
+    ///
+    /// Also if a known case no longer exists.
+    #[track_caller]
+    pub fn assert_all_known(&self, known: &[Known]) {
+        for case in known.iter().flat_map(|known| known.cases) {
+            assert!(
+                self.0.contains_key(*case),
+                "`{case}` is listed, but was not compared"
+            );
+        }
+        self.assert_known(known);
+    }
+
     #[track_caller]
     fn assert_recorded(&self, path: &Path) {
         let recorded = fs::read_to_string(path).unwrap_or_default();
@@ -122,6 +138,10 @@ fn recording(release: &str) -> PathBuf {
         .name()
         .unwrap_or_default()
         .replace("::", "-");
+    assert!(
+        !test.is_empty(),
+        "check the differences on the thread of the test"
+    );
     let name = format!("{test}-{release}{}.tsv", sample_or_full("", "-full"));
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("differences")

@@ -1,7 +1,11 @@
 //! The sample size of the slowest comparisons: a subset by default, and everything on request.
+//!
+//! Only generated lists, the corpus and the rules outside the core are sampled. A list that was written by hand runs whole.
 
 use std::env;
 use std::ops::RangeInclusive;
+
+use sha2::{Digest as _, Sha256};
 
 /// The environment variable that requests the full comparisons if set to `1`.
 pub const FULL: &str = "CIB_FULL";
@@ -22,23 +26,51 @@ pub fn sample_or_full<T>(usual: T, full: T) -> T {
     if is_full() { full } else { usual }
 }
 
-/// Returns one of each `n` items in a normal run, and all items if [`FULL`] is set. Calls with `n` consecutive values of `turn`
-/// cover all items.
+/// Returns about one in `n` items in a normal run, and at least one. Returns all if [`FULL`] is set.
+///
+/// A hash of its name and the [`seed`] selects an item, so a new item does not change which others run.
 pub fn one_in<T>(
+    n: u64,
+    items: impl IntoIterator<Item = T>,
+    name: impl Fn(&T) -> String,
+) -> Vec<T> {
+    select(sample_or_full(n, 1), seed(), items, name)
+}
+
+/// Like [`one_in`] seven, but [`SWEEPS`] also selects all items.
+pub fn sweep<T>(items: impl IntoIterator<Item = T>, name: impl Fn(&T) -> String) -> Vec<T> {
+    one_in(sweep_step().into(), items, name)
+}
+
+fn select<T>(
+    n: u64,
+    seed: u64,
+    items: impl IntoIterator<Item = T>,
+    name: impl Fn(&T) -> String,
+) -> Vec<T> {
+    let mut drawn = Vec::new();
+    for item in items {
+        // The hasher of the standard library can change with each release of Rust.
+        let hash = Sha256::digest(format!("{seed} {}", name(&item)));
+        let number = u32::from_le_bytes([hash[0], hash[1], hash[2], hash[3]]);
+        drawn.push((u64::from(number) % n, item));
+    }
+
+    // This is 0, except in a list that is too short for a sample.
+    let lowest = drawn.iter().map(|(remainder, _)| *remainder).min();
+    drawn.retain(|(remainder, _)| Some(*remainder) == lowest);
+    drawn.into_iter().map(|(_, item)| item).collect()
+}
+
+/// Returns every `n`-th item in a normal run, and all if [`FULL`] is set. This is for the inner of two lists: `n`
+/// consecutive values of `turn` cover all items, so each runs, but not in every combination.
+pub fn in_turn<T>(
     n: usize,
     turn: usize,
     items: impl IntoIterator<Item = T>,
 ) -> impl Iterator<Item = T> {
     let n = sample_or_full(n, 1);
     items.into_iter().skip(turn % n).step_by(n)
-}
-
-/// Returns all items if [`SWEEPS`] or [`FULL`] is set. Otherwise returns every seventh, and at least one, from a start that
-/// the [`seed`] selects.
-pub fn sweep<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
-    let items: Vec<_> = items.into_iter().collect();
-    let step = items.len().clamp(1, sweep_step().into());
-    one_in(step, usize::try_from(seed()).unwrap_or_default(), items)
 }
 
 /// Like [`sweep`], for the number of cases of a property test.
@@ -48,7 +80,7 @@ pub fn sweep_size(all: u32) -> u32 {
 
 fn sweep_step() -> u8 {
     let is_complete = is_full() || env::var_os(SWEEPS).is_some_and(|value| value == "1");
-    // A prime, so that a sample of combinations has each value of the inner list.
+    // A prime, so that a sweep of another sample is again a seventh of it.
     if is_complete { 1 } else { 7 }
 }
 
@@ -82,4 +114,31 @@ pub fn cluster_numbers(usual: u64) -> Vec<u64> {
         .split(',')
         .map(|part| range(part).unwrap_or_else(|| panic!("CIB_CLUSTERS has no numbers: {part}")));
     ranges.flatten().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::select;
+
+    #[test]
+    fn new_item_does_not_shift_sample() {
+        let before = select(7, 1, 1..700, u32::to_string);
+        let mut after = select(7, 1, 0..700, u32::to_string);
+        after.retain(|item| *item != 0);
+        assert_eq!(before, after);
+        assert!((70..130).contains(&before.len()), "{before:?}");
+    }
+
+    #[test]
+    fn seed_changes_sample() {
+        assert_ne!(
+            select(7, 1, 0..70, u32::to_string),
+            select(7, 2, 0..70, u32::to_string)
+        );
+    }
+
+    #[test]
+    fn short_list_has_sample() {
+        assert_eq!(select(1000, 1, [5], u32::to_string), [5]);
+    }
 }

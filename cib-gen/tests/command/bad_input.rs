@@ -9,7 +9,7 @@ use cib_gen::{ClusterContext, Encryption, Spec, generate};
 use cib_model::{SourceFile, Version, facts, parse, schema};
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::{Invocation, RunOutput};
-use cib_tests::sample_size::{sample_or_full, sweep};
+use cib_tests::sample_size::sample_or_full;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use proptest::collection::vec;
@@ -163,25 +163,25 @@ fn huge_inputs_do_not_overflow_stack() {
         )
     };
     let group = deep("<x>", "</x>");
-    for base in sweep([
+    for base in [
         section(&group),
         deep("<cib>", "</cib>"),
         deep("<!-- ", ""),
         section(&format!("<x y=\"{}\"/>", "z".repeat(1_000_000))),
         section(&"<x/>".repeat(count)),
-    ]) {
+    ] {
         let ran = run(&["--base", "-", "--uri", URI, "a", "b"], base);
         assert!([0, 2].contains(&ran.code), "{}", ran.stderr);
         assert_eq!(ran.code == 0, ran.stdout.contains("fence-b"));
     }
-    for spec in sweep([
+    for spec in [
         deep("[", "]"),
         format!("x = {}", deep("[", "]")),
         format!("x = {}", deep("{a=", "}")),
         deep("a.", "b = 1"),
         format!("# {}\n{SPEC}", "x".repeat(1_000_000)),
         SPEC.replace("\"a\"", &vec!["\"a\""; 20_000].join(", ")),
-    ]) {
+    ] {
         let ran = run(&["-"], spec);
         assert!([0, 2].contains(&ran.code), "{}", ran.stderr);
     }

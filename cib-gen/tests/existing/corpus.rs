@@ -15,7 +15,7 @@ fn merge_into_real_configurations_is_idempotent() {
         return;
     };
     let mut merged = 0;
-    for file in sweep(&files) {
+    for file in sweep(&files, |file| file.name()) {
         let name = file.path.display().to_string();
         let Ok(source) = SourceFile::from_bytes(name.as_str(), file.bytes.clone()) else {
             continue;

@@ -18,7 +18,6 @@ use cib_gen::{ClusterContext, Encryption, Format, Generated, Problem, Spec, emit
 use cib_model::SourceFile;
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::{Invocation, RunOutput};
-use cib_tests::sample_size::sweep;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 use summary::{normalized, patch_operations};
@@ -141,7 +140,7 @@ fn all_formats_give_same_configuration() {
     if !require("definitions for crmsh and scripts for pcs", &tools) {
         return;
     }
-    for (base, spec) in sweep(merge_cases(CibFile::empty().unwrap().text().unwrap())) {
+    for (base, spec) in merge_cases(CibFile::empty().unwrap().text().unwrap()) {
         let source = SourceFile::new("base", base.as_str());
         let generated = generate(&spec, &ClusterContext::of(&source)).unwrap();
         let text = |format| emit_for_installed(&generated, &source, format).unwrap();

@@ -184,7 +184,7 @@ fn keeps_machines_and_survivor_in_corpus() {
     let Some(files) = corpus::files("taking over real CIBs").unwrap() else {
         return;
     };
-    let documents = sweep(&files).map(|file| {
+    let documents = sweep(&files, |file| file.name()).into_iter().map(|file| {
         (
             file.path.display().to_string(),
             String::from_utf8_lossy(&file.bytes).into_owned(),
@@ -203,15 +203,11 @@ fn keeps_machines_and_survivor_in_examples() {
             if Agent::ALL.iter().any(|agent| text.contains(agent.name()))
                 && with_cluster(&text, |cluster| cluster.nodes().is_some()) == Some(true)
             {
-                documents.push((
-                    format!("{}: {}", rule.id, example.title),
-                    cases::whole_document(&text).0,
-                ));
+                documents.push((cases::name(rule, example), cases::whole_document(&text).0));
             }
         }
     }
-    let step = cib_tests::sample_size::sample_or_full(20, 1);
-    assert!(take_over_all(documents.into_iter().step_by(step)).0 > 0);
+    assert!(take_over_all(documents.into_iter()).0 > 0);
 }
 
 #[test]

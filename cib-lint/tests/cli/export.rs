@@ -7,7 +7,7 @@ use cib_tests::corpus;
 use cib_tests::differences::Differences;
 use cib_tests::release::pacemaker_version;
 use cib_tests::run::Invocation;
-use cib_tests::sample_size::sample_or_full;
+use cib_tests::sample_size::{one_in, sample_or_full};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use serde_json::{Value, json};
@@ -191,7 +191,7 @@ fn values_match_crm_resource() {
     let files = corpus::files("exported values")
         .unwrap()
         .unwrap_or_default();
-    for file in files.iter().step_by(sample_or_full(80, 1)) {
+    for file in one_in(80, &files, |file| file.name()) {
         if let Some((compared, difference)) = compare(&file.bytes, sample_or_full(2, 6)) {
             total = [total[0] + 1, total[1] + compared];
             differences.add(file.path.file_stem().unwrap().to_str().unwrap(), difference);

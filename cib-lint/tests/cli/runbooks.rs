@@ -2,8 +2,6 @@
 
 mod maintenance;
 
-use cib_tests::sample_size::sweep;
-
 use crate::sandbox::{RunResult, Sandbox};
 
 const CLUSTER: &str = "node 1: n1\nnode 2: n2\nprimitive st stonith:fence_xvm params pcmk_host_list=n1,n2\n\
@@ -75,7 +73,7 @@ fn no_wrapper_hides_a_change() {
         "cibadmin --erase --force",
     ];
     let mut silent = Vec::new();
-    for wrapper in sweep(wrappers) {
+    for wrapper in wrappers {
         for command in commands {
             let (before, after) = wrapper.rsplit_once('@').unwrap();
             let script = format!("pcs property set batch-limit=5\n{before}{command}{after}");

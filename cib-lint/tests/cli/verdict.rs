@@ -15,9 +15,8 @@ use cib_lint::fencing::{FencingCheck, Kind};
 use cib_lint::hazards::{ChangeReview, HazardKind};
 use cib_lint::{Config, Fenceability, Gate, Linter, Outcome, Project, SourceFile};
 use cib_model::Version;
-use cib_rules::internal::traits;
 use cib_tests::differences::{Differences, Known};
-use cib_tests::sample_size::{one_in, sweep};
+use cib_tests::sample_size::one_in;
 use cib_tests::{cases, corpus};
 use serde_json::{Value, json};
 
@@ -335,15 +334,13 @@ fn parse(run: &RunResult) -> Value {
 
 #[test]
 fn commands_agree_on_examples() {
-    let rules = cib_rules::ALL
-        .iter()
-        .filter(|rule| traits(rule).core_check.is_some());
-    let examples = rules.flat_map(|rule| cases::all(rule).map(move |example| (rule, example)));
+    let mut examples = cases::small_sample(10);
+    examples.retain(|(rule, _)| cases::is_core(rule));
 
     let mut comparison = Comparison::default();
-    for (rule, example) in sweep(one_in(10, 0, examples)) {
+    for (rule, example) in examples {
         comparison.add(
-            format!("{}: {}", rule.id, example.title),
+            cases::name(rule, example),
             &cases::completed(example),
             example.pacemaker,
         );
@@ -359,13 +356,8 @@ fn commands_agree_on_corpus() {
     };
 
     let mut comparison = Comparison::default();
-    for file in one_in(20, 0, files) {
-        let name = file
-            .path
-            .file_stem()
-            .unwrap()
-            .to_string_lossy()
-            .into_owned();
+    for file in one_in(20, files, corpus::CorpusFile::name) {
+        let name = file.name();
         comparison.add(
             name,
             &[SourceFile::from_bytes("cib.xml", file.bytes).unwrap()],

@@ -61,7 +61,7 @@ fn lint_and_render(text: &str) -> String {
 
 #[test]
 fn extreme_documents_give_short_reports() {
-    for extreme in sweep(Extreme::ALL) {
+    for extreme in Extreme::ALL {
         let report = lint_and_render(&extreme.document(extreme.large_size()));
         assert!(report.len() < 1_000_000, "{extreme:?}: {}", report.len());
     }
@@ -89,7 +89,7 @@ fn edit_unmarks_secret(at: usize) -> bool {
 
 #[test]
 fn deleted_byte_never_leaks_secret() {
-    for (at, c) in sweep(WITH_SECRETS.char_indices()) {
+    for (at, c) in sweep(WITH_SECRETS.char_indices(), |(at, _)| at.to_string()) {
         let text = [&WITH_SECRETS[..at], &WITH_SECRETS[at + c.len_utf8()..]].concat();
         let report = lint_and_render(&text);
         let shows = report.contains("unter");
@@ -103,7 +103,9 @@ fn deleted_byte_never_leaks_secret() {
 #[test]
 fn inserted_byte_never_leaks_secret() {
     let strays = ["<", "\"", "&", "\u{1}", "]]>"];
-    for (number, (at, _)) in sweep(WITH_SECRETS.char_indices().enumerate()) {
+    for (number, (at, _)) in sweep(WITH_SECRETS.char_indices().enumerate(), |(number, _)| {
+        number.to_string()
+    }) {
         // Normally one stray character per position, in rotation. The exhaustive run tries all of them everywhere.
         let usual = [strays[number % strays.len()]];
         for stray in sample_or_full(&usual[..], &strays) {
@@ -180,7 +182,7 @@ const URIS_WITH_PASSWORDS: &[&str] = &[
 
 #[test]
 fn mistyped_uri_never_leaks_password() {
-    for uri in sweep(URIS_WITH_PASSWORDS) {
+    for uri in URIS_WITH_PASSWORDS {
         for quote in ['"', '\''] {
             let device = |node: &str| {
                 format!(
@@ -208,13 +210,13 @@ fn truncated_real_cibs_never_panic() {
     };
     let texts: Vec<_> = files
         .iter()
-        .filter_map(|file| std::str::from_utf8(&file.bytes).ok())
+        .filter_map(|file| Some((file.name(), std::str::from_utf8(&file.bytes).ok()?)))
         .collect();
-    for text in sweep(&texts) {
+    for (_, text) in sweep(&texts, |(name, _)| name.clone()) {
         lint_and_render(text);
     }
     let ten = texts.iter().step_by(texts.len().div_ceil(10).max(1));
-    for text in sweep(ten) {
+    for (_, text) in sweep(ten, |(name, _)| name.clone()) {
         for end in (0..text.len())
             .step_by(sample_or_full(700, 100))
             .filter(|end| text.is_char_boundary(*end))

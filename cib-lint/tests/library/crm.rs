@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cib_lint::{Config, Linter, Report};
 use cib_model::SourceFile;
-use cib_tests::sample_size::{one_in, sweep};
+use cib_tests::sample_size::in_turn;
 
 /// Output of `crm configure show`, with a problem in each command.
 const CRM_OUTPUT: &str = "node 1: node1 \\
@@ -278,8 +278,8 @@ fn survives_damage_at_any_offset() {
         "", "\"", "'", "\\", "(", "]", "<", "{{", "é", "\0", "=", ":", "\n", "#", "$id-ref=", "@",
     ];
     let whole = include_str!("../../../tests/fixtures/shown/crm-5.1.0-rc2-cib.txt");
-    for at in sweep((0..whole.len()).step_by(601)) {
-        for sign in one_in(4, at, STRAY_TOKENS) {
+    for at in (0..whole.len()).step_by(601) {
+        for sign in in_turn(4, at, STRAY_TOKENS) {
             let (before, behind) = whole.split_at(at);
             let text = if sign.is_empty() {
                 before.to_owned()

@@ -20,7 +20,7 @@ use cib_lint::{Config, Linter};
 use cib_model::text::Language;
 use cib_model::{SourceFile, Version, facts};
 use cib_tests::optimized::optimized;
-use cib_tests::sample_size::{one_in, sweep};
+use cib_tests::sample_size::in_turn;
 use marked::{SECRET, assert_hidden, names};
 use tempfile::TempDir;
 
@@ -139,7 +139,7 @@ fn assert_no_leak(title: &str, files: &[(&str, &str)]) {
         assert_hidden(&format!("{title}: {format}"), &text);
     }
     // The command adds messages of its own. It lints again for each output, so the inputs take turns with the outputs.
-    for arguments in one_in(OUTPUT_ARGUMENTS.len(), turn, OUTPUT_ARGUMENTS) {
+    for arguments in in_turn(OUTPUT_ARGUMENTS.len(), turn, OUTPUT_ARGUMENTS) {
         let folder = TempDir::new().unwrap();
         for (name, text) in files {
             fs::write(folder.path().join(name), text).unwrap();
@@ -205,7 +205,7 @@ fn redacts_every_secret_name_in_every_nvset() {
 
 #[test]
 fn redacts_unusual_values() {
-    for (title, value) in sweep([
+    for (title, value) in [
         ("escapes", format!("&#65;&amp;{SECRET}&lt;")),
         ("quotation marks", format!("&quot;{SECRET}&quot;")),
         ("quotes", format!("'{SECRET}'")),
@@ -217,7 +217,7 @@ fn redacts_unusual_values() {
         ("a list", format!("node1:{SECRET};node2:{SECRET}")),
         ("an assignment", format!("passwd={SECRET}")),
         ("a number", format!("12{SECRET}")),
-    ]) {
+    ] {
         assert_no_leak_in_any_nvset(title, &|id, name| {
             format!("<nvpair id=\"{id}\" name=\"{name}\" value=\"{value}\"/>")
         });
@@ -226,7 +226,7 @@ fn redacts_unusual_values() {
 
 #[test]
 fn redacts_invalid_pairs() {
-    for (title, pair) in sweep([
+    for (title, pair) in [
         ("no id", r#"<nvpair name="NAME" value="SECRET"/>"#),
         (
             "a wrong element",
@@ -256,7 +256,7 @@ fn redacts_invalid_pairs() {
             "the id has it",
             r#"<nvpair id="ID" name="NAME" value="SECRET" extra="1"/><!-- NAME=SECRET -->"#,
         ),
-    ]) {
+    ] {
         assert_no_leak_in_any_nvset(title, &|id, name| {
             pair.replace("SECRET", SECRET)
                 .replace("ID", id)

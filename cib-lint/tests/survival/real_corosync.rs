@@ -104,7 +104,7 @@ fn counted_votes_agree_with_corosync() {
     let (mut sample, others): (Vec<_>, Vec<_>) = distinct
         .into_iter()
         .partition(|corosync| corosync.size == 2);
-    sample.extend(one_in(6, 0, others));
+    sample.extend(one_in(6, others, |corosync| format!("{corosync:?}")));
 
     // The clusters mostly wait for timeouts.
     let results = parallel::map(6, &sample, observed);

@@ -5,7 +5,6 @@
 #[expect(unreachable_pub, reason = "the targets of libFuzzer call them, too")]
 mod promises;
 
-use cib_rules::ALL;
 use cib_tests::cases;
 use cib_tests::sample_size::sample_or_full;
 use promises::FILE_SEPARATOR;
@@ -44,7 +43,7 @@ fn damage(text: &str, rng: &mut Xorshift) -> Vec<u8> {
 /// Checks an invariant on the rules' cases, both intact and damaged.
 fn for_each_input(invariant: fn(&[u8])) {
     let mut rng = Xorshift(2026);
-    for rule in ALL.iter().step_by(sample_or_full(8, 1)) {
+    for rule in cases::sampled_rules() {
         for example in cases::all(rule).take(sample_or_full(1, usize::MAX)) {
             let texts = example.texts().map(|(_, text)| cases::unmark(text).0);
             let texts: Vec<_> = texts.collect();

@@ -12,7 +12,7 @@ use cib_lint::{Config, Linter, Report, ReportedFix, RuleSelector, Safety};
 use cib_model::{SourceFile, Span, facts, parse};
 use cib_rules::{ALL, Area, Example, Rule, Severity};
 use cib_tests::cases::{self, unmark, whole_document};
-use cib_tests::sample_size::{one_in, sweep};
+use cib_tests::sample_size::in_turn;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
@@ -257,14 +257,11 @@ fn counts_by_rule(report: &Report) -> BTreeMap<&'static str, usize> {
 #[test]
 fn fixes_resolve_their_finding_and_add_none() {
     let mut count = 0;
-    let (core, others): (Vec<&&Rule>, Vec<_>) = ALL
-        .iter()
-        .partition(|rule| cib_rules::internal::traits(rule).core_check.is_some());
-    for rule in core.into_iter().chain(sweep(others)) {
+    for rule in cases::sampled_rules() {
         for (turn, example) in cases::bad(rule).iter().enumerate() {
             let title = format!("{}: {}", rule.id, example.title);
             for ExampleSources { sources, .. } in
-                one_in(3, turn + rule.id.len(), equivalent_variants(example))
+                in_turn(3, turn + rule.id.len(), equivalent_variants(example))
             {
                 let report = lint(rule, example, &sources);
                 let Some(fix) = report.findings().find_map(|finding| finding.fix.as_ref()) else {
@@ -289,7 +286,7 @@ fn fixes_resolve_their_finding_and_add_none() {
                 }
                 count += 1;
                 assert!(fixed.refused.is_empty(), "{title}: {:?}", fixed.refused);
-                let alone = linter(&[*rule], example).fix(source, fix.safety);
+                let alone = linter(&[rule], example).fix(source, fix.safety);
                 assert_eq!(alone.source.text(), expected, "{title}");
                 assert_eq!(alone.report.findings().count(), 0, "{title}: still found");
                 assert!(parse(&alone.source).is_ok(), "{title}");

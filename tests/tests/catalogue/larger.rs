@@ -13,7 +13,6 @@ use cib_model::text::apply_edits;
 use cib_model::{SourceFile, parse};
 use cib_rules::{ALL, Example};
 use cib_tests::cases::{self, unmark};
-use cib_tests::sample_size::one_in;
 
 use crate::examples::linter;
 
@@ -45,7 +44,7 @@ fn padded(example: &Example) -> Option<Vec<SourceFile>> {
 fn unrelated_resources_hide_no_finding() {
     let (mut kept, mut skipped, mut lost) = (0, 0, Vec::new());
     for rule in ALL {
-        for example in one_in(usize::MAX, 0, cases::bad(rule)) {
+        for example in cases::sample_of(rule, 1, cases::bad(rule)) {
             let Some(sources) = padded(example) else {
                 continue;
             };

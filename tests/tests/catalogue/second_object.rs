@@ -10,10 +10,9 @@ use std::ops::Range;
 use cib_lint::compare::DiffReport;
 use cib_lint::{Baseline, Linter, ReportedFinding, Review, Severity};
 use cib_model::SourceFile;
-use cib_rules::{ALL, Category, Example, Rule};
+use cib_rules::{Category, Example, Rule};
 use cib_tests::cases::{self, unmark, whole_document};
 use cib_tests::repeated::{self, Nodes};
-use cib_tests::sample_size::{sample_or_full, sweep};
 
 use crate::examples::linter;
 
@@ -64,6 +63,13 @@ const ABOUT_NODES: &[&str] = &[
     "fencing-level-incomplete",
     "node-without-fencing",
     "score-attribute-without-score",
+];
+
+const EXEMPTIONS: [&[&str]; 4] = [
+    ABOUT_THE_CLUSTER,
+    PARTNER_CHANGES,
+    NOT_REPEATED,
+    ABOUT_NODES,
 ];
 
 /// The files of an example with some of its copies, and their findings.
@@ -123,9 +129,20 @@ fn new_findings(
     gates
 }
 
-/// Returns the wrong answers for an example, or `None` if its mistake cannot be repeated in this way.
-fn check(rule: &'static Rule, example: &Example, nodes: Nodes) -> Option<Vec<String>> {
-    if NOT_REPEATED.contains(&rule.id) || (nodes == Nodes::Same && ABOUT_NODES.contains(&rule.id)) {
+/// Returns the wrong answers for an example, or `None` if its mistake cannot be repeated. Only these `exemptions` apply.
+fn check(rule: &'static Rule, example: &Example, exemptions: &[&[&str]]) -> Option<Vec<String>> {
+    check_copy(rule, example, Nodes::Same, exemptions)
+        .or_else(|| check_copy(rule, example, Nodes::Own, exemptions))
+}
+
+fn check_copy(
+    rule: &'static Rule,
+    example: &Example,
+    nodes: Nodes,
+    exemptions: &[&[&str]],
+) -> Option<Vec<String>> {
+    let is_in = |list: &[&str]| exemptions.contains(&list) && list.contains(&rule.id);
+    if is_in(NOT_REPEATED) || (nodes == Nodes::Same && is_in(ABOUT_NODES)) {
         return None;
     }
     let linter = linter(&[rule], example);
@@ -139,12 +156,12 @@ fn check(rule: &'static Rule, example: &Example, nodes: Nodes) -> Option<Vec<Str
     let mut wrong = Vec::new();
     for single in [&first, &second] {
         for (gate, new) in new_findings(single, &both, rule, &linter) {
-            if new.is_empty() != ABOUT_THE_CLUSTER.contains(&rule.id) {
+            if new.is_empty() != is_in(ABOUT_THE_CLUSTER) {
                 wrong.push(format!("{gate} finds {new:?} for the second object"));
             }
         }
         for (gate, new) in new_findings(&both, single, rule, &linter) {
-            if !new.is_empty() && !PARTNER_CHANGES.contains(&rule.id) {
+            if !new.is_empty() && !is_in(PARTNER_CHANGES) {
                 wrong.push(format!("{gate} finds {new:?} for a repair"));
             }
         }
@@ -155,11 +172,9 @@ fn check(rule: &'static Rule, example: &Example, nodes: Nodes) -> Option<Vec<Str
 #[test]
 fn second_mistake_is_new_and_repair_is_not() {
     let (mut covered, mut uncovered, mut failures) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
-    for rule in sweep(ALL) {
-        for example in cases::bad(rule).iter().take(sample_or_full(2, usize::MAX)) {
-            let Some(wrong) =
-                check(rule, example, Nodes::Same).or_else(|| check(rule, example, Nodes::Own))
-            else {
+    for rule in cases::sampled_rules() {
+        for example in cases::sample_of(rule, 2, cases::bad(rule)) {
+            let Some(wrong) = check(rule, example, &EXEMPTIONS) else {
                 uncovered.extend((rule.severity > Severity::Info).then_some(rule.id));
                 continue;
             };
@@ -183,4 +198,25 @@ fn second_mistake_is_new_and_repair_is_not() {
     );
     assert!(failures.is_empty(), "{}", failures.join("\n"));
     assert!(covered.len() > uncovered.len());
+}
+
+#[test]
+fn every_exemption_is_needed() {
+    let mut unneeded = Vec::new();
+    for list in EXEMPTIONS {
+        let others: Vec<_> = EXEMPTIONS
+            .into_iter()
+            .filter(|other| *other != list)
+            .collect();
+        for id in list {
+            let rule = cib_rules::find(id).unwrap();
+            let mut results = cases::bad(rule)
+                .iter()
+                .filter_map(|example| check(rule, example, &others));
+            if results.all(|wrong| wrong.is_empty()) {
+                unneeded.push(*id);
+            }
+        }
+    }
+    assert_eq!(unneeded, [""; 0]);
 }

@@ -7,10 +7,12 @@ use cib_model::internal::{Element, ElementPair, crm_script};
 use cib_model::{SourceFile, parse};
 use cib_rules::{ALL, Example};
 use cib_tests::cases::{self, whole_document};
-use cib_tests::sample_size::{sample_or_full, sweep};
-use regex_lite::Regex;
+use regex_lite::{Captures, Regex};
 
 use crate::examples::linter;
+
+/// Matches ` name=value`, and captures the value.
+const ASSIGNMENT: &str = r#" [\w-]+=("[^"\\]*"|[^\s"']+)"#;
 
 const UNKNOWN: [&str; 8] = [
     "{{ hostvars[x]['ip'] | default('a b') | join(',') }}",
@@ -68,7 +70,9 @@ fn as_crm(example: &Example) -> Option<String> {
     let [old, new] = parsed
         .each_ref()
         .map(|parsed| parsed.raw_configuration().unwrap_or_default());
-    crm_script(ElementPair::new(Element::root(&old), Element::root(&new))).ok()
+    crm_script(ElementPair::new(Element::root(&old), Element::root(&new)))
+        .ok()
+        .filter(|text| !text.contains("xml <"))
 }
 
 /// Returns the rules that have a warning or error for a script that loads this text.
@@ -81,15 +85,53 @@ fn alarms(linter: &Linter, text: &str) -> BTreeSet<&'static str> {
     alarms.map(|finding| finding.rule.id).collect()
 }
 
+fn with_placeholder(text: &str, assignment: &Captures<'_>, placeholder: &str) -> String {
+    let mut changed = text.to_owned();
+    changed.replace_range(
+        assignment.get(1).unwrap().range(),
+        &format!("\"{placeholder}\""),
+    );
+    changed
+}
+
+#[test]
+fn every_excuse_is_needed() {
+    let assignment = Regex::new(ASSIGNMENT).unwrap();
+    let mut unneeded = BTreeSet::new();
+    for (rules, start) in EXCUSES {
+        unneeded.extend(rules.split(' ').map(|rule| (rule, start)));
+    }
+
+    for example in ALL.iter().flat_map(|rule| cases::good(rule)) {
+        let Some(text) = as_crm(example) else {
+            continue;
+        };
+        for found in assignment.captures_iter(&text) {
+            unneeded.retain(|(rule, start)| {
+                if !found[0].starts_with(start) {
+                    return true;
+                }
+                let linter = linter(&[cib_rules::find(rule).unwrap()], example);
+                let fires = |text: &str| alarms(&linter, text).contains(rule);
+                let mut changed = UNKNOWN
+                    .iter()
+                    .map(|placeholder| with_placeholder(&text, &found, placeholder));
+                fires(&text) || !changed.any(|text| fires(&text))
+            });
+        }
+    }
+    assert_eq!(unneeded, BTreeSet::new());
+}
+
 #[test]
 fn unknown_value_causes_no_alarm() {
-    let assignment = Regex::new(r#" [\w-]+=("[^"\\]*"|[^\s"']+)"#).unwrap();
+    let assignment = Regex::new(ASSIGNMENT).unwrap();
     let mut placeholders = UNKNOWN.iter().cycle();
     let (mut seen, mut failures) = (BTreeSet::new(), Vec::new());
 
-    for rule in sweep(ALL) {
-        for example in cases::good(rule).iter().take(sample_or_full(1, usize::MAX)) {
-            let Some(text) = as_crm(example).filter(|text| !text.contains("xml <")) else {
+    for rule in cases::sampled_rules() {
+        for example in cases::sample_of(rule, 1, cases::good(rule)) {
+            let Some(text) = as_crm(example) else {
                 continue;
             };
             let linter = linter(ALL, example);
@@ -100,11 +142,7 @@ fn unknown_value_causes_no_alarm() {
                 let name = found[0].split('=').next().unwrap().to_owned();
                 let count = if seen.insert(name) { UNKNOWN.len() } else { 1 };
                 for placeholder in placeholders.by_ref().take(count) {
-                    let mut changed = text.clone();
-                    changed.replace_range(
-                        found.get(1).unwrap().range(),
-                        &format!("\"{placeholder}\""),
-                    );
+                    let changed = with_placeholder(&text, &found, placeholder);
                     let new = &alarms(&linter, &changed) - &before;
                     for new in new.into_iter().filter(|new| !is_excuse(&found[0], new)) {
                         failures.push(format!(

@@ -160,7 +160,7 @@ fn reports_agree_with_declared_traits() {
     }
 
     println!("{examples} examples concern a core check, and {disputing} findings dispute fencing");
-    differences.assert_known(DIFFERENT);
+    differences.assert_all_known(DIFFERENT);
     assert!(disputing >= 100, "{disputing}");
 }
 

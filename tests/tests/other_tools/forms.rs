@@ -76,14 +76,14 @@ fn compare(clusters: &[TestCluster], print: impl Fn(&TestCluster) -> Printed + S
 }
 
 /// Returns all clusters with `CIB_FULL=1`, and otherwise one in `n`.
-fn sample(n: usize, clusters: Vec<TestCluster>) -> Vec<TestCluster> {
+fn sample(n: u64, clusters: Vec<TestCluster>) -> Vec<TestCluster> {
     if !is_full() {
         announce(
             "the forms of most clusters",
             "CIB_FULL=1, which takes up to an hour",
         );
     }
-    one_in(n, 0, clusters).collect()
+    one_in(n, clusters, |cluster| cluster.name.clone())
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn healthy_clusters_get_no_new_warning_in_any_form() {
     if !require("the forms of healthy clusters", &[Tool::Crm, Tool::Pcs]) {
         return;
     }
-    let (printers, clusters) = (Printers::new(), sample(3, clusters::fixtures("healthy")));
+    let (printers, clusters) = (Printers::new(), clusters::fixtures("healthy"));
     let clusters: Vec<_> = clusters.iter().collect();
     let new = parallel_filter_map(&clusters, |cluster| {
         let xml = SourceFile::new("cib.xml", cluster.xml.as_str());

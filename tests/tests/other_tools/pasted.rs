@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use super::shown::count_findings;
-use cib_tests::sample_size::{one_in, sweep};
+use cib_tests::sample_size::in_turn;
 
 /// Comprehensive fixtures from old and new releases.
 const TEXTS: [&str; 6] = [
@@ -112,11 +112,11 @@ fn pasted_variants(text: &str) -> Vec<(&'static str, String)> {
 #[test]
 fn pasted_text_has_the_same_findings() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/shown");
-    for (turn, name) in sweep(TEXTS.into_iter().enumerate()) {
+    for (turn, name) in TEXTS.into_iter().enumerate() {
         let text = fs::read_to_string(folder.join(name)).unwrap();
         let expected = count_findings(name, &text);
         assert!(expected.len() > 8, "{name}: {expected:?}");
-        for (way, copy) in one_in(2, turn, pasted_variants(&text)) {
+        for (way, copy) in in_turn(2, turn, pasted_variants(&text)) {
             // In a script, a wrapped line cannot be told from a new command.
             if way == "a terminal" && name.ends_with("cmd") {
                 continue;

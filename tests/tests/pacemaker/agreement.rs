@@ -18,7 +18,7 @@ use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 use cib_tests::corpus;
 use cib_tests::differences::{Differences, Known};
-use cib_tests::sample_size::{sample_or_full, seed};
+use cib_tests::sample_size::{one_in, sample_or_full, seed};
 
 use crate::drill::clusters;
 use crate::random::Random;
@@ -210,18 +210,10 @@ fn commands_agree_with_each_other() {
         ));
     }
     let files = corpus::files("the agreement of the commands on real CIBs").unwrap();
-    let files = files
-        .unwrap_or_default()
-        .into_iter()
-        .step_by(sample_or_full(20, 1));
+    let files = one_in(20, files.unwrap_or_default(), corpus::CorpusFile::name).into_iter();
     // A drill of the largest ones takes minutes without optimization.
     for file in files.filter(|it| it.bytes.len() < 200_000) {
-        let name = file
-            .path
-            .file_stem()
-            .unwrap()
-            .to_string_lossy()
-            .into_owned();
+        let name = file.name();
         comparison.add(&SourceFile::from_bytes(name, file.bytes).unwrap());
     }
     println!("{:#?}", comparison.counts);

@@ -24,7 +24,7 @@ use cib_tests::cib_file::CibFile;
 use cib_tests::differences::Differences;
 use cib_tests::pacemaker_release;
 use cib_tests::run::Invocation;
-use cib_tests::sample_size::sample_or_full;
+use cib_tests::sample_size::{one_in, sample_or_full};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
@@ -288,8 +288,13 @@ fn suggested_commands_do_what_they_announce() {
     let Some(mut trials) = Trials::new("the suggestions for the examples") else {
         return;
     };
-    for (at, (rule, case)) in cases::examples().enumerate() {
-        let with_effects = at % sample_or_full(8, 1) == 0;
+    let simulated_rules = one_in(
+        8,
+        cib_rules::ALL.iter().map(|rule| rule.id),
+        ToString::to_string,
+    );
+    for (rule, case) in cases::examples() {
+        let with_effects = simulated_rules.contains(&rule);
         let suggestions = case.suggestions(Some(rule));
         if let Some(first) = suggestions.first() {
             trials.try_commands(&case, first, with_effects);
@@ -341,7 +346,7 @@ fn commands_for_real_clusters_do_what_they_announce() {
         *count += 1;
         *count <= sample_or_full(1, 3)
     };
-    for case in cases.step_by(sample_or_full(100, 1)) {
+    for case in one_in(100, cases, |case| case.name.clone()) {
         let mut seen = BTreeSet::new();
         for suggestions in case.suggestions(None) {
             let Suggestion {

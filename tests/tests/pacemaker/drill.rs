@@ -28,7 +28,7 @@ use cib_model::value::{DateTime, Version};
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::corpus;
 use cib_tests::differences::{Differences, Known};
-use cib_tests::sample_size::{cluster_numbers, is_full, sample_or_full, seed};
+use cib_tests::sample_size::{cluster_numbers, is_full, one_in, sample_or_full, seed};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 use prepared::{release, with_status, without_status};
@@ -343,7 +343,7 @@ fn real_cluster_starts_match_scheduler() {
     let is_start = |event: &Event<'_>| *event == Event::Start;
     let tally = compare_corpus(
         "the start of real clusters",
-        sample_or_full(16, 1),
+        16,
         is_start,
         known::REAL_STARTS,
     );
@@ -355,7 +355,7 @@ fn real_cluster_starts_match_scheduler() {
 fn real_cluster_recoveries_match_scheduler() {
     compare_corpus(
         "real clusters, all events",
-        sample_or_full(140, 1),
+        140,
         |_| true,
         known::REAL_EVENTS,
     );
@@ -372,8 +372,8 @@ fn real_clusters_with_status_match_scheduler() {
         return;
     };
     let mut tally = Tally::default();
-    for file in files.iter().step_by(sample_or_full(20, 1)) {
-        let name = file.path.file_stem().unwrap_or_default().to_string_lossy();
+    for file in one_in(20, &files, |file| file.name()) {
+        let name = file.name();
         let cib = String::from_utf8_lossy(&file.bytes);
         if let Some(cib) = with_status(&cib).filter(|it| it.contains("<lrm_rsc_op")) {
             tally.add_from_status(&name, &cib);
@@ -415,7 +415,7 @@ fn start_scores_match_scheduler() {
 #[expect(clippy::unwrap_used, reason = "an unreadable corpus fails the test")]
 fn compare_corpus(
     what: &str,
-    step: usize,
+    step: u64,
     is_wanted: fn(&Event<'_>) -> bool,
     different: &[Known],
 ) -> Option<Tally> {
@@ -424,8 +424,8 @@ fn compare_corpus(
     }
     let files = corpus::files(what).unwrap()?;
     let mut tally = Tally::default();
-    for file in files.iter().step_by(step) {
-        let name = file.path.file_stem().unwrap_or_default().to_string_lossy();
+    for file in one_in(step, &files, |file| file.name()) {
+        let name = file.name();
         if let Some(cib) = without_status(&String::from_utf8_lossy(&file.bytes)) {
             tally.add(&name, &cib, is_wanted);
         }

@@ -26,7 +26,7 @@ use cib_tests::corpus::{self, CorpusFile};
 use cib_tests::pacemaker_release;
 use cib_tests::release::DEBIAN_12;
 use cib_tests::run::Invocation;
-use cib_tests::sample_size::sample_or_full;
+use cib_tests::sample_size::one_in;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use document::Document;
@@ -153,16 +153,11 @@ fn every_crm_verify_message_has_a_finding() {
     let mut files = corpus::files(what).unwrap().unwrap_or_default();
     let is_debian_12 = pacemaker_release() == DEBIAN_12;
     if !is_debian_12 {
-        files = files.into_iter().step_by(sample_or_full(5, 1)).collect();
+        files = one_in(5, files, CorpusFile::name);
     }
     let (mut found, mut not_found) = (BTreeMap::new(), BTreeSet::new());
     for (file, lines) in crm_verify_all(&files) {
-        let name = file
-            .path
-            .file_stem()
-            .unwrap()
-            .to_string_lossy()
-            .into_owned();
+        let name = file.name();
         let missing = unmatched_messages(file, &lines);
         for line in lines {
             let count = found.entry(line.function.clone()).or_insert((0, 0));

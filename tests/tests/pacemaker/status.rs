@@ -14,7 +14,7 @@ use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::differences::{Differences, Known};
 use cib_tests::release::pacemaker_release;
-use cib_tests::sample_size::sample_or_full;
+use cib_tests::sample_size::one_in;
 use cib_tests::tools::{Tool, crm_simulate};
 use cib_tests::{corpus, skip};
 
@@ -113,14 +113,14 @@ fn corpus_agrees_with_crm_simulate() {
         return;
     };
     let (mut answers, mut all, mut known) = (Differences::default(), 0, 0);
-    for file in files.iter().step_by(sample_or_full(10, 1)) {
+    for file in one_in(10, &files, |file| file.name()) {
         let Some((ours, doubt)) = ours(&file.bytes) else {
             continue;
         };
         let Some(theirs) = theirs(&file.bytes) else {
             continue;
         };
-        let name = file.path.file_stem().unwrap().to_string_lossy();
+        let name = file.name();
         let active: Vec<_> = ours.active.symmetric_difference(&theirs.active).collect();
         let difference = format!(
             "active {active:?}; fenced {:?}, not {:?}",

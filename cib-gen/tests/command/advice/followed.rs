@@ -14,7 +14,7 @@ const MAX_CORRECTIONS: usize = 6;
 
 #[test]
 fn following_uri_help_leads_to_valid_uri() {
-    for (first, agent) in sweep(uris()) {
+    for (first, agent) in sweep(uris(), |(uri, agent)| format!("{uri} {agent:?}")) {
         let mut uri = first.clone();
         let mut way = Vec::new();
         while let Some(help) = uri_help(&uri, agent) {

@@ -3,7 +3,6 @@
 use cib_gen::{Format, Problem};
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::RunOutput;
-use cib_tests::sample_size::sweep;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
@@ -123,7 +122,7 @@ fn formats_apply_or_reject_each_change() {
         return;
     }
     let changes = [topology_changes(), device_changes(), option_changes()];
-    for (before, after, able) in sweep(changes.concat()) {
+    for (before, after, able) in changes.concat() {
         let file = || CibFile::with(before.as_bytes()).unwrap();
         let patch = emit_change(&before, &after, Format::Patch).unwrap();
         let by_patch = file();

@@ -60,26 +60,33 @@ fn probe_agrees_with_real_fencing() {
         return;
     };
     // The series mostly wait for timeouts, so they all run at once.
-    thread::scope(|scope| {
-        for text in SERIES {
-            scope.spawn(|| compare(text, &cib_lint));
-        }
+    let results = thread::scope(|scope| {
+        let threads = SERIES.map(|text| scope.spawn(|| compare(text, &cib_lint)));
+        threads.map(|thread| thread.join().unwrap())
     });
+
+    let mut differences = Differences::default();
+    for series in results {
+        let Some(series) = series else { return };
+        for (case, difference) in series {
+            differences.add(&case, difference);
+        }
+    }
+    differences.assert_all_known(KNOWN);
 }
 
+/// Returns the name and the difference of each case of a series, or `None` if a tool is missing.
 #[expect(
     clippy::print_stdout,
     reason = "`--nocapture` shows the result of each case"
 )]
-fn compare(text: &str, cib_lint: &Path) {
-    let Some(mut site) = TestSite::require("the probe against real fencing", &TOOLS) else {
-        return;
-    };
+fn compare(text: &str, cib_lint: &Path) -> Option<Vec<(String, Option<String>)>> {
+    let mut site = TestSite::require("the probe against real fencing", &TOOLS)?;
     let series = Series::parse(text, &site);
     site.on_hypervisor(&series.hypervisor_setup);
     site.on_node(trial::FENCER, &series.node_setup);
     apply_spec(&site.cluster, trial::FENCER, &series.spec);
-    let mut differences = Differences::default();
+    let mut differences = Vec::new();
     let mut installed = String::new();
     for case in &series.cases {
         let primitive = series.primitive(case);
@@ -91,11 +98,11 @@ fn compare(text: &str, cib_lint: &Path) {
         println!("== {}\n{outcome}", case.name);
         // A break that breaks nothing, or a repair that failed, would make the comparison meaningless.
         assert_eq!(outcome.is_off, case.cause.is_none(), "{}", case.name);
-        differences.add(&case.name, outcome.wrong_verdict());
+        differences.push((case.name.clone(), outcome.wrong_verdict()));
         if let Some(cause) = &case.cause {
             let name = format!("cause of {}", case.name);
-            differences.add(&name, outcome.missing_cause(cause));
+            differences.push((name, outcome.missing_cause(cause)));
         }
     }
-    differences.assert_known(KNOWN);
+    Some(differences)
 }

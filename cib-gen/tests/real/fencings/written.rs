@@ -44,28 +44,25 @@ fn merged(
     }
 }
 
-fn cases() -> Vec<Case> {
-    let random = &mut Random::new(seed());
+fn cases_of(agent: &'static str, random: &mut Random) -> Vec<Case> {
     let mut cases = Vec::new();
-    for agent in LIBVIRT_AGENTS {
-        for guest in GUESTS {
-            let layout = *random.pick(&["guest", "hypervisor"]);
-            let name = format!("new-{}", cases.len());
-            cases.push(merged(name, guest, (agent, layout), &[], random));
-        }
-        if agent == "external/libvirt" {
-            continue;
-        }
+    for guest in GUESTS {
+        let layout = *random.pick(&["guest", "hypervisor"]);
+        let name = format!("new-{}-{}", agent.replace('/', "-"), guest.node);
+        cases.push(merged(name, guest, (agent, layout), &[], random));
+    }
+    if agent == "external/libvirt" {
+        return cases;
+    }
 
-        for parameter in ["port", "plug", "domain"] {
-            let guest = *random.pick(&GUESTS);
-            let mut device = Device::new(agent, random);
-            device.set("pcmk_host_list", guest.node);
-            device.set(parameter, guest.domain);
+    for parameter in ["port", "plug", "domain"] {
+        let guest = *random.pick(&GUESTS);
+        let mut device = Device::new(agent, random);
+        device.set("pcmk_host_list", guest.node);
+        device.set(parameter, guest.domain);
 
-            let name = format!("adopted-{agent}-{parameter}");
-            cases.push(merged(name, guest, (agent, "guest"), &[device], random));
-        }
+        let name = format!("adopted-{agent}-{parameter}");
+        cases.push(merged(name, guest, (agent, "guest"), &[device], random));
     }
     cases
 }
@@ -76,7 +73,12 @@ fn written_devices_fence_the_right_machine() {
     let Some(lab) = Lab::require("real fencings with the devices of cib-gen") else {
         return;
     };
-    let cases: Vec<_> = one_in(8, 3, cases()).collect();
+    // Each real fencing takes seconds. The sample has each agent.
+    let random = &mut Random::new(seed());
+    let mut cases = Vec::new();
+    for agent in LIBVIRT_AGENTS {
+        cases.extend(one_in(8, cases_of(agent, random), |case| case.name.clone()));
+    }
     lab.record(&cases, &[]);
 
     for case in &cases {

@@ -77,7 +77,8 @@ fn repairs_pairs_of_mistakes() {
         .flat_map(|second| (0..second).map(move |first| [MISTAKES[first], MISTAKES[second]]));
 
     let mut left = Vec::new();
-    for pair in sweep(one_in(6, 0, pairs)) {
+    let name = |pair: &_| format!("{pair:?}");
+    for pair in sweep(one_in(6, pairs, name), name) {
         left.extend(
             problems(&pair, &FIX)
                 .into_iter()

@@ -126,7 +126,10 @@ fn no_subset_contradicts_all_files() {
         let parts = parts(&recording);
         let truth = incidents(&parts.concat());
         assert!(!truth.is_empty(), "{}", recording.display());
-        for subset in sweep(1..(1_usize << parts.len()) - 1) {
+        let name = recording.file_name().unwrap().display();
+        for subset in sweep(1..(1_usize << parts.len()) - 1, |subset| {
+            format!("{name} {subset}")
+        }) {
             let chosen = parts
                 .iter()
                 .enumerate()
@@ -139,10 +142,7 @@ fn no_subset_contradicts_all_files() {
                 .flat_map(|incident| contradictions(incident, &truth))
                 .next()
             {
-                wrong.push(format!(
-                    "{} ({subset:b}): {first}",
-                    recording.file_name().unwrap().display()
-                ));
+                wrong.push(format!("{name} ({subset:b}): {first}"));
             }
         }
     }

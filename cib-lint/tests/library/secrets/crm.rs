@@ -2,7 +2,6 @@
 
 use cib_model::SourceFile;
 use cib_model::secrets::masked_text;
-use cib_tests::sample_size::sweep;
 
 use super::assert_no_leak;
 use super::marked::{SECRET, names};
@@ -37,7 +36,7 @@ fn assert_no_leak_in_text(title: &str, text: &str) {
 
 #[test]
 fn redacts_pairs_in_crm_syntax() {
-    for (title, pair) in sweep([
+    for (title, pair) in [
         ("bare", "NAME=SECRET"),
         ("quoted", "NAME=\"SECRET\""),
         ("single quotes", "NAME='SECRET'"),
@@ -46,7 +45,7 @@ fn redacts_pairs_in_crm_syntax() {
         ("an id", "$x:NAME=SECRET"),
         ("typographic quotes", "NAME=“SECRET”"),
         ("twice", "NAME=SECRET NAME=SECRET2"),
-    ]) {
+    ] {
         let pair = |name: &str| pair.replace("SECRET", SECRET).replace("NAME", name);
         assert_no_leak_in_text(title, &config_with_pairs(&pair));
     }
@@ -69,7 +68,7 @@ fn wrap_at_80_columns(text: &str) -> String {
 fn redacts_damaged_crm_text() {
     let text = config_with_pairs(&|name| format!("{name}=\"{SECRET}\""));
     let marked = format!("> {}", text.trim_end().replace('\n', "\n> "));
-    for (title, damaged) in sweep([
+    for (title, damaged) in [
         ("no backslashes", text.replace(" \\\n", "\n")),
         ("a reply", format!("Jo wrote:\n{marked}\nAnd now?\n")),
         ("quoted mail", marked),
@@ -96,7 +95,7 @@ fn redacts_damaged_crm_text() {
             "broken XML",
             format!("{text}xml <nvpair id=\"a\" name=\"passwd\" value=\"{SECRET}\n"),
         ),
-    ]) {
+    ] {
         assert_no_leak_in_text(title, &damaged);
     }
 }

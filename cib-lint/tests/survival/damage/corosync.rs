@@ -179,7 +179,7 @@ fn what_corosync_refuses_does_not_pass() {
     let mut all = cases("corosync", &format!("{TWO_NODE}{FIRST_NODE}"), SETTINGS);
     all.extend(cases("corosync", &before_quorum, TWO_NODE));
     all.extend(cases("corosync-qdevice", &before_quorum, DEVICE));
-    let sample: Vec<_> = sweep(all).collect();
+    let sample = sweep(all, |case| format!("{} {}", case.line, case.replacement));
     assert_agreement(&parallel::map(parallel::processors(), &sample, |case| {
         Variant {
             program: case.program,

@@ -255,7 +255,9 @@ fn what_an_agent_refuses_does_not_pass() {
         );
     }
 
-    let sample: Vec<_> = sweep(cases()).collect();
+    let sample = sweep(cases(), |case| {
+        format!("{} {} {:?}", case.agent, case.name, case.replacement)
+    });
     let variants = parallel::map(parallel::processors(), &sample, |case| {
         let all = [&case.others[..], &case.replacement].concat();
         let judgement = judge(&host, case, &all);

@@ -37,9 +37,10 @@ const EXCEPTIONS: &[(&str, &str)] = &[
         "resource-stopped",
         "A fence device, of which another rule speaks",
     ),
-    // The resource is unmanaged at certain times of the night.
-    ("resource-unmanaged", "Only when a rule holds"),
 ];
+
+/// The good example whose resource is unmanaged at certain times of the night.
+const DEPENDS_ON_CLOCK: (&str, &str) = ("resource-unmanaged", "Only when a rule holds");
 
 #[test]
 #[ignore = "offline: needs crm_simulate"]
@@ -67,11 +68,16 @@ fn scheduler_confirms_state_rules() {
             .iter()
             .filter(|example| example.now.is_none())
         {
-            if EXCEPTIONS.contains(&(id, example.title)) {
+            if (*id, example.title) == DEPENDS_ON_CLOCK {
                 continue;
             }
             let (is_seen, output) = is_seen(example);
-            assert!(!is_seen, "{id}: {}: {output}", example.title);
+            assert_eq!(
+                is_seen,
+                EXCEPTIONS.contains(&(id, example.title)),
+                "{id}: {}: {output}",
+                example.title
+            );
         }
     }
 }

@@ -7,7 +7,6 @@ use cib_model::{SourceFile, Version};
 use cib_tests::cib_file::CibFile;
 use cib_tests::release::pacemaker_release;
 use cib_tests::run::Invocation;
-use cib_tests::sample_size::sample_or_full;
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
@@ -66,7 +65,7 @@ fn each_command_removes_its_cause() {
     let faults = faults();
     let tools = [Language::Xml, Language::Crm, Language::Pcs];
     let cases = faults.iter().flat_map(|cib| tools.map(|tool| (cib, tool)));
-    for (cib, tool) in cases.step_by(sample_or_full(4, 1)) {
+    for (cib, tool) in cases {
         let problem = problems(cib, tool).remove(0);
         let script = problem.step.unwrap().commands.join(" && ");
         let (file, home) = (

@@ -7,7 +7,6 @@ use cib_model::plan::{Plan, PlanFormat, PlanOptions};
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::Invocation;
-use cib_tests::sample_size::one_in;
 use cib_tests::skip;
 use cib_tests::tools::Tool;
 
@@ -156,7 +155,7 @@ fn failure_of_any_command_changes_nothing() {
         .iter()
         .flat_map(|edits| [(edits, PlanFormat::Pcs), (edits, PlanFormat::Crm)]);
     let (mut count, mut failures) = (0, 0);
-    for (edits, format) in one_in(5, 0, plans) {
+    for (edits, format) in plans {
         let new = edits
             .iter()
             .fold(OLD.to_owned(), |text, (from, to)| text.replace(from, to));
