@@ -77,6 +77,15 @@ fn advice_names_the_setting_that_ends_it() {
 }
 
 #[test]
+fn whole_cluster_needs_no_property_line() {
+    let text = without(&typed(), "property");
+    let sandbox = change("", &text);
+    sandbox.write("cib-lint.toml", WHOLE);
+    let ran = sandbox.run(&["--format=text", "new"]);
+    assert_eq!(ran.stdout.matches("  passed  ").count(), 4, "{ran:?}");
+}
+
+#[test]
 fn node_of_corosync_needs_a_device() {
     let sandbox = change("", &without(&typed(), "fence-b"));
     sandbox.write("cib-lint.toml", WHOLE);

@@ -380,20 +380,13 @@ impl Reader<'_> {
             }
         }
 
-        if context.is_whole {
-            self.has_complete_options = true;
-            for section in [Section::Options, Section::Resources, Section::Constraints] {
-                if !self.builder.has(section) {
-                    self.builder.store.section(section.tag(), start);
-                }
-            }
-        }
+        self.has_complete_options |= context.is_whole;
     }
 
     fn finish(mut self, is_excerpt: bool) -> Draft {
         self.has_complete_options &= !is_excerpt;
         let has_nodes = self.builder.has(Section::Nodes);
-        let absent: Vec<_> = [Section::Resources, Section::Constraints]
+        let absent: Vec<_> = [Section::Options, Section::Resources, Section::Constraints]
             .into_iter()
             .filter(|it| !self.builder.has(*it))
             .collect();
