@@ -16,7 +16,7 @@ use crate::diagnostic::error::Error;
 ///
 /// let spec = Spec::builder()
 ///     .hypervisor(first, ["web1:vm-web1"])
-///     .hypervisor(second, [GuestBuilder::new("web2").delay("15s")])
+///     .hypervisor(second, [GuestBuilder::new("web2").delay("10s")])
 ///     .no_quorum_policy("freeze")
 ///     .build(Encryption::Required)?;
 /// assert_eq!(spec.guests()[0].domain, "vm-web1");
@@ -121,7 +121,7 @@ impl SpecBuilder {
         self
     }
 
-    /// Sets the delay before the survivor of a split is fenced, such as `15s`.
+    /// Sets the delay before the survivor of a split is fenced, such as `10s`.
     pub fn delay(mut self, time: impl Into<String>) -> Self {
         self.draft.delay = Some(time.into());
         self

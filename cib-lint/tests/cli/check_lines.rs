@@ -155,7 +155,7 @@ fn race_says_if_corosync_conf_could_settle_it() {
     for (path, is_open) in [("cib.crm", true), (".", false)] {
         let report = sandbox.run(&["--format=json", path]).stdout;
         assert!(
-            report.contains("set `pcmk_delay_base` of `st1` to `5s`"),
+            report.contains("set `pcmk_delay_base` of `st1` to `10s`"),
             "{report}"
         );
         assert_eq!(report.contains("if a quorum device decides"), is_open);

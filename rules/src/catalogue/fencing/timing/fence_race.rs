@@ -179,9 +179,9 @@ fn advise_own_delay<'c>(
 ) -> Finding {
     let mut agents = devices.iter().filter_map(|step| step.device);
     let (name, value) = if release_reads(cluster, "pcmk_delay_base") {
-        ("pcmk_delay_base", "5s")
+        ("pcmk_delay_base", "10s")
     } else if agents.all(|device| device.resource.reads("delay") == Some(true)) {
-        ("delay", "5")
+        ("delay", "10")
     } else if release_reads(cluster, "pcmk_delay_max") {
         ("pcmk_delay_max", "15s")
     } else {
