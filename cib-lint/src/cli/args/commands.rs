@@ -78,9 +78,9 @@ Examples:
         after_help = "\
 Exit status:
   0  every service can run after a cold start, as far as is known
-  1  a service cannot run after a cold start, or with --event or --why;
-     the node of --event cannot be fenced; or --fail-on matches
-  2  usage error, or a file cannot be read
+  1  a service cannot run after a cold start, or in the case that --event or
+     --why shows; the node of --event cannot be fenced; or --fail-on matches
+  2  usage error, a file cannot be read, or --fail-on meets an unknown result
 
 Examples:
   cib-lint drill cib.xml                         every event

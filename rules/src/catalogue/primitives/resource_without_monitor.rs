@@ -20,8 +20,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A resource has no recurring monitor",
     why: "After the start, Pacemaker assumes that the resource keeps running. If a process dies, a \
           file system disappears or an address is lost, Pacemaker does not notice: it neither \
-          restarts nor moves the resource. A monitor with `interval=0` is a choice, and gives only an \
-          info, unless crmsh created it: crmsh also writes 0 if the interval is missing.",
+          restarts nor moves the resource. A monitor with `interval=0` counts as intended, and gives only an info. \
+          That does not apply if crmsh created it, because crmsh also writes 0 when you omit the interval.",
     remedy: "Add a monitor operation with an interval. If the only monitor is disabled for \
              maintenance, enable it again. crmsh 4.5.0 to 4.6.0 add the recommended monitor to a \
              typed `primitive` command, but not to a loaded file. crmsh 4.6.1 and later do so only \

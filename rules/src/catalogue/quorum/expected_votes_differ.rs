@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "`expected_votes` is not the sum of the votes of the nodes",
     why: "Corosync uses the written number, not the list. If it is too low, a minority can have \
-          quorum: with `expected_votes: 1`, one of four nodes had quorum in a test. Corosync \
+          quorum: with `expected_votes: 1`, one of four nodes has quorum. Corosync \
           raises the number when it sees more votes, so the problem appears only when the cluster \
           starts in parts. If it is too high, the cluster loses quorum when a few nodes fail, or \
           never has it.",

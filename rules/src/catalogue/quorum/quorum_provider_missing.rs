@@ -14,12 +14,10 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     since: "0.1.0",
     summary: "corosync.conf has no quorum provider: Pacemaker does not work",
-    why: "Without a quorum provider, corosync does not report whether the cluster has quorum. In \
-          a test, Pacemaker 2.1 then logged \"Corosync quorum is not configured\", elected no DC \
-          and started no resources. With an unknown provider, corosync itself refuses to start. \
+    why: "Without a quorum provider, corosync does not report whether the cluster has quorum. Pacemaker 2.1 then logs \"Corosync quorum is not configured\", elects no DC and starts no resources. With an unknown provider, corosync itself refuses to start. \
           The only provider is `corosync_votequorum`. Corosync 1 needed none, because Pacemaker ran as its \
-          plugin. A file for corosync 1 gets this finding instead of one for each outdated setting; it is an \
-          info if the cluster is known to run corosync 1.",
+          plugin. In a file written for corosync 1, \
+          the outdated settings are not reported separately. This finding is an info if the cluster is known to run corosync 1.",
     remedy: "Add `quorum { provider: corosync_votequorum }` on all nodes, with one statement per \
           line.",
     references: &[references::VOTEQUORUM, references::COROSYNC_CONF],

@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "`two_node` is set in a cluster that does not have two nodes",
     why: "With `two_node: 1`, every partition of one or two nodes has quorum. In a cluster of \
           three, a node that lost its network continues beside the other two: both partitions run \
-          the same services and fence each other. In a test, corosync 3.1 gave one of three nodes \
+          the same services and fence each other. Corosync 3.1 gives one of three nodes \
           quorum. The usual cause is a third node that was added by hand.",
     remedy: "Remove `two_node` from corosync.conf on all nodes, and reload it with \
           `corosync-cfgtool -R`.",

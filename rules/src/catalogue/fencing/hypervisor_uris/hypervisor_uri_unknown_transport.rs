@@ -16,8 +16,8 @@ pub(crate) const RULE: Rule = Rule {
           looks for its own daemon there. The device fails to start, and its target is not \
           fenced.",
     remedy: "Write `ssh` or `tls` after the `+`; for ESX and Hyper-V, remove the transport. `cib-lint --fix \
-          --unsafe-fixes` removes it there, and otherwise writes the likely transport if that is encrypted; \
-          the device then connects to the host and fences there.",
+          --unsafe-fixes` removes the transport for these two drivers. \
+          For others, it corrects a misspelt transport, but never to an unencrypted one. The device can then connect and fence.",
     references: &[
         references::LIBVIRT_URI,
         references::LIBVIRT_REMOTE,

@@ -18,8 +18,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker then never checks whether the device can still be reached. A changed password, a moved \
           host or a stopped daemon is noticed only when a node must be fenced. SBD devices need no monitor: \
           the SBD daemon on every node watches the disk itself. Neither does `fence_kdump`, which connects to \
-          nothing. A monitor with `interval=0` is a choice, and gives \
-          only an info, unless crmsh created it: crmsh also writes 0 if the interval is missing.",
+          nothing. A monitor with `interval=0` counts as intended, and gives only an info. \
+          That does not apply if crmsh created it, because crmsh also writes 0 when you omit the interval.",
     remedy: "Add a monitor operation with an interval, for example 60 seconds. In a part of a configuration, the \
           finding is only an info.",
     references: &[references::OPERATIONS, references::FENCING],

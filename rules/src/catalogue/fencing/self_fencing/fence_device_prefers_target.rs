@@ -18,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "A fence device prefers its own target, or can run only there",
     why: "A failed node cannot fence itself. A device with a positive score for its target is monitored from \
-          there, and starts elsewhere only while the target is already being fenced. If the device can run \
+          there, so a broken login on another node goes unnoticed until that node must fence. If the device can run \
           only on its target, no other node can use it, and the target is not fenced.",
     remedy: "Check that the device switches this node and no other. Then ban it from its target with the score -INFINITY, \
           and allow it on all other nodes. Reverse the constraint only if it applies to nothing but the device. If a \

@@ -15,12 +15,11 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     since: "0.1.0",
     summary: "A fence device can run on the node that it fences",
-    why: "If the device runs on its own target, its monitor does not show whether other nodes can reach it, \
-          and when the target fails, only other nodes can fence it. This is a warning for `external/libvirt` \
+    why: "When a node fails, another node must fence it. If the device runs on its own target, its monitor \
+          does not test the connection from those other nodes. This is a warning for `external/libvirt` \
           and `fence_virsh`: each node needs its own login to the hypervisor, and the monitor then tests the \
           wrong one. For other agents it is advice; vendors recommend a ban.",
-    remedy: "Ban the device from its target: add an `rsc_location` with this node and the score -INFINITY. For \
-          the two libvirt agents, `cib-lint --fix --unsafe-fixes` adds it; the device then moves to another \
+    remedy: "Ban the device from its target: add an `rsc_location` with this node and the score -INFINITY. `cib-lint --fix --unsafe-fixes` adds it; the device then moves to another \
           node. If a service is grouped or colocated with the device, or ordered after it, separate them first.",
     references: &[references::FENCING, references::CONSTRAINTS],
     bad: &[Example::new(

@@ -23,8 +23,9 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "A target of a fence device is not a cluster node",
     why: "Pacemaker never fences a node of this name, so the entry has no effect. Often, it remains from a \
-          node that was removed. Otherwise a node has no fencing, because its name is misspelt or comes after \
-          that of its domain, or because the list names its BMC or hypervisor instead.",
+          node that was removed. Otherwise a node has no fencing: \
+          its name is misspelt, node and domain are swapped (`vm1:node1`), or the list \
+          names its BMC or hypervisor instead.",
     remedy: "Remove the entry, or the whole device, if its node has left the cluster. Otherwise write the name of \
           the node, and keep the name of its domain: `node1:vm1`. Never give a leftover device to another \
           node: it still stops the old machine.",
