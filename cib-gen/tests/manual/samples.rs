@@ -98,7 +98,6 @@ fn tutorial_fencing_tests_come_from_checklist() {
     regenerate(&page, &mut shell);
     let checklist = shell.run("cib-gen checklist cluster.toml");
     let (_, section) = page.split_once(". Test the fencing\n").unwrap();
-    let (section, _) = section.split_once("\n## ").unwrap();
     let commands = section.lines().filter_map(|line| line.split_once(" # "));
     let commands: Vec<_> = commands.map(|(command, _)| command.trim()).collect();
     assert!(!commands.is_empty());

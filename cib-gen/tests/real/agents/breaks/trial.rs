@@ -24,7 +24,9 @@ impl Outcome {
     /// Describes the outcome if the verdict of the probe differs from the fencing.
     pub(super) fn wrong_verdict(&self) -> Option<String> {
         let expected = i32::from(!self.is_off);
-        (self.probe.code != expected).then(|| self.to_string())
+        // The text is recorded, so it leaves out the reports, which have times and temporary paths.
+        let code = self.probe.code;
+        (code != expected).then(|| format!("the probe exits with {code} instead of {expected}"))
     }
 
     /// Describes the outcome if the probe fails without naming the cause.
