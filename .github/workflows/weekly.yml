@@ -16,10 +16,15 @@ env:
   RUSTUP_TOOLCHAIN: 1.95.0
 
 jobs:
-  sweeps:
-    name: Run the whole lists of cases
+  full:
+    name: ${{ matrix.step }}
+    strategy:
+      fail-fast: false
+      matrix:
+        step: [api, features, sweeps, secrets, growth, live, crm-pcs, releases, page, packaging]
     runs-on: ubuntu-24.04
     timeout-minutes: 360
+    # The tests need root on Debian 12, and create namespaces and cgroups for their clusters.
     container:
       image: rust:1.95.0-bookworm
       options: --privileged --init --cgroupns=host
@@ -27,8 +32,12 @@ jobs:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
+          # The step `api` compares with an earlier commit.
+          fetch-depth: 0
       - name: Trust the checkout, which belongs to another user
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/full sweeps
+      - run: rustup component add clippy
+      - run: .ci/full "$STEP"
         env:
-          CIB_FULL: "1"
+          STEP: ${{ matrix.step }}
+          CIB_FULL: ${{ matrix.step == 'sweeps' && '1' || '0' }}

@@ -247,6 +247,14 @@ fn github_action_annotates_and_fails() {
 }
 
 #[test]
+fn weekly_workflow_runs_every_slow_step() {
+    let mut script = include_str!("../../../.ci/full").lines();
+    let steps = script.find_map(|line| line.strip_prefix("steps=(")?.strip_suffix(')'));
+    let matrix = format!("step: [{}]", steps.unwrap().replace(' ', ", "));
+    assert!(include_str!("../../../.github/workflows/weekly.yml").contains(&matrix));
+}
+
+#[test]
 fn readme_ci_command_reports_and_fails() {
     let mut lines = README.lines().map(str::trim);
     let line = lines.find(|line| line.starts_with("cib-lint ") && line.contains("cib.sarif"));
