@@ -191,6 +191,24 @@ fn lint_accepts_and_rejects_arguments_as_the_tools_do() {
 }
 
 #[test]
+fn diff_refuses_order_within_group_as_pcs_does() {
+    let script = |order: &str| {
+        format!(
+            "for id in a b; do pcs resource create $id systemd:$id --group g; done\npcs constraint order {order}"
+        )
+    };
+    let problem = "two members of one group";
+    assert_all(
+        "diff --fail-on never old.crm",
+        &[
+            (&script("a then b"), 2, problem),
+            (&script("set vip a set b --force"), 2, problem),
+            (&script("vip then b"), 0, ""),
+        ],
+    );
+}
+
+#[test]
 fn diff_follows_constants_and_literal_loops() {
     assert_all(
         "diff old.crm",

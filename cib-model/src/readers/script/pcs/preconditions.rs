@@ -6,6 +6,8 @@
 //! The functions get a command twice, with the same indexes: `words` for the slice patterns, and `spanned` for the
 //! location in a message. In `tag update web ...`, the name of the tag is `spanned[2]`.
 
+use std::collections::BTreeSet;
+
 use crate::readers::calls::pcs_arguments::Arguments;
 use crate::readers::draft::{Element, SpannedText};
 use crate::readers::store::Store;
@@ -50,6 +52,11 @@ pub(super) fn check(store: &Store, call: &Arguments, words: &[&str], span: Span)
             let help = "name the resources of the tag, or use `cibadmin --create`";
             return refuse(span, "pcs does not accept a tag here", help);
         }
+        // Even `--force` does not allow this.
+        ["constraint", "order", ..] if has_two_of_one_group(store, &words[2..]) => {
+            let help = "a group starts its members in sequence; reorder them with `pcs resource group add`";
+            return refuse(span, "pcs does not order two members of one group", help);
+        }
         // pcs wants the id of a clone or bundle, not that of a group or primitive in it.
         ["constraint", ..] if !call.has("--force") => {
             let is_cloned = |id: &&SpannedText| {
@@ -70,6 +77,13 @@ pub(super) fn check(store: &Store, call: &Arguments, words: &[&str], span: Span)
         _ => {}
     }
     Ok(())
+}
+
+fn has_two_of_one_group(store: &Store, words: &[&str]) -> bool {
+    let ids: BTreeSet<_> = words.iter().collect();
+    let mut parents = ids.into_iter().filter_map(|id| store.parent(id));
+    let mut seen = BTreeSet::new();
+    parents.any(|parent| parent.tag() == "group" && !seen.insert(parent.effective_id()))
 }
 
 /// Checks the words after `resource` or `stonith`.
