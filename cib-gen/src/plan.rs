@@ -107,7 +107,7 @@ pub(crate) fn build_plan(
         &membership,
     )?);
 
-    // The devices, each with its ban.
+    // The devices, with their bans.
     let mut devices = plan_devices(spec, &membership, &mut ids)?;
     devices::shared::note_targets_not_in_spec(&devices, spec, &mut notes);
 

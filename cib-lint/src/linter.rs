@@ -91,7 +91,7 @@ impl Linter {
         self
     }
 
-    /// Skips the help, fix and related locations of findings, for output that does not show them.
+    /// Skips the previews, and in large XML files the details of infos, for output that does not show them.
     #[cfg(feature = "cli")]
     pub(crate) fn without_details(mut self) -> Self {
         self.is_brief = true;

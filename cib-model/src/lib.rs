@@ -69,9 +69,10 @@
 //! | [`facts`] | the options, agents and releases that exist |
 //! | [`cib`] | the elements of a CIB: reading, writing and editing |
 //! | [`schema`] | validation against Pacemaker's schemas |
-//! | [`corosync`], [`libvirt`] | related files, and libvirt URIs |
-//! | [`host`] | the files of a node: SBD, DRBD, LVM, `fstab` and systemd units |
+//! | [`libvirt`] | the URIs and files of libvirt |
 //! | [`connection`] | checks of the connection parameters of fence agents |
+//! | [`corosync`] | `corosync.conf` and its votes |
+//! | [`host`] | the files of a node: SBD, DRBD, LVM, `fstab` and systemd units |
 //! | [`input`] | file detection, and readers for crm and pcs |
 //! | [`secrets`] | masking of passwords |
 //! | [`cluster`] | Pacemaker's semantics: effective values, constraints and fencing |

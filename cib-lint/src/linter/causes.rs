@@ -20,7 +20,7 @@ use super::selector::is_own_id;
 use super::trial::{Original, Trial};
 use crate::report::record::FindingId;
 
-type Found<'f> = &'f Diagnostic;
+type FindingRef<'f> = &'f Diagnostic;
 /// The cause of each consequence. There are no cycles.
 type Causes = HashMap<FindingId, FindingId>;
 
@@ -83,9 +83,9 @@ impl<'f> Trials<'f, '_> {
     /// Returns the candidates that disappear when these findings of one rule are corrected.
     fn resolved_by(
         &self,
-        causes: &[Found<'_>],
-        candidates: &[Found<'f>],
-    ) -> Option<Vec<Found<'f>>> {
+        causes: &[FindingRef<'_>],
+        candidates: &[FindingRef<'f>],
+    ) -> Option<Vec<FindingRef<'f>>> {
         let edits: Vec<_> = causes
             .iter()
             .flat_map(|cause| cause.correction())
@@ -95,12 +95,14 @@ impl<'f> Trials<'f, '_> {
             .try_edits(&edits, |trial| self.resolved_in(trial, causes, candidates))
     }
 
+    /// Returns the candidates that the corrected copy lacks. `None` if that proves nothing, because the correction
+    /// suspends a resource or does harm.
     fn resolved_in(
         &self,
         trial: &Trial<'_, '_, '_>,
-        causes: &[Found<'_>],
-        candidates: &[Found<'f>],
-    ) -> Option<Vec<Found<'f>>> {
+        causes: &[FindingRef<'_>],
+        candidates: &[FindingRef<'f>],
+    ) -> Option<Vec<FindingRef<'f>>> {
         let mut rules: Vec<_> = candidates.iter().map(|found| found.rule()).collect();
         rules.dedup_by_key(|rule| rule.id);
         let after = trial.findings(&rules);
@@ -110,12 +112,13 @@ impl<'f> Trials<'f, '_> {
             .flatten()
             .map(Diagnostic::problem)
             .collect();
-        let is_new = |it: &Found<'_>| !before.contains(&it.problem());
+        let is_new = |it: &FindingRef<'_>| !before.contains(&it.problem());
         // A finding that only moves to another object is not resolved.
         let moved: HashSet<_> = after.iter().filter(is_new).map(|it| it.rule().id).collect();
         let remaining: HashSet<_> = after.iter().map(Diagnostic::problem).collect();
-        let is_resolved =
-            |it: &Found<'_>| !remaining.contains(&it.problem()) && !moved.contains(it.rule().id);
+        let is_resolved = |it: &FindingRef<'_>| {
+            !remaining.contains(&it.problem()) && !moved.contains(it.rule().id)
+        };
         let mut resolved: Vec<_> = candidates.iter().copied().filter(is_resolved).collect();
 
         // Nor is one that turns into another: with fencing enabled, `no-quorum-policy=ignore` is still wrong.
@@ -160,7 +163,7 @@ impl<'f> Trials<'f, '_> {
     }
 
     /// Returns the enabled rules of the core checks that these findings fail.
-    fn sibling_rules(&self, findings: &[Found<'_>]) -> Vec<&'static Rule> {
+    fn sibling_rules(&self, findings: &[FindingRef<'_>]) -> Vec<&'static Rule> {
         let failures = findings.iter().copied().filter_map(failure);
         let checks: BTreeSet<_> = failures.map(|(check, ..)| Some(check)).collect();
         let mut rules = self.original.linter.config.rules.clone();
@@ -170,15 +173,15 @@ impl<'f> Trials<'f, '_> {
 }
 
 /// Returns the core check that a finding fails, and the kind and id of its subject.
-fn failure(found: Found<'_>) -> Option<(CoreCheck, &str, &str)> {
+fn failure(found: FindingRef<'_>) -> Option<(CoreCheck, &str, &str)> {
     let classification = found.record.classification;
     let (_, kind, id) = found.problem();
     (classification.impact == Impact::Fails).then_some((classification.core_check?, kind, id))
 }
 
 /// Returns the warnings and errors that have a correction. Findings with the same one need only one trial.
-fn possible_causes(found: &Diagnostics) -> Vec<Found<'_>> {
-    let mut causes: BTreeMap<Span, Found<'_>> = BTreeMap::new();
+fn possible_causes(found: &Diagnostics) -> Vec<FindingRef<'_>> {
+    let mut causes: BTreeMap<Span, FindingRef<'_>> = BTreeMap::new();
     for finding in found.iter().filter(|it| it.severity() > Severity::Info) {
         if let Some(edit) = finding.correction().first() {
             causes.entry(edit.span).or_insert(finding);
@@ -187,7 +190,7 @@ fn possible_causes(found: &Diagnostics) -> Vec<Found<'_>> {
     causes.into_values().collect()
 }
 
-fn record(links: &mut Causes, cause: Found<'_>, resolved: &[Found<'_>]) {
+fn record(links: &mut Causes, cause: FindingRef<'_>, resolved: &[FindingRef<'_>]) {
     for consequence in resolved {
         // Another mistake in the replaced text disappears too, but is not a consequence.
         let own = &cause.finding.primary;
@@ -207,6 +210,6 @@ fn record(links: &mut Causes, cause: Found<'_>, resolved: &[Found<'_>]) {
     }
 }
 
-fn endangers_data(found: Found<'_>) -> bool {
+fn endangers_data(found: FindingRef<'_>) -> bool {
     found.rule().category == Category::Safety && found.severity() == Severity::Error
 }

@@ -84,9 +84,9 @@ pub(crate) struct Record {
     pub(crate) owner: Option<Box<str>>,
     /// The objects of a finding that stands for several, without those that an allow accepts. Secrets are redacted.
     pub(crate) affected: Vec<Affected>,
-    /// The id and the location of each of them that has a message of its own, which is the text of that location.
+    /// The id and the location of each affected object that has a message of its own, which is the text of that location.
     pub(crate) alone: Vec<(String, Location)>,
-    /// Whether the subject owns these objects, instead of being the first of them.
+    /// Whether the subject owns the affected objects, as a resource owns its parameters, instead of being one of them.
     pub(crate) subject_owns_affected: bool,
     /// The finding whose correction also removes this one. There are no cycles.
     pub(crate) cause: Option<FindingId>,
@@ -175,7 +175,7 @@ impl Record {
         }
     }
 
-    /// Ties the record to its public finding, which must not move afterwards.
+    /// Ties the record to its public finding, which may then change only through [`Records::edit`].
     pub(crate) fn attach_to(&mut self, finding: &ReportedFinding) {
         self.key = Key::of(finding);
     }
@@ -200,8 +200,8 @@ impl Record {
         self.node_harm == Some(NodeHarm::Broken) && !self.has_own_severity
     }
 
+    /// Returns whether the finding has any effect on fencing, so that it should be corrected before fencing is enabled.
     pub(crate) fn breaks_fencing(&self) -> bool {
-        // Enabling fencing is the correction of this one.
         self.classification.effect != FencingEffect::None && self.rule.id != ids::FENCING_DISABLED
     }
 }

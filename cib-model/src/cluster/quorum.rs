@@ -71,6 +71,7 @@ impl<'v, 'c> Quorum<'v, 'c> {
             .into_iter()
             .map(|votes| Tally::new(&nodes, votes))
             .collect();
+        // The running corosync may not have loaded these files, so its votes count as a further copy.
         if let Some(running) = &other.node_files.running_votes {
             let mut loaded: Vec<_> = tallies
                 .iter()
@@ -86,6 +87,7 @@ impl<'v, 'c> Quorum<'v, 'c> {
             }
         }
 
+        // The worst sorts last.
         // Among equals, `two_node` is the worse, because both halves of a split then fence.
         tallies.sort_by_cached_key(|tally| Reverse((tally.survival(), !tally.votes.two_node)));
         let is_assumed = tallies.is_empty();
@@ -208,6 +210,7 @@ impl<'v, 'c> Quorum<'v, 'c> {
     pub(super) fn may_act(&self, has_quorum: Option<bool>) -> Option<bool> {
         let setting = self.cluster.option("no-quorum-policy");
         let is_open = setting.is_some_and(|setting| setting.conditional || setting.is_hidden());
+        // `ignore` replaces quorum only if the policy is certain, and no diskless sbd resets nodes without quorum.
         let needs_no_quorum = all([
             (!is_open).then(|| self.is_ignored()),
             self.has_diskless_sbd.map(bool::not),

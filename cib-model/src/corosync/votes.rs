@@ -179,6 +179,7 @@ impl Votes {
         }
 
         let mut votes = before.votes.saturating_sub(self.sum(lost.iter().copied()));
+        // All remaining nodes reach the device if each node that lacks it is among the lost, and its host is not.
         let all_have_device = before.without_device == self.count_without_device(lost)
             && !lost.iter().any(|at| self.voters[*at].hosts_device);
         if device == DeviceVote::Given && all_have_device && !self.is_device_broken {
@@ -227,6 +228,7 @@ impl<'c> CorosyncConf<'c> {
             return None;
         }
 
+        // The votes of the quorum device. With a `nodelist`, they are those that corosync counts beyond the nodes.
         let device = match self.even_split()? {
             EvenSplit::Device if self.members().is_empty() => {
                 self.quorum_device()?.votes().unwrap_or(1)

@@ -105,7 +105,7 @@ fn declaration(
 /// | an uncertain warning | a domain that is only named after another node | leaves the check open |
 /// | fencing that works, but is unreliable | `fence-method-cycle` | warns |
 /// | any other warning about self-fencing, quorum or safety | a device that prefers its own target | fails |
-/// | a warning about security, or without an effect on fencing | `libvirtd-tcp-without-authentication` | warns |
+/// | a warning about security, or without an effect on fencing | `hypervisor-uri-unencrypted` | warns |
 /// | any other warning | a timeout that is too short for its device | fails |
 fn declared_impact(
     rule: &Rule,

@@ -173,7 +173,7 @@ impl<'v, 'c> Faults<'v, 'c> {
         result
     }
 
-    /// Returns whether any level, even one after a level that works, can end the fencing while the node runs.
+    /// Returns whether a finding about safety proves a false success in any level, even after a level that works.
     fn has_harmful_level(&self, fencing: &NodeFencing<'_, '_>) -> bool {
         let mut levels = fencing.steps.iter().filter(|step| step.level.is_some());
         levels.any(|step| {

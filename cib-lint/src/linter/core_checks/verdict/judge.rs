@@ -15,6 +15,8 @@ use super::{Doubt, Fenceability, NodeVerdict};
 use crate::report::record::NodeHarm;
 
 /// The votes and the findings of a cluster, from which the verdict on each node follows.
+///
+/// Call `add` for every finding, then `verdict` for every node, and only then `harm_of`.
 pub(in crate::linter) struct Judge<'v, 'c> {
     cluster: &'v Cluster<'c>,
     pub(in crate::linter) quorum: Quorum<'v, 'c>,
@@ -117,6 +119,7 @@ impl<'v, 'c> Judge<'v, 'c> {
         fencing.node.kind == NodeKind::Member && self.has_several_members
     }
 
+    /// Judges the devices first. Unless they already break the node, the votes can then make the verdict worse.
     fn decide(&self, fencing: &NodeFencing<'_, '_>) -> NodeVerdict {
         let mut result = self.faults.verdict(fencing);
         if result.verdict == Fenceability::Unknown {

@@ -16,7 +16,7 @@ pub enum OnOwnTarget<'c> {
     Free,
     /// This constraint makes the device prefer its target.
     Preferred(&'c Location<'c>),
-    /// This constraint leaves the target as the only node that may run the device.
+    /// This constraint leaves the target as the only node that may run the device, without a preference for it.
     Confined(&'c Location<'c>),
     /// The placement depends on the state of the running cluster.
     Undecided,

@@ -115,6 +115,7 @@ fn check(cx: &mut Context<'_>) {
             );
             finding = finding.related(target.span, label);
         }
+        // A device that is banned from this node, but names another, is probably an unedited copy. That replaces the help.
         if matches!(obstacle, Obstacle::NoDevice)
             && !cannot_join(cluster, &node.name)
             && let Some((device, target)) = suggestions.find(|| unedited_copy(cluster, node))
@@ -129,8 +130,14 @@ fn check(cx: &mut Context<'_>) {
             } else {
                 "is meant for"
             };
-            finding = finding.related(target.span, "this node has another device too").corrected_by(target.span, node.name.to_string())
- .help(format!("if {id} {verb} {name}, as its ban suggests, write {name} instead of {} in its `{}`", quote_value(target.name), target.parameter));
+            let (written, parameter) = (quote_value(target.name), target.parameter);
+            let help = format!(
+                "if {id} {verb} {name}, as its ban suggests, write {name} instead of {written} in its `{parameter}`"
+            );
+            finding = finding
+                .related(target.span, "this node has another device too")
+                .corrected_by(target.span, node.name.to_string())
+                .help(help);
         }
         cx.report(finding);
     }
@@ -347,7 +354,7 @@ fn confining_ban<'c>(
 
 /// Returns the first device of the node that only the node itself may use.
 fn confined_device<'v, 'c>(fencing: &NodeFencing<'v, 'c>) -> Option<&'v FenceDevice<'c>> {
-    // A device without a host list only may fence the node.
+    // Without a host list, `runs_only_on_target` cannot tell. A device that is unusable, but not stopped, comes next.
     let may_be_confined = |device: &&StepDevice<'_, '_>| {
         device.can_fence.is_none() && device.is_usable() == Some(false) && !device.is_stopped
     };
@@ -377,9 +384,9 @@ fn describe_self_fencing<'c>(
         None => format!("allow {id} on a node other than {name}"),
     };
     // If the device is for this node alone, its constraints may be right and its host list wrong.
-    let is_certain =
+    let blames_constraints =
         |device| is_shared(cluster, device) || !lingering_bans(cluster, device).is_empty();
-    let help = if device.is_some_and(is_certain) {
+    let help = if device.is_some_and(blames_constraints) {
         steps
     } else {
         format!("check that {id} switches {name}; if so, ban {id} from {name}, and {steps}")
