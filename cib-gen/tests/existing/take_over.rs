@@ -53,7 +53,7 @@ fn take_over(base: &str) -> Result<String, cib_gen::Error> {
     let result = reviewed(&spec.adopting(), base)?;
 
     let document = result.generated.document;
-    let mut config = cib_lint::Config::default();
+    let mut config = cib_lint::Config::standard();
     config.pacemaker = Some(result.generated.plan.version);
     let check =
         FencingCheck::new(&[SourceFile::new("cib.xml", document.as_str())], &config).unwrap();

@@ -18,7 +18,12 @@ use crate::examples::linter;
 
 /// Returns the files of an example with 1,000 unrelated resources more. `None` if it has no section for them.
 fn padded(example: &Example) -> Option<Vec<SourceFile>> {
-    let source = SourceFile::new("cib.xml", unmark(example.xml).0);
+    let mut xml = unmark(example.xml).0;
+    // A lone primitive only implies its section, which then has no text to append to.
+    if xml.starts_with("<primitive") {
+        xml = format!("<resources>{xml}</resources>");
+    }
+    let source = SourceFile::new("cib.xml", xml);
     let parsed = parse(&source).ok()?;
     let section = parsed.cib.configuration.as_ref()?.resources.as_ref()?;
     let mut resources = String::new();
