@@ -1,5 +1,7 @@
 //! `requires-unfencing-on-fence-device`: a fence device requires unfencing
 
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::facts::Agent;
 use cib_model::value::{Requires, Scalar as _};
 
 use crate::prelude::*;
@@ -13,9 +15,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A fence device requires unfencing",
     why: "A fence device cannot wait for unfencing that it may have to do itself. Pacemaker treats the value \
           as `quorum` and logs a warning, which `crm_verify` also shows.",
-    remedy: "Remove `requires` from the device. `cib-lint --fix --unsafe-fixes` does that, and changes nothing \
-          unless the device inherits another value. If the device can unfence nodes, its metadata or the \
-          meta-attribute `provides` declares this.",
+    remedy: "If the device unfences nodes, replace `requires` with `provides`: without either, Pacemaker no longer \
+          unfences them. Otherwise remove `requires`. `cib-lint --fix --unsafe-fixes` does this.",
     references: &[references::FENCING],
     bad: &[Example::new(
         "`requires` on a fence device",
@@ -66,10 +67,25 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {} requires unfencing: Pacemaker treats this as `quorum`",
             quote_value(device.id())
         );
-        cx.report(
-            Finding::for_device(device, setting.value.span(), message)
-                .help("remove `requires` from the device")
-                .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
-        );
+        let finding = Finding::for_device(device, setting.value.span(), message);
+
+        // The ignored value still switches unfencing on for the cluster, as `crm_simulate` shows. A removal would end that.
+        let may_unfence = device.resource.known_agent().is_none_or(Agent::unfences);
+        let provides = cluster.own_meta(&device.resource, "provides");
+        if may_unfence && provides.is_none_or(|provides| provides.value.as_str() != "unfencing") {
+            let meta = ChangeTarget::MetaAttributes(device.id().to_owned());
+            cx.report(
+                finding
+                    .help("replace `requires` with `provides`")
+                    .fix_by(Change::set(meta.clone(), "provides", "unfencing"))
+                    .fix_by(Change::unset(meta, "requires")),
+            );
+        } else {
+            cx.report(
+                finding
+                    .help("remove `requires` from the device")
+                    .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
+            );
+        }
     }
 }
