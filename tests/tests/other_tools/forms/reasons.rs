@@ -112,9 +112,10 @@ pub(super) fn explain(comparison: &Comparison<'_>) -> Option<&'static str> {
     Some(reason)
 }
 
-/// The rules that count votes, simulate, or report a name that is no node.
-const NEED_ALL_NODES: [&str; 4] = [
+/// The rules that count votes, simulate, report a name that is no node, or take a file without nodes for an excerpt.
+const NEED_ALL_NODES: [&str; 5] = [
     "fence-shared-hypervisor",
+    "fence-success-premature",
     "fencing-level-unknown-target",
     "healthy-node-fenced",
     "quorum-depends-on-one-hypervisor",
