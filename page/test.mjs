@@ -162,7 +162,7 @@ const dropped = await tab.evaluateHandle(() => {
   return files;
 });
 await answer(() => tab.dispatchEvent("body", "drop", { dataTransfer: dropped }));
-assert.match(await heading.textContent(), / in 2 files$/);
+assert.match(await heading.textContent(), / in nodes\.xml and corosync\.conf$/);
 console.log("dropped files are checked together");
 
 const service = (at) => `      <primitive id="web${at}" class="ocf" provider="heartbeat" type="apache">
