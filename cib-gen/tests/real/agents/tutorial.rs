@@ -126,7 +126,7 @@ fn lxc_tutorial_ends_with_real_fencing() {
     assert_prints(&run(apply), 0, "2 of 2 nodes can be fenced");
 
     let [status, old_id, reboot, new_id, history] =
-        Vec::from_iter(fence.lines()).try_into().unwrap();
+        fence.lines().collect::<Vec<_>>().try_into().unwrap();
     let domain_id = |command: &str| -> u32 {
         let ran = site
             .cluster

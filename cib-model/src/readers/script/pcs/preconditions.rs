@@ -307,7 +307,7 @@ fn check_defaults(
     match words[..] {
         ["set", "update", _, ..] => exist(store, section, "set of defaults", &spanned[2..3])?,
         ["set", "delete" | "remove", ..] => {
-            exist(store, section, "set of defaults", &spanned[2..])?
+            exist(store, section, "set of defaults", &spanned[2..])?;
         }
         ["set", ..] => {}
         _ if store.elements(section).count() > 1 => {
