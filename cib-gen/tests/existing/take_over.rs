@@ -249,6 +249,22 @@ fn defaults_keep_every_kind_of_delay() {
     }
 }
 
+/// Before Pacemaker 2.1.6, the delay is a part of the fencing timeout.
+#[test]
+fn fencing_timeout_covers_kept_delay() {
+    for (version, timeout) in [("2.1.5", 110), ("2.1.6", 60)] {
+        let options = format!("{ON}{}", option("v", "dc-version", version));
+        let devices = virsh("a", &[("pcmk_delay_base", "90s")]) + &virsh("b", &[]);
+        let base = cib([&options, &nodes(&["a", "b"]), &devices, ""]);
+        let spec = virsh_spec("'a:vm-a', 'b:vm-b'").adopting();
+        let document = merge_into(&spec, &base).unwrap().document;
+        let seconds = with_cluster(&document, |cluster| {
+            cluster.fencing_timeout().unwrap().seconds_rounded_up()
+        });
+        assert_eq!(seconds, Some(timeout), "{document}");
+    }
+}
+
 #[test]
 fn default_delay_does_not_compete_with_priorities() {
     let options = format!("{ON}{}", option("p", "priority-fencing-delay", "10s"));

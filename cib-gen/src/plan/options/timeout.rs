@@ -105,9 +105,15 @@ fn total_fencing_delay(
     }
     let read = |delay: &str| Duration::read(delay).ok();
     let by_chance = device.parameter(DELAY_MAX).and_then(read);
-    let own = spec
+    let mut own = spec
         .longest_delay()
         .max(by_chance.unwrap_or(Duration::ZERO));
+    // A delay that is kept from the cluster is not in the specification.
+    if let Some(fixed) = device.parameters.iter().find(|it| it.name == DELAY) {
+        for target in &device.targets {
+            own = own.max(fixed.base_delay_for_node(&target.node, version));
+        }
+    }
     let priority = spec.priority_delay.as_deref().and_then(read);
     let known = base.map(|base| base.cluster.priority_fencing_delay());
     own.plus(priority.or(known).unwrap_or(Duration::ZERO))
