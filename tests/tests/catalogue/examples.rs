@@ -291,11 +291,14 @@ fn fixes_resolve_their_finding_and_add_none() {
                 assert_eq!(alone.report.findings().count(), 0, "{title}: still found");
                 assert!(parse(&alone.source).is_ok(), "{title}");
                 let before = counts_by_rule(&linter(ALL, example).lint(source));
-                for (other, found) in counts_by_rule(&linter(ALL, example).lint(&alone.source)) {
+                let after = counts_by_rule(&linter(ALL, example).lint(&alone.source));
+                let fences_more =
+                    after.get("node-without-fencing") < before.get("node-without-fencing");
+                for (other, found) in after {
                     let had = before.get(other).copied().unwrap_or_default();
-                    // Without a list of nodes, only a valid host list shows which nodes share a hypervisor.
-                    let is_revealed =
-                        other == "fence-shared-hypervisor" && rule.id.starts_with("hostlist-");
+                    // Only a node that can be fenced depends on its hypervisor. Without a list of nodes, only a valid host list names it.
+                    let is_revealed = other == "fence-shared-hypervisor"
+                        && (fences_more || rule.id.starts_with("hostlist-"));
                     assert!(found <= had || is_revealed, "{title}: {other} finds more");
                 }
             }
