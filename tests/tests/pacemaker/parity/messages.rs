@@ -60,7 +60,8 @@ pub(crate) const MESSAGES: &[Message] = &[
     message(
         "get_target_role",
         "Ignoring 'target-role' for {} because",
-        &["target-role-not-promotable"],
+        // Pacemaker 2.0 does not know `Promoted`.
+        &["target-role-not-promotable", "meta-attribute-value-invalid"],
     ),
     message(
         "is_op_dup",
