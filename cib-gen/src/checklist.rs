@@ -54,7 +54,7 @@ pub struct Checklist {
 ///
 /// As for [`generate`](crate::review::generate).
 pub fn checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist, Error> {
-    Inputs::prepare(spec, context)?.pass_to(plan_checklist)
+    Inputs::prepare(spec, context)?.with_pruned_base(plan_checklist)
 }
 
 fn plan_checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist, Error> {

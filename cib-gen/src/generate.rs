@@ -43,12 +43,13 @@ pub(crate) fn draft(
 
     // Devices that are no longer wanted are removed first, and the rest is merged into what remains.
     let inputs = Inputs::prepare(spec, context)?;
-    let mut generated = inputs.pass_to(|spec, context| generate_or_merge(spec, context, now))?;
+    let mut generated =
+        inputs.with_pruned_base(|spec, pruned| generate_or_merge(spec, pruned, now))?;
     if let Some(pruned) = inputs.pruned {
         pruned.map_to_base(&mut generated);
     }
 
-    // The result must switch off the right machine for each node.
+    // The result must switch off the right machine for each node of the original base.
     let warnings = machines::verify(spec, &generated, context)?;
     generated.plan.notes.extend(warnings);
 
@@ -133,7 +134,7 @@ fn add_opt_ins(
 ///
 /// Fails if the specification conflicts with the cluster; see [`Problem`](crate::diagnostic::error::Problem).
 pub fn plan(spec: &Spec, context: &ClusterContext<'_>) -> Result<Plan, Error> {
-    Inputs::prepare(spec, context)?.pass_to(|spec, context| {
+    Inputs::prepare(spec, context)?.with_pruned_base(|spec, context| {
         context.read(|base, corosync| build_plan(spec, base, corosync, context.pacemaker))
     })
 }

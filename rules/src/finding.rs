@@ -34,6 +34,12 @@ use crate::severity::Severity;
 use crate::traits::{CoreCheck, FencingEffect};
 
 /// One problem at one location, with advice on how to fix it.
+///
+/// | the remedy is | a rule calls | the user gets |
+/// |---|---|---|
+/// | evident | `fix_by` with a change, or `fix` with text edits | `--fix`, and a command |
+/// | the user's decision | `change` | a command |
+/// | a guess | `corrected_by` | only the grouping of consequences |
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Finding {
@@ -67,6 +73,7 @@ pub struct Finding {
     pub(crate) is_uncertain: Option<bool>,
     /// The safety of the fix that the changes become. `None` if they are a decision, which has only a command.
     pub(crate) safety_of_changes: Option<Safety>,
+    /// What the help changes in `corosync.conf`, which decides the steps that put it into effect.
     pub(crate) corosync_edit: CorosyncEdit,
 }
 

@@ -38,7 +38,7 @@ impl<'i> Inputs<'i> {
     }
 
     /// Calls `step` with these inputs. The span of an error refers to the original base.
-    pub(crate) fn pass_to<T>(
+    pub(crate) fn with_pruned_base<T>(
         &self,
         step: impl FnOnce(&Spec, &ClusterContext<'_>) -> Result<T, Error>,
     ) -> Result<T, Error> {

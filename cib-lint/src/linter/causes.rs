@@ -133,33 +133,38 @@ impl<'f> Trials<'f, '_> {
             resolved.retain(|found| failure(found).is_none_or(|own| !still_failing.contains(&own)));
         }
 
-        // The checks below keep a milder finding from hiding others. A danger to data must be corrected first anyway.
-        if resolved.is_empty() || endangers_data(causes[0]) {
-            return Some(resolved);
-        }
+        // A mild finding must not hide others by a harmful correction. A danger to data must be corrected first anyway.
+        let is_proven = resolved.is_empty()
+            || endangers_data(causes[0])
+            || self.is_harmless(trial, causes, is_new);
+        is_proven.then_some(resolved)
+    }
+
+    /// Returns whether the correction of `causes` leaves the services and their data alone.
+    fn is_harmless(
+        &self,
+        trial: &Trial<'_, '_, '_>,
+        causes: &[FindingRef<'_>],
+        is_new: impl Fn(&FindingRef<'_>) -> bool,
+    ) -> bool {
         // The findings of a stopped or unmanaged resource are hidden, but come back with it.
         if trial.suspends_something() {
-            return None;
+            return false;
         }
-        // A harmful correction proves nothing: findings also disappear when their resources stop.
+        // Findings also disappear when their resources stop.
         if let [cause] = causes
             && trial
                 .effect()
                 .is_some_and(|effect| trial.harm(Some(&effect), cause.severity()).is_some())
         {
-            return None;
+            return false;
         }
 
         // Correcting the name of `stonith-enabled=false` silences all findings about fencing, but resolves none.
-        let safety = self
-            .original
-            .linter
-            .config
-            .rules
-            .iter()
-            .filter(|it| it.category == Category::Safety && !is_own_id(it.id));
-        let dangers = trial.findings(&safety.copied().collect::<Vec<_>>());
-        (!dangers.iter().filter(is_new).any(endangers_data)).then_some(resolved)
+        let mut safety_rules = self.original.linter.config.rules.clone();
+        safety_rules.retain(|rule| rule.category == Category::Safety && !is_own_id(rule.id));
+        let dangers = trial.findings(&safety_rules);
+        !dangers.iter().filter(is_new).any(endangers_data)
     }
 
     /// Returns the enabled rules of the core checks that these findings fail.

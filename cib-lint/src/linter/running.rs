@@ -113,8 +113,9 @@ impl Linter {
             cluster: &cluster,
             related,
         };
-        let of_rules = simulated_work(&context);
-        let mut budget = self.budget(&cluster, of_rules).half();
+        let rule_work = simulated_work(&context);
+        // The other half is left for trying the suggestions.
+        let mut budget = self.budget(&cluster, rule_work).half();
         if options.links_causes && self.needs_causes(&cluster, &by_rule) {
             link_causes(original, &mut by_rule, &mut budget);
         }
@@ -122,7 +123,7 @@ impl Linter {
 
         // The present is checked even if there are too many later periods, so this skip decides no core check.
         let skipped_periods = original.add_periods(&mut by_rule, &mut budget);
-        info.work += of_rules + budget.take_spent();
+        info.work += rule_work + budget.take_spent();
         info.add_skips(file, skipped_periods.as_slice());
 
         // Keep the suggested changes for the previews.

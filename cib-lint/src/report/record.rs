@@ -84,8 +84,9 @@ pub(crate) struct Record {
     pub(crate) owner: Option<Box<str>>,
     /// The objects of a finding that stands for several, without those that an allow accepts. Secrets are redacted.
     pub(crate) affected: Vec<Affected>,
-    /// The id and the location of each affected object that has a message of its own, which is the text of that location.
-    pub(crate) alone: Vec<(String, Location)>,
+    /// For each affected object, by its id: where the finding points and what it says if the others are accepted. The
+    /// message is the text of the location.
+    pub(crate) object_messages: Vec<(String, Location)>,
     /// Whether the subject owns the affected objects, as a resource owns its parameters, instead of being one of them.
     pub(crate) subject_owns_affected: bool,
     /// The finding whose correction also removes this one. There are no cycles.
@@ -127,7 +128,7 @@ impl Record {
             state: State::Open,
             owner: None,
             affected: Vec::new(),
-            alone: Vec::new(),
+            object_messages: Vec::new(),
             subject_owns_affected: false,
             cause: None,
             plural: None,
@@ -170,7 +171,8 @@ impl Record {
             {
                 secrets.hide_in_message(&mut message);
                 let location = Location::new(span, message, source);
-                self.alone.push((affected.object.id.clone(), location));
+                self.object_messages
+                    .push((affected.object.id.clone(), location));
             }
         }
     }
@@ -191,7 +193,7 @@ impl Record {
 
     /// Returns the location of one of the objects, with the message about it alone as its text.
     pub(crate) fn location_of(&self, id: &str) -> Option<&Location> {
-        let (_, location) = self.alone.iter().find(|(own, _)| own == id)?;
+        let (_, location) = self.object_messages.iter().find(|(own, _)| own == id)?;
         Some(location)
     }
 

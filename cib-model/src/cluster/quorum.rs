@@ -4,7 +4,6 @@ pub(crate) mod sbd;
 mod tally;
 
 use std::borrow::Cow;
-use std::cmp::Reverse;
 use std::ops::Not as _;
 
 use sbd::has_diskless_sbd;
@@ -89,7 +88,7 @@ impl<'v, 'c> Quorum<'v, 'c> {
 
         // The worst sorts last.
         // Among equals, `two_node` is the worse, because both halves of a split then fence.
-        tallies.sort_by_cached_key(|tally| Reverse((tally.survival(), !tally.votes.two_node)));
+        tallies.sort_by_cached_key(|tally| (tally.quorum_losses(), tally.votes.two_node));
         let is_assumed = tallies.is_empty();
         let has_diskless_sbd = has_diskless_sbd(cluster);
         let worst = tallies.pop().unwrap_or_else(|| {

@@ -66,9 +66,13 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     // The files that could not be read are listed first.
     results.review.not_checked.splice(..0, not_checked);
 
-    // Set the known findings aside, and try the suggestions of the others.
+    // Set the known findings aside.
     let old_files = baseline::apply_all(&scopes, &mut results)?;
-    coverage.pass_partial_files(&scopes, &mut results);
+
+    // A file that was only found in a folder may have commands that cannot be read.
+    coverage.excuse_unread_commands(&scopes, &mut results);
+
+    // Try the suggestions of the open findings.
     results.add_previews(&scopes);
     results.verify_fixes(&scopes);
 

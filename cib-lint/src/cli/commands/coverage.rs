@@ -53,7 +53,11 @@ impl Coverage {
     }
 
     /// Lets unread commands pass if nobody has asked for their file, or if their rule is ignored by name.
-    pub(super) fn pass_partial_files(&self, scopes: &[SettingsScope], checked: &mut LintResults) {
+    pub(super) fn excuse_unread_commands(
+        &self,
+        scopes: &[SettingsScope],
+        checked: &mut LintResults,
+    ) {
         let is_ignored = |scope: &SettingsScope| {
             let mut ignored = scope.args.ignore.iter().chain(&scope.args.never);
             ignored.any(|it| matches!(it, RuleSelector::Rule(rule) if rule.covers(reading::COMMAND_NOT_CHECKED)))

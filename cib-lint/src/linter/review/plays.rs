@@ -140,7 +140,7 @@ impl Review {
             if let Some(mut record) = record {
                 record.attach_to(&finding);
                 // Their places are in the joined text.
-                record.alone.clear();
+                record.object_messages.clear();
                 self.file_infos[*home].records.extend([record]);
             }
             if !is_repeated {

@@ -147,31 +147,33 @@ impl<'c> AllowFilter<'c> {
         records: &mut Records,
         linter: &Linter,
     ) {
-        let Directives { allows, mistakes } =
-            Directives::parse(source, &linter.config().known_rules());
+        let Directives {
+            allows: comment_allows,
+            mistakes,
+        } = Directives::parse(source, &linter.config().known_rules());
         let Some(report) = report.files.get_mut(file) else {
             return;
         };
 
-        let mut used = vec![false; allows.len()];
-        if !allows.is_empty() || !self.allows.is_empty() {
+        let mut used_comments = vec![false; comment_allows.len()];
+        if !comment_allows.is_empty() || !self.allows.is_empty() {
             let found = std::mem::take(&mut report.findings).into_iter();
-            let mut comments = CommentSweep::new(&allows);
+            let mut comments = CommentSweep::new(&comment_allows);
             let to_do = found.filter_map(|mut finding| {
-                let comment = mark_used(comments.covering(&finding), &mut used);
+                let comment = mark_used(comments.covering(&finding), &mut used_comments);
                 let setting = self.reason(&finding, records);
                 if setting.is_some() && comment.is_none() {
                     self.note_unnamed_objects(source, &finding, records);
                 }
-                let reason = comment.map(|at| &*allows[at].reason).or(setting);
+                let reason = comment.map(|at| &*comment_allows[at].reason).or(setting);
                 let reason = reason.or_else(|| self.accept_objects(&mut finding, records));
                 self.accept_or_return(file, finding, reason)
             });
             report.findings = to_do.collect();
         }
-        let unused = allows
+        let unused = comment_allows
             .iter()
-            .zip(used)
+            .zip(used_comments)
             .filter(|(allow, used)| !used && linter.reports_all_of(allow.rule));
         let mut mistakes: Vec<Finding> = mistakes
             .into_iter()

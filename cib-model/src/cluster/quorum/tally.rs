@@ -154,15 +154,15 @@ impl<'v> Tally<'v> {
         })
     }
 
-    /// Returns a key that is smaller if more single failures certainly, or else possibly, cost the quorum.
-    pub(super) fn survival(&self) -> impl Ord + use<> {
+    /// Returns how many single failures certainly cost the quorum, and how many possibly.
+    pub(super) fn quorum_losses(&self) -> (usize, usize) {
         let count = |answer| {
             let failures = self.single_failures();
             failures
                 .filter(|(_, has_quorum)| *has_quorum == answer)
                 .count()
         };
-        std::cmp::Reverse((count(Some(false)), count(None)))
+        (count(Some(false)), count(None))
     }
 
     /// Returns whether the other nodes have quorum after these hosts have failed.

@@ -39,7 +39,7 @@ impl DrbdConf<'_> {
         let found = options.filter_map(|option| {
             let known = find("disk", option.keyword.text).filter(|it| it.drbd8)?;
             let name = known.name;
-let since = known.since.filter(|it| *it != "9.0.0")?;
+            let since = known.since.filter(|it| *it != "9.0.0")?;
             let message = format!("`{name}` is in the section `disk`: drbd-utils before {since} refuses this for DRBD 9");
             Some(option.keyword.error(message, move_help(name, true)?))
         });

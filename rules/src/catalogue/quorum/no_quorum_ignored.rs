@@ -70,7 +70,8 @@ fn check(cx: &mut Context<'_>) {
     // Without `two_node` or a tie breaker there is no fix: a pair would stop everything when a node fails.
     cx.report(match two_node {
         _ if has_uncertain_votes(cx) => finding.help(format!(
-            "first resolve the other findings about corosync, which may have other votes than its file; then {advice}"
+            "first resolve the other findings about corosync, which may have other votes than its \
+             file; then {advice}"
         )),
         Some((file, place)) => finding
             .help(format!(
@@ -88,14 +89,18 @@ fn check(cx: &mut Context<'_>) {
                 [] => " (pass corosync.conf to get a fix)",
                 _ => "",
             };
-let condition = match voting_members(cx.cluster) { Some(_) => "", None => " if the cluster has two nodes" };
+            let condition = match voting_members(cx.cluster) {
+                Some(_) => "",
+                None => " if the cluster has two nodes",
+            };
             let first = if relies_on_watchdog(cx.cluster) {
                 two_node_advice(cx.cluster)
             } else {
                 "set `two_node: 1`"
             };
+            let help = format!("{advice}{hint}, but only after these steps{condition}: {first}");
             finding
-                .help(format!("{advice}{hint}, but only after these steps{condition}: {first}"))
+                .help(help)
                 .edits_corosync(&[two_node_setting(cx.cluster)])
         }
     });

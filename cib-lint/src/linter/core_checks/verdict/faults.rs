@@ -373,7 +373,7 @@ fn reports_false_success(
     step: &FencingStep<'_, '_>,
     harm: impl Fn(&StepDevice<'_, '_>) -> Malfunction,
 ) -> bool {
-    // Another device makes the step fail anyway. A single device is judged below, even if the model calls it unusable.
+    // Another device makes the step fail anyway. A single unusable device can still be one for reservations, see below.
     if step.works() == Some(false) && step.devices.len() > 1 {
         return false;
     }

@@ -25,6 +25,7 @@ pub(in crate::linter) struct Judge<'v, 'c> {
     quorum_rules: Vec<&'static str>,
     /// The impact of the most certain of these findings.
     quorum_impact: Impact,
+    /// Also counts the voters of `corosync.conf`, which the CIB may not list yet.
     has_several_members: bool,
     /// The worst verdict so far that the findings of a rule about a scope are responsible for.
     harms: HashMap<(Scope, &'static str), NodeHarm>,

@@ -114,13 +114,14 @@ impl ScopeIndex {
                 && device.target(plug.name).is_none()
                 && host_name(machine.node) != host_name(plug.name)
             {
+                let meant = Scope::target(id, plug.name);
+                // In `vm1:node1;vm2:node2`, a finding at `vm2` concerns `node2`, and one at `vm1` both nodes.
                 let first = *first_reversed.get_or_insert(machine.node_span);
-                for span in [first, machine.node_span] {
-                    self.reversed
-                        .entry(span)
-                        .or_default()
-                        .push(Scope::target(id, plug.name));
-                }
+                self.reversed.entry(first).or_default().push(meant.clone());
+                self.reversed
+                    .entry(machine.node_span)
+                    .or_default()
+                    .push(meant);
             }
         }
     }

@@ -155,17 +155,17 @@ fn failing_fencing<'c>(
 
     let failed_checks = Cell::new(0);
     let has_given_up = || failed_checks.get() > MAX_FAILED_CHECKS;
-    // The closure ends the search by returning true. Here it only limits the work, if many devices match every node.
+    let count_and_give_up = |device: &StepDevice<'_, 'c>| {
+        if device.connection == Connection::Refused
+            || (device.stops_nothing() && !device.is_heuristic())
+        {
+            failed_checks.set(failed_checks.get() + 1);
+        }
+        has_given_up()
+    };
     let fencing = cx
         .cluster
-        .unfenceable_unless(node, cx.companions, |device| {
-            if device.connection == Connection::Refused
-                || (device.stops_nothing() && !device.is_heuristic())
-            {
-                failed_checks.set(failed_checks.get() + 1);
-            }
-            has_given_up()
-        });
+        .unfenceable_unless(node, cx.companions, count_and_give_up);
 
     if has_given_up() {
         cx.skip("too many fence devices are broken", "correct them first");

@@ -41,7 +41,7 @@ pub(super) fn enabled(cx: &Context<'_>) -> Vec<Finding> {
         let service = || units.get(&format!("{}.service", name.strip_suffix(".socket")?));
         let manager = *units.get(name).or_else(service)?;
         let unit = quote_value(name);
-let id = quote_value(manager.0.id());
+        let id = quote_value(manager.0.id());
         let message = format!(
             "{unit} is enabled, but {id} manages it: every node that boots starts it outside of the cluster"
         );
