@@ -91,13 +91,18 @@ fn check(cx: &mut Context<'_>) {
         let first = orderings
             .flat_map(|it| &it.first)
             .flat_map(|it| cluster.primitives_within(it.resource));
-        let found = first
+        let mut events: Vec<_> = first
             .filter_map(|it| failure_of(running, it.id()))
-            .find_map(|event| {
-                let mut harms = harms(cx, &drill, &event, HarmKind::Interrupted).into_iter();
-                let harm = harms.find(|it| it.cause == Some(HarmCause::StopOrder(id.as_str())))?;
-                Some((event, cluster.resource(harm.subject)?))
-            });
+            .collect();
+        // Without stickiness, the resources may swap their nodes, and that move hides the restart. Nothing moves to a failed node.
+        if let Some(&Event::ResourceFails { node, .. }) = events.first() {
+            events.push(Event::NodeFails(node));
+        }
+        let found = events.into_iter().find_map(|event| {
+            let mut harms = harms(cx, &drill, &event, HarmKind::Interrupted).into_iter();
+            let harm = harms.find(|it| it.cause == Some(HarmCause::StopOrder(id.as_str())))?;
+            Some((event, cluster.resource(harm.subject)?))
+        });
         let Some((event, restarted)) = found else {
             continue;
         };
