@@ -346,7 +346,7 @@ fn commands_for_real_clusters_do_what_they_announce() {
         *count += 1;
         *count <= sample_or_full(1, 3)
     };
-    for case in one_in(100, cases, |case| case.name.clone()) {
+    for case in one_in(25, cases, |case| case.name.clone()) {
         let mut seen = BTreeSet::new();
         for suggestions in case.suggestions(None) {
             let Suggestion {
