@@ -13,10 +13,13 @@ use cib_tests::sample_size::is_full;
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
-use super::shown::{CachedPrinter, FindingCounts, count_findings, parallel_filter_map, sample};
+use super::shown::{
+    CachedPrinter, FindingCounts, assert_reasons_needed, count_findings, parallel_filter_map,
+    sample,
+};
 
 /// Rules whose findings may differ in crm output, and why that is correct.
-const REASONS: [(&str, &str); 7] = [
+const REASONS: [(&str, &str); 5] = [
     ("password-in-clear", "crmsh hides passwords"),
     ("feature-set-too-new", NO_CIB_ATTRIBUTES),
     ("remote-tls-port-anonymous", NO_CIB_ATTRIBUTES),
@@ -25,11 +28,11 @@ const REASONS: [(&str, &str); 7] = [
         "invalid-value",
         "a document may turn its check off, and the text does not say so",
     ),
-    ("resource-stopped", NO_BUNDLES),
-    ("default-timeout-below-advised", NO_BUNDLES),
 ];
 
-const NO_BUNDLES: &str = "crmsh before 4.0 does not print bundles";
+/// The rules that report the bundle of the fixture, which crmsh does not print before 4.0.
+const OF_BUNDLE: [&str; 2] = ["resource-stopped", "default-timeout-below-advised"];
+
 const NO_CIB_ATTRIBUTES: &str = "the text does not have the attributes of `cib`";
 
 /// Returns the rules whose findings differ between the two results.
@@ -60,6 +63,11 @@ fn output_of_five_releases_matches_xml_findings() {
             let text = read(&format!("crm-{release}-{cib}.txt"));
             let mut differing = differing_rules(&expected, &count_findings(cib, &text));
             differing.retain(|rule| !is_known_difference(rule));
+            if cib == "cib" && *release < "4" {
+                for rule in OF_BUNDLE {
+                    assert!(differing.remove(rule), "{release}: {rule} agrees");
+                }
+            }
             assert!(differing.is_empty(), "{cib}, {release}: {differing:?}");
         }
     }
@@ -97,6 +105,9 @@ fn installed_crmsh_output_matches_xml_findings() {
     let unknown: Vec<_> = unknown.collect();
     assert!(unknown.is_empty(), "{unknown:#?}");
     assert!(compared.len() * 10 > files.len() * 9, "too few were shown");
+    assert_reasons_needed(&REASONS, |rule| {
+        compared.iter().any(|(_, rules)| rules.contains(rule))
+    });
     if !is_full() {
         announce("most texts of crm", "CIB_FULL=1, which takes minutes");
     }

@@ -37,9 +37,6 @@ use verdict::Verdict;
 
 /// The version that Debian's crmsh 4.4.1 prints.
 const CRMSH: &str = "crm 4.4.0";
-/// The approximate number of sampled agents, and the number of mistakes for each.
-const SAMPLE_SIZE: (usize, usize) = (70, 6);
-const ALL: (usize, usize) = (usize::MAX, usize::MAX);
 /// The timeout for crmsh, which runs every agent through `crm_resource`.
 const LIMIT: Duration = Duration::from_secs(6000);
 
@@ -69,8 +66,8 @@ fn agent_findings_agree_with_crmsh() {
     if !version.stdout.contains(CRMSH) {
         return announce(what, CRMSH);
     }
-    let (count, per_agent) = sample_or_full(SAMPLE_SIZE, ALL);
-    let agents = metadata::sample_installed_agents(count);
+    let per_agent = sample_or_full(6, usize::MAX);
+    let agents = metadata::sample_installed_agents();
     assert!(agents.len() >= 60, "{} agents", agents.len());
     let documents = [
         Cases::with_mistakes(&agents, per_agent),

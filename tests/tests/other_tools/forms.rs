@@ -86,12 +86,23 @@ fn sample(n: u64, clusters: Vec<TestCluster>) -> Vec<TestCluster> {
     one_in(n, clusters, |cluster| cluster.name.clone())
 }
 
+/// Returns the first example of each rule, and a [`sample`] of the others: the tools need seconds for each.
+fn sampled_examples() -> Vec<TestCluster> {
+    let (mut first, mut others) = (Vec::new(), Vec::new());
+    for mut examples in clusters::examples_by_rule().into_iter().map(Vec::into_iter) {
+        first.extend(examples.next());
+        others.extend(examples);
+    }
+    first.extend(sample(6, others));
+    first
+}
+
 #[test]
 #[ignore = "crm-pcs: needs crm and pcs"]
 fn examples_give_one_answer_in_all_forms() {
     if require("the forms of the examples", &[Tool::Crm, Tool::Pcs]) {
         let printers = Printers::new();
-        compare(&sample(6, clusters::examples()), |it| printers.print(it));
+        compare(&sampled_examples(), |it| printers.print(it));
     }
 }
 
@@ -140,7 +151,7 @@ fn healthy_clusters_get_no_new_warning_in_any_form() {
 fn second_mistake_hides_no_finding_of_examples() {
     if require("a second mistake", &[Tool::Crm, Tool::Pcs]) {
         let printers = Printers::new();
-        check_second_mistakes(&sample(6, clusters::examples()), |it| printers.print(it));
+        check_second_mistakes(&sampled_examples(), |it| printers.print(it));
     }
 }
 

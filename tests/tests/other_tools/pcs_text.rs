@@ -24,22 +24,19 @@ use cib_tests::tools::Tool;
 use roxmltree::Document;
 
 use super::forms::reasons::is_unprinted;
-use super::shown::{CachedPrinter, FindingCounts, count_findings, parallel_filter_map, sample};
+use super::shown::{
+    CachedPrinter, FindingCounts, assert_reasons_needed, count_findings, parallel_filter_map,
+    sample,
+};
 
 /// Rules that may report a finding only in the pcs output, and why that is correct.
-const REASONS: [(&str, &str); 2] = [
-    (
-        "invalid-value",
-        "a document may turn its check off, and the text does not say so",
-    ),
-    (
-        "maintenance-mode-left-on",
-        "before 0.11.6, pcs shows an option that a rule decides like all others",
-    ),
-];
+const REASONS: [(&str, &str); 1] = [(
+    "stickiness-outweighed",
+    "pcs does not show that the preferred node is in standby",
+)];
 
 /// Rules that find less in the output of pcs 0.11.5, and the information that it omits.
-const LOST: [(&str, &str); 14] = [
+const LOST: [(&str, &str); 13] = [
     ("feature-set-too-new", OF_CIB),
     ("remote-tls-port-anonymous", OF_CIB),
     ("schema-disabled", OF_CIB),
@@ -49,13 +46,15 @@ const LOST: [(&str, &str); 14] = [
     ("node-in-maintenance", OF_NODES),
     ("node-in-standby", OF_NODES),
     ("resource-without-node", OF_NODES),
-    ("clone-not-interleaved", OTHER_SETS),
     ("parameter-deprecated", OTHER_SETS),
-    ("parameter-missing", OTHER_SETS),
     ("resource-stopped", OTHER_SETS),
     (
-        "resource-without-monitor",
-        "operations that a resource borrows from another of its agent",
+        "healthy-node-fenced",
+        "node attributes, nor the order of fence devices among the resources, which breaks ties",
+    ),
+    (
+        "password-in-clear",
+        "whether a value such as `xxxxxxxx` is real, or was masked afterwards",
     ),
 ];
 
@@ -165,6 +164,12 @@ fn installed_pcs_output_adds_no_findings() {
     assert!(more.is_empty(), "found in the text alone: {more:#?}");
     assert!(compared.len() * 10 > files.len() * 9, "too few were shown");
     assert!(less * 3 < all, "too little is found in the text");
+    assert_reasons_needed(&LOST, |rule| lost.contains_key(rule));
+    assert_reasons_needed(&REASONS, |rule| {
+        compared
+            .iter()
+            .any(|it| !it.has_unprinted && it.more.contains_key(rule))
+    });
     if !is_full() {
         announce("most texts of pcs", "CIB_FULL=1, which takes minutes");
     }

@@ -18,12 +18,9 @@ use cib_tests::corpus::CorpusFile;
 use cib_tests::pacemaker_release;
 use cib_tests::release::DEBIAN_12;
 use cib_tests::run::{Invocation, RunOutput};
-use cib_tests::sample_size::sample_or_full;
+use cib_tests::sample_size::{is_full, one_in};
 use cib_tests::tools::{Tool, schema_file};
 use tempfile::NamedTempFile;
-
-/// The approximate sample size. crmsh and pcs take a second for each configuration.
-const SAMPLE_SIZE: usize = 40;
 
 /// Returns the configurations to show. For Pacemaker 2.0, it omits the many that have a newer schema.
 pub(super) fn sample(files: &[CorpusFile]) -> Vec<&CorpusFile> {
@@ -33,11 +30,19 @@ pub(super) fn sample(files: &[CorpusFile]) -> Vec<&CorpusFile> {
         let name = name.and_then(|rest| rest.split('"').next());
         name.is_some_and(|name| schema_file(name).exists())
     };
-    let step = sample_or_full(files.len().div_ceil(SAMPLE_SIZE), 1);
-    let files = files.iter().step_by(step);
+    // crmsh and pcs take a second for each configuration.
+    let mut files = one_in(14, files, |file| file.name());
+    files.retain(|file| pacemaker_release() >= DEBIAN_12 || has_known_schema(file));
     files
-        .filter(|file| pacemaker_release() >= DEBIAN_12 || has_known_schema(file))
-        .collect()
+}
+
+/// Fails if a rule has a reason to differ, but does not. Only the whole corpus with the tools of Debian 12 can show that.
+#[track_caller]
+pub(super) fn assert_reasons_needed(reasons: &[(&str, &str)], differs: impl Fn(&str) -> bool) {
+    if is_full() && pacemaker_release() == DEBIAN_12 {
+        let unneeded: Vec<_> = reasons.iter().filter(|(rule, _)| !differs(rule)).collect();
+        assert!(unneeded.is_empty(), "no longer needed: {unneeded:#?}");
+    }
 }
 
 /// The number of findings for each rule and object.

@@ -5,16 +5,16 @@ use std::thread;
 use agents_importer::collect::{Installed, installed, metadata};
 use cib_model::SourceFile;
 use cib_model::facts::Agent;
+use cib_tests::sample_size::one_in;
 
 /// An agent whose metadata crmsh cannot read, because it declares an encoding.
 const UNREADABLE: &str = "ocf:heartbeat:AoEtarget";
 
-/// Returns about `count` agents, sampled evenly across classes and providers.
-pub(crate) fn sample_installed_agents(count: usize) -> Vec<Agent> {
+/// Returns a sample of the installed agents.
+pub(crate) fn sample_installed_agents() -> Vec<Agent> {
     let mut installed = installed().unwrap();
     installed.retain(|agent| agent.name != UNREADABLE);
-    let step = (installed.len() / count).max(1);
-    let chosen: Vec<_> = installed.iter().step_by(step).collect();
+    let chosen = one_in(4, &installed, |agent| agent.name.clone());
     let halves = chosen.chunks(chosen.len().div_ceil(2));
     thread::scope(|scope| {
         let workers: Vec<_> = halves

@@ -103,9 +103,10 @@ impl TestCluster {
 }
 
 /// Returns the examples of the fencing and quorum rules that list their nodes.
-pub(super) fn examples() -> Vec<TestCluster> {
-    let (mut clusters, mut seen) = (Vec::new(), HashSet::new());
+pub(super) fn examples_by_rule() -> Vec<Vec<TestCluster>> {
+    let (mut by_rule, mut seen) = (Vec::new(), HashSet::new());
     for rule in ALL.iter().filter(|rule| is_core(rule)) {
+        let mut clusters = Vec::new();
         for example in cases::all(rule).filter(|example| example.xml.contains("<node ")) {
             let (xml, _) = whole_document(&unmark(example.xml).0);
             let xml = downgrade(&xml.replace("<crm_config/>", OPTIONS));
@@ -120,8 +121,9 @@ pub(super) fn examples() -> Vec<TestCluster> {
                 clusters.push(cluster);
             }
         }
+        by_rule.push(clusters);
     }
-    clusters
+    by_rule
 }
 
 pub(super) fn of_corpus(files: &[CorpusFile]) -> Vec<TestCluster> {
