@@ -27,6 +27,8 @@ pub(in crate::linter) struct Judge<'v, 'c> {
     quorum_impact: Impact,
     /// Also counts the voters of `corosync.conf`, which the CIB may not list yet.
     has_several_members: bool,
+    /// Whether there is one node, and no remote node or further voter.
+    is_single_node: bool,
     /// The worst verdict so far that the findings of a rule about a scope are responsible for.
     harms: HashMap<(Scope, &'static str), NodeHarm>,
     /// The worst verdict so far that the votes are responsible for.
@@ -37,9 +39,11 @@ impl<'v, 'c> Judge<'v, 'c> {
     pub(in crate::linter) fn new(cluster: &'v Cluster<'c>, companions: &Companions<'_>) -> Self {
         let quorum = Quorum::new(cluster, companions);
         let listed = cluster.members().map_or(0, |members| members.len());
+        let has_several_members = listed.max(quorum.voting_nodes()) > 1;
         Self {
             cluster,
-            has_several_members: listed.max(quorum.voting_nodes()) > 1,
+            has_several_members,
+            is_single_node: cluster.has_one_node() && !has_several_members,
             quorum,
             faults: Faults::new(cluster),
             quorum_rules: Vec::new(),
@@ -70,7 +74,7 @@ impl<'v, 'c> Judge<'v, 'c> {
         let result = self.decide(fencing);
         let harm = match result.verdict {
             // The only node of a cluster needs no fencing.
-            _ if self.cluster.has_one_node() && !self.has_several_members => return result,
+            _ if self.is_single_node => return result,
             Fenceability::Broken => NodeHarm::Broken,
             Fenceability::Disputed => NodeHarm::Disputed,
             _ => return result,
