@@ -95,6 +95,7 @@ fn output_of_many_releases_adds_no_findings() {
     let texts = texts.map(|file| file.unwrap().file_name().into_string().unwrap());
     let texts: Vec<_> = texts.filter(|name| name.starts_with("pcs-")).collect();
     assert!(texts.len() >= 12, "{texts:?}");
+    let mut hides_rule = false;
     for name in texts {
         let found = count_findings(&name, &read(&name));
         // Some pcs 0.9 releases do not show constraint ids.
@@ -104,7 +105,8 @@ fn output_of_many_releases_adds_no_findings() {
             (found, expected.clone())
         };
         let mut more = extra_findings(&found, &expected);
-        more.retain(|rule, _| !is_known_difference(rule));
+        // Before 0.11.6, pcs shows an option that a rule decides like all others.
+        hides_rule |= more.remove("maintenance-mode-left-on").is_some();
         // The commands omit `stonith-enabled=false`, so its default is assumed.
         more.retain(|rule, _| *rule != "fence-race" || !name.contains("cmd"));
         assert!(more.is_empty(), "{name}: {more:?}");
@@ -114,6 +116,7 @@ fn output_of_many_releases_adds_no_findings() {
         let enough = if is_part { 2 } else { 12 };
         assert!(kept >= enough, "{name}: only {kept}, without {less:?}");
     }
+    assert!(hides_rule, "the exemption is no longer needed");
 }
 
 #[test]
