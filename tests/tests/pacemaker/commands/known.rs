@@ -26,6 +26,11 @@ pub(super) const ALL: &[Known] = &[
         ],
     },
     Known {
+        reason: "crmsh 4.4.1 crashes on a Podman bundle, even in `crm configure show`",
+        release: "2.1.",
+        cases: &["operation-timeout-below-advised: bundle-promoted-anticolocation-2"],
+    },
+    Known {
         reason: "crmsh 5.1 refuses the unit in the existing `stonith-watchdog-timeout`, whichever option is set",
         release: "3.0.3",
         cases: &[
