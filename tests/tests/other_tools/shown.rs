@@ -61,7 +61,8 @@ pub(super) fn count_findings(name: &str, text: &str) -> FindingCounts {
         "acl_permission",
     ];
     /// Rules whose single finding names the first of several objects, whose order crmsh and pcs change by sorting.
-    const NAMES_FIRST_OBJECT: [&str; 5] = [
+    const NAMES_FIRST_OBJECT: [&str; 6] = [
+        "bundle-control-port-shared",
         "failure-timeout-too-short",
         "fenced-by-own-board-only",
         "resource-agent-for-testing",
