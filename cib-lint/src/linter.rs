@@ -153,7 +153,7 @@ impl Linter {
     }
 
     /// Lints the files of one cluster like [`lint_cluster`](Self::lint_cluster), and also returns the findings accepted
-    /// by [`Config::allows`] or by comments in the files.
+    /// by [`Config::allows`] or by comments in the files, the causes of the findings, and the core checks.
     ///
     /// With [`Config::standard`], this is the lint of the command. [`Review::outcome`] tells whether it has passed. Before
     /// you offer its fixes, call [`verify_fixes`](Self::verify_fixes).

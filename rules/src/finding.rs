@@ -57,8 +57,8 @@ pub struct Finding {
     pub affected: Vec<Affected>,
     /// The severity, if it overrides that of the rule. It may depend on the Pacemaker release.
     pub severity: Option<Severity>,
-    /// The changes that the help shows as a crmsh or pcs command. A rule states either these or the edits of a fix: the
-    /// other follows from them.
+    /// The changes that the help shows as a crmsh or pcs command. If a rule states only these, or only the edits of a
+    /// fix, the other follows from them.
     pub changes: Vec<Change>,
     /// The text edits that fix the problem, if it has a mechanical fix.
     pub fix: Option<Fix>,

@@ -102,7 +102,7 @@ impl FencingEffect {
 
 /// The properties of a rule that the reports need. [`Rule`](crate::Rule) is released, and can get no field for them.
 ///
-/// Most rules need only `Traits::core`. The flags are for special cases, so that the linter need not know rules by their id.
+/// Most rules need only `Traits::core`. The flags are for special cases, so that the linter rarely has to name a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(
     clippy::struct_excessive_bools,

@@ -29,9 +29,10 @@ pub(crate) struct Merged {
 
 /// Merges a plan into the base that it was made for.
 ///
-/// A cluster with state keeps its status section and its version, so that it rejects the document after any other
-/// update. A higher version would bring back outdated state, such as a revoked ticket. Any other cluster gets an empty
-/// status and a higher `num_updates`, and rejects the document only after a change of the configuration.
+/// A cluster with state or a pending action keeps its status section and its version, so that it rejects the document
+/// after any other update. A higher version would bring back outdated state, such as a revoked ticket. Any other
+/// cluster gets an empty status and a higher `num_updates`, and rejects the document only after a change of the
+/// configuration.
 ///
 /// # Errors
 ///

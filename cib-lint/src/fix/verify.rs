@@ -358,7 +358,7 @@ fn spans(edits: &[Edit]) -> Vec<Span> {
 type Content<'f> = ((&'f str, &'f str, &'f str), &'f str);
 
 fn content(found: &Diagnostic) -> Content<'_> {
-    (found.problem(), &found.finding.message)
+    (found.rule_and_subject(), &found.finding.message)
 }
 
 fn count_by_content(findings: &[Diagnostic]) -> HashMap<Content<'_>, usize> {

@@ -50,8 +50,8 @@ impl<'f> Trials<'f, '_> {
         by_rule.sort_by_cached_key(|own| Reverse(own.iter().map(Diagnostic::severity).max()));
 
         for own in &by_rule {
-            let causes = possible_causes(own);
-            if causes.is_empty() || by_rule.len() == 1 {
+            let suspects = possible_causes(own);
+            if suspects.is_empty() || by_rule.len() == 1 {
                 continue;
             }
             if !budget.pay_trials(1) {
@@ -67,11 +67,11 @@ impl<'f> Trials<'f, '_> {
                 .flatten()
                 .collect();
             // Most rules have no consequences, so try all their corrections at once first.
-            let resolved = self.resolved_by(&causes, &others).unwrap_or_default();
-            if let [cause] = causes[..] {
+            let resolved = self.resolved_by(&suspects, &others).unwrap_or_default();
+            if let [cause] = suspects[..] {
                 record(&mut links, cause, &resolved);
-            } else if !resolved.is_empty() && budget.pay_trials(causes.len()) {
-                for cause in causes {
+            } else if !resolved.is_empty() && budget.pay_trials(suspects.len()) {
+                for cause in suspects {
                     let consequences = self.resolved_by(&[cause], &resolved).unwrap_or_default();
                     record(&mut links, cause, &consequences);
                 }
@@ -110,14 +110,14 @@ impl<'f> Trials<'f, '_> {
             .found
             .iter()
             .flatten()
-            .map(Diagnostic::problem)
+            .map(Diagnostic::rule_and_subject)
             .collect();
-        let is_new = |it: &FindingRef<'_>| !before.contains(&it.problem());
+        let is_new = |it: &FindingRef<'_>| !before.contains(&it.rule_and_subject());
         // A finding that only moves to another object is not resolved.
         let moved: HashSet<_> = after.iter().filter(is_new).map(|it| it.rule().id).collect();
-        let remaining: HashSet<_> = after.iter().map(Diagnostic::problem).collect();
+        let remaining: HashSet<_> = after.iter().map(Diagnostic::rule_and_subject).collect();
         let is_resolved = |it: &FindingRef<'_>| {
-            !remaining.contains(&it.problem()) && !moved.contains(it.rule().id)
+            !remaining.contains(&it.rule_and_subject()) && !moved.contains(it.rule().id)
         };
         let mut resolved: Vec<_> = candidates.iter().copied().filter(is_resolved).collect();
 
@@ -180,7 +180,7 @@ impl<'f> Trials<'f, '_> {
 /// Returns the core check that a finding fails, and the kind and id of its subject.
 fn failure(found: FindingRef<'_>) -> Option<(CoreCheck, &str, &str)> {
     let classification = found.record.classification;
-    let (_, kind, id) = found.problem();
+    let (_, kind, id) = found.rule_and_subject();
     (classification.impact == Impact::Fails).then_some((classification.core_check?, kind, id))
 }
 

@@ -26,6 +26,7 @@ impl Linter {
     pub(super) fn find_all(&self, sources: &[SourceFile], options: RunOptions) -> Review {
         let (cibs, others): (Vec<_>, Vec<_>) =
             (0..sources.len()).partition(|index| FileKind::is_read_as_cib(&sources[*index]));
+        // The file under which the report keeps what concerns the whole cluster.
         let main_file = match cibs[..] {
             [cib] => cib,
             _ => others.first().copied().unwrap_or_default(),
@@ -127,6 +128,7 @@ fn add_findings(
             continue;
         };
 
+        // Core checks and consequences still quote these findings after an allow has accepted them.
         if record.classification != Classification::NOT_CORE || causes.contains(&record.id) {
             record.statement = Some(Box::new(Statement::of(&finding, secrets)));
         }

@@ -37,7 +37,7 @@ impl Diagnostic {
     }
 
     /// Identifies the problem in a corrected copy, where its message can differ and its span has moved.
-    pub(crate) fn problem(&self) -> (&str, &str, &str) {
+    pub(crate) fn rule_and_subject(&self) -> (&str, &str, &str) {
         let subject = &self.finding.subject;
         (self.rule().id, subject.kind, &subject.id)
     }

@@ -15,7 +15,7 @@ use super::diagnostic::Diagnostic;
 use super::trial::Original;
 use crate::report::record::FindingId;
 
-/// The number of a variant of the configuration. Periods in which the same rules hold, such as all weekends, share one.
+/// The number of a variant of the configuration. Periods in which the same date rules hold, such as all weekends, share one.
 type Variant = usize;
 
 const PRESENT: Variant = 0;
@@ -37,6 +37,7 @@ impl Original<'_, '_> {
             mut starts,
             mut is_partial,
         } = periods(self.cluster);
+        // Variants are numbered in the order in which they first appear.
         if let Some(at) = starts
             .iter()
             .position(|(_, variant)| *variant == MAX_VARIANTS)

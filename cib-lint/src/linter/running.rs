@@ -221,7 +221,7 @@ impl Linter {
         findings
     }
 
-    /// Runs the remaining rules of the selected core checks: ignoring a rule hides its findings, but passes no check.
+    /// Runs the remaining core rules if any core check is selected: ignoring a rule hides its findings, but passes no check.
     fn run_ignored_core_rules(&self, mut context: Context<'_>, skips: &mut Skips) -> Diagnostics {
         let enabled: HashSet<_> = self.config.rules.iter().map(|rule| rule.id).collect();
         let selected = core_checks::selected(self);

@@ -72,8 +72,8 @@ pub(crate) struct Record {
     /// Whether the budget did not suffice to try the fix.
     pub(crate) is_fix_unverified: bool,
     pub(crate) classification: Classification,
-    /// Whether all nodes were judged with this finding, and none lacks a working device.
-    pub(crate) breaks_no_node: bool,
+    /// Whether all nodes were judged with this finding, and none lacks a working device. The votes can still break one.
+    pub(crate) no_node_lacks_device: bool,
     pub(crate) node_harm: Option<NodeHarm>,
     /// The texts of a finding about a core check, or of a cause. The report lacks them once the finding is closed.
     pub(crate) statement: Option<Box<Statement>>,
@@ -121,7 +121,7 @@ impl Record {
             has_own_severity: false,
             is_fix_unverified: false,
             classification: Classification::NOT_CORE,
-            breaks_no_node: false,
+            no_node_lacks_device: false,
             node_harm: None,
             statement: None,
             is_later: false,

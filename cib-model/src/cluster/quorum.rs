@@ -288,9 +288,12 @@ pub fn is_in_membership(cluster: &Cluster<'_>, name: &str) -> bool {
 /// Returns the votes of a running corosync. Only if it expects more than are online, the other nodes of the CIB vote.
 fn votes_without_file(nodes: &CibNodes<'_>, running: &RunningVotes) -> Votes {
     let online = Votes::plain(false).as_running(running);
-    if online.stated == 0 {
+    // `as_running` states the expected votes only if some of them are missing.
+    let all_are_online = online.stated == 0;
+    if all_are_online {
         return online;
     }
+    // Without a nodelist, the tally takes the nodes of the CIB as voters.
     let implied = Tally::new(nodes, Cow::Owned(Votes::plain(false)));
     implied.votes.as_running(running)
 }

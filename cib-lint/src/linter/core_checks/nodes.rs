@@ -87,9 +87,9 @@ impl NodeSummary {
             verdicts.push(judge.verdict(&fencing));
         }
 
-        let breaks_no_node = !summary.is_partial && judge.proves_fallbacks(&verdicts);
+        let no_node_lacks_device = !summary.is_partial && judge.no_node_lacks_device(&verdicts);
         for Diagnostic { finding, record } in found.iter_mut() {
-            record.breaks_no_node = breaks_no_node;
+            record.no_node_lacks_device = no_node_lacks_device;
             if record.classification != Classification::NOT_CORE {
                 record.node_harm = judge.harm_of(record.rule, finding, record.classification);
             }

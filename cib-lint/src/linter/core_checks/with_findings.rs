@@ -134,9 +134,14 @@ impl Review {
 impl Record {
     /// Returns what the finding does to a core check. `None` if it does not concern that check.
     pub(crate) fn impact_on(&self, check: CoreCheck) -> Option<Impact> {
-        self.classification
-            .concerns(check)
-            .then(|| impact_on(check, self.rule, self.classification, self.breaks_no_node))
+        self.classification.concerns(check).then(|| {
+            impact_on(
+                check,
+                self.rule,
+                self.classification,
+                self.no_node_lacks_device,
+            )
+        })
     }
 }
 
@@ -145,11 +150,12 @@ pub(super) fn impact_on(
     check: CoreCheck,
     rule: &Rule,
     classification: Classification,
-    breaks_no_node: bool,
+    no_node_lacks_device: bool,
 ) -> Impact {
     // The verdicts on the nodes know whether a second device makes up for a broken one.
-    let is_in_verdicts =
-        check == CoreCheck::Fencing && classification.effect.disputes_fencing() && breaks_no_node;
+    let is_in_verdicts = check == CoreCheck::Fencing
+        && classification.effect.disputes_fencing()
+        && no_node_lacks_device;
     // A false success in any level has broken its node. So here, no node uses that device.
     let fails_despite_fallback = classification.impact == Impact::Fails
         && rule.category == Category::Safety

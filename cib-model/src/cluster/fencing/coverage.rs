@@ -3,7 +3,7 @@
 use super::attempt::{FencingStep, StepDevice, stopping_steps};
 use super::logic::any;
 use super::weakness::Weakness;
-use crate::cib::gap::Gap;
+use crate::cib::gap::has_uncertain_devices;
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::input::Companions;
 
@@ -133,7 +133,7 @@ impl<'c> Cluster<'c> {
         companions: &Companions<'_>,
     ) -> FencingVerdict {
         let verdict = self.verdict(steps, node, companions);
-        let is_open = self.parsed().has_gap(Gap::FenceDevices)
+        let is_open = has_uncertain_devices(self.parsed())
             || self
                 .option("fencing-enabled")
                 .is_some_and(|setting| setting.is_hidden());

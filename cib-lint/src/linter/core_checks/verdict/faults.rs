@@ -8,7 +8,8 @@
 //! | the best, `may_work` | the certain ones | works | if it is not stopped even then, its fencing is broken |
 //!
 //! Anything between the two is disputed. A later level that certainly switches another machine, or none, and reports success
-//! also breaks the node: it does so on the day on which the first level fails.
+//! also breaks the node: it does so on the day on which the first level fails. Only a finding about safety counts
+//! for this.
 
 use std::cell::OnceCell;
 
@@ -38,9 +39,9 @@ enum Malfunction {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Fault {
     rule: &'static str,
-    /// The harm in the best case. `None` for an uncertain finding.
+    /// The malfunction in the best case. `None` for an uncertain finding.
     certain: Malfunction,
-    /// The harm in the worst case.
+    /// The malfunction in the worst case.
     possible: Malfunction,
     /// Whether the rule is about data, and proves a false success.
     endangers_data: bool,
@@ -157,7 +158,7 @@ impl<'v, 'c> Faults<'v, 'c> {
             return result;
         }
 
-        let is_certain = certain_harm(&faults) != Malfunction::None;
+        let is_certain = certain_malfunction(&faults) != Malfunction::None;
         if has_harmful_level || (is_certain && !self.may_work(fencing)) {
             result.verdict = Fenceability::Broken;
             faults.retain(|fault| fault.certain != Malfunction::None);
@@ -195,14 +196,15 @@ impl<'v, 'c> Faults<'v, 'c> {
         }
 
         for step in &fencing.steps {
-            let harm =
-                |device: &StepDevice<'_, '_>| possible_harm(&self.of_device(device, fencing));
-            if reports_false_success(step, harm) {
+            let malfunction = |device: &StepDevice<'_, '_>| {
+                possible_malfunction(&self.of_device(device, fencing))
+            };
+            if reports_false_success(step, malfunction) {
                 return false;
             }
 
             let is_sound = |device: &StepDevice<'_, '_>| {
-                device.is_usable() == Some(true) && harm(device) == Malfunction::None
+                device.is_usable() == Some(true) && malfunction(device) == Malfunction::None
             };
             if fencing.verdict == FencingVerdict::Covered
                 && self.of_level(step, fencing).is_empty()
@@ -222,27 +224,27 @@ impl<'v, 'c> Faults<'v, 'c> {
     /// Returns whether the node is stopped if every uncertain finding is wrong, and all that is unknown works.
     fn may_work(&self, fencing: &NodeFencing<'_, '_>) -> bool {
         if fencing.verdict.can_be_fenced() == Some(false)
-            || certain_harm(&self.of_node(fencing)) != Malfunction::None
+            || certain_malfunction(&self.of_node(fencing)) != Malfunction::None
         {
             return false;
         }
 
         for step in &fencing.steps {
-            let harm = |device: &StepDevice<'_, '_>| {
+            let malfunction = |device: &StepDevice<'_, '_>| {
                 // In the best case, the real device of the level stops the node, whatever its helper reports.
                 if is_helper(device, step) {
                     return Malfunction::None;
                 }
-                certain_harm(&self.of_device(device, fencing))
+                certain_malfunction(&self.of_device(device, fencing))
             };
-            if reports_false_success(step, harm) {
+            if reports_false_success(step, malfunction) {
                 return false;
             }
 
             let may_succeed = |device: &StepDevice<'_, '_>| {
-                device.is_usable() != Some(false) && harm(device) == Malfunction::None
+                device.is_usable() != Some(false) && malfunction(device) == Malfunction::None
             };
-            if certain_harm(&self.of_level(step, fencing)) == Malfunction::None
+            if certain_malfunction(&self.of_level(step, fencing)) == Malfunction::None
                 && stops_node(step, may_succeed)
             {
                 return true;
@@ -251,7 +253,7 @@ impl<'v, 'c> Faults<'v, 'c> {
 
         // After all devices have failed, the fencer waits for the watchdog. A script may leave a device to another file.
         let has_watchdog = self.cluster.is_fenced_by_watchdog(&fencing.node)
-            && certain_harm(self.of(&Scope::Watchdog)) == Malfunction::None;
+            && certain_malfunction(self.of(&Scope::Watchdog)) == Malfunction::None;
         has_watchdog || !self.cluster.knows_fence_devices()
     }
 
@@ -281,7 +283,7 @@ impl<'v, 'c> Faults<'v, 'c> {
         fencing: &NodeFencing<'_, '_>,
     ) -> Vec<(Scope, &'static str)> {
         // While fencing is disabled, for example, no device decides the verdict.
-        let scopes = match certain_harm(self.of(&Scope::Cluster)) {
+        let scopes = match certain_malfunction(self.of(&Scope::Cluster)) {
             Malfunction::None => self.dependencies(fencing),
             _ => node_scopes(fencing),
         };
@@ -352,7 +354,7 @@ fn is_for_tests(device: &StepDevice<'_, '_>) -> bool {
     agent.is_some_and(|agent| agent.testing)
 }
 
-fn certain_harm(faults: &[Fault]) -> Malfunction {
+fn certain_malfunction(faults: &[Fault]) -> Malfunction {
     faults
         .iter()
         .map(|fault| fault.certain)
@@ -360,7 +362,7 @@ fn certain_harm(faults: &[Fault]) -> Malfunction {
         .unwrap_or_default()
 }
 
-fn possible_harm(faults: &[Fault]) -> Malfunction {
+fn possible_malfunction(faults: &[Fault]) -> Malfunction {
     faults
         .iter()
         .map(|fault| fault.possible)
@@ -371,7 +373,7 @@ fn possible_harm(faults: &[Fault]) -> Malfunction {
 /// Returns whether the fencer can end with this step although the node still runs.
 fn reports_false_success(
     step: &FencingStep<'_, '_>,
-    harm: impl Fn(&StepDevice<'_, '_>) -> Malfunction,
+    malfunction: impl Fn(&StepDevice<'_, '_>) -> Malfunction,
 ) -> bool {
     // Another device makes the step fail anyway. A single unusable device can still be one for reservations, see below.
     if step.works() == Some(false) && step.devices.len() > 1 {
@@ -382,7 +384,7 @@ fn reports_false_success(
         // With a wrong key, a device for reservations cannot fence, but still reports success.
         let is_tried =
             device.is_usable() != Some(false) || device.device.is_some_and(uses_reservations);
-        is_tried && harm(device) == Malfunction::FalseSuccess
+        is_tried && malfunction(device) == Malfunction::FalseSuccess
     })
 }
 

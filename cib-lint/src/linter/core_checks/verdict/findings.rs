@@ -81,7 +81,7 @@ impl FencingFindings {
             verdicts.push(verdict);
         }
 
-        let breaks_no_node = judge.proves_fallbacks(&verdicts);
+        let no_node_lacks_device = judge.no_node_lacks_device(&verdicts);
         let mut failures = Vec::new();
         let mut risk = None;
         let mut messages: BTreeMap<_, Vec<String>> = BTreeMap::new();
@@ -110,8 +110,12 @@ impl FencingFindings {
                 || (classification.concerns(CoreCheck::Quorum)
                     && classification.impact == Impact::Fails);
             if concerns_fencing
-                && impact_on(CoreCheck::Fencing, rule, classification, breaks_no_node)
-                    == Impact::Fails
+                && impact_on(
+                    CoreCheck::Fencing,
+                    rule,
+                    classification,
+                    no_node_lacks_device,
+                ) == Impact::Fails
             {
                 failures.push((rule.id, finding.message.clone()));
             } else if is_risk && risk.is_none() {

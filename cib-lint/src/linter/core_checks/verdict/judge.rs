@@ -88,7 +88,8 @@ impl<'v, 'c> Judge<'v, 'c> {
                 *worst = harm.max(*worst);
             }
         }
-        // Repairing the devices would not help a node that has the deciding vote.
+        // `decide` skips the votes if the devices already break the node. Blame them too, because repairing the
+        // devices would not help a node that has the deciding vote.
         if self.has_vote(fencing)
             && self.quorum.may_act_without(&[&fencing.node.name]) == Some(false)
         {
@@ -159,7 +160,7 @@ impl<'v, 'c> Judge<'v, 'c> {
     }
 
     /// Returns whether these verdicts on all nodes show that the cluster makes up for its broken devices.
-    pub(in crate::linter) fn proves_fallbacks(&self, verdicts: &[NodeVerdict]) -> bool {
+    pub(in crate::linter) fn no_node_lacks_device(&self, verdicts: &[NodeVerdict]) -> bool {
         let has_broken_devices =
             |node: &NodeVerdict| node.verdict == Fenceability::Broken && !node.is_decided_by_quorum;
         self.cluster.nodes().is_some()

@@ -257,7 +257,8 @@ impl ScopeIndex {
 /// `pcmk_host_list="node1 node2"`. `None` unless the plug is right for exactly one target, its owner.
 fn targets_beside_owner<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Vec<Scope>> {
     let plug = cluster.fixed_plug(device)?.value.as_str();
-    // In a pair, a device with `port=node1` and no host list is used for both nodes, and is right for that one.
+    // In a two-node cluster, a device with `port=node1` and no host list is used for both nodes, and is right for
+    // `node1`. In a larger cluster, the finding counts against all nodes.
     if device.known_targets().is_empty() {
         let owner = cluster.node(plug)?;
         let others = cluster

@@ -97,7 +97,7 @@ fn check(cx: &mut Context<'_>) {
         };
 
         // A leftover entry of a removed remote node needs no fencing.
-        if node.kind == NodeKind::Leftover || has_only_heuristics(cluster, &fencing) {
+        if node.kind == NodeKind::Leftover || has_only_reported_heuristics(cluster, &fencing) {
             continue;
         }
 
@@ -155,6 +155,7 @@ fn failing_fencing<'c>(
 
     let failed_checks = Cell::new(0);
     let has_given_up = || failed_checks.get() > MAX_FAILED_CHECKS;
+    // Called for each candidate device. `true` ends the search without a result.
     let count_and_give_up = |device: &StepDevice<'_, 'c>| {
         if device.connection == Connection::Refused
             || (device.stops_nothing() && !device.is_heuristic())
@@ -312,7 +313,7 @@ fn has_levels(fencing: &NodeFencing<'_, '_>) -> bool {
 }
 
 /// Returns whether the node has devices, and all are heuristics that stop nothing. Another rule reports that.
-fn has_only_heuristics<'c>(cluster: &Cluster<'c>, fencing: &NodeFencing<'_, 'c>) -> bool {
+fn has_only_reported_heuristics<'c>(cluster: &Cluster<'c>, fencing: &NodeFencing<'_, 'c>) -> bool {
     // No other rule sees a node without levels whose `fence_kdump` is in the levels of other nodes.
     let mut configured = devices(fencing).filter_map(|device| device.device);
     let is_reported =
