@@ -42,7 +42,17 @@ pub fn count(
 fn callgrind(valgrind: Invocation, counts: &Path) -> Invocation {
     let mut file = OsStr::new("--callgrind-out-file=").to_owned();
     file.push(counts);
-    valgrind.args(["--quiet", "--tool=callgrind"]).arg(file)
+    // Do not count inside `malloc` and `free`. They sort and merge free blocks in batches, and whichever function calls
+    // them at that moment would seem to do the work. The last option must follow the others, which switch it off.
+    let without_allocator = [
+        "--toggle-collect=malloc",
+        "--toggle-collect=free",
+        "--collect-atstart=yes",
+    ];
+    valgrind
+        .args(["--quiet", "--tool=callgrind"])
+        .args(without_allocator)
+        .arg(file)
 }
 
 fn valgrind_error(source: std::io::Error) -> RunError {

@@ -68,14 +68,23 @@ fn superlinear_functions(name: &str, few: &Instructions, many: &Instructions) ->
     let is_own = |function: &str| function.trim_start_matches('<').starts_with("cib_");
     let own = many.by_function.iter().filter(|(it, _)| is_own(it));
     assert_ne!(own.clone().count(), 0, "the binary has no function names");
-    // A bit set needs one step for every 64 nodes. Its callers are still checked.
-    let own = own.filter(|(it, _)| !it.contains("::NodeSet::"));
     // Some functions run only for the large input, such as those that sort long lists.
     let own = own.filter_map(|(it, count)| Some((it.as_str(), *few.by_function.get(it)?, *count)));
     own.chain([("all", few.total, many.total)])
         .filter(|(_, before, count)| *count > NOISE_FLOOR.max(*before) * MAX_GROWTH)
         .map(|(function, before, count)| format!("{name}: {before} and {count} for {function}"))
         .collect()
+}
+
+/// Removes the functions whose name contains `part`, and fails if there are none.
+#[track_caller]
+fn exempt(superlinear: &mut Vec<String>, part: &str) {
+    let before = superlinear.len();
+    superlinear.retain(|line| !line.contains(part));
+    assert!(
+        superlinear.len() < before,
+        "`{part}` no longer needs its exemption"
+    );
 }
 
 #[test]
@@ -105,10 +114,7 @@ fn rules_are_not_quadratic_in_findings() {
             repeated::cib(&example, times, nodes).unwrap()
         })
     });
-    let mut wrong: Vec<_> = wrong.collect();
-    // This function only allocates a list. Its cost jumps once between the two sizes, and is linear beyond them. Its
-    // callers are still checked.
-    wrong.retain(|line| !line.ends_with("::possible_devices_for"));
+    let wrong: Vec<_> = wrong.collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
@@ -183,6 +189,7 @@ fn output_formats_are_not_quadratic() {
         return;
     }
     let lint = |format| vec!["--no-config", "--commands", "pcs", "--format", format, "-"];
+    let mut wrong = Vec::new();
     // Each configuration is a single line.
     for (arguments, shape, few) in [
         // 50 or more similar findings share one excerpt. Test a pair of sizes below that limit, and a pair at or above
@@ -198,12 +205,17 @@ fn output_formats_are_not_quadratic() {
         ),
     ] {
         let [few, many] = count_at_both_sizes(&arguments, few, |size| shape.cib(size));
-        let mut wrong = superlinear_functions(&format!("{arguments:?}"), &few, &many);
-        // A preview runs the scheduler, which scores each resource on each node, within the budget of the report. Its
-        // callers and the total are still checked.
-        wrong.retain(|line| !line.contains("::drill::scheduler::"));
-        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+        wrong.extend(superlinear_functions(
+            &format!("{arguments:?}"),
+            &few,
+            &many,
+        ));
     }
+    // A preview runs the scheduler, which scores each resource on each node, within the budget of the report.
+    // `settle_observed` does nothing but call it. The callers of that, and the total, are still checked.
+    exempt(&mut wrong, "::drill::scheduler::");
+    exempt(&mut wrong, "::Drill::settle_observed");
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]
@@ -293,8 +305,6 @@ fn work_for_tasks_and_switches_is_linear() {
         let program = Path::new(env!("CARGO_BIN_EXE_cib-lint"));
         instructions::count(program, [sandbox.0.path()], "").unwrap()
     });
-    let mut wrong = superlinear_functions("playbook", &few, &many);
-    // This function only frees the files. After a large one, the allocator merges all its free blocks.
-    wrong.retain(|line| !line.ends_with("::into_used_paths"));
+    let wrong = superlinear_functions("playbook", &few, &many);
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
