@@ -23,9 +23,11 @@ others=(
     formats::patch_and formats::patch::patch_ formats::changes:: formats::versions:: live::live_cluster_accepts_patch
 )
 states=containers::states::
+forms=(forms::each_reason forms::examples)
 if [[ ${1:-} = --sample ]]; then
     others=()
     states=containers::states::keeps_granted_tickets
+    forms=(forms::each_reason)
     shift
 fi
 (($#)) || set -- sid trixie bullseye
@@ -51,6 +53,8 @@ for release; do
         fi
         filters+=("$states" two_guests::generated_devices_pass_lint plans::tools::new_clone)
     fi
+    # Only pcs 0.12 prints a whole cluster as commands.
+    if [[ $suite = trixie ]]; then filters+=("${forms[@]}"); fi
     # `drill::` also matches a test with containers that is written for the installed release.
     if ! "$tests/releases/with.sh" "$root" "$tests/with-real-tools.sh" "${programs[@]}" -- --skip=containers::drill:: \
         "${filters[@]}" | tee "$log"; then

@@ -1,7 +1,7 @@
 //! One cluster gives one answer: as XML, as the output of crm and pcs, and as commands.
 //!
 //! The answer is the warnings and errors about fencing and quorum, the verdict of `fencing`, and the drill. Each difference
-//! must have one of the [`reasons`], and a false all-clear must also be listed by name.
+//! must have one of the [`reasons`], and none of them excuses a false all-clear.
 //! `--nocapture` lists the differences and the counts.
 
 #![expect(clippy::print_stdout, reason = "the counts are for the manual")]
@@ -15,13 +15,13 @@ mod clusters;
 mod comparison;
 mod printers;
 pub(super) mod reasons;
+mod second_mistake;
 
 use std::{env, fs};
 
 use cib_lint::Severity;
 use cib_model::SourceFile;
 use cib_tests::corpus;
-use cib_tests::differences::Differences;
 use cib_tests::sample_size::{is_full, one_in};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
@@ -38,27 +38,18 @@ fn compare(clusters: &[TestCluster], print: impl Fn(&TestCluster) -> Printed + S
     let results = parallel_filter_map(&clusters, |cluster| {
         let of_xml = &Answer::of_xml(cluster);
         let (mut tally, mut differences) = (Tally::default(), Vec::new());
-        let mut all_clears = Vec::new();
         for (form, text) in print(cluster).forms(cluster) {
             let comparison = Comparison::new(cluster, of_xml, form, &text);
-            all_clears.push((
-                format!("{form:?}: {}", cluster.name),
-                comparison.has_false_all_clear(),
-            ));
             tally.add(Tally::of(&comparison));
             if let Some(difference) = comparison.difference() {
                 let line = format!("{form:?}: {}: {difference}", cluster.name);
-                differences.push((reasons::explain(&comparison), line));
+                differences.push((reasons::explain(&comparison).first().copied(), line));
             }
         }
-        Some((tally, differences, all_clears))
+        Some((tally, differences))
     });
     let (mut tally, mut differences) = (Tally::default(), Vec::new());
-    let mut false_all_clears = Differences::default();
-    for (own_tally, own_differences, all_clears) in results {
-        for (case, is_false) in all_clears {
-            false_all_clears.add(&case, is_false.then(|| "a false all-clear".to_owned()));
-        }
+    for (own_tally, own_differences) in results {
         tally.add(own_tally);
         differences.extend(own_differences);
     }
@@ -70,7 +61,7 @@ fn compare(clusters: &[TestCluster], print: impl Fn(&TestCluster) -> Printed + S
         }
     }
     println!("{} clusters\n{tally}", clusters.len());
-    false_all_clears.assert_known(reasons::FALSE_ALL_CLEARS);
+    assert!(!clusters.is_empty(), "nothing was compared");
     let is_explained = differences.iter().all(|(reason, _)| reason.is_some());
     assert!(is_explained, "a difference has no reason: see above");
 }
@@ -148,91 +139,47 @@ fn healthy_clusters_get_no_new_warning_in_any_form() {
 
 #[test]
 #[ignore = "crm-pcs: needs crm and pcs"]
-fn second_mistake_hides_no_finding_of_examples() {
-    if require("a second mistake", &[Tool::Crm, Tool::Pcs]) {
-        let printers = Printers::new();
-        check_second_mistakes(&sampled_examples(), |it| printers.print(it));
+fn each_reason_is_needed() {
+    if !require("the reasons for a difference", &[Tool::Crm, Tool::Pcs]) {
+        return;
     }
-}
+    let (printers, mut clusters) = (Printers::new(), clusters::examples_by_rule().concat());
+    let corpus = corpus::files("the reasons whose example is in the corpus").unwrap();
+    clusters.extend(clusters::of_corpus(corpus.as_deref().unwrap_or_default()));
+    if !printers.can_print(Form::PcsCommands) {
+        announce(
+            "the reasons that concern pcs commands",
+            "pcs 0.12, as in `.ci/full releases`",
+        );
+    }
 
-/// Fails if a mistake that has nothing to do with fencing hides a finding about it.
-fn check_second_mistakes(clusters: &[TestCluster], print: impl Fn(&TestCluster) -> Printed + Sync) {
-    let clusters: Vec<_> = clusters.iter().collect();
-    let results = parallel_filter_map(&clusters, |cluster| {
-        let mut results = Vec::new();
-        for (form, text) in print(cluster).forms(cluster) {
-            let expected = findings(cluster, &text, is_core);
-            if expected.is_empty() {
-                continue;
-            }
-            for (mistake, text) in with_second_mistake(form, &text) {
-                let hidden = &expected - &findings(cluster, &text, is_core);
-                let line = format!("{form:?} with {mistake:?}: {}: {hidden:?}", cluster.name);
-                let mut rules = hidden.iter().map(|(rule, _)| *rule);
-                results.push(
-                    match rules.find(|it| !reasons::is_in_doubt(it, &cluster.xml)) {
-                        Some(_) => Err(line),
-                        None => Ok(hidden.is_empty()),
-                    },
-                );
+    for reason in reasons::REASONS {
+        // The name of a rule's example starts with `RULE: `.
+        let needs_corpus = reason.examples.iter().any(|name| !name.contains(": "));
+        if !printers.can_print(reason.form) || (needs_corpus && corpus.is_none()) {
+            continue;
+        }
+        let mut unneeded_rules = reason.loses_only.unwrap_or_default().to_vec();
+        for name in reason.examples {
+            let cluster = clusters.iter().find(|it| it.name == *name).expect(name);
+            let forms = printers.print(cluster).forms(cluster);
+            let (form, text) = forms
+                .iter()
+                .find(|(form, _)| *form == reason.form)
+                .expect(name);
+            let comparison = Comparison::new(cluster, &Answer::of_xml(cluster), *form, text);
+            assert!(
+                comparison.difference().is_some(),
+                "`{name}` agrees, but is listed: {}",
+                reason.text
+            );
+            assert_eq!(reasons::explain(&comparison), [reason.text], "{name}");
+            for (lost, _) in comparison.lost_findings() {
+                unneeded_rules.retain(|rule| *rule != lost);
             }
         }
-        Some(results)
-    });
-    let results = results.concat();
-    let kept = results.iter().filter(|it| **it == Ok(true)).count();
-    println!(
-        "{kept} of {} second mistakes hide no finding",
-        results.len()
-    );
-    let errors: Vec<_> = results.into_iter().filter_map(Result::err).collect();
-    assert!(kept > 0 && errors.is_empty(), "{errors:#?}");
-}
-
-/// Returns copies of a text, each with one more mistake or code block.
-fn with_second_mistake(form: Form, text: &SourceFile) -> Vec<(&'static str, SourceFile)> {
-    let lines: &[&str] = match form {
-        Form::CrmOutput | Form::CrmCommandsWithoutNodes => &[
-            "location on-one other 100 node9",
-            "colocation together inf: missing other",
-            "primitive broken",
-            "ordr first Mandatory: one other",
-        ],
-        Form::PcsOutput => &["Order Constraints:\n  start other and so on"],
-        Form::PcsCommands | Form::PcsCommandsWithoutNodes => &[
-            "pcs resource update missing ip=192.0.2.1",
-            "pcs constraint order missing then other",
-            "pcs resource creat other ocf:pacemaker:Dummy",
-            "pcs resource create other ocf:pacemaker:Dummy $OPTIONS",
-            "pcs resource move other",
-        ],
-        Form::XmlWithoutNodes => &[],
-    };
-    let mut copies = Vec::new();
-    for line in lines {
-        let changed = match text.text().strip_suffix("END\n") {
-            Some(open) => format!("{open}{line}\nEND\n"),
-            None => format!("{}{line}\n", text.text()),
-        };
-        copies.push((*line, SourceFile::new(text.name(), changed)));
+        assert_eq!(unneeded_rules, [""; 0], "no longer lost: {}", reason.text);
     }
-    let excerpt = match form {
-        Form::CrmOutput => "primitive other Dummy \\\n\top monitor interval=10s",
-        Form::PcsOutput => "Resource: other (class=ocf provider=pacemaker type=Dummy)",
-        Form::PcsCommands => "<primitive id=\"other\" class=\"systemd\" type=\"other\"/>",
-        _ => return copies,
-    };
-    // In a guide, only this option tells the output of a real cluster from an example.
-    let output = match form {
-        Form::CrmOutput if !text.text().contains("dc-version") => "property dc-version=unknown\n",
-        _ => "",
-    };
-    let page = format!(
-        "# Notes\n\n```\n{}{output}```\n\nAnd:\n\n```\n{excerpt}\n```\n",
-        text.text()
-    );
-    copies.push(("a second block", SourceFile::new("notes.md", page)));
-    copies
 }
 
 /// The releases of pcs whose output is in `fixtures/forms`.
@@ -277,11 +224,6 @@ fn recorded_forms_give_one_answer() {
             }
         }
     }
-}
-
-#[test]
-fn second_mistake_hides_no_finding_of_recorded_forms() {
-    check_second_mistakes(&clusters::fixtures("forms"), |it| recorded(it, "0.12"));
 }
 
 /// With `UPDATE=1`, records what the installed tools print.

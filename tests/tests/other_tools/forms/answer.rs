@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cib_lint::drill::DrillReport;
-use cib_lint::fencing::{self, Coverage, Kind};
-use cib_lint::{Area, Config, Linter, Rule, Severity, drill};
+use cib_lint::fencing::{Coverage, FencingCheck, Kind};
+use cib_lint::{Area, Config, Linter, Project, Rule, Severity};
 use cib_model::SourceFile;
 use cib_rules::ALL;
 
@@ -38,8 +38,11 @@ impl Answer {
     /// Returns the answer for one form of a cluster.
     pub(super) fn new(cluster: &TestCluster, text: &SourceFile) -> Self {
         let sources = sources(cluster, text);
-        let release = Some(cluster.pacemaker);
-        let verdicts = fencing::of_files(&sources, release).swap_remove(0);
+        let config = config(cluster);
+        let verdicts = Project::load_each(&sources, &config, |project| {
+            Some(FencingCheck::of_project(project).ok()?.report)
+        })
+        .swap_remove(0);
         let verdicts = verdicts.map(|report| {
             let nodes = report.nodes.into_iter();
             // Only the XML still lists a remote node that was removed.
@@ -48,7 +51,10 @@ impl Answer {
                 .map(|node| (node.name.to_ascii_lowercase(), node.coverage))
                 .collect()
         });
-        let drill = drill::of_files(&sources, release).swap_remove(0);
+        let drill = Project::load_each(&sources, &config, |project| {
+            DrillReport::new(project.cluster)
+        })
+        .swap_remove(0);
         Self {
             findings: findings(cluster, text, is_core),
             verdicts,
@@ -61,6 +67,12 @@ impl Answer {
         let mut outcomes = self.drill.iter().flat_map(BTreeMap::values);
         outcomes.any(Option::is_some)
     }
+}
+
+fn config(cluster: &TestCluster) -> Config {
+    let mut config = Config::default();
+    config.pacemaker = Some(cluster.pacemaker);
+    config.running_on(cluster.platform)
 }
 
 fn sources(cluster: &TestCluster, text: &SourceFile) -> Vec<SourceFile> {
@@ -86,13 +98,12 @@ pub(super) fn findings_from(
     text: &SourceFile,
     is_selected: fn(&Rule) -> bool,
 ) -> Findings {
-    let mut config = Config::default();
+    let mut config = config(cluster);
     config.rules = ALL
         .iter()
         .copied()
         .filter(|rule| is_selected(rule))
         .collect();
-    config.pacemaker = Some(cluster.pacemaker);
     let report = Linter::new(config).lint_cluster(&sources(cluster, text));
     let mut found = Findings::new();
     for finding in report.findings() {

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use cib_model::facts::Platform;
 use cib_model::text::apply_edits;
 use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_rules::ALL;
@@ -27,6 +28,8 @@ pub(super) struct TestCluster {
     pub(super) files: Vec<(&'static str, String)>,
     /// The release that all forms are checked for, because commands do not name it.
     pub(super) pacemaker: Version,
+    /// The value of `--platform`, if it is given.
+    pub(super) platform: Option<&'static Platform>,
     pub(super) members: Vec<String>,
 }
 
@@ -42,8 +45,19 @@ impl TestCluster {
             xml: source.text().to_owned(),
             files: Vec::new(),
             pacemaker: cluster.version,
+            platform: None,
             members: members.iter().map(|node| node.name.to_string()).collect(),
         })
+    }
+
+    /// Returns the cluster with a `--platform` for its `dc-version`, which no command sets.
+    pub(super) fn with_platform(&self) -> Self {
+        let source = SourceFile::new("cib.xml", self.xml.as_str());
+        let platform = Cluster::new(&parse(&source).unwrap(), None).platform();
+        Self {
+            platform,
+            ..self.clone()
+        }
     }
 
     /// Returns the cluster with the monitor that pcs adds to each primitive that has none.

@@ -32,7 +32,11 @@ impl<'a> Comparison<'a> {
             Form::PcsCommandsWithoutNodes => Answer::of_xml(&cluster.with_monitors()),
             _ => of_xml.clone(),
         };
-        let of_form = Answer::new(cluster, text);
+        let of_form = if form.is_pcs_script() {
+            Answer::new(&cluster.with_platform(), text)
+        } else {
+            Answer::new(cluster, text)
+        };
         Self {
             cluster,
             form,

@@ -3,8 +3,10 @@
 use std::path::Path;
 
 use cib_model::SourceFile;
+use cib_model::text::shell_word;
 use cib_tests::run::Invocation;
 use cib_tests::tools::Tool;
+use roxmltree::Document;
 
 use super::clusters::TestCluster;
 use crate::shown::CachedPrinter;
@@ -30,7 +32,7 @@ show '<nvpair' property config &&
 pub(super) enum Form {
     CrmOutput,
     PcsOutput,
-    /// A script that runs `pcs cluster setup`, and then the commands that pcs prints.
+    /// A script that sets up the nodes, and then runs the commands that pcs prints.
     PcsCommands,
     PcsCommandsWithoutNodes,
     /// A script that passes the output of crm to `crm configure`, except for the nodes.
@@ -39,6 +41,14 @@ pub(super) enum Form {
 }
 
 impl Form {
+    pub(super) fn is_pcs_script(self) -> bool {
+        matches!(self, Self::PcsCommands | Self::PcsCommandsWithoutNodes)
+    }
+
+    pub(super) fn is_pcs(self) -> bool {
+        self.is_pcs_script() || self == Self::PcsOutput
+    }
+
     pub(super) fn has_nodes(self) -> bool {
         matches!(self, Self::CrmOutput | Self::PcsOutput | Self::PcsCommands)
     }
@@ -68,15 +78,39 @@ impl Printed {
             forms.push((Form::PcsOutput, SourceFile::new("pcs.txt", text.as_str())));
         }
         if let Some(commands) = &self.pcs_commands {
-            let setup = format!(
-                "pcs cluster setup test {} --start",
-                cluster.members.join(" ")
-            );
+            let setup = setup_commands(cluster);
             forms.push((Form::PcsCommands, script(&format!("{setup}\n{commands}"))));
             forms.push((Form::PcsCommandsWithoutNodes, script(commands)));
         }
         forms
     }
+}
+
+/// Returns the commands that create the members and their attributes, which pcs does not print.
+fn setup_commands(cluster: &TestCluster) -> String {
+    let mut commands = vec![format!(
+        "pcs cluster setup test {} --start",
+        cluster.members.join(" ")
+    )];
+    let document = Document::parse(&cluster.xml).unwrap();
+    for set in document.descendants() {
+        if set.has_tag_name("instance_attributes")
+            && let Some(node) = set.parent().unwrap().attribute("uname")
+            && cluster.members.iter().any(|member| member == node)
+        {
+            for pair in set.children() {
+                if let (Some(name), Some(value)) = (pair.attribute("name"), pair.attribute("value"))
+                {
+                    commands.push(format!(
+                        "pcs node attribute {node} {}={}",
+                        shell_word(name),
+                        shell_word(value)
+                    ));
+                }
+            }
+        }
+    }
+    commands.join("\n")
 }
 
 fn without_nodes(xml: &str) -> String {
@@ -124,6 +158,10 @@ impl Printers {
             pcs_commands: (!is_old).then(|| commands().cached_as("cmd")),
             pcs_release,
         }
+    }
+
+    pub(super) fn can_print(&self, form: Form) -> bool {
+        !form.is_pcs_script() || self.pcs_commands.is_some()
     }
 
     pub(super) fn print(&self, cluster: &TestCluster) -> Printed {

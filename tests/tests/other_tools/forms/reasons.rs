@@ -4,126 +4,217 @@ use std::collections::BTreeSet;
 
 use cib_model::input::Translation;
 use cib_model::{Cluster, FenceDevice, SourceFile, parse};
-use cib_tests::differences::Known;
 use roxmltree::{Document, Node};
 
 use super::comparison::Comparison;
 use super::printers::Form;
 
-/// The forms that say of a broken node that it can be fenced. No kind of cluster excuses that.
-pub(super) const FALSE_ALL_CLEARS: &[Known] = &[];
-
-/// Returns what the form cannot show of this cluster, if that explains the difference.
-pub(super) fn explain(comparison: &Comparison<'_>) -> Option<&'static str> {
-    let xml = &comparison.cluster.xml;
-    let document = Document::parse(xml).unwrap();
-    let has = |test: fn(Node<'_, '_>) -> bool| document.descendants().any(test);
-    let form = comparison.form;
-    let is_pcs_script = matches!(form, Form::PcsCommands | Form::PcsCommandsWithoutNodes);
-    let is_pcs = is_pcs_script || form == Form::PcsOutput;
-    let is_part = !form.has_nodes() && form != Form::XmlWithoutNodes;
-    let has_new_findings = !comparison.new_findings().is_empty();
-    // A level with a device that the script lacks may work, and so cause a race.
-    let has_unexpected_finding = comparison
-        .new_findings()
-        .iter()
-        .any(|(rule, _)| *rule != "fence-race")
-        || (has_new_findings && !xml.contains("<fencing-level"));
-    let changes_answer = comparison.has_false_all_clear() || has_new_findings;
-    let is_only_simulated = comparison.has_same_verdicts()
-        && !has_new_findings
-        && comparison
-            .lost_findings()
-            .iter()
-            .all(|(rule, _)| *rule == "healthy-node-fenced");
-    let names_other_nodes =
-        || named_nodes(comparison.text) != lowercase(&comparison.cluster.members);
-    // Commands really create a cluster without these settings. The other forms only lack them, and give no all-clear.
-    let lacks_node_settings = (is_pcs || !form.has_nodes()) && !comparison.has_false_all_clear();
-    let reasons = [
-        (
-            is_pcs_script && has(is_telling_state),
-            "commands do not set what the cluster writes itself, such as `have-watchdog` or the distribution",
-        ),
-        (
-            is_pcs && has(is_unprinted),
-            "pcs omits further sets, some rules, templates, and what `id-ref` refers to",
-        ),
-        (
-            !form.has_nodes() && !comparison.has_false_all_clear() && names_other_nodes(),
-            "the host lists and bans name fewer or other nodes than the cluster has",
-        ),
-        (
-            (is_pcs_script || lacks_node_settings) && has(concerns_node_setting),
-            "the form has no node attributes or utilization",
-        ),
-        (
-            is_part && !comparison.has_false_all_clear() && !has_unexpected_finding,
-            "a script without the set-up may leave devices, options and constraints to other files",
-        ),
-        (
-            form == Form::PcsCommands && !changes_answer && !xml.contains("<primitive"),
-            "a set-up without any resource is only the first step",
-        ),
-        (
-            is_only_simulated && (xml.contains("#is_dc") || xml.contains("value-source=")),
-            "the form does not show which node is the DC, or `value-source`",
-        ),
-        (
-            is_pcs && !changes_answer && xml.contains("<resource_set"),
-            "pcs omits the sets of a location constraint, and sorts the members of other sets",
-        ),
-        (
-            is_only_simulated
-                && order(comparison.text) != order(&SourceFile::new("cib.xml", xml.as_str())),
-            "the tool sorts the nodes and resources, whose order breaks ties in the scheduler",
-        ),
-        (
-            form == Form::CrmOutput && !changes_answer && !xml.contains("<cluster_property_set"),
-            "without any cluster option, the output of crm looks like an excerpt",
-        ),
-        (
-            is_pcs_script && is_only_simulated && has(has_no_command),
-            "pcs prints no command for a location with a role, or a colocation with `influence`",
-        ),
-        (
-            form == Form::XmlWithoutNodes
-                && !changes_answer
-                && loses_only(comparison, &NEED_ALL_NODES),
-            "the rule needs a complete list of nodes",
-        ),
-        (
-            is_pcs_script
-                && comparison
-                    .cluster
-                    .name
-                    .ends_with("A pattern that cannot be read"),
-            "pcs prints this pattern without the quotes that the shell needs",
-        ),
-        (
-            form == Form::PcsCommands
-                && !changes_answer
-                && loses_only(comparison, &["watchdog-fencing-without-tie-breaker"])
-                && xml.contains("watchdog-timeout"),
-            "pcs sets the tie breaker itself when it enables SBD, which the commands leave out",
-        ),
-    ];
-    let (_, reason) = reasons.into_iter().find(|(applies, _)| *applies)?;
-    Some(reason)
+/// Something that a form cannot show.
+pub(super) struct Reason {
+    pub(super) text: &'static str,
+    applies: fn(&Comparison<'_>) -> bool,
+    /// The rules whose findings may be lost, if not all.
+    pub(super) loses_only: Option<&'static [&'static str]>,
+    /// The form in which the examples differ.
+    pub(super) form: Form,
+    /// Clusters that differ for this reason alone: examples of rules, or files of the corpus.
+    pub(super) examples: &'static [&'static str],
 }
 
-/// The rules that count votes, simulate, report a name that is no node, or take a file without nodes for an excerpt.
-const NEED_ALL_NODES: [&str; 5] = [
-    "fence-shared-hypervisor",
-    "fence-success-premature",
-    "fencing-level-unknown-target",
-    "healthy-node-fenced",
-    "quorum-depends-on-one-hypervisor",
+/// Returns the texts of all reasons that explain a difference. Nothing explains a false all-clear.
+pub(super) fn explain(comparison: &Comparison<'_>) -> Vec<&'static str> {
+    if comparison.has_false_all_clear() {
+        return Vec::new();
+    }
+    let reasons = REASONS.iter().filter(|reason| {
+        (reason.applies)(comparison)
+            && reason
+                .loses_only
+                .is_none_or(|rules| loses_only(comparison, rules))
+    });
+    reasons.map(|reason| reason.text).collect()
+}
+
+pub(super) const REASONS: &[Reason] = &[
+    Reason {
+        text: "commands do not set what the cluster writes itself, such as `have-watchdog` or `cluster-infrastructure`",
+        applies: |it| it.form.is_pcs_script() && has(it, is_telling_state),
+        loses_only: None,
+        form: Form::PcsCommands,
+        examples: &["no-quorum-ignored: Two nodes on openais, which has no `two_node`"],
+    },
+    Reason {
+        text: "pcs omits further sets, some rules, templates, and what `id-ref` refers to",
+        applies: |it| it.form.is_pcs() && has(it, is_unprinted),
+        loses_only: None,
+        form: Form::PcsCommands,
+        examples: &["inc8"],
+    },
+    Reason {
+        text: "the host lists and bans name fewer or other nodes than the cluster has",
+        applies: |it| {
+            !it.form.has_nodes() && named_nodes(it.text) != lowercase(&it.cluster.members)
+        },
+        loses_only: None,
+        form: Form::CrmCommandsWithoutNodes,
+        examples: &["fencing-disabled: One node, which nobody could fence"],
+    },
+    Reason {
+        text: "the form has no node attributes or utilization",
+        applies: |it| (it.form.is_pcs() || !it.form.has_nodes()) && has(it, concerns_node_setting),
+        loses_only: None,
+        form: Form::PcsOutput,
+        examples: &["fence-device-unusable: A rule that only the running cluster can decide"],
+    },
+    Reason {
+        text: "a script without the set-up may leave devices, options and constraints to other files",
+        applies: |it| {
+            !it.form.has_nodes() && it.form != Form::XmlWithoutNodes && !has_unexpected_finding(it)
+        },
+        loses_only: None,
+        form: Form::CrmCommandsWithoutNodes,
+        examples: &["fence-delays-equal: The same delay for both nodes"],
+    },
+    Reason {
+        text: "a set-up without any resource is only the first step",
+        applies: |it| {
+            it.form == Form::PcsCommands
+                && it.new_findings().is_empty()
+                && !it.cluster.xml.contains("<primitive")
+        },
+        loses_only: None,
+        form: Form::PcsCommands,
+        examples: &["fencing-level-unknown-target: A node that does not exist"],
+    },
+    Reason {
+        text: "the form does not show which node is the DC, or `value-source`",
+        applies: |it| {
+            is_only_simulated(it)
+                && (it.cluster.xml.contains("#is_dc") || it.cluster.xml.contains("value-source="))
+        },
+        loses_only: None,
+        form: Form::CrmOutput,
+        examples: &["attrs6"],
+    },
+    Reason {
+        text: "pcs omits the sets of a location constraint, and sorts the members of other sets",
+        applies: |it| {
+            it.form.is_pcs()
+                && it.new_findings().is_empty()
+                && it.cluster.xml.contains("<resource_set")
+        },
+        loses_only: None,
+        form: Form::PcsOutput,
+        examples: &["tags-location"],
+    },
+    Reason {
+        text: "the tool sorts the nodes and resources, whose order breaks ties in the scheduler",
+        applies: |it| {
+            it.form != Form::XmlWithoutNodes
+                && is_only_simulated(it)
+                && order(it.text) != order(&SourceFile::new("cib.xml", it.cluster.xml.as_str()))
+        },
+        loses_only: None,
+        form: Form::CrmOutput,
+        examples: &["quorum-depends-on-one-hypervisor: A second level does not help"],
+    },
+    Reason {
+        text: "without any cluster option, the output of crm looks like an excerpt",
+        applies: |it| {
+            it.form == Form::CrmOutput
+                && it.new_findings().is_empty()
+                && !it.cluster.xml.contains("<cluster_property_set")
+        },
+        loses_only: None,
+        form: Form::CrmOutput,
+        examples: &["force-anon-clone-max"],
+    },
+    Reason {
+        text: "pcs prints no command for a location with a role, or a colocation with `influence`",
+        applies: |it| it.form.is_pcs_script() && is_only_simulated(it) && has(it, has_no_command),
+        loses_only: None,
+        form: Form::PcsCommands,
+        examples: &["promoted-stop"],
+    },
+    Reason {
+        text: "the rule needs a complete list of nodes",
+        applies: |it| it.form == Form::XmlWithoutNodes && it.new_findings().is_empty(),
+        // These count votes, simulate, report a name that is no node, or take a file without nodes for an excerpt.
+        loses_only: Some(&[
+            "fence-shared-hypervisor",
+            "fence-success-premature",
+            "fencing-level-unknown-target",
+            "healthy-node-fenced",
+            "quorum-depends-on-one-hypervisor",
+        ]),
+        form: Form::XmlWithoutNodes,
+        examples: &[
+            "container-is-remote-node",
+            "fencing-level-unknown-target: A slip",
+            "healthy-node-fenced: Only `node1` may connect to the remote node",
+            "quorum-depends-on-one-hypervisor: Two of three nodes on one host",
+        ],
+    },
+    Reason {
+        text: "pcs prints this pattern without the quotes that the shell needs",
+        applies: |it| {
+            it.form.is_pcs_script() && it.cluster.name.ends_with("A pattern that cannot be read")
+        },
+        loses_only: None,
+        form: Form::PcsCommands,
+        examples: &["fencing-level-unknown-target: A pattern that cannot be read"],
+    },
+    Reason {
+        text: "pcs sets the tie breaker itself when it enables SBD, which the commands leave out",
+        applies: |it| {
+            it.form == Form::PcsCommands
+                && it.new_findings().is_empty()
+                && it.cluster.xml.contains("watchdog-timeout")
+        },
+        loses_only: Some(&["watchdog-fencing-without-tie-breaker"]),
+        form: Form::PcsCommands,
+        examples: &["watchdog-device-refused: Another id"],
+    },
+    Reason {
+        text: "crm hides a password, and so its placeholder. The lint says that it did not check hidden passwords",
+        applies: |it| {
+            it.form == Form::CrmOutput
+                && it.new_findings().is_empty()
+                && it
+                    .cluster
+                    .xml
+                    .contains(r#"name="password" value="PASSWORD""#)
+        },
+        loses_only: Some(&["fence-parameter-rejected"]),
+        form: Form::CrmOutput,
+        examples: &["fence-parameter-rejected: The password of that command"],
+    },
 ];
 
 fn loses_only(comparison: &Comparison<'_>, rules: &[&str]) -> bool {
     let lost = comparison.lost_findings();
     lost.iter().all(|(rule, _)| rules.contains(rule))
+}
+
+/// Returns whether only the results of a simulation differ.
+fn is_only_simulated(comparison: &Comparison<'_>) -> bool {
+    comparison.has_same_verdicts()
+        && comparison.new_findings().is_empty()
+        && loses_only(comparison, &["healthy-node-fenced"])
+}
+
+fn has_unexpected_finding(comparison: &Comparison<'_>) -> bool {
+    // A level with a device that the script lacks may work, and so cause a race.
+    let may_race = comparison.cluster.xml.contains("<fencing-level");
+    let new = comparison.new_findings();
+    new.iter()
+        .any(|(rule, _)| !may_race || *rule != "fence-race")
+}
+
+/// Returns whether any element of the cluster's XML passes the test.
+fn has(comparison: &Comparison<'_>, test: fn(Node<'_, '_>) -> bool) -> bool {
+    let document = Document::parse(&comparison.cluster.xml).unwrap();
+    document.descendants().any(test)
 }
 
 /// Returns whether this is an option that the cluster writes, with a value that checks depend on.
@@ -176,18 +267,6 @@ pub(crate) fn is_unprinted(node: Node<'_, '_>) -> bool {
         && (is_further || has_rule || is_unusual))
         || node.has_attribute("id-ref")
         || tag == "template"
-}
-
-/// Returns whether a second mistake is a reason to withhold this rule's findings about a cluster.
-pub(super) fn is_in_doubt(rule: &str, xml: &str) -> bool {
-    match rule {
-        // The unreadable statement may be the missing constraint, or change the result of the simulation.
-        "fence-device-without-ban" | "healthy-node-fenced" => true,
-        "fence-device-unusable" => xml.contains(r#"name="symmetric-cluster" value="false""#),
-        // In a guide, quotation marks around a host list are those of the command line.
-        "fence-parameter-quoted" | "node-without-fencing" => xml.contains("value=\"&quot;"),
-        _ => false,
-    }
 }
 
 fn lowercase(names: &[String]) -> BTreeSet<String> {
