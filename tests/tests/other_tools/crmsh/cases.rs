@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use cib_model::facts::{Agent, AgentAction, AgentParameter, ParameterKind};
+use cib_model::internal::tolerates_frequent_monitors;
 
 use crate::crmsh::issue::{Issue, Kind};
 use crate::crmsh::mistakes::MISTAKES;
@@ -59,8 +60,9 @@ impl Case {
                     && !actions(&self.corrected, |action| action.timeout.is_some())
             }
             Kind::IntervalLow => {
-                actions(&self.agent, |action| action.interval.is_some())
-                    && !actions(&self.corrected, |action| action.interval.is_some())
+                tolerates_frequent_monitors(&self.agent)
+                    || (actions(&self.agent, |action| action.interval.is_some())
+                        && !actions(&self.corrected, |action| action.interval.is_some()))
             }
             Kind::NotPromotable => self.corrected.can("promote"),
             Kind::NotMigratable => self.corrected.can("migrate_to"),

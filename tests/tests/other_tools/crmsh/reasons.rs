@@ -144,7 +144,7 @@ pub(crate) static ONLY_CIB_LINT: [Reason; 12] = [
 ];
 
 /// Complaints that only crmsh makes, and why they are wrong.
-pub(crate) static ONLY_CRMSH: [Reason; 12] = [
+pub(crate) static ONLY_CRMSH: [Reason; 13] = [
     Reason {
         mistake: "agent_of_own",
         ..reason_for_all_cases(
@@ -178,6 +178,10 @@ pub(crate) static ONLY_CRMSH: [Reason; 12] = [
             Kind::IntervalZero,
             "the fencer itself is the device, and there is nothing to monitor",
         )
+    },
+    Reason {
+        agents: "stonith:fence_kdump",
+        ..reason_for_all_cases(Kind::IntervalZero, "it connects to nothing")
     },
     Reason {
         agents: "stonith:fence_mpath",
@@ -222,7 +226,7 @@ pub(crate) static ONLY_CRMSH: [Reason; 12] = [
 ];
 
 /// Injected mistakes that neither tool reports, and why that is correct.
-pub(crate) static REPORTED_BY_NEITHER: [Reason; 11] = [
+pub(crate) static REPORTED_BY_NEITHER: [Reason; 10] = [
     Reason {
         agents: "ocf:pacemaker:",
         ..reason_for_all_cases(Kind::ValueShared, "that of Debian 11 lets it be shared")
@@ -262,18 +266,16 @@ pub(crate) static REPORTED_BY_NEITHER: [Reason; 11] = [
     },
     Reason {
         name: "port",
-        agents: "stonith:fence_virt",
-        ..reason_for_all_cases(Kind::ParameterDeprecated, OLD_NAME)
+        agents: "stonith:",
+        ..reason_for_all_cases(
+            Kind::ParameterDeprecated,
+            "renaming it can break the device, because the fencer then adds its own",
+        )
     },
     Reason {
         name: "port",
         agents: "stonith:fence_virt",
         ..reason_for_all_cases(Kind::GivenTwice, OLD_NAME)
-    },
-    Reason {
-        name: "port",
-        agents: "stonith:fence_xvm",
-        ..reason_for_all_cases(Kind::ParameterDeprecated, OLD_NAME)
     },
     Reason {
         name: "port",

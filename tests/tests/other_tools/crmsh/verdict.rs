@@ -59,13 +59,17 @@ fn case_containing_finding<'c>(cases: &'c Cases, finding: &'c ReportedFinding) -
 fn finding_reports_issue(finding: &OurFinding<'_>, issue: &Issue) -> bool {
     let (_, rules) = RULES.iter().find(|(kind, _)| *kind == issue.kind).unwrap();
     let rule = finding.rule;
+    rules.contains(&rule)
+        && (names_issue(finding, issue) || RULES_NOT_NAMING_OPERATION.contains(&rule))
+}
+
+fn names_issue(finding: &OurFinding<'_>, issue: &Issue) -> bool {
     // One message lists all operations that use the default: `... 40s for start, 1min for stop`.
     let name = match issue.kind {
         Kind::DefaultTimeoutLow => format!(" for {}", issue.name),
         _ => format!("`{}`", issue.name),
     };
-    let is_named = finding.text.contains(&name);
-    rules.contains(&rule) && (is_named || RULES_NOT_NAMING_OPERATION.contains(&rule))
+    finding.text.contains(&name)
 }
 
 /// A kind of disagreement between the two tools and the injected mistakes.
@@ -101,6 +105,8 @@ pub(crate) struct Verdict {
     corrected: BTreeMap<Kind, usize>,
     differences: BTreeMap<(Difference, &'static Reason), usize>,
     unexplained: Vec<String>,
+    /// The rules that have reported an issue without naming it.
+    rules_without_name: BTreeSet<&'static str>,
 }
 
 impl Verdict {
@@ -148,6 +154,10 @@ impl Verdict {
             }
         }
         for finding in ours {
+            let mut issues = case.wrong.iter().chain(complaints.iter().copied());
+            if issues.any(|it| finding_reports_issue(finding, it) && !names_issue(finding, it)) {
+                self.rules_without_name.insert(finding.rule);
+            }
             let issue = case
                 .wrong
                 .iter()
@@ -245,6 +255,7 @@ impl Verdict {
     ///
     /// If a reason matches no difference.
     pub(crate) fn assert_all_reasons_used(&self) {
+        assert_eq!(self.rules_without_name, RULES_NOT_NAMING_OPERATION.into());
         let all = Difference::ALL.iter();
         let all = all.flat_map(|it| it.reasons().iter().map(|reason| (*it, reason)));
         let unneeded: Vec<_> = all
