@@ -97,6 +97,7 @@ fn lint(devices: &str) -> Report {
 
 #[test]
 fn reports_rule_and_verdict_of_each_case() {
+    let mut unneeded = BTreeSet::from(IGNORED_RULES);
     let mut wrong = Vec::new();
     for line in include_str!("machines.txt").lines() {
         if line.is_empty() || line.starts_with('#') {
@@ -111,13 +112,12 @@ fn reports_rule_and_verdict_of_each_case() {
         });
         let mut rules = BTreeSet::new();
         for finding in lint(devices).findings() {
-            if finding.severity > Severity::Info
-                && finding.rule.category != Category::Security
-                && !IGNORED_RULES.contains(&finding.rule.id)
-            {
+            if finding.severity > Severity::Info && finding.rule.category != Category::Security {
                 rules.insert(finding.rule.id);
             }
         }
+        unneeded.retain(|rule| !rules.contains(rule));
+        rules.retain(|rule| !IGNORED_RULES.contains(rule));
         let rules = if rules.is_empty() {
             "-".to_owned()
         } else {
@@ -129,6 +129,7 @@ fn reports_rule_and_verdict_of_each_case() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(unneeded.is_empty(), "no longer needed: {unneeded:?}");
 }
 
 #[test]

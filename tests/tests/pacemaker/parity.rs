@@ -19,8 +19,8 @@ use std::thread;
 use std::time::SystemTime;
 
 use cib_lint::{Config, Linter};
-use cib_model::SourceFile;
 use cib_model::value::DateTime;
+use cib_model::{SourceFile, Version};
 use cib_rules::find;
 use cib_tests::corpus::{self, CorpusFile};
 use cib_tests::pacemaker_release;
@@ -109,18 +109,27 @@ const KNOWN_GAPS: &[(&str, &str, &str)] = &[
     ),
 ];
 
-/// Further gaps with Pacemaker 2.0 or 3.0.
-const GAPS_OF_OTHER_RELEASES: &[(&str, &str, &str)] = &[
+const INSIDE: &str = "the rule does not count failures of a guest node or a contained resource; `status` reports them";
+
+/// Further gaps with Pacemaker 3.
+const GAPS_OF_PACEMAKER_3: &[(&str, &str, &str)] = &[
     (
         "pe_get_failcount",
         "expire-non-blocked-failure",
         "blocking after a failed stop is normal",
     ),
     (
-        "unpack_rsc_op_failure",
-        "expire-non-blocked-failure",
-        "Pacemaker 3 does not expire a blocked stop that has no fail count",
+        "determine_online_status",
+        "node-pending-timeout",
+        "`node-pending-timeout` is not modelled, and `status` says that it cannot tell what follows",
     ),
+    (
+        "pcmk__threshold_reached",
+        "remote-orphaned2",
+        "the resources are no longer configured",
+    ),
+    ("pcmk__threshold_reached", "container-group-4", INSIDE),
+    ("pcmk__threshold_reached", "whitebox-fail3", INSIDE),
 ];
 
 /// An error or a warning from `crm_verify`. Repeats within a file count once.
@@ -152,8 +161,16 @@ fn every_crm_verify_message_has_a_finding() {
     }
     let mut files = corpus::files(what).unwrap().unwrap_or_default();
     let is_debian_12 = pacemaker_release() == DEBIAN_12;
+    let further_gaps = if pacemaker_release() >= Version::new(3, 0, 0) {
+        GAPS_OF_PACEMAKER_3
+    } else {
+        &[]
+    };
     if !is_debian_12 {
-        files = one_in(5, files, CorpusFile::name);
+        let has_gap = |file: &CorpusFile| further_gaps.iter().any(|gap| gap.1 == file.name());
+        let (with_gap, others): (Vec<_>, Vec<_>) = files.into_iter().partition(has_gap);
+        files = one_in(5, others, CorpusFile::name);
+        files.extend(with_gap);
     }
     let (mut found, mut not_found) = (BTreeMap::new(), BTreeSet::new());
     for (file, lines) in crm_verify_all(&files) {
@@ -185,7 +202,7 @@ fn every_crm_verify_message_has_a_finding() {
     for (function, file, text) in not_found {
         let reason = KNOWN_GAPS
             .iter()
-            .chain(GAPS_OF_OTHER_RELEASES.iter().filter(|_| !is_debian_12))
+            .chain(further_gaps)
             .find(|known| known.0 == function && (known.1.is_empty() || known.1 == file));
         let words = reason.map_or("NO REASON", |known| known.2);
         println!("{file}: {function}: {text}: {words}");
@@ -196,8 +213,13 @@ fn every_crm_verify_message_has_a_finding() {
         unexplained, 0,
         "messages without a finding and without a reason; see above"
     );
-    if is_debian_12 && !files.is_empty() {
-        let unneeded: Vec<_> = KNOWN_GAPS
+    if !files.is_empty() {
+        let expected = if is_debian_12 {
+            KNOWN_GAPS
+        } else {
+            further_gaps
+        };
+        let unneeded: Vec<_> = expected
             .iter()
             .filter(|known| !needed.contains(known))
             .collect();
