@@ -193,6 +193,8 @@ fn check_value(agent: &str, metadata: Option<&Agent>, name: &str, value: &str) -
         ConnectionType::HostAndOptions => {
             host::check(host::without_options(text), HostSyntax::Plain)
         }
+        ConnectionType::UrlHost => host::check(text, HostSyntax::InUrl),
+        ConnectionType::UrlHostAndPort => host::check(host::without_port(text), HostSyntax::InUrl),
         ConnectionType::Command => command::check(name, text),
         ConnectionType::SshHost => host::check(text, HostSyntax::Ssh),
         ConnectionType::Port => {
@@ -207,7 +209,7 @@ fn check_value(agent: &str, metadata: Option<&Agent>, name: &str, value: &str) -
         ConnectionType::Domain => number::check_domain(text),
         ConnectionType::UrlPath => file::check_url_path(text),
         ConnectionType::Paths(separators) => file::check_list(text, separators),
-        ConnectionType::Text => None,
+        ConnectionType::Word | ConnectionType::Text => None,
     };
     defect.map(|defect| defect.shifted(offset))
 }

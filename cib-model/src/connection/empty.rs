@@ -21,17 +21,66 @@ pub(super) fn check(agent: &Agent, name: &str, filled: Option<&[&str]>) -> Optio
     );
     let is_validated = match parameter.kind {
         _ if must_be_positive || matches!(name, "identity_file" | "key_file") => true,
-        ParameterKind::Integer | ParameterKind::Seconds => agent.uses_fencing_library(),
+        ParameterKind::Integer | ParameterKind::Seconds => {
+            agent.uses_fencing_library() && agent.refuses(parameter, ParameterValueError::Number)
+        }
         ParameterKind::Values(_) => agent.refuses(parameter, ParameterValueError::Word),
         ParameterKind::String | ParameterKind::Boolean => false,
     };
-    if is_validated && agent.kind().starts_with("fence_") {
-        return defect(
-            "is empty: the agent refuses every action",
-            format!("give `{name}` a value, or remove it"),
-        );
+    if !agent.kind().starts_with("fence_") {
+        return None;
     }
-    None
+
+    let help = format!("give `{name}` a value, or remove it");
+    if is_validated {
+        return defect("is empty: the agent refuses every action", help);
+    }
+
+    // `validate-all` accepts the following values.
+    match connection_type(agent.kind(), name)? {
+        ConnectionType::Word => defect("is empty: the agent runs an incomplete command", help),
+        ConnectionType::Command if replaces_password(name, filled?) => defect(
+            "is empty: the agent sends an empty password instead of the configured one",
+            help,
+        ),
+        // This path serves only to find a missing `systems_uri`.
+        ConnectionType::UrlPath
+            if name.starts_with("redfish")
+                && filled?.iter().any(|other| other.starts_with("systems")) =>
+        {
+            None
+        }
+        ConnectionType::UrlPath => defect("is empty: the agent requests the wrong URL", help),
+        ConnectionType::Paths(_) if agent.kind() == "fence_scsi" => defect(
+            "is empty: older releases of the agent then find no disk",
+            help,
+        )
+        .map(Defect::not_fatal),
+        ConnectionType::Paths(_) => defect(
+            "is empty: the agent finds no disk",
+            format!("list the disks in `{name}`"),
+        ),
+        _ => None,
+    }
+}
+
+/// Returns whether the output of a script such as `password_script` replaces a password that the agent needs.
+fn replaces_password(script: &str, filled: &[&str]) -> bool {
+    let passwords: &[_] = match script {
+        "snmp_priv_passwd_script" => &["snmp_priv_passwd"],
+        _ => &["password", "passwd"],
+    };
+    passwords.iter().any(|name| filled.contains(name)) && !filled.contains(&"identity_file")
+}
+
+/// Returns the defect of an empty plug. The fencer sends it instead of the target.
+pub(crate) fn plug(name: &str) -> Defect {
+    Defect::fatal(
+        DefectKind::Value,
+        0..0,
+        "is empty: the agent does not know which machine to fence",
+        format!("set `{name}` to the machine of the target, or remove it and use `pcmk_host_map`"),
+    )
 }
 
 /// Returns whether an agent requires a parameter, and none of the `filled` ones can replace it.

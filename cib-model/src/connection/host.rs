@@ -9,8 +9,10 @@ use crate::text::quote_value;
 /// The context in which a host is written, which decides the valid syntax.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum HostSyntax {
-    /// An agent parameter. An IPv6 address may have brackets, which agents that use HTTP need.
+    /// An agent parameter. An IPv6 address may have brackets.
     Plain,
+    /// An agent parameter that becomes part of a URL. An IPv6 address needs brackets.
+    InUrl,
     /// An agent parameter that is passed to ssh.
     Ssh,
     /// The host of a URI, without its brackets.
@@ -29,8 +31,27 @@ pub(super) fn check(text: &str, syntax: HostSyntax) -> Option<Defect> {
         }
         (Some(address), _) => check_bare_host(address).map(|defect| defect.shifted(1)),
         (None, HostSyntax::Uri) => check_bare_host(text),
-        (None, _) => check_extra_parts(text).or_else(|| check_bare_host(text)),
+        (None, _) => check_extra_parts(text, syntax)
+            .or_else(|| check_bare_host(text))
+            .or_else(|| check_brackets(text, syntax)),
     }
+}
+
+fn check_brackets(text: &str, syntax: HostSyntax) -> Option<Defect> {
+    let correct = in_syntax(text, syntax);
+    (correct != text).then(|| {
+        let help = format!("write {}", quote_value(&correct));
+        invalid_host_defect(text, "has an IPv6 address without brackets", help)
+            .with_replacement(correct)
+    })
+}
+
+/// Adds brackets to a bare host if it needs them.
+fn in_syntax(host: &str, syntax: HostSyntax) -> String {
+    if syntax == HostSyntax::InUrl && host.contains(':') {
+        return format!("[{host}]");
+    }
+    host.to_owned()
 }
 
 /// Returns whether a resolver can take a text for a host name or an IP address.
@@ -66,7 +87,7 @@ fn invalid_host_defect(text: &str, problem: &str, help: impl Into<String>) -> De
 }
 
 /// Reports a scheme, user, port, prefix length or second host in a value that should be only a host.
-fn check_extra_parts(text: &str) -> Option<Defect> {
+fn check_extra_parts(text: &str, syntax: HostSyntax) -> Option<Defect> {
     let after_scheme = text.split_once("://").map_or(text, |(_, rest)| rest);
     let after_user = after_scheme.rsplit('@').next().unwrap_or_default();
     let authority = after_user.split('/').next().unwrap_or_default();
@@ -93,7 +114,8 @@ fn check_extra_parts(text: &str) -> Option<Defect> {
         ));
     }
 
-    let write = format!("write {}", quote_value(host));
+    let host = in_syntax(host, syntax);
+    let write = format!("write {}", quote_value(&host));
     Some(match port {
         Some(port) => invalid_host_defect(
             text,

@@ -57,7 +57,9 @@ impl Agent {
     /// and enums (`fencing.py`, `_validate_input`; tested, including the agents written in C).
     pub fn refuses(&self, parameter: &AgentParameter, unfit: ParameterValueError) -> bool {
         let is_checked = match unfit {
-            ParameterValueError::Number | ParameterValueError::Seconds => true,
+            // `fencing.py` replaces an invalid `verbose_level` with 0.
+            ParameterValueError::Number => parameter.name != "verbose_level",
+            ParameterValueError::Seconds => true,
             ParameterValueError::Word => parameter.otherwise.is_none(),
             ParameterValueError::Boolean(_) => false,
         };

@@ -2,7 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::cib::{Attr, NvPair, SetKind, Setting};
-use cib_model::internal::is_needed;
+use cib_model::internal::{is_needed, plug_names};
 use foldhash::{HashSet, HashSetExt as _};
 
 use crate::finding::{Finding, describe_scope};
@@ -67,6 +67,7 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     let mut needed = None;
+    let plugs = rejected_plugs(cx);
     for held in cx.cluster.scoped_sets() {
         if held.kind != SetKind::Instance || held.holder.meta_kind().is_none() {
             continue;
@@ -86,7 +87,9 @@ fn check(cx: &mut Context<'_>) {
                 ["ocf", "stonith"].map(|class| empty_required_pairs(cx.cluster, class))
             });
             // `fence-parameter-rejected` and `hypervisor-uri-malformed` report these.
-            if of_devices.contains(&std::ptr::from_ref(pair)) {
+            if of_devices.contains(&std::ptr::from_ref(pair))
+                || plugs.contains(&std::ptr::from_ref(pair))
+            {
                 continue;
             }
 
@@ -119,6 +122,17 @@ fn check(cx: &mut Context<'_>) {
             });
         }
     }
+}
+
+/// Returns the plugs with a defect. To remove one would be to guess that the machine has the name of its node.
+fn rejected_plugs<'c>(cx: &Context<'c>) -> HashSet<*const NvPair<'c>> {
+    let mut plugs = HashSet::new();
+    for (device, setting, _) in cx.connection_defects().iter() {
+        if plug_names(device.agent()).contains(&setting.name) {
+            plugs.insert(std::ptr::from_ref(setting.pair));
+        }
+    }
+    plugs
 }
 
 /// Returns the empty pairs that an agent of this class requires, and does not get under another name.

@@ -2,11 +2,12 @@
 
 use std::net::IpAddr;
 
+use super::plugs::empty_plug;
 use super::shipping::missing_agent;
 use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
-use crate::connection::{Defect, defects_with, placeholders};
+use crate::connection::{Defect, defects_with, empty, placeholders};
 use crate::facts::{self, ConnectionType, Through};
 use crate::libvirt::UriErrorKind;
 use crate::libvirt::uri::{parse_hypervisor_uri, simulating_driver};
@@ -89,6 +90,12 @@ impl<'c> Cluster<'c> {
                 defects_with(device.agent(), device.resource.known_agent(), &pairs, names);
             let defects = defects.into_iter().map(|it| (settings[it.parameter], it));
             found.extend(defects.filter(|(setting, _)| !setting.is_hidden()));
+        }
+
+        if let Some(plug) = empty_plug(self, device)
+            && found.iter().all(|(other, _)| other.name != plug.name)
+        {
+            found.push((plug, empty::plug(plug.name)));
         }
 
         // A text without nodes may be an example, in which placeholders are intended.

@@ -124,3 +124,14 @@ pub(super) fn uses_plug<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> 
         && node_parameter(device.agent()).is_none()
         && own.is_none_or(|name| cluster.device_parameter(device, name).is_none())
 }
+
+/// Returns the fixed plug of a device if it is empty, and the agent needs it.
+pub(super) fn empty_plug<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+) -> Option<Setting<'c>> {
+    let plug = cluster.fixed_plug(device)?;
+    let value = device.resource.known_agent()?.unquoted(plug.value.as_str());
+    let is_needed = || uses_plug(cluster, device) || exclusive_plug_names(device.agent()).is_some();
+    (value.trim().is_empty() && is_needed()).then_some(plug)
+}
