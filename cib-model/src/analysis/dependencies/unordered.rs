@@ -224,6 +224,12 @@ fn unordered_in<'v, 'c>(
         let is_misplaced =
             top.is_group() && top.is(&cluster.outermost(provider.resource)) && is_only_user;
         let (is_reported, is_likely) = match provider.kind {
+            // A clone also runs on the nodes without the address, so it cannot need it.
+            ResourceKind::Address
+                if top.is_clone() && !cluster.outermost(provider.resource).is_clone() =>
+            {
+                (false, false)
+            }
             // Many guides start the address last, so that clients arrive when the service is ready.
             ResourceKind::Address if is_reversed => {
                 (is_misplaced && binds && !is_proxy(dependent), false)

@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 use std::collections::hash_map::Entry;
+use std::path::Path;
 
 use cib_model::cib::Setting;
 use cib_model::cluster::{ResolvedPrimitive, ResourceElement};
@@ -23,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Only one resource can own an address, a volume group or a virtual machine. If there are \
           two, both nodes use it at the same time, or the probe of one resource finds what the \
           other has started. Stopping one resource then stops the other. The same applies to two resources for one \
-          systemd unit or init script.",
+          systemd unit or init script. NFS clients cannot tell two directories with the same `fsid` apart.",
     remedy: "Give each resource its own value, or remove one of them.",
     references: &[references::RESOURCES],
     bad: &[Example::new(
@@ -78,6 +79,7 @@ struct FirstUser<'c> {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     check_system_services(cx);
+    check_export_ids(cx);
     let mut holders = HashMap::new();
     for resource in cluster.primitives() {
         // Fence devices may share a value if their targets differ.
@@ -151,6 +153,54 @@ fn check_system_services(cx: &mut Context<'_>) {
                     "use a clone, or give {id} its own instance of a template unit"
                 )),
         );
+    }
+}
+
+/// Reports NFS exports of different directories with the same `fsid`. A directory may keep it for further clients.
+fn check_export_ids(cx: &mut Context<'_>) {
+    let cluster = cx.cluster;
+    let mut users = HashMap::new();
+    for resource in cluster.resources() {
+        let Some(export) = cluster.resolved(resource) else {
+            continue;
+        };
+        if export
+            .agent()
+            .is_none_or(|agent| agent.as_str() != "exportfs")
+            || cluster.is_stopped(export).is_some()
+        {
+            continue;
+        }
+        let [Some(fsid), Some(directory)] = ["fsid", "directory"].map(|name| {
+            cluster.parameter(export, name).filter(|setting| {
+                !setting.conditional && !setting.is_hidden() && !setting.value.as_str().is_empty()
+            })
+        }) else {
+            continue;
+        };
+
+        let directory = Path::new(directory.value.as_str());
+        let (first, first_directory, first_span) =
+            *users
+                .entry(fsid.value.as_str())
+                .or_insert((resource, directory, fsid.value.span()));
+        if directory == first_directory || !cluster.share_allowed_node(first, resource) {
+            continue;
+        }
+
+        let id = quote_value(resource.id());
+        let message = format!(
+            "{} and {id} export different directories with the same `fsid` {}: clients can get the wrong one",
+            quote_value(first.id()),
+            quote_value(fsid.value.as_str())
+        );
+        let finding = Finding::for_resource(resource, fsid.value.span(), message)
+            .affects_all("primitive", [first.id(), resource.id()])
+            .related(first_span, "the same value")
+            .help(format!(
+                "give {id} another `fsid`; its clients must then mount it again"
+            ));
+        cx.report(lower_for_copy(finding, export, RULE.severity));
     }
 }
 
