@@ -11,6 +11,7 @@ mod input;
 mod message;
 mod new_configuration;
 mod output;
+mod overwrite;
 mod source;
 mod summary;
 mod table;

@@ -1,7 +1,7 @@
 //! Generates and verifies a configuration from a specification.
 
 pub(crate) mod document;
-mod elements;
+pub(crate) mod elements;
 pub(crate) mod inputs;
 mod machines;
 mod merge;

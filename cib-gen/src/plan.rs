@@ -19,6 +19,8 @@ pub(crate) use devices::watchdog::OPTION as WATCHDOG_TIMEOUT;
 pub(crate) use existing::ownership::is_named_for_host;
 pub(crate) use existing::ownership::primitive_monitor;
 pub use options::ClusterOption;
+#[cfg(feature = "cli")]
+pub(crate) use options::is_planned_option;
 pub(crate) use options::timeout::OPTION as FENCING_TIMEOUT;
 pub(crate) use options::{contains, existing_option_setting as option_setting};
 pub use topology::Level;

@@ -122,7 +122,7 @@ pub use crate::simulation::change::{
     difference::ElementPair,
     element::{Element, Inexpressible},
     patch::render_patch,
-    script::{crm_script, pcs_script},
+    script::{CRM_HEADER, PCS_HEADER, crm_script, pcs_script},
 };
 #[cfg(feature = "simulation")]
 pub use crate::simulation::diff::{

@@ -145,7 +145,7 @@ pub(super) struct GenerateArguments {
     /// The Pacemaker release of the cluster [default: the release that wrote the existing configuration]
     #[arg(long, value_name = "VERSION", value_parser = parse_release)]
     pub(super) pacemaker: Option<Version>,
-    /// Write a new configuration, even if a cluster with resources runs on this machine
+    /// Write a new configuration, even if a cluster with resources runs on this machine, or the output file has other content
     #[arg(long, conflicts_with_all = ["base", "live"])]
     pub(super) new: bool,
     /// Show the changes as a diff, and what they restart, instead of the configuration

@@ -26,6 +26,19 @@ pub(crate) fn option_name(name: &str, version: Version) -> Option<&'static str> 
     spellings.next().map(|option| option.name)
 }
 
+/// Returns whether cib-gen can set the option with this name.
+#[cfg(feature = "cli")]
+pub(crate) fn is_planned_option(name: &str) -> bool {
+    matches!(
+        &*name.replace("stonith-", "fencing-"),
+        "fencing-enabled"
+            | "fencing-timeout"
+            | "fencing-watchdog-timeout"
+            | "no-quorum-policy"
+            | "priority-fencing-delay"
+    )
+}
+
 /// Returns the settings needed to give an option this value. Empty if it is already set or the release lacks it.
 ///
 /// # Errors

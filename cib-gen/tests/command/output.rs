@@ -102,6 +102,68 @@ fn never_overwrites_input_files() {
     assert!(fs::read_to_string(base).unwrap().contains("fence-b"));
 }
 
+fn with_service(id: &str) -> String {
+    let service = format!(
+        r#"<primitive id="{id}" class="ocf" provider="heartbeat" type="Dummy"/></resources>"#
+    );
+    generated(&["a", "b"], "").replace("</resources>", &service)
+}
+
+#[test]
+fn foreign_content_is_overwritten_only_with_new() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("cib.xml");
+    let own = generated(&["a", "b"], "");
+    for text in [
+        with_service("db"),
+        own.replace("<nodes/>", r#"<nodes><node id="1" uname="a"/></nodes>"#),
+        own.replace("<nodes/>", "<nodes/><!-- approved -->"),
+        own.replace("stonith-enabled", "maintenance-mode"),
+        own.replace("fence-a-hostlist", "mine"),
+        own.replace("fence-a-ban", "mine"),
+        generated(&["--format", "crm", "a"], "") + "primitive db Dummy\n",
+        generated(&["--format", "pcs", "a"], "") + "pcs resource create db Dummy\n",
+        "<cib><configuration>".to_owned(),
+        "notes".to_owned(),
+    ] {
+        fs::write(&path, &text).unwrap();
+        let ran = run(&["--quiet"], &path);
+        assert!(
+            ran.code == 2 && ran.stderr.contains("`--base "),
+            "{text}: {ran:?}"
+        );
+        assert_eq!(fs::read_to_string(&path).unwrap(), text);
+        assert_eq!(run(&["--new"], &path).code, 0);
+        assert_eq!(fs::read_to_string(&path).unwrap(), own);
+    }
+}
+
+#[test]
+fn own_output_is_regenerated_in_every_format() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("out");
+    for format in ["xml", "configuration", "patch", "crm", "pcs", "json"] {
+        fs::write(&path, generated(&["--format", format, "c", "d"], "")).unwrap();
+        let ran = run(&[], &path);
+        assert_eq!(ran.code, 0, "{format}: {ran:?}");
+    }
+}
+
+#[test]
+fn merge_never_replaces_another_cluster() {
+    let folder = tempfile::tempdir().unwrap();
+    let [base, path] = ["base.xml", "out.xml"].map(|name| folder.path().join(name));
+    fs::write(&base, with_service("db")).unwrap();
+    for (service, format, code) in [("db", "xml", 0), ("web", "xml", 2), ("db", "patch", 2)] {
+        fs::write(&path, with_service(service)).unwrap();
+        let ran = run(
+            &["--base", base.to_str().unwrap(), "--format", format],
+            &path,
+        );
+        assert_eq!(ran.code, code, "{ran:?}");
+    }
+}
+
 #[test]
 fn rejects_invalid_output_and_format_flags() {
     for args in [

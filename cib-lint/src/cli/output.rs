@@ -29,6 +29,10 @@ pub(super) enum OutputError {
     Stream(io::Error),
     #[error("cannot write the report to {0}: this run reads that file")]
     OverwritesInput(String),
+    #[error(
+        "cannot write the report to {0}: that would overwrite a configuration; choose another name"
+    )]
+    OverwritesConfiguration(String),
     #[error("--output names {0} twice; give each report its own file")]
     SameFile(String),
     #[error("cannot write the report to {name}: {reason}")]

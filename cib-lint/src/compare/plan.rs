@@ -12,6 +12,9 @@ use crate::report::identity::Identity;
 use crate::text::phrases::{line, name};
 use crate::text::terminal::wrap_words;
 
+/// The start of the first comment, by which `--output` recognizes an earlier plan.
+pub(crate) const PLAN_TITLE: &str = "A plan of `cib-lint diff`";
+
 /// The number of columns at which a note is wrapped.
 const WIDTH: usize = 116;
 
@@ -91,7 +94,7 @@ fn describe_changes(report: &DiffReport, cluster: &Identity) -> Vec<String> {
     let mut lines = Vec::new();
 
     lines.push(format!(
-        "A plan of `cib-lint diff` for {}.",
+        "{PLAN_TITLE} for {}.",
         cluster.describe().unwrap_or_else(|| name(&report.old))
     ));
     lines.push("Changes:".to_owned());

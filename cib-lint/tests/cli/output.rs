@@ -162,3 +162,63 @@ fn output_option_accepts_text_and_fancy() {
         assert_eq!(sandbox.read(file), printed.stdout);
     }
 }
+
+#[test]
+fn report_never_replaces_another_configuration() {
+    let sandbox = Sandbox::new(&[("a.xml", CLEAN.as_bytes())]);
+    for (name, text) in [
+        ("saved.xml", BROKEN),
+        (
+            "saved.txt",
+            "node 1: a\nprimitive vip IPaddr2 params ip=192.0.2.1\n",
+        ),
+        (
+            "setup.sh",
+            "#!/bin/sh\npcs resource create vip IPaddr2 ip=192.0.2.1\n",
+        ),
+        ("corosync.conf", "totem {\n  version: 2\n}\n"),
+    ] {
+        sandbox.write(name, text);
+        for command in ["check", "export"] {
+            let result = sandbox.run(&[command, "-o", &format!("json:{name}"), "a.xml"]);
+            assert!(
+                result.stderr.contains("would overwrite a configuration"),
+                "{}",
+                result.stderr
+            );
+            assert_eq!((result.code, &*sandbox.read(name)), (2, text));
+        }
+    }
+}
+
+#[test]
+fn every_report_can_be_written_again() {
+    let old = crate::running::running("primitive vip Dummy\n", &[("n1", "vip!"), ("n2", "sbd")]);
+    let new = old.replace("600s", "300s");
+    let sandbox = Sandbox::new(&[("a.xml", old.as_bytes()), ("b.xml", new.as_bytes())]);
+    for (command, formats) in [
+        (
+            "check",
+            "text concise json sarif github gitlab junit checkstyle markdown html",
+        ),
+        ("diff b.xml", "text markdown json pcs crm"),
+        ("status --commands=crm", "text json html nagios prometheus"),
+        ("fencing", "text json svg dot mermaid"),
+        ("show", "text svg dot mermaid"),
+        ("drill", "text json"),
+        ("needs", "text json"),
+        ("export", "json"),
+    ] {
+        // Each report replaces the one before it.
+        for format in formats.split(' ') {
+            let line = format!("{command} a.xml --format {format} -o report");
+            let result = sandbox.run(&line.split(' ').collect::<Vec<_>>());
+            assert!(
+                (result.code < 2 || format == "nagios") && !result.stderr.contains("cannot write"),
+                "{line}: {}",
+                result.stderr
+            );
+        }
+    }
+    assert_eq!(sandbox.run(&["export", "a.xml", "-o", "report"]).code, 0);
+}

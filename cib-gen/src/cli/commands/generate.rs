@@ -2,6 +2,7 @@
 
 use std::io::{self, IsTerminal as _};
 
+use cib_lint::Cause;
 use cib_lint::system::diff;
 use cib_model::SourceFile;
 use clap::ColorChoice;
@@ -9,7 +10,7 @@ use clap::ColorChoice;
 use crate::cli::arguments::GenerateArguments;
 use crate::cli::done::CommandOutput;
 use crate::cli::message::{Failure, Messages, input_secrets, use_color};
-use crate::cli::{new_configuration, summary};
+use crate::cli::{new_configuration, overwrite, summary};
 use crate::generate::output::Generated;
 use crate::review::{ReviewOptions, generate_for_running_votes};
 
@@ -49,6 +50,12 @@ pub(in crate::cli) fn run(
         new_configuration::check(arguments.output.format, messages)?;
     }
 
+    if let Some(path) = &arguments.output.output
+        && !arguments.new
+    {
+        overwrite::check(path.as_ref(), context.base, arguments.output.format)?;
+    }
+
     let generated = &reviewed.generated;
     let secrets = input_secrets(file.as_ref(), &context);
 
@@ -66,7 +73,9 @@ pub(in crate::cli) fn run(
             bytes.map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
         arguments.output.write_or_return(bytes)?
     };
-    if let Some(note) = &files.note {
+    if let Some(note) = &files.note
+        && !(arguments.quiet && note.cause == Cause::Assumed)
+    {
         messages.remark(&note.to_string());
     }
     if arguments.check {

@@ -1,11 +1,15 @@
-//! Keeps `--output` from overwriting an input, whether or not that input could be read.
+//! Keeps `--output` from overwriting an input, whether or not that input could be read, or any other configuration.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use cib_model::input::{FileKind, Translation};
+
 use super::OutputError;
 use crate::cli::args::{LintArgs, SettingsArgs};
 use crate::cli::input;
+use crate::compare::plan::PLAN_TITLE;
+use crate::input::{decode, host, is_document, reports};
 use crate::text::sanitize::plain;
 
 /// Fails if an `--output` path would overwrite an input, the baseline or the settings file.
@@ -54,17 +58,48 @@ pub(in crate::cli) fn check_distinct<F>(reports: &[(F, PathBuf)]) -> Result<(), 
     Ok(())
 }
 
-/// Fails if a report would overwrite one of the `named` inputs, a file in them, or the metadata of an agent.
+/// Fails if a report would overwrite one of the `named` inputs, a file in them, the metadata of an agent, or a configuration.
 pub(in crate::cli) fn check_file<'p>(
     report: &Path,
     named: impl Iterator<Item = &'p Path>,
     settings: &SettingsArgs,
 ) -> Result<(), OutputError> {
+    let name = plain(&report.to_string_lossy()).into_owned();
     if is_input(report, named, settings) {
-        let name = plain(&report.to_string_lossy()).into_owned();
         return Err(OutputError::OverwritesInput(name));
     }
+    if is_configuration(report) {
+        return Err(OutputError::OverwritesConfiguration(name));
+    }
     Ok(())
+}
+
+/// Returns whether a file configures a cluster, as in `cib-lint --live -o cib.xml`.
+fn is_configuration(path: &Path) -> bool {
+    if !path.is_file() {
+        return false;
+    }
+    let bytes = std::fs::read(path).unwrap_or_default();
+    let Ok(source) = decode(&path.to_string_lossy(), bytes) else {
+        return false;
+    };
+    let text = source.content();
+    if text.is_empty() || reports::is_report(&source) || text.contains(PLAN_TITLE) {
+        return false;
+    }
+
+    // A report for people can quote settings and commands, so these count only in a file that is named like a configuration.
+    let is_named_so = path.extension().is_some_and(|extension| {
+        ["crm", "pcs", "sh", "yaml", "yml"]
+            .iter()
+            .any(|known| extension == *known)
+    });
+    FileKind::of(&source).is_some()
+        || host::kind(&source).is_some()
+        || path
+            .extension()
+            .is_some_and(|extension| extension == "toml")
+        || (Translation::reads(&source) && (is_named_so || !is_document(&source)))
 }
 
 fn is_input<'p>(

@@ -10,7 +10,8 @@ use crate::simulation::change::definition::words::{Result, is_crm_id};
 use crate::simulation::change::definition::{clause, wrap};
 use crate::simulation::change::{Element, ElementPair};
 
-const HEADER: &str = "# For `crm configure load update FILE`; `-` is stdin\n";
+/// The start of each script.
+pub const CRM_HEADER: &str = "# For `crm configure load update FILE`; `-` is stdin\n";
 
 /// Returns the objects that are new or changed between two `configuration` elements, as crm definitions.
 pub fn crm_script(configuration: ElementPair<'_>) -> Result<String> {
@@ -39,7 +40,7 @@ pub fn crm_script(configuration: ElementPair<'_>) -> Result<String> {
             _ => return Err(pair.inexpressible()),
         }
     }
-    Ok([HEADER, &resources, &locations, &topology, &options].concat())
+    Ok([CRM_HEADER, &resources, &locations, &topology, &options].concat())
 }
 
 fn changed_options(pair: ElementPair<'_>, set: Element<'_>) -> Result<String> {

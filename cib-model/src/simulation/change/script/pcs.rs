@@ -14,7 +14,8 @@ use crate::simulation::change::verbs::pcs::{self as verbs, Noun};
 use crate::simulation::change::{Element, ElementPair};
 use crate::text::Span;
 
-const HEADER: &str = "\
+/// The start of each script.
+pub const PCS_HEADER: &str = "\
 #!/bin/sh
 # Run `sh FILE` on a node of the cluster, or `sh FILE -f CIB` to change a configuration in a file.
 # The script passes its arguments to pcs.
@@ -81,7 +82,11 @@ pub fn pcs_script(configuration: ElementPair<'_>) -> Result<String> {
 
     let commands = [devices, locations, old_levels, levels, options, removals].concat();
     let lines = commands.iter().map(|it| format!("pcs \"$@\" {it}\n"));
-    Ok(lines.fold([HEADER, RELEASE_WORDS].concat(), |text, line| text + &line))
+    Ok(
+        lines.fold([PCS_HEADER, RELEASE_WORDS].concat(), |text, line| {
+            text + &line
+        }),
+    )
 }
 
 /// Unlike `prefers` and `avoids`, `add` sets the id and replaces a constraint that has it.

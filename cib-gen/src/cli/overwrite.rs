@@ -1,0 +1,147 @@
+//! Keeps `--output` from replacing a configuration that cib-gen has not read.
+
+use std::fs;
+use std::path::Path;
+
+use cib_model::cluster::BOOTSTRAP_OPTIONS;
+use cib_model::input::{FileKind, Translation};
+use cib_model::internal::{CRM_HEADER, Element, PCS_HEADER};
+use cib_model::text::shell_word;
+use cib_model::{Cluster, SourceFile, parse};
+
+use super::input::read_nonempty_file;
+use super::message::Failure;
+use crate::base::ids;
+use crate::diagnostic::text::escape_unprintable;
+use crate::emit::Format;
+use crate::generate::elements::PARAMS;
+use crate::plan::is_planned_option;
+
+/// The start of a patch without a base. One from `crm_diff` has a `<source>`.
+const PATCH_HEADER: &str = "<diff format=\"2\">\n  <version>\n    <target ";
+
+/// Fails if writing to `path` would lose something that the output does not have.
+pub(super) fn check(path: &Path, base: Option<&SourceFile>, format: Format) -> Result<(), Failure> {
+    if !fs::metadata(path).is_ok_and(|file| file.is_file() && file.len() > 0) {
+        return Ok(());
+    }
+
+    let existing = read_nonempty_file(path.as_os_str());
+    let name = escape_unprintable(&path.to_string_lossy());
+    let merge = format!(
+        "use `--base {}` to add the fencing to it",
+        shell_word(&name)
+    );
+    let (problem, help) = match (base, &existing) {
+        (None, Ok(file)) if is_generated(file) => return Ok(()),
+        (None, _) => (
+            "has content that cib-gen did not generate",
+            format!("if it is a CIB, {merge}; to replace it, use `--new`"),
+        ),
+        (Some(base), Ok(file)) if is_other_configuration(file, base, format) => (
+            "has a configuration that the output lacks",
+            "choose another name, or delete the file first".to_owned(),
+        ),
+        (Some(_), _) => return Ok(()),
+    };
+    Err(Failure::Refused {
+        message: format!("`--output` would overwrite {name}, which {problem}"),
+        help: Some(help),
+        place: None,
+        reason: None,
+    })
+}
+
+/// Returns whether a file cannot be an earlier result for this cluster, because the output has none of its services.
+fn is_other_configuration(file: &SourceFile, base: &SourceFile, format: Format) -> bool {
+    if FileKind::of(file).is_some_and(|kind| kind != FileKind::Cib) {
+        return true;
+    }
+    let translation = Translation::of(file);
+    let old = services(translation.as_ref().map_or(file, Translation::source));
+    let kept = if format.replaces_configuration() && translation.is_none() {
+        services(base)
+    } else {
+        Vec::new()
+    };
+    !old.is_empty() && !old.iter().any(|id| kept.contains(id))
+}
+
+/// Returns the ids of the primitives that are not fence devices.
+fn services(source: &SourceFile) -> Vec<String> {
+    let Ok(parsed) = parse(source) else {
+        return Vec::new();
+    };
+    let cluster = Cluster::new(&parsed, None);
+    let services = cluster
+        .primitives()
+        .iter()
+        .filter(|primitive| primitive.class() != "stonith");
+    services
+        .map(|primitive| primitive.id().to_owned())
+        .collect()
+}
+
+/// Returns whether a file has only what cib-gen writes without a base, in any format.
+fn is_generated(file: &SourceFile) -> bool {
+    let text = file.content().replace("\r\n", "\n");
+    if let Ok(plan) = serde_json::from_str::<serde_json::Value>(&text) {
+        return plan["tool"]["name"] == "cib-gen";
+    }
+    if text.starts_with(CRM_HEADER) || text.starts_with(PCS_HEADER) {
+        return Translation::of(file)
+            .is_some_and(|script| has_only_fencing(script.source(), |_| true));
+    }
+    text.starts_with(PATCH_HEADER)
+        || (!text.contains("<!--") && has_only_fencing(file, has_generated_ids))
+}
+
+/// Returns whether a CIB has only the kinds of objects that cib-gen writes, and each passes `is_own`.
+fn has_only_fencing(source: &SourceFile, is_own: fn(Element<'_>) -> bool) -> bool {
+    let Ok(parsed) = parse(source) else {
+        return false;
+    };
+    let raw = parsed.raw_configuration().unwrap_or_default();
+    Element::root(&raw).is_some_and(|root| {
+        let mut objects = root.children().flat_map(Element::children);
+        objects.all(|object| is_fencing(object) && is_own(object))
+    })
+}
+
+fn is_fencing(object: Element<'_>) -> bool {
+    let id = object.id().unwrap_or_default();
+    match object.tag() {
+        "cluster_property_set" => {
+            id == BOOTSTRAP_OPTIONS
+                && object
+                    .children()
+                    .all(|pair| pair.attribute("name").is_some_and(is_planned_option))
+        }
+        "primitive" => {
+            object.attribute("class") == Some("stonith") && ids::name_of_device_id(id).is_some()
+        }
+        "rsc_location" => object
+            .attribute("rsc")
+            .is_some_and(|device| ids::is_ban_id(id, device)),
+        tag => tag == "fencing-level",
+    }
+}
+
+/// Returns whether a level, or the parts of a device, have the ids that cib-gen gives them. Only XML shows these.
+fn has_generated_ids(object: Element<'_>) -> bool {
+    let id = object.id().unwrap_or_default();
+    let is_part =
+        |part: Element<'_>, name| ids::is_part_id(part.id().unwrap_or_default(), id, name);
+    match object.tag() {
+        "fencing-level" => object
+            .attribute("target")
+            .is_some_and(|node| ids::is_level_id(id, node)),
+        "primitive" => object.children().all(|set| {
+            (set.tag() == "operations" || is_part(set, PARAMS))
+                && set
+                    .children()
+                    .all(|entry| is_part(entry, entry.attribute("name").unwrap_or_default()))
+        }),
+        _ => true,
+    }
+}
