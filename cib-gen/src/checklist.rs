@@ -18,12 +18,14 @@ pub use domain::container_xml;
 pub use item::{Content, Item, Section, Verification};
 use situation::ChecklistInput;
 
+use cib_model::internal::has_diskless_sbd;
+
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
 use crate::generate::inputs::Inputs;
 use crate::plan::build_plan;
-use crate::spec::Spec;
+use crate::spec::{Sbd, Spec};
 
 /// The checklist. Its `Display` is Markdown that is also readable in a terminal.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -65,6 +67,11 @@ fn plan_checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist
             plan: &plan,
             members: corosync::corosync_members(&plan, base, corosync),
             has_corosync_conf: corosync.is_some(),
+            needs_quorum_device: corosync.is_some_and(|conf| conf.quorum_device().is_some())
+                || match &spec.sbd {
+                    Some(sbd) => matches!(sbd, Sbd::Watchdog { .. }),
+                    None => base.is_some_and(|base| has_diskless_sbd(&base.cluster) != Some(false)),
+                },
         };
         Ok(build_checklist(&input))
     })

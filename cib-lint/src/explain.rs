@@ -18,7 +18,7 @@ use std::fmt::Write as _;
 
 use cib_model::facts;
 use cib_model::text::Language;
-use cib_rules::{Category, Example, Rule};
+use cib_rules::{Area, Category, Example, Rule};
 use example::ExampleFile;
 #[cfg(feature = "html")]
 pub(crate) use html::html;
@@ -27,6 +27,11 @@ pub(crate) use list::list;
 pub use profiles::profiles;
 use syntax::Rewritten;
 pub use terminal::{terminal, terminal_in};
+
+/// The end of the remedy of each rule about `corosync.conf`.
+const APPLYING_COROSYNC_CONF: &str = "Check an edited corosync.conf with `corosync -t`, and copy it to all nodes. \
+    `corosync-cfgtool -R` then loads most settings. Stop the whole cluster to change its name, the transport, or the name, \
+    id or address of a node. If sbd runs without a disk, do that for `two_node` and the quorum device too.";
 
 /// Returns the page of a rule as Markdown.
 ///
@@ -201,9 +206,13 @@ fn sections_in(rule: &'static Rule, language: Language) -> impl Iterator<Item = 
         .filter(|commands| !commands.is_empty())
         .map(Part::Commands);
     let links = rule.references.iter().copied().map(Part::Link);
+    let mut remedy = vec![Part::Prose(rule.remedy)];
+    if rule.area == Area::Corosync {
+        remedy.push(Part::Prose(APPLYING_COROSYNC_CONF));
+    }
     let sections = [
         ("Why", vec![Part::Prose(rule.why)]),
-        ("What to do", vec![Part::Prose(rule.remedy)]),
+        ("What to do", remedy),
         ("Reported", bad.collect()),
         ("Commands", commands.into_iter().collect()),
         ("Not reported", good.collect()),

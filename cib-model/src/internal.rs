@@ -48,7 +48,9 @@ pub use crate::cluster::plug_conflict::{
 };
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::quorum::{
-    Quorum, QuorumAid, cannot_join, is_in_membership, sbd::has_diskless_sbd, voting_members,
+    Quorum, QuorumAid, cannot_join, is_blocked_by_wait_for_all, is_in_membership, lacks_quorum,
+    sbd::{has_diskless_sbd, reload_endangers_sbd},
+    voting_members,
 };
 pub use crate::cluster::recorded_failures::ignored_failures;
 pub use crate::cluster::release::{ReleaseOrigin, known_release, release_of};

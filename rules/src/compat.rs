@@ -106,7 +106,7 @@ impl From<Finding> for finding::Finding {
             classification: None,
             is_uncertain: None,
             safety_of_changes: None,
-            corosync_edit: finding::CorosyncEdit::default(),
+            edited_votes: None,
             plural: None,
             message: finding.message,
             primary: finding.primary,

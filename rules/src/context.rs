@@ -173,7 +173,7 @@ impl<'c> Context<'c> {
         for finding in &mut self.findings {
             finding.derive_fix(&commands);
             finding.name_fixed_resource(self.cluster);
-            finding.complete_corosync_edit(self.companions, self.hosts);
+            finding.add_activation(self.cluster, self.companions, self.hosts);
         }
         std::mem::take(&mut self.findings)
     }

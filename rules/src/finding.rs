@@ -13,7 +13,7 @@ mod activation;
 mod affected;
 mod remedy;
 
-pub(crate) use activation::{Activation, CorosyncEdit};
+pub(crate) use activation::with_activation;
 pub use affected::Affected;
 pub(crate) use remedy::{describe_replacement, describe_setting};
 
@@ -73,8 +73,8 @@ pub struct Finding {
     pub(crate) is_uncertain: Option<bool>,
     /// The safety of the fix that the changes become. `None` if they are a decision, which has only a command.
     pub(crate) safety_of_changes: Option<Safety>,
-    /// What the help changes in `corosync.conf`, which decides the steps that put it into effect.
-    pub(crate) corosync_edit: CorosyncEdit,
+    /// The settings of `corosync.conf` that the help changes. `None` stands for the subject.
+    pub(crate) edited_votes: Option<Vec<String>>,
 }
 
 /// A source location with an optional annotation.
@@ -119,7 +119,7 @@ impl Finding {
             classification: None,
             is_uncertain: None,
             safety_of_changes: None,
-            corosync_edit: CorosyncEdit::default(),
+            edited_votes: None,
         }
     }
 

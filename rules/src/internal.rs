@@ -9,7 +9,10 @@ pub use crate::catalogue::{declared_traits, ids};
 use crate::context::Context;
 pub use crate::context::Skip;
 use crate::rule::Rule;
-pub use crate::shared::absent_nodes::{absent_node_advice, confirmation_advice};
+pub use crate::shared::absent_nodes::{
+    absent_node_advice, confirmation_advice, wait_for_all_advice,
+};
+pub use crate::shared::failures::PROBE_ADVICE;
 pub use crate::shared::quorum_advice::distribution_advice;
 pub use crate::traits::{Classification, CoreCheck, FencingEffect, Impact, Traits, Words};
 

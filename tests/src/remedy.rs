@@ -187,3 +187,12 @@ fn groups<'t, const N: usize>(pattern: &str, text: &'t str) -> Option<[&'t str; 
         .captures(text)?;
     Some(captures.extract().1)
 }
+
+/// Returns whether a finding about `two_node` or the quorum device advises a reload, after which diskless sbd resets nodes.
+pub fn reloads_quorum_aid(message: &str, help: &str) -> bool {
+    let is_named = |name: &&str| message.contains(name) || help.contains(name);
+    help.contains("corosync-cfgtool")
+        && ["two_node", "quorum device", "qdevice"]
+            .iter()
+            .any(is_named)
+}

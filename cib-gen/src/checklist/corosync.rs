@@ -9,6 +9,17 @@ use crate::base::Base;
 use crate::base::membership::Membership;
 use crate::plan::Plan;
 
+pub(super) const TWO_NODE: &str = "    two_node: 1\n";
+pub(super) const QUORUM_DEVICE: &str = "    device {
+        model: net
+        votes: 1
+        net {
+            host: ADDRESS_OF_QNETD
+            algorithm: ffsplit
+        }
+    }
+";
+
 /// Returns the members listed in the base or `corosync.conf`, or else the guests.
 ///
 /// Existing node ids are kept, because Pacemaker treats a node with a new id as a different node.
@@ -83,10 +94,11 @@ pub fn corosync_conf<'n>(nodes: impl IntoIterator<Item = &'n str>) -> String {
         id,
         addresses: Vec::new(),
     });
-    render_conf(&members.collect::<Vec<_>>())
+    render_conf(&members.collect::<Vec<_>>(), TWO_NODE)
 }
 
-pub(super) fn render_conf(members: &[Member]) -> String {
+/// Renders the file. A pair gets `pair_settings` in the section `quorum`.
+pub(super) fn render_conf(members: &[Member], pair_settings: &str) -> String {
     let mut text = String::from(
         "totem {\n    version: 2\n    cluster_name: cluster\n    transport: knet\n    crypto_cipher: aes256\n    \
          crypto_hash: sha256\n}\n\nnodelist {\n",
@@ -104,7 +116,7 @@ pub(super) fn render_conf(members: &[Member]) -> String {
 
     text.push_str("}\n\nquorum {\n    provider: corosync_votequorum\n");
     if members.len() == 2 {
-        text.push_str("    two_node: 1\n");
+        text.push_str(pair_settings);
     }
     text.push_str("}\n\nlogging {\n    to_syslog: yes\n}\n");
     text

@@ -184,7 +184,9 @@ fn cluster_stack_items(input: &ChecklistInput<'_>) -> Vec<Item> {
         "corosync.conf is the same on every node and lists all nodes by name: {}.",
         quoted_list(&members)
     );
-    if members.len() == 2 {
+    if members.len() == 2 && input.needs_quorum_device {
+        text.push_str(" It needs a quorum device, and no `two_node`. If sbd runs without a disk, change that only while the cluster is stopped, and set `SBD_WATCHDOG_TIMEOUT` above the `sync_timeout` of the device (30s by default).");
+    } else if members.len() == 2 {
         text.push_str(" It has `two_node: 1`: otherwise, a single node has no quorum.");
     }
     let mut list = Item::new(text).verified_by(
@@ -194,9 +196,17 @@ fn cluster_stack_items(input: &ChecklistInput<'_>) -> Vec<Item> {
     list.file = (!input.has_corosync_conf).then(|| Content {
         place: "/etc/corosync/corosync.conf, with your addresses instead of the words in capitals"
             .to_owned(),
-        text: corosync::render_conf(&input.members),
+        text: corosync::render_conf(
+            &input.members,
+            if input.needs_quorum_device {
+                corosync::QUORUM_DEVICE
+            } else {
+                corosync::TWO_NODE
+            },
+        ),
     });
     let quorum = match members.len() {
+        2 if input.needs_quorum_device => "`Quorate: Yes`, and `Qdevice` after `Flags`",
         2 => "`Quorate: Yes`, and `2Node` after `Flags`",
         _ => "`Quorate: Yes`",
     };

@@ -16,6 +16,8 @@ pub(super) struct ChecklistInput<'a> {
     pub(super) members: Vec<Member>,
     /// Whether the user has a corosync.conf: otherwise the checklist prints one.
     pub(super) has_corosync_conf: bool,
+    /// Whether a pair uses a quorum device instead of `two_node`, as it must if sbd runs without a disk.
+    pub(super) needs_quorum_device: bool,
 }
 
 /// A node that runs corosync.

@@ -17,9 +17,9 @@ use crate::emit::Format;
 
 /// The danger of the formats `xml` and `configuration` without a base.
 const DELETES_EVERYTHING: &str = "this is a new configuration: with `--scope configuration`, `cibadmin --replace` deletes all \
-    resources and nodes of a cluster; use `--live` to add the fencing to one";
+    resources and nodes of a cluster; to add the fencing to one, use `--live`, `--base FILE`, or `--base -` for stdin";
 
-const STARTS_FROM_NOTHING: &str = "these are the changes to an empty configuration: use `--live` to add the fencing to a running cluster";
+const STARTS_FROM_NOTHING: &str = "these are the changes to an empty configuration: to add the fencing to an existing one, use `--live`, `--base FILE`, or `--base -` for stdin";
 
 /// The kind of the side effect that a warning about a fenced node replaces.
 pub(crate) const NODE_FENCED: &str = "node-fenced";
@@ -183,7 +183,7 @@ impl Reviewed {
             Note::FencingBroken { reason, .. } if rules.any(|rule| reason.contains(rule)) => None,
             Note::Uncovered { nodes } => {
                 let mut nodes = nodes.clone();
-                nodes.retain(|node| !hazards.concern(node));
+                nodes.retain(|node| !hazards.concern(node) && !self.is_missing_in_corosync(node));
                 let help = "list each node that is a libvirt guest among the guests, and give any other a fence device of its own";
                 (!nodes.is_empty())
                     .then(|| Message::of_note(&Note::Uncovered { nodes }, Some(help)))
@@ -217,6 +217,12 @@ impl Reviewed {
             }
             _ => Some(Message::of_note(note, None)),
         }
+    }
+
+    fn is_missing_in_corosync(&self, node: &str) -> bool {
+        self.findings.iter().any(|finding| {
+            finding.rule == ids::NODE_NOT_IN_COROSYNC && finding.node.as_deref() == Some(node)
+        })
     }
 
     /// Returns the message for a finding, with the guests whose fencing it breaks.

@@ -138,11 +138,13 @@ impl FencingCheck {
         not_checked.extend(unjudged::unseen_nodes(file, cluster, companions));
         not_checked.extend(unjudged::two_node(file, cluster, companions));
         let maintenance = unjudged::maintenance(file, cluster);
-        let is_in_maintenance = maintenance.is_some();
+        let lost_quorum = unjudged::lost_quorum(file, cluster);
+        let is_suspended = maintenance.is_some() || lost_quorum.is_some();
         not_checked.extend(maintenance);
+        not_checked.extend(lost_quorum);
 
         let is_complete = cluster.nodes().is_some()
-            && !is_in_maintenance
+            && !is_suspended
             && report.enabled.is_some()
             && !not_checked.iter().any(|entry| {
                 entry.cause == Cause::Nodes
@@ -252,6 +254,9 @@ impl FencingCheck {
             .iter()
             .find_map(|entry| match (entry.cause, entry.topic) {
                 _ if entry.leaves_cluster_open() => Some("part of the input was not read"),
+                (Cause::Status, Topic::Quorum) => {
+                    Some("no node is fenced until the cluster has quorum")
+                }
                 (Cause::Assumed, Topic::Options) => {
                     Some("no node is fenced while `maintenance-mode` is on")
                 }

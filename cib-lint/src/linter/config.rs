@@ -13,7 +13,7 @@ use cib_model::internal::{ReleaseOrigin, release_of, set_corosync_release, with_
 use cib_model::text::Language;
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Parsed, Version};
-use cib_rules::{ProfileOverride, Rule, Severity};
+use cib_rules::{Area, ProfileOverride, Rule, Severity};
 
 /// The settings of a [`Linter`](super::Linter): which rules run, and for which kind of cluster.
 #[derive(Debug, Clone)]
@@ -59,6 +59,8 @@ pub struct Config {
     pub(crate) has_whole_crm_files: bool,
     /// The node on which a script runs.
     pub(crate) local_node: Option<String>,
+    /// Whether the CIB is that of the running cluster.
+    pub(crate) is_live: bool,
     /// The patterns of the values that a comparison treats as state.
     pub(crate) ignored_values: Vec<String>,
     /// The team's own checks. One runs if [`rules`](Self::rules) has its rule.
@@ -88,6 +90,7 @@ impl Default for Config {
             current_platform: None,
             has_whole_crm_files: false,
             local_node: None,
+            is_live: false,
             shipped_agents: Vec::new(),
             ignored_values: Vec::new(),
             checks: Vec::new(),
@@ -97,6 +100,11 @@ impl Default for Config {
 }
 
 impl Config {
+    /// Returns whether the status section counts. A saved one is stale, and counts only if its rules are selected.
+    pub(crate) fn checks_status(&self) -> bool {
+        self.is_live || self.rules.iter().any(|rule| rule.area == Area::Status)
+    }
+
     /// Returns the settings that the command uses for a file: the current time, and all rules except those about the
     /// status section, which is outdated in a saved CIB.
     pub fn standard() -> Self {

@@ -188,7 +188,7 @@ impl Linter {
         skips: &Skips,
         info: &mut CibInfo,
     ) {
-        let nodes = NodeSummary::new(cluster, &related.companions, found);
+        let nodes = NodeSummary::new(cluster, &related.companions, &self.config, found);
         if self.is_enabled(ids::NODE_WITHOUT_FENCING)
             && let Some(doubt) = &nodes.doubt
         {

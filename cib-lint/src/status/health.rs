@@ -1,6 +1,8 @@
 //! The state of a cluster as the numbers and the verdict that monitoring systems need.
 
 use cib_model::cluster::NodeCondition;
+use cib_model::input::Companions;
+use cib_model::internal::{Quorum, QuorumAid};
 use cib_model::value::Score;
 
 use super::causes::{Investigator, Subject, setting_key};
@@ -27,6 +29,8 @@ pub(super) struct Health {
     pub(super) is_known: bool,
     /// The clause to append to a summary without an alarm, unless the cluster is known to survive a failure.
     pub(super) caveat: Option<String>,
+    /// Whether there is a quorum device, and corosync was not asked whether it votes.
+    pub(super) has_unchecked_device: bool,
 }
 
 impl Health {
@@ -68,8 +72,11 @@ impl Health {
             .into_iter()
             .chain(caveat)
             .reduce(|first, rest| first + &rest);
+        let quorum = Quorum::new(snapshot.cluster, &Companions::default());
         Self {
             caveat,
+            has_unchecked_device: quorum.aid() == Some(QuorumAid::Device)
+                && !quorum.is_from_running_node(),
             is_known: risks.unknown.is_none() && outages.unknown == 0,
             services: outages.total,
             down: outages.down + outages.side_effects.len(),

@@ -78,6 +78,9 @@ pub fn nagios(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> io::R
     let state = format!("{verdict:?}").to_uppercase();
     write!(out, "PACEMAKER {state} - {text}")?;
     if let Ok(report) = report {
+        if report.health.has_unchecked_device {
+            write!(out, "; the quorum device was not checked")?;
+        }
         write!(out, " |")?;
         for (name, _, value) in gauges(report) {
             let value = value.map_or_else(|| "U".to_owned(), |it| it.to_string());
@@ -103,6 +106,11 @@ pub fn prometheus(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> i
             writeln!(out, "{}\ncib_lint_{name} {value}", head(name, help))?;
         }
     }
+
+    let name = "quorum_device_unchecked";
+    let help = "1 if there is a quorum device, and corosync was not asked whether it votes.";
+    let value = u8::from(report.health.has_unchecked_device);
+    writeln!(out, "{}\ncib_lint_{name} {value}", head(name, help))?;
 
     let help = "The fail count of a resource, summed over all nodes. 1000000 is INFINITY.";
     writeln!(out, "{}", head("failures", help))?;

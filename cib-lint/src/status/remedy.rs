@@ -8,7 +8,7 @@ use cib_model::cluster::{FailureBan, MissingTicket, NodeKind, SlowOperation};
 use cib_model::facts::left_by;
 use cib_model::internal::{cannot_join, is_drbd_constraint, is_in_membership};
 use cib_model::text::{Edit, Language, quote_value, shell_word};
-use cib_rules::internal::{absent_node_advice, confirmation_advice};
+use cib_rules::internal::{PROBE_ADVICE, absent_node_advice, confirmation_advice};
 
 use super::fencing::{DeviceFault, Outlook};
 use super::snapshot::{Service, Snapshot};
@@ -116,6 +116,15 @@ impl<'v> Remedies<'_, 'v> {
             Action::Cleanup
         };
         let command = self.commands.action(action, self.target(service));
+        if service.is_fence_device()
+            && let Some(last) = service.last_failure()
+        {
+            let advice = format!(
+                "to find the cause, {PROBE_ADVICE} on {}; {advice}",
+                quote_value(last.node)
+            );
+            return Remedy::new(advice, [command], edits);
+        }
         Remedy::new(advice, [command], edits)
     }
 
@@ -277,7 +286,9 @@ impl<'v> Remedies<'_, 'v> {
                 "read the messages of `pacemaker-fenced` in the system log of {}, fix the cause, then run",
                 quote_value(node)
             ),
-            (Some(DeviceFault::Failed(_)), _) => "repair the fence device, then run".to_owned(),
+            (Some(DeviceFault::Failed(_)), _) => {
+                format!("{PROBE_ADVICE}, repair the fence device, then run")
+            }
             _ if outlook.is_pending => {
                 "wait; if the attempt does not finish, check the fence device, then run".to_owned()
             }

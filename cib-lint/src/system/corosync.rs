@@ -17,7 +17,7 @@ pub(crate) enum Corosync {
     Running(Box<SourceFile>),
     /// No corosync runs here, as on a remote node.
     NotRunning,
-    /// Only root may ask it.
+    /// Only root may ask it, and a process whose primary group is `haclient`.
     Denied,
     /// Its tools are missing, or fail for another reason.
     Unknown,

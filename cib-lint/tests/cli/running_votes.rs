@@ -49,7 +49,7 @@ fn node(quorum: &str, tools: &str) -> Sandbox {
 
 fn run_live(sandbox: &Sandbox, args: &[&str], variables: &[(&str, &str)]) -> RunResult {
     // `status --live` takes no files, so it knows only the running votes.
-    let files: &[&str] = if args == ["status"] {
+    let files: &[&str] = if args.first() == Some(&"status") {
         &[]
     } else {
         &["corosync.conf"]
@@ -195,4 +195,119 @@ fn pass_says_that_only_this_node_was_asked() {
         report.contains("assumes that the other nodes have loaded the same"),
         "{report}"
     );
+}
+
+#[test]
+fn unloaded_device_needs_a_restart_with_diskless_sbd() {
+    let sandbox = node(DEVICE, &votes(2, "2Node Quorate WaitForAll", PAIR));
+    for (settings, is_reloaded) in [
+        ("SBD_DEVICE=/dev/sdb", true),
+        ("SBD_WATCHDOG_TIMEOUT=35", false),
+    ] {
+        sandbox.write("sbd", settings);
+        let report = run_live(&sandbox, &["--format=json", "sbd"], &[]).stdout;
+        assert_eq!(report.contains("corosync-cfgtool"), is_reloaded, "{report}");
+    }
+}
+
+#[test]
+fn lone_node_is_told_about_wait_for_all() {
+    const CANCEL: &str = "quorum.cancel_wait_for_all u8 1` on `n1` only";
+    let alone = |options| {
+        crate::running::running(options, &[("n1", "")])
+            .replace(r#"have-quorum="1""#, r#"have-quorum="0""#)
+    };
+    for (flags, options, is_advised, is_fenced) in [
+        ("2Node WaitForAll", "", true, true),
+        (
+            "2Node WaitForAll",
+            "property stonith-enabled=false",
+            true,
+            false,
+        ),
+        (
+            "2Node WaitForAll",
+            "property startup-fencing=false",
+            true,
+            false,
+        ),
+        ("WaitForAll", "", false, false),
+    ] {
+        let sandbox = node(TWO_NODE, &votes(2, flags, "1 1 n1 (local)"));
+        sandbox.write("live.txt", alone(options));
+        for command in ["check", "status"] {
+            let report = run_live(&sandbox, &[command, "--format=json"], &[]).stdout;
+            assert_eq!(report.contains(CANCEL), is_advised, "{report}");
+            assert_eq!(
+                report.contains("make sure that fencing works"),
+                is_fenced,
+                "{report}"
+            );
+            assert!(
+                !report.contains("\"corosync-cmapctl"),
+                "it is a command: {report}"
+            );
+        }
+        let report = run_live(&sandbox, &["fencing"], &[]);
+        assert!(
+            report.stderr.contains("has no quorum") && !report.stdout.contains("Passed"),
+            "{}",
+            report.stdout
+        );
+    }
+}
+
+#[test]
+fn failed_start_without_fallback_is_not_checked() {
+    const SPARE: &str = "primitive spare stonith:fence_xvm params pcmk_host_list=n1,n2\n";
+    let sandbox = node(TWO_NODE, &votes(2, "2Node Quorate WaitForAll", PAIR));
+    let result = |run: RunResult| {
+        let report: serde_json::Value = serde_json::from_str(&run.stdout).unwrap();
+        report["core_checks"][0]["result"].clone()
+    };
+    for (more, expected) in [
+        (SPARE, "passed"),
+        (&format!("{SPARE}fencing_topology sbd spare"), "passed"),
+        (&format!("{SPARE}fencing_topology sbd,spare"), "not-checked"),
+        ("property stonith-enabled=false", "failed"),
+        ("", "not-checked"),
+    ] {
+        sandbox.write(
+            "live.txt",
+            crate::running::running(more, &[("n1", "sbd!"), ("n2", "sbd!")]),
+        );
+        assert_eq!(
+            result(run_live(&sandbox, &["--format=json"], &[])),
+            expected,
+            "{more}"
+        );
+    }
+    for command in ["check", "fencing", "status"] {
+        let report = run_live(&sandbox, &[command, "--format=json"], &[]).stdout;
+        assert!(
+            report.contains("cib-lint fencing --live --probe"),
+            "{report}"
+        );
+    }
+    // A saved status is stale.
+    assert_eq!(
+        result(sandbox.run(&["--format=json", "live.txt"])),
+        "passed"
+    );
+}
+
+#[test]
+fn monitoring_shows_an_unchecked_quorum_device() {
+    for (quorum, is_unchecked) in [(TWO_NODE, false), (DEVICE, true)] {
+        let sandbox = node(quorum, "");
+        for (format, words) in [
+            ("nagios", "the quorum device was not checked |"),
+            ("prometheus", "\ncib_lint_quorum_device_unchecked 1"),
+        ] {
+            let report = sandbox
+                .run(&["status", "--format", format, "live.txt", "corosync.conf"])
+                .stdout;
+            assert_eq!(report.contains(words), is_unchecked, "{report}");
+        }
+    }
 }

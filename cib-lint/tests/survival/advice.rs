@@ -4,17 +4,17 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
-use cib_tests::remedy::Advice;
+use cib_tests::remedy::{Advice, reloads_quorum_aid};
 use cib_tests::run::Invocation;
 use cib_tests::sample_size::sample_or_full;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use serde_json::Value;
 
-use crate::cluster::Cluster;
+use crate::cluster::{Agent, Cluster};
 use crate::command::{Report, cib_lint, text, write_files};
 use crate::evidence::lacks_targets;
-use crate::generator::{healthy, random_for};
+use crate::generator::{generate, healthy, random_for};
 use crate::mistakes::Mistake;
 use crate::period::NOW;
 use crate::truth::Truth;
@@ -204,4 +204,26 @@ fn checks_pass_after_following_the_advice() {
         .collect();
     println!("{} kinds, {} clusters", mistakes.len(), results.len());
     assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
+fn no_cluster_gets_a_reload_with_diskless_sbd() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut restarts = 0;
+    for number in (0..).take(sample_or_full(60, 2000)) {
+        let (mut cluster, _) = generate(number);
+        cluster.add_diskless_sbd();
+        // With a disk, a reload is harmless.
+        cluster.devices.retain(|device| device.agent != Agent::Sbd);
+        write_files(&cluster, folder.path());
+        for finding in Report::of_lint(folder.path()).list("findings") {
+            let help = text(&finding["help"]);
+            assert!(
+                !reloads_quorum_aid(text(&finding["message"]), help),
+                "{number}: {help}"
+            );
+            restarts += usize::from(help.contains("after a reload, sbd"));
+        }
+    }
+    assert!(restarts > 0);
 }

@@ -285,6 +285,29 @@ pub fn is_in_membership(cluster: &Cluster<'_>, name: &str) -> bool {
     })
 }
 
+/// Returns whether the status is that of a partition without quorum, and the policy does not ignore that.
+pub fn lacks_quorum(cluster: &Cluster<'_>) -> bool {
+    let is_ignored = cluster
+        .no_quorum_policy()
+        .is_some_and(|(policy, setting)| policy == NoQuorumPolicy::Ignore || setting.conditional);
+    let quorum = cluster.cib.have_quorum.as_ref();
+    quorum.is_some_and(|quorum| quorum.get() == Ok(false))
+        && !is_ignored
+        && !cluster.node_statuses().is_empty()
+}
+
+/// Returns whether the cluster lacks quorum only because some node has not joined since the others started.
+pub fn is_blocked_by_wait_for_all(cluster: &Cluster<'_>) -> bool {
+    let files = &cluster.node_files;
+    let is_waiting = match (&files.running_votes, &files.votes[..]) {
+        (Some(running), _) => running.is_blocked_by_wait_for_all(),
+        // With `two_node`, nothing else keeps a node from having quorum.
+        (None, [written]) => written.two_node && written.waits_for_all,
+        (None, _) => false,
+    };
+    is_waiting && lacks_quorum(cluster)
+}
+
 /// Returns the votes of a running corosync. Only if it expects more than are online, the other nodes of the CIB vote.
 fn votes_without_file(nodes: &CibNodes<'_>, running: &RunningVotes) -> Votes {
     let online = Votes::plain(false).as_running(running);

@@ -88,6 +88,22 @@ impl RunningVotes {
         self.expected_votes == 2 && !self.has(Flag::TwoNode) && !self.has(Flag::TieBreaker)
     }
 
+    /// Returns whether the online nodes have enough votes, but no quorum until all nodes have joined.
+    pub(crate) fn is_blocked_by_wait_for_all(&self) -> bool {
+        let device = if self.without_device().next().is_none() {
+            self.device_votes
+        } else {
+            0
+        };
+        let votes = self
+            .members
+            .iter()
+            .map(|member| member.votes)
+            .fold(device, u64::saturating_add);
+        let has_enough = self.has(Flag::TwoNode) || votes > self.expected_votes / 2;
+        has_enough && self.has(Flag::WaitForAll) && !self.flags.iter().any(|flag| flag == "Quorate")
+    }
+
     /// Returns the online nodes that have no vote from a quorum device.
     pub fn without_device(&self) -> impl Iterator<Item = &RunningMember> {
         let members = self.members.iter();

@@ -20,6 +20,8 @@ pub enum Unloaded<'r> {
     Device,
     /// The file lacks the online node with this name.
     Node(&'r str),
+    /// The file lists only this number of nodes. It has no ids, so the missing ones are not known.
+    NodeCount(usize),
     /// An online node has other votes in the file.
     NodeVotes {
         /// The name of the node.
@@ -42,9 +44,30 @@ impl RunningVotes {
         if self.has_device() && conf.quorum_device().is_none() {
             found.push(Unloaded::Device);
         }
+        found.extend(self.unloaded_nodes(&written));
+        found.extend(self.unloaded_expected_votes(conf, &written));
+        found
+    }
+
+    /// Returns whether `two_node` and the quorum device are in effect as they are written.
+    pub(crate) fn has_aid_of(&self, written: &Votes) -> bool {
+        self.has(Flag::TwoNode) == written.two_node && self.has_device() == (written.device > 0)
+    }
+
+    fn unloaded_nodes(&self, written: &Votes) -> Vec<Unloaded<'_>> {
         // Without a `nodelist`, any node may join.
-        for member in self.members.iter().filter(|_| !written.voters.is_empty()) {
-            match written.index_of(member).map(|at| written.voters[at].votes) {
+        if written.voters.is_empty() {
+            return Vec::new();
+        }
+        if self.members.len() > written.voters.len()
+            && written.voters.iter().any(|voter| voter.id.is_none())
+        {
+            return vec![Unloaded::NodeCount(written.voters.len())];
+        }
+
+        let mut found = Vec::new();
+        for (member, at) in self.members.iter().zip(written.indexes_of(self)) {
+            match at.map(|at| written.voters[at].votes) {
                 None => found.push(Unloaded::Node(&member.name)),
                 Some(votes) if votes != member.votes => found.push(Unloaded::NodeVotes {
                     node: &member.name,
@@ -54,7 +77,6 @@ impl RunningVotes {
                 Some(_) => {}
             }
         }
-        found.extend(self.unloaded_expected_votes(conf, &written));
         found
     }
 
@@ -119,10 +141,7 @@ impl RunningVotes {
         let Some(written) = conf.votes().filter(|votes| !votes.voters.is_empty()) else {
             return true;
         };
-        let members = self.members.iter();
-        let online: Vec<_> = members
-            .filter_map(|member| written.index_of(member))
-            .collect();
+        let online: Vec<_> = written.indexes_of(self).into_iter().flatten().collect();
         written.keeps_quorum(&written.membership(&online), &[], DeviceVote::Given)
     }
 }

@@ -119,8 +119,8 @@ impl Votes {
         let tie_breaker = votes.tie_breaker.take().unwrap_or(TieBreaker::Lowest);
         votes.tie_breaker = running.has(Flag::TieBreaker).then_some(tie_breaker);
 
-        for member in &running.members {
-            let at = votes.index_of(member).unwrap_or_else(|| {
+        for (member, at) in running.members.iter().zip(self.indexes_of(running)) {
+            let at = at.unwrap_or_else(|| {
                 votes.voters.push(Voter::new(&member.name, Some(member.id)));
                 votes.voters.len() - 1
             });
@@ -136,8 +136,32 @@ impl Votes {
         votes
     }
 
+    /// Returns the index of the voter for each online node.
+    ///
+    /// For a voter without an id, corosync derives one from the address, and shows the name from a reverse lookup. So such a voter
+    /// can be any node that matches no other.
+    pub(super) fn indexes_of(&self, running: &RunningVotes) -> Vec<Option<usize>> {
+        let mut indexes: Vec<_> = running
+            .members
+            .iter()
+            .map(|member| self.index_of(member))
+            .collect();
+        let mut free: Vec<_> = (0..self.voters.len())
+            .filter(|at| self.voters[*at].id.is_none() && !indexes.contains(&Some(*at)))
+            .collect();
+        for (member, index) in running.members.iter().zip(&mut indexes) {
+            if index.is_none() && !free.is_empty() {
+                let same_votes = free
+                    .iter()
+                    .position(|at| self.voters[*at].votes == member.votes);
+                *index = Some(free.remove(same_votes.unwrap_or(0)));
+            }
+        }
+        indexes
+    }
+
     /// Finds an online node by its id, or else by its name.
-    pub(super) fn index_of(&self, member: &RunningMember) -> Option<usize> {
+    fn index_of(&self, member: &RunningMember) -> Option<usize> {
         let mut voters = self.voters.iter();
         let by_id = voters.clone().position(|voter| voter.id == Some(member.id));
         by_id.or_else(|| voters.position(|voter| voter.name.eq_ignore_ascii_case(&member.name)))

@@ -122,8 +122,7 @@ pub fn corosync_sections() -> &'static [CorosyncSection] {
     COROSYNC_SECTIONS
 }
 
-/// Returns whether corosync reads a setting such as `totem.transport` only when it starts.
+/// Returns whether corosync reads a quorum setting such as `quorum.wait_for_all` only when it starts.
 pub fn corosync_needs_restart(setting: &str) -> bool {
-    let section = setting.split('.').next().unwrap_or_default();
-    COROSYNC_NEEDS_RESTART.contains(&setting) || COROSYNC_NEEDS_RESTART.contains(&section)
+    COROSYNC_NEEDS_RESTART.contains(&setting)
 }

@@ -2,7 +2,9 @@
 
 #![expect(missing_docs, reason = "each constant has the name of its rule")]
 
-use super::{cluster_options, fencing, location, primitives, quorum, rules, schema, status};
+use super::{
+    cluster_options, corosync, fencing, location, primitives, quorum, rules, schema, status,
+};
 
 pub const FENCE_DELAYS_EQUAL: &str = fencing::timing::fence_delays_equal::RULE.id;
 pub const FENCE_RACE: &str = fencing::timing::fence_race::RULE.id;
@@ -17,6 +19,7 @@ pub const HYPERVISOR_URI_UNENCRYPTED: &str =
     fencing::hypervisor_uris::hypervisor_uri_unencrypted::RULE.id;
 pub const MAINTENANCE_MODE_LEFT_ON: &str = cluster_options::maintenance_mode_left_on::RULE.id;
 pub const NO_FENCE_DEVICE: &str = fencing::missing::no_fence_device::RULE.id;
+pub const NODE_NOT_IN_COROSYNC: &str = corosync::node_not_in_corosync::RULE.id;
 pub const NODE_WITHOUT_FENCING: &str = fencing::missing::node_without_fencing::RULE.id;
 pub const PARAMETER_UNKNOWN: &str = primitives::parameter_unknown::RULE.id;
 pub const QUORUM_DEPENDS_ON_ONE_HYPERVISOR: &str =

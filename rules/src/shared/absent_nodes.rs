@@ -1,12 +1,14 @@
 //! The one remedy for each kind of node that is not online: lost, missing in `corosync.conf`, or remote.
 
-use cib_model::cluster::NodeKind;
+use cib_model::cluster::{ClusterNode, NodeKind};
 use cib_model::input::Companions;
-use cib_model::internal::{Quorum, QuorumAid, cannot_join};
-use cib_model::text::{quote_value, shell_word};
+use cib_model::internal::{
+    Quorum, QuorumAid, cannot_join, is_blocked_by_wait_for_all, is_in_membership, voting_members,
+};
+use cib_model::text::{prose_list, quote_value, shell_word};
 use cib_model::{Cluster, Version};
 
-use crate::finding::Activation;
+use crate::finding::with_activation;
 use crate::shared::quorum_advice::{two_node_advice, two_node_setting};
 
 /// The first tested release whose controller forgets a removed node.
@@ -27,6 +29,10 @@ pub fn absent_node_advice(cluster: &Cluster<'_>, node: &str) -> String {
         return leftover_node_advice(cluster, node);
     }
 
+    if let Some(otherwise) = wait_for_all_advice(cluster) {
+        return format!("start the cluster on {name}; {otherwise}");
+    }
+
     let otherwise = match expected_state(cluster, node) {
         Some("down") => "if it is gone for good,".to_owned(),
         _ => format!(
@@ -39,6 +45,41 @@ pub fn absent_node_advice(cluster: &Cluster<'_>, node: &str) -> String {
         removal_from_corosync(cluster),
         removal_from_pacemaker(cluster, node)
     )
+}
+
+/// Returns the advice to continue without the nodes that `wait_for_all` waits for, if that blocks the cluster. It has a
+/// condition, so it is never offered as a command.
+pub fn wait_for_all_advice(cluster: &Cluster<'_>) -> Option<String> {
+    const CANCEL: &str =
+        "cancel `wait_for_all` with `corosync-cmapctl -s quorum.cancel_wait_for_all u8 1`";
+    if !is_blocked_by_wait_for_all(cluster) {
+        return None;
+    }
+
+    let (online, missing): (Vec<_>, Vec<_>) = voting_members(cluster)?
+        .into_iter()
+        .partition(|node| is_in_membership(cluster, &node.name));
+    let here = quote_value(&online.first()?.name);
+    let names = prose_list(missing.iter().map(|node| quote_value(&node.name)), "and");
+    let verb = match missing.len() {
+        0 => return None,
+        1 => "is",
+        _ => "are",
+    };
+
+    // Pacemaker does not fence a node that it believes to be down.
+    let is_fenced = |node: &&ClusterNode<'_>| {
+        expected_state(cluster, &node.name) != Some("down")
+            && cluster.fencing_of(node).verdict.can_be_fenced() != Some(false)
+    };
+    if cluster.fences_unseen() && missing.iter().all(is_fenced) {
+        return Some(format!(
+            "if that is impossible, make sure that fencing works or that {names} {verb} off, and only then {CANCEL} on {here} only: Pacemaker then fences {names}"
+        ));
+    }
+    Some(format!(
+        "if that is impossible, make sure that {names} {verb} off, and only then {CANCEL} on {here} only (otherwise resources can run twice, which can corrupt data)"
+    ))
 }
 
 /// Returns the advice for a node that is not online, and that `corosync.conf` lacks.
@@ -64,7 +105,9 @@ fn removal_from_pacemaker(cluster: &Cluster<'_>, node: &str) -> String {
         shell_word(node)
     );
     if expected_state(cluster, node).is_some() && cluster.version < FORGETS_NODES_SINCE {
-        return format!("{advice}, and again if Pacemaker lists it later");
+        return format!(
+            "restart the cluster software on each remaining node in turn, which interrupts the services there, and then {advice} (without the restarts, the node returns and blocks all services at the next start of the cluster)"
+        );
     }
     advice
 }
@@ -87,7 +130,10 @@ fn removal_from_corosync(cluster: &Cluster<'_>) -> String {
         steps.push("remove `expected_votes`");
     }
     match (quorum.voting_nodes(), quorum.aid()) {
-        (2, Some(QuorumAid::TwoNode)) => steps.push("remove `two_node`"),
+        (2, Some(QuorumAid::TwoNode)) => {
+            steps.push("remove `two_node`");
+            settings.push("quorum.two_node");
+        }
         (3, aid @ (None | Some(QuorumAid::TieBreaker))) => {
             if aid.is_some() {
                 steps.push("remove `auto_tie_breaker`");
@@ -98,5 +144,5 @@ fn removal_from_corosync(cluster: &Cluster<'_>) -> String {
         }
         _ => {}
     }
-    Activation::of(&settings).complete(&steps.join(", and "))
+    with_activation(&steps.join(", and "), cluster, &settings)
 }

@@ -4,6 +4,8 @@
 
 use cib_lint::{Config, Linter, Report, Severity};
 use cib_model::SourceFile;
+use cib_tests::cases;
+use cib_tests::remedy::reloads_quorum_aid;
 
 /// A cluster of two nodes, healthy but for a second fencing level.
 const CIB: &str = r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.2" admin_epoch="0" epoch="1" num_updates="0"><configuration>
@@ -313,7 +315,7 @@ fn advice_about_quorum_works() {
 }
 
 #[test]
-fn advice_for_corosync_conf_puts_the_edit_into_effect() {
+fn advice_about_votes_puts_the_edit_into_effect() {
     const RELOAD: &str = "to all nodes, and run `corosync-cfgtool -R`";
     const RESTART: &str = "to all nodes, and restart the whole cluster, which stops all services";
     const DAEMON: &str = "`corosync-cfgtool -R`; a quorum device also needs `corosync-qdevice`";
@@ -325,7 +327,6 @@ fn advice_for_corosync_conf_puts_the_edit_into_effect() {
         (("two_node: 1", "auto_tie_breaker: 1"), RESTART),
         (("two_node: 1", "two_node: 1\n wait_for_all: 0"), RESTART),
         (("two_node: 1", "two_node: 1\n wait_for_al: 0"), RESTART),
-        (("version: 2", "version: 2\n transport: tcp"), RESTART),
         (("two_node: 1", &two_votes), DAEMON),
     ] {
         let report = lint(&[mistake]);
@@ -334,6 +335,69 @@ fn advice_for_corosync_conf_puts_the_edit_into_effect() {
         assert!(!helps.is_empty(), "{mistake:?}");
         assert!(helps.iter().all(|help| help.contains(steps)), "{helps:?}");
     }
+}
+
+#[test]
+fn other_corosync_advice_names_only_the_edit() {
+    for (mistake, words) in [
+        (
+            &[("version: 2", "version: 2\n transport: tcp")][..],
+            "`knet`",
+        ),
+        (
+            &[("aes256", "none"), ("sha256", "none")],
+            "`corosync-keygen`",
+        ),
+        (
+            &[
+                ("version: 2", "version: 2\n transport: udpu"),
+                ("nodeid: 1", ""),
+            ],
+            "`nodeid`",
+        ),
+        (
+            &[(
+                "two_node: 1",
+                "two_node: 1\n last_man_standing_window: 9000",
+            )],
+            "remove `last_man",
+        ),
+    ] {
+        let report = lint(mistake);
+        let helps: Vec<_> = report
+            .findings()
+            .filter_map(|it| it.help.as_deref())
+            .collect();
+        assert!(helps.iter().any(|help| help.contains(words)), "{helps:?}");
+        assert!(
+            !helps.iter().any(|help| help.contains("copy corosync.conf")),
+            "{helps:?}"
+        );
+    }
+}
+
+#[test]
+fn no_example_gets_a_reload_with_diskless_sbd() {
+    let linter = Linter::new(Config::default());
+    let mut restarts = 0;
+    for example in cib_rules::ALL.iter().flat_map(|rule| cases::all(rule)) {
+        let mut sources = Vec::new();
+        for (name, marked) in example.texts() {
+            sources.push(SourceFile::new(name, cases::unmark(marked).0));
+        }
+        sources.push(SourceFile::new("sbd", "SBD_WATCHDOG_DEV=/dev/watchdog\n"));
+
+        for finding in linter.lint_cluster(&sources).findings() {
+            let help = finding.help.as_deref().unwrap_or_default();
+            assert!(
+                !reloads_quorum_aid(&finding.message, help),
+                "{}: {help}",
+                example.title
+            );
+            restarts += usize::from(help.contains("after a reload, sbd"));
+        }
+    }
+    assert!(restarts > 20, "{restarts}");
 }
 
 #[test]

@@ -107,12 +107,12 @@ pub(super) fn copy_conf(cluster: &Containers) {
     }
 }
 
-fn restart_cluster(cluster: &Containers) {
-    let nodes = running_members(cluster);
-    for node in &nodes {
+/// Stops the cluster software on these nodes, and starts it again on those in `started`.
+pub(super) fn restart_software(cluster: &Containers, nodes: &[&str], started: &[&str]) {
+    for node in nodes {
         cluster.stop_pacemaker(node).unwrap();
     }
-    for node in &nodes {
+    for node in nodes {
         run_on(
             cluster,
             node,
@@ -120,12 +120,20 @@ fn restart_cluster(cluster: &Containers) {
             "",
         );
     }
-    for node in &nodes {
+    for node in started {
         let script = format!("corosync -c {COROSYNC_CONF}; setsid --fork pacemakerd");
         run_on(cluster, node, &detached(&script), "");
     }
-    wait_for(cluster, "all nodes are back", |cluster| {
-        cluster.is_whole().unwrap()
+    wait_for(cluster, "the nodes are back", |cluster| {
+        let status = cluster.status(started[0]).unwrap();
+        let online = status
+            .lines()
+            .find(|line| line.contains("* Online: "))
+            .unwrap_or_default();
+        !status.contains("DC: NONE")
+            && started
+                .iter()
+                .all(|node| online.contains(&format!(" {node} ")))
     });
 }
 
@@ -174,9 +182,10 @@ pub(super) fn follow(cluster: &Containers, help: &str, gone: Option<&str>) {
 
 /// Returns whether the text is a step.
 fn take_step(cluster: &Containers, step: &str, gone: Option<&str>) -> bool {
-    const PROGRAMS: [&str; 5] = [
+    const PROGRAMS: [&str; 6] = [
         "cibadmin ",
         "corosync-cfgtool ",
+        "corosync-cmapctl ",
         "crm_node ",
         "crm_resource ",
         "stonith_admin ",
@@ -201,7 +210,13 @@ fn take_step(cluster: &Containers, step: &str, gone: Option<&str>) -> bool {
     } else if step.contains("copy corosync.conf to all nodes") {
         copy_conf(cluster);
     } else if step.contains("restart the whole cluster") {
-        restart_cluster(cluster);
+        let nodes = running_members(cluster);
+        restart_software(cluster, &nodes, &nodes);
+    } else if step.contains("on each remaining node in turn") {
+        for node in running_members(cluster) {
+            restart_software(cluster, &[node], &[node]);
+            cluster.settle().unwrap();
+        }
     } else if step.contains("`corosync-qdevice`") {
         let named = |node: &&str| step.contains("each node") || step.contains(&format!("`{node}`"));
         start_qdevice(cluster, &cluster.nodes().filter(named).collect::<Vec<_>>());

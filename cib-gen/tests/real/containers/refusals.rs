@@ -170,6 +170,8 @@ fn lost_node_that_corosync_lacks_is_confirmed_and_removed() {
     run(&cluster, "corosync-cfgtool -R; sleep 2");
     follow(&cluster, &refusal(&cluster, SPEC, "--confirm c"), Some("c"));
     apply_and_crash(&cluster, SPEC);
+    let nodes = run(&cluster, "cibadmin --query --scope nodes");
+    assert!(!nodes.contains(r#"uname="c""#), "{nodes}");
 }
 
 #[test]

@@ -6,8 +6,8 @@ use cib_tests::cluster::{Containers, Site};
 use serde_json::Value;
 
 use super::advice::{
-    DEVICE, assert_fails_over, copy_conf, edit_conf, follow, run, run_on, start, start_qdevice,
-    start_qnetd, wait_for_service, with_quorum, without_node,
+    DEVICE, assert_fails_over, copy_conf, edit_conf, follow, restart_software, run, run_on, start,
+    start_qdevice, start_qnetd, wait_for_service, with_quorum, without_node,
 };
 use super::refusals::{SPEC, apply, spec_with};
 use super::user::{require_cib_lint, shell, wait_for};
@@ -230,6 +230,16 @@ fn healthy_votes_cause_no_warning_or_refusal() {
         text.contains("assumed: the running corosync has loaded"),
         "{text}"
     );
+    for command in [
+        "cib-lint status --live --format nagios",
+        "cib-lint status --live --format prometheus",
+        "cib-gen --quiet --live --check --allow-insecure -",
+    ] {
+        let script =
+            format!("cd /; setpriv --reuid=65534 --regid=65534 --groups=haclient /run/{command}");
+        let ran = shell(&lab.cluster, "a", &script, SPEC);
+        assert!(ran.code < 2 && !ran.stderr.contains("assumed"), "{ran:?}");
+    }
     run(&lab.cluster, "cibadmin --query >/run/saved.xml");
     lab.assert_quiet("CIB_file=/run/saved.xml");
 
@@ -248,4 +258,62 @@ fn healthy_votes_cause_no_warning_or_refusal() {
 
     lab.reconfigure(|conf| with_quorum(&conf, "two_node: 1"));
     lab.assert_quiet("");
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn lone_node_cancels_the_wait_and_fences_its_peer() {
+    let Some(lab) = Lab::pair("two_node: 1") else {
+        return;
+    };
+    run(
+        &lab.cluster,
+        "crm_attribute --type rsc_defaults --name resource-stickiness --update 100",
+    );
+    restart_software(&lab.cluster, &["b", "a"], &["a"]);
+    let life = lab.cluster.life("b").unwrap();
+
+    let alarms = lab.alarms();
+    let [_, help] = alarms
+        .iter()
+        .find(|[rule, _]| rule == "quorum-lost")
+        .unwrap();
+    assert!(
+        help.ends_with("on `a` only: Pacemaker then fences `b`"),
+        "{help}"
+    );
+    follow(&lab.cluster, help, None);
+    wait_for_service(&lab.cluster, "a");
+    assert_ne!(lab.cluster.life("b").unwrap(), life);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn failed_device_is_probed_and_cleaned_up() {
+    let Some(lab) = Lab::pair("two_node: 1") else {
+        return;
+    };
+    let fencing_check = || {
+        let ran = shell(&lab.cluster, "a", &format!("{} {LINT}", lab.cib_lint), "");
+        serde_json::from_str::<Value>(&ran.stdout).unwrap()["core_checks"][0]["result"].clone()
+    };
+    run(
+        &lab.cluster,
+        "mount --bind /bin/false /usr/bin/virsh; crm_resource --fail --resource fence-b --node a",
+    );
+    wait_for(&lab.cluster, "the start has failed", |_| {
+        fencing_check() == "not-checked"
+    });
+    lab.cluster.settle().unwrap();
+
+    let [_, help] = &lab.alarms()[0];
+    assert!(
+        help.starts_with("run `cib-lint fencing --live --probe` on `a`"),
+        "{help}"
+    );
+    let probe = format!("{} fencing --live --probe", lab.cib_lint);
+    assert_eq!(shell(&lab.cluster, "a", &probe, "").code, 1);
+    run(&lab.cluster, &format!("umount /usr/bin/virsh; {probe}"));
+    lab.assert_advice_works("resource-failed", None);
+    assert_eq!(fencing_check(), "passed");
 }

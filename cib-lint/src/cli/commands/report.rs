@@ -12,6 +12,7 @@ use crate::cli::input::Inputs;
 use crate::cli::output::{Stream, overwrite};
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR, input, output};
+use crate::linter::Config;
 use crate::linter::project::{LoadError, Project, unreadable_parts};
 use crate::render::TerminalOptions;
 use crate::report::not_checked::{Cause, NotChecked, lines};
@@ -59,7 +60,11 @@ pub(super) fn load<T>(
     let joined = joined.map(|file| unreadable_parts(file.source.name()));
     let sources: Vec<_> = files.into_iter().map(|it| it.source).collect();
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), sources.iter())?;
-    Project::load(&sources, scope.linter.config(), |project| {
+    let config = Config {
+        is_live: args.live,
+        ..scope.linter.config().clone()
+    };
+    Project::load(&sources, &config, |project| {
         not_checked.extend_from_slice(&project.unread);
         for entry in project
             .unread

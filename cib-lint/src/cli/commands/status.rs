@@ -138,7 +138,10 @@ fn diagnose(
             };
             report.quote_logs(project.cluster, options.now, read_logs);
             output::print_messages(&report.not_checked);
-            report::print_assumptions(&not_checked);
+            // cron mails each line on stderr. These formats show an unchecked quorum device themselves.
+            if !args.format.is_for_monitoring() {
+                report::print_assumptions(&not_checked);
+            }
             report.not_checked.extend(not_checked);
             Ok(report)
         })?

@@ -49,7 +49,7 @@ impl LiveCorosync {
                 live.running = Some(output);
                 None
             }
-            Corosync::Denied => Some("run as root to check that"),
+            Corosync::Denied => Some("to check that, run as root or with `sg haclient`"),
             Corosync::Unknown => Some("find out why `corosync-quorumtool -s` fails"),
         };
 

@@ -203,6 +203,7 @@ fn with_flags<'r>(
         agents: agents::load(&args.settings.agents, files)?,
         shipped_agents: args.settings.agents.shipped.clone(),
         drill: args.drill,
+        is_live: args.live,
         rules: select::rules(args, &config.checks),
         selected: args.select.clone(),
         severities: [config.severities, args.severity.clone()].concat(),

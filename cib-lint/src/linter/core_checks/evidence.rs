@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, OnOwnTarget, SplitOutcome, TargetCondition};
-use cib_model::internal::{Quorum, QuorumAid, voting_members};
+use cib_model::internal::{Quorum, QuorumAid, is_blocked_by_wait_for_all, voting_members};
 use cib_model::text::quote_value;
 
 use super::NodeSummary;
@@ -141,12 +141,16 @@ pub(super) fn policy(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> String {
 }
 
 /// Says why the other nodes keep quorum when one fails.
-pub(super) fn quorum(quorum: &Quorum<'_, '_>) -> CoreOutcome {
+pub(super) fn quorum(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> CoreOutcome {
     let votes = quorum.expected_votes();
     let majority = format!("{} of {votes} votes", votes / 2 + 1);
     let mut outcome = CoreOutcome::passed(match (quorum.voting_nodes(), quorum.aid()) {
         (1, _) => "the only node has quorum".to_owned(),
         _ if quorum.is_ignored() => "the other nodes ignore a loss of quorum".to_owned(),
+        (2, Some(QuorumAid::TwoNode)) if is_blocked_by_wait_for_all(cluster) => {
+            "either node has quorum alone, but only after both have joined (`wait_for_all`)"
+                .to_owned()
+        }
         (2, Some(QuorumAid::TwoNode)) => "either node has quorum alone (`two_node`)".to_owned(),
         (2, Some(QuorumAid::Device)) => {
             format!("either node has quorum with the quorum device ({majority})")

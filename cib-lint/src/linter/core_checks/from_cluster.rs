@@ -287,7 +287,7 @@ fn quorum(
         return CoreOutcome::new(Status::NotChecked, reason)
             .help("start the missing nodes, or remove them from corosync.conf");
     }
-    evidence::quorum(votes)
+    evidence::quorum(cluster, votes)
 }
 
 /// Returns whether a setting that corosync can refuse has a placeholder or a redacted value.

@@ -8,6 +8,7 @@ use cib_model::input::Companions;
 use cib_model::internal::{depends_on_itself, fencing_nodes};
 use cib_rules::internal::Classification;
 
+use crate::linter::Config;
 use crate::linter::core_checks::verdict::{Doubt, Fenceability, Judge, NodeVerdict};
 use crate::linter::diagnostic::Diagnostic;
 use crate::linter::running::Found;
@@ -47,6 +48,7 @@ impl NodeSummary {
     pub(in crate::linter) fn new(
         cluster: &Cluster<'_>,
         companions: &Companions<'_>,
+        config: &Config,
         found: &mut Found,
     ) -> Self {
         let mut summary = Self::default();
@@ -54,7 +56,7 @@ impl NodeSummary {
             return summary;
         };
 
-        let mut judge = Judge::new(cluster, companions);
+        let mut judge = Judge::new(cluster, companions, config);
         for Diagnostic { finding, record } in found.iter_mut() {
             judge.add(record.rule, finding, record.classification);
         }

@@ -8,7 +8,7 @@ use cib_model::facts::{self, Platform};
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::internal::{
     Quorum, assumes_current_glib, assumption, depends_on_time_zone, fencing_members,
-    hides_set_order, sets_up_cluster, status_line,
+    hides_set_order, lacks_quorum, sets_up_cluster, status_line,
 };
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::DateTime;
@@ -47,6 +47,14 @@ pub(crate) fn maintenance(file: &str, cluster: &Cluster<'_>) -> Option<NotChecke
     let message = "the maintenance mode has ended: until then, no node is fenced".to_owned();
     let help = "check again afterwards";
     Some(entry(file, cluster, Cause::Assumed, message, help).about(Topic::Options))
+}
+
+/// Returns an entry for verdicts that apply only after the cluster has regained quorum.
+pub(crate) fn lost_quorum(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    let message = "the status section, in which the cluster has no quorum";
+    let help = "see why with `cib-lint status`";
+    lacks_quorum(cluster)
+        .then(|| entry(file, cluster, Cause::Status, message.to_owned(), help).about(Topic::Quorum))
 }
 
 /// Returns an entry for a pair whose verdicts rest on `two_node`.

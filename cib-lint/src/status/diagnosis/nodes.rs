@@ -4,6 +4,7 @@ use cib_model::cluster::{ActiveInstance, ClusterNode, NodeCondition, NodeKind};
 use cib_model::internal::cannot_join;
 use cib_model::text::quote_value;
 use cib_model::value::Role;
+use cib_rules::internal::wait_for_all_advice;
 
 use super::Diagnosis;
 use crate::status::causes::{Explanation, Investigator, Subject};
@@ -39,11 +40,14 @@ impl<'v> Investigator<'_, 'v> {
             (consequence.to_owned(), Remedy::advice(check))
         } else {
             let mut remedy = self.remedies.start_nodes(&missing);
-            remedy.effect = Some(format!("if the cluster already runs there, {check}"));
-            (
-                format!("{} missing; {consequence}", names_are(&missing)),
-                remedy,
-            )
+            let mut cause = format!("{} missing", names_are(&missing));
+            let mut effect = format!("if the cluster already runs there, {check}");
+            if let Some(otherwise) = wait_for_all_advice(self.snapshot.cluster) {
+                cause += ", and `wait_for_all` withholds quorum until all nodes have joined";
+                effect = format!("{otherwise}; {effect}");
+            }
+            remedy.effect = Some(effect);
+            (format!("{cause}; {consequence}"), remedy)
         };
         let mut explanation = Explanation::new(Cause::Quorum, "the cluster has no quorum", message);
         if !missing.is_empty() {

@@ -73,9 +73,7 @@ fn check(cx: &mut Context<'_>) {
             );
             cx.report(
                 Finding::for_corosync_key(conf, entry, message)
-                    .help(format!("remove {}", quote_value(entry.key)))
-                    // The setting has no effect, so its removal needs no restart.
-                    .edits_corosync(&[]),
+                    .help(format!("remove {}", quote_value(entry.key))),
             );
         }
     }

@@ -84,7 +84,6 @@ fn check(cx: &mut Context<'_>) {
                 Finding::new(Subject::new("node", node), need.span, message)
                     .in_file(need.file)
                     .help(help)
-                    .without_activation()
             }
             (Consumer::CorosyncFile(key), _) => {
                 let message = format!(

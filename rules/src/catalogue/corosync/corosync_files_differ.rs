@@ -1,8 +1,10 @@
 //! `corosync-files-differ`: the `corosync.conf` files of two nodes differ
 
 use std::collections::BTreeMap;
+use std::path::Path;
 
-use cib_model::corosync::{CorosyncConf, Entry};
+use cib_model::corosync::{CorosyncConf, Entry, Member};
+use foldhash::HashSet;
 
 use crate::prelude::*;
 use crate::shared::corosync::{ConfFile, corosync_confs, entry_path};
@@ -18,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           undefined: if nodes count different votes, both partitions can have quorum after a \
           split. Corosync does not compare the files. The usual cause is a change that was not \
           copied to all nodes.",
-    remedy: "Copy the correct file to all nodes, and reload it with `corosync-cfgtool -R`.",
+    remedy: "Copy the correct file to all nodes.",
     references: &[references::COROSYNC_CONF, references::VOTEQUORUM],
     bad: &[Example::with_files(
         "Different token timeouts",
@@ -73,27 +75,43 @@ const SHARED_SECTIONS: [&str; 3] = ["totem", "quorum", "nodelist"];
 
 fn check(cx: &mut Context<'_>) {
     let corosync_confs = corosync_confs(cx);
-    let Some((first, others)) = corosync_confs
-        .split_first()
-        .filter(|(_, others)| !others.is_empty())
-    else {
-        return;
-    };
-    let expected = shared_settings(first);
-    for conf in others {
+    for (at, conf) in corosync_confs.iter().enumerate() {
+        let mut earlier = corosync_confs[..at].iter();
+        let Some(first) = earlier.find(|other| may_be_one_cluster(other, conf)) else {
+            continue;
+        };
+        let expected = shared_settings(first);
         if let Some(finding) = first_difference(first, &expected, conf) {
             let found = shared_settings(conf);
             let mut settings = Vec::new();
             for key @ (name, _) in expected.keys().chain(found.keys()) {
                 let [one, other] = [&expected, &found].map(|all| all.get(key).map(|it| it.value));
-                // A reload adds and removes nodes, which also shifts the entries of the others.
-                if one != other && !name.starts_with("nodelist") {
-                    settings.push(name.as_str());
+                if one == other {
+                    continue;
                 }
+                // An added or removed node also shifts the entries of the others.
+                settings.push(if name.starts_with("nodelist") {
+                    "nodelist"
+                } else {
+                    name
+                });
             }
-            cx.report(finding.edits_corosync(&settings));
+            cx.report(finding.edits_votes(&settings));
         }
     }
+}
+
+/// Returns false for files with different names whose nodes share no address: they are variants, not copies.
+fn may_be_one_cluster<'c>(one: &ConfFile<'c>, other: &ConfFile<'c>) -> bool {
+    if Path::new(one.source.name()).file_name() == Path::new(other.source.name()).file_name() {
+        return true;
+    }
+    let [one, other] = [one, other].map(|conf| {
+        let members = conf.members();
+        let links = members.iter().flat_map(Member::links);
+        links.map(|link| link.address.value).collect::<HashSet<_>>()
+    });
+    one.is_empty() || other.is_empty() || !one.is_disjoint(&other)
 }
 
 /// Returns the settings that must match on all nodes, keyed by name and by the index of their `node` or `interface`
@@ -173,5 +191,5 @@ fn difference_finding(conf: &ConfFile<'_>, entry: &Entry<'_>, message: String) -
     };
     Finding::new(Subject::new("file", ""), span, message)
         .in_file(conf.file)
-        .help("decide which file is right")
+        .help("decide which file is right for all nodes")
 }

@@ -92,8 +92,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report(
                 Finding::for_corosync_node(conf, member, name.value_span, message)
                     .related(first.value_span, "also used here")
-                    .help("give every node its own name")
-                    .edits_corosync(&["nodelist.node.name"]),
+                    .help("give every node its own name"),
             );
         }
     }

@@ -96,7 +96,6 @@ fn check(cx: &mut Context<'_>) {
                     .classified_as(CoreCheck::Fencing, FencingEffect::NodeUnfenced)
                     .uncertain()
                     .help(help)
-                    .edits_corosync(&["nodelist.node.name"])
                     .related_in(
                         cib_model::input::FileId::Cib,
                         node.span,
@@ -110,9 +109,12 @@ fn check(cx: &mut Context<'_>) {
                 finding = finding.help(format!(
                     "start the cluster on that node, or write the name that it has in the CIB; if the node was removed, remove its entry{two_node}"
                 ));
-                if !two_node.is_empty() {
-                    finding = finding.edits_corosync(&[two_node_setting(cluster)]);
-                }
+                let setting = if two_node.is_empty() {
+                    "nodelist"
+                } else {
+                    two_node_setting(cluster)
+                };
+                finding = finding.edits_votes(&[setting]);
             }
             cx.report(finding);
         }

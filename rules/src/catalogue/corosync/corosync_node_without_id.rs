@@ -81,8 +81,7 @@ fn check(cx: &mut Context<'_>) {
                 if is_ipv6 { "corosync" } else { "corosync 3" }
             );
             let finding = Finding::for_corosync_node(conf, &member, span, message)
-                .help("set `nodeid` to a unique number, starting at 1")
-                .edits_corosync(&["nodelist.node.nodeid"]);
+                .help("set `nodeid` to a unique number, starting at 1");
             if is_ipv6 {
                 cx.report(finding);
             } else {

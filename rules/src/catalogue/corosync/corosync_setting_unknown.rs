@@ -163,7 +163,7 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
     );
     let finding = Finding::for_corosync_key(conf, entry, message)
         .help(help)
-        .edits_corosync(meant.as_deref().as_slice())
+        .edits_votes(meant.as_deref().as_slice())
         .severity(severity);
     let is_needed =
         meant.is_some_and(|name| name == "quorum.provider" && conf.value(&name).is_none());

@@ -105,10 +105,7 @@ fn check(cx: &mut Context<'_>) {
                 None => {
                     let message = message(link.number.into());
                     let finding = Finding::for_corosync_node(conf, &member, span, message);
-                    (
-                        link.number,
-                        finding.help(help).edits_corosync(&["totem.transport"]),
-                    )
+                    (link.number, finding.help(help))
                 }
             });
         }

@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Since corosync 3 only `knet` supports encryption and several links; `udp` and `udpu` \
           remain for existing clusters. Corosync 2 does not have `knet`.",
     remedy: "Change to `transport: knet` while the cluster is stopped, with the same key on all \
-          nodes.",
+          nodes. Each node needs a `nodeid` from 1 to 65535.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "The transport `udpu`",
@@ -71,7 +71,17 @@ fn check(cx: &mut Context<'_>) {
             "the transport {} supports only one link and no encryption",
             quote_value(entry.value)
         );
-        let help = "set `transport: knet`";
+        let members = conf.members();
+        let help = if members.is_empty() || members.iter().any(|member| member.id().is_none()) {
+            "list each node in `nodelist` with a `name` and a `nodeid` from 1 to 65535, and set `transport: knet`"
+        } else if members
+            .iter()
+            .any(|member| member.id() > Some(u16::MAX.into()))
+        {
+            "give each node a `nodeid` from 1 to 65535, and set `transport: knet`"
+        } else {
+            "set `transport: knet`"
+        };
         cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
     }
 }

@@ -17,7 +17,8 @@ pub(crate) const RULE: Rule = Rule {
           configuration and so run commands as root on every node. This is acceptable only on a \
           network without other users.",
     remedy: "Set `crypto_cipher: aes256` and `crypto_hash: sha256`, with the transport `knet`, \
-          and copy the same key to all nodes (`corosync-keygen`).",
+          and copy the same key to all nodes (`corosync-keygen`). Most builds of corosync 3.1 can reload \
+          this; with older ones, change it while the cluster is stopped.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "No encryption",
@@ -79,6 +80,6 @@ fn check(cx: &mut Context<'_>) {
                 Finding::for_corosync_setting(conf.file, "totem.crypto_cipher", totem.span, message)
             }
         };
-        cx.report(finding.help("set `crypto_cipher: aes256` and `crypto_hash: sha256`"));
+        cx.report(finding.help("create a key with `corosync-keygen`, copy it to all nodes, and set `crypto_cipher: aes256` and `crypto_hash: sha256`"));
     }
 }

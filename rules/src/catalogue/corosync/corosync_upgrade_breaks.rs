@@ -83,13 +83,12 @@ fn check(cx: &mut Context<'_>) {
         }
         let transport = conf.value("totem.transport");
         let udp = transport.filter(|entry| entry.value != "knet");
-        // The new settings are for corosync 3, so the running one must not load them.
         for finding in [
             check_nodes(conf, udp),
             check_crypto(conf, udp),
             check_ring_number(conf),
         ] {
-            cx.report_if(finding.map(Finding::without_activation));
+            cx.report_if(finding);
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use std::net::IpAddr;
 
+use cib_model::Version;
 use cib_model::corosync::{Entry, Generation, Transport};
 use cib_model::facts::{CorosyncValue, Otherwise};
 use cib_model::internal::{has_invalid_host, has_invalid_value};
@@ -71,6 +72,8 @@ quorum {
 pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
 
 const VERSION: &str = "totem.version";
+const REFUSES_NO_COMPRESSION_SINCE: Version = Version::new(3, 1, 3);
+const LIMITS_NODE_IDS_SINCE: Version = Version::new(3, 1, 5);
 
 fn check(cx: &mut Context<'_>) {
     for conf in confs_and_excerpts(cx) {
@@ -88,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
         }
 
         for entry in conf.entries().iter().filter(|entry| !entry.is_hidden()) {
-            cx.report_if(beyond_type(conf, entry));
+            cx.report_if(beyond_type(cx, conf, entry));
         }
 
         // The keywords of corosync 2 are not fully known, so only its numbers are checked.
@@ -122,6 +125,11 @@ fn check(cx: &mut Context<'_>) {
             if section.reader.is_some() || !refused || !has_invalid_value(entry, key) {
                 continue;
             }
+            if (entry.key, entry.value) == ("knet_compression_model", "none")
+                && runs_before(cx, conf, REFUSES_NO_COMPRESSION_SINCE)
+            {
+                continue;
+            }
 
             let message = format!(
                 "{} cannot be {}: corosync refuses to start",
@@ -130,9 +138,19 @@ fn check(cx: &mut Context<'_>) {
             );
             cx.report(
                 Finding::for_corosync_value(conf, entry, message)
-                    .help(allowed_values_help(&key.kind)),
+                    .help(allowed_values_help(&key.kind))
+                    // No running corosync has loaded this value.
+                    .edits_votes(&[]),
             );
         }
+    }
+}
+
+/// Returns whether corosync is older than `release`, which is 3.1.3 or later. Distributions ship those only with Pacemaker 2.1 and later.
+fn runs_before(cx: &Context<'_>, conf: &ConfFile<'_>, release: Version) -> bool {
+    match conf.release() {
+        Some(known) => known < release,
+        None => cx.cluster.version < Version::new(2, 1, 0),
     }
 }
 
@@ -150,14 +168,17 @@ fn parsed_addresses<'a, 'c>(conf: &'a ConfFile<'c>) -> Vec<&'a Entry<'c>> {
 }
 
 /// Reports a value that has the type of its key, but that corosync cannot use (tested with 3.1.7).
-fn beyond_type(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
+fn beyond_type(cx: &Context<'_>, conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
     const PATH_HELP: &str = "write an absolute path, without quotes";
     let is_no_path =
         entry.value.is_empty() || entry.value.starts_with("\"/") || entry.value.starts_with("'/");
-    let uses_knet =
-        || conf.transport() == Transport::Knet && conf.is_read_by_corosync_3() == Some(true);
+    let limits_ids = || {
+        conf.transport() == Transport::Knet
+            && conf.is_read_by_corosync_3() == Some(true)
+            && !runs_before(cx, conf, LIMITS_NODE_IDS_SINCE)
+    };
     let help = match entry.key {
-        "nodeid" if u32::try_from(entry.number()?).ok()? > u16::MAX.into() && uses_knet() => {
+        "nodeid" if u32::try_from(entry.number()?).ok()? > u16::MAX.into() && limits_ids() => {
             "write a number from 1 to 65535, as the transport `knet` requires"
         }
         "keyfile" if is_no_path && conf.crypto().1 != "none" => PATH_HELP,
@@ -187,13 +208,7 @@ fn invalid_address(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
         quote_value(entry.value),
         quote_value(entry.key)
     );
-    // No running corosync has loaded this value, so none needs a restart.
-    let help = format!("{HOST_HELP}, in the file of each node");
-    Some(
-        Finding::for_corosync_value(conf, entry, message)
-            .help(help)
-            .without_activation(),
-    )
+    Some(Finding::for_corosync_value(conf, entry, message).help(HOST_HELP))
 }
 
 /// Reports `ring1_addr: 192.0.2.1 # spare link`.

@@ -19,7 +19,8 @@ pub(crate) const RULE: Rule = Rule {
           node needs a fence device, and it may be fenced when the whole cluster starts. The \
           usual cause is a node that was removed from corosync.conf, but not from Pacemaker.",
     remedy: "Remove the node from Pacemaker (`crm_node --force --remove NAME`), or add it to the \
-          `nodelist` on all nodes, and run `corosync-cfgtool -R`.",
+          `nodelist` on all nodes. Before Pacemaker 3, a removed node returns unless you first restart \
+          the cluster software on each remaining node in turn.",
     references: &[references::COROSYNC_CONF, references::CLUSTER_OPTIONS],
     bad: &[Example::with_files(
         "`node2` is missing in corosync.conf",
@@ -90,10 +91,10 @@ fn check(cx: &mut Context<'_>) {
             || lists
                 .iter()
                 .any(|(_, members)| !members.is_empty() && !is_missing(cx, members, node));
-        let two_node = if conf.is_on("quorum.two_node") && listed.len() > 1 {
-            ", and remove `two_node`"
+        let (two_node, setting) = if conf.is_on("quorum.two_node") && listed.len() > 1 {
+            (", and remove `two_node`", "quorum.two_node")
         } else {
-            ""
+            ("", "nodelist")
         };
         let help = if is_member {
             format!("add {name} to `nodelist`{two_node}")
@@ -104,7 +105,7 @@ fn check(cx: &mut Context<'_>) {
         let mut finding =
             Finding::new(Subject::new("node", node.name.as_ref()), node.span, message)
                 .help(help)
-                .edits_corosync(&["nodelist"]);
+                .edits_votes(&[setting]);
         if let Some(list) = conf.section("nodelist") {
             finding = finding.related_in(conf.file, list.span, "the node is missing here");
         }

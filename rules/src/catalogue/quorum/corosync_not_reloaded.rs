@@ -3,7 +3,7 @@
 use cib_model::internal::{RunningVotes, Unloaded, running_votes};
 use cib_model::text::prose_list;
 
-use crate::finding::Activation;
+use crate::finding::with_activation;
 use crate::prelude::*;
 use crate::shared::corosync::{ConfFile, corosync_confs};
 
@@ -19,7 +19,8 @@ pub(crate) const RULE: Rule = Rule {
           do. The rule needs `--live`, and the verdicts use the worse of the two.",
     remedy: "Make the file correct and equal on all nodes, and run `corosync-cfgtool -R`. \
           `auto_tie_breaker`, `last_man_standing` and `wait_for_all` change only when the whole \
-          cluster restarts.",
+          cluster restarts. If sbd runs without a disk, so do `two_node` and the quorum device: \
+          after a reload, sbd can reset every node.",
     references: &[references::VOTEQUORUM, references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "`two_node` is only in the file",
@@ -102,8 +103,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::for_corosync_setting(conf.file, "quorum", span, message)
                 .related_in(running.file, running.span, "the running votes")
-                .help(help(conf, running, &differences))
-                .without_activation(),
+                .help(help(cx, conf, running, &differences)),
         );
     }
 }
@@ -113,7 +113,10 @@ fn setting(difference: &Unloaded<'_>) -> &'static str {
         Unloaded::Switch { setting, .. } => setting,
         Unloaded::ExpectedVotes(_) => "quorum.expected_votes",
         // The daemon of a removed device exits by itself.
-        Unloaded::Device | Unloaded::Node(_) | Unloaded::NodeVotes { .. } => "quorum",
+        Unloaded::Device
+        | Unloaded::Node(_)
+        | Unloaded::NodeCount(_)
+        | Unloaded::NodeVotes { .. } => "quorum",
     }
 }
 
@@ -137,6 +140,10 @@ fn describe(difference: &Unloaded<'_>, running: &RunningVotes) -> String {
         ),
         Unloaded::Device => "the file lacks the quorum device that corosync has".to_owned(),
         Unloaded::Node(node) => format!("the file lacks the online node {}", quote_value(node)),
+        Unloaded::NodeCount(listed) => format!(
+            "{} nodes are online, but the file lists only {listed}",
+            running.members.len()
+        ),
         Unloaded::NodeVotes {
             node,
             running,
@@ -149,7 +156,12 @@ fn describe(difference: &Unloaded<'_>, running: &RunningVotes) -> String {
 }
 
 /// Returns the steps that load the file, after what the user must do so that they stop no service.
-fn help(conf: &ConfFile<'_>, running: &RunningVotes, differences: &[Unloaded<'_>]) -> String {
+fn help(
+    cx: &Context<'_>,
+    conf: &ConfFile<'_>,
+    running: &RunningVotes,
+    differences: &[Unloaded<'_>],
+) -> String {
     // Another rule says how to correct these votes, and how to load them.
     let essential = conf.essential_members().unwrap_or_default();
     if conf.members().len() > 1 && !essential.is_empty() {
@@ -167,6 +179,11 @@ fn help(conf: &ConfFile<'_>, running: &RunningVotes, differences: &[Unloaded<'_>
             "first stop the cluster on {}, or add what is missing to `nodelist`: a reload would cut off a running node",
             prose_list(removed, "and")
         )
+    } else if differences
+        .iter()
+        .any(|found| matches!(found, Unloaded::NodeCount(_)))
+    {
+        "first stop the cluster on each node that `nodelist` lacks, or add it there: a reload would cut off a running node"
     } else if running.has_quorum_with(conf) {
         "check that the unloaded settings in corosync.conf are right"
     } else {
@@ -177,5 +194,5 @@ fn help(conf: &ConfFile<'_>, running: &RunningVotes, differences: &[Unloaded<'_>
     if conf.quorum_device().is_some() && !running.has_device() {
         settings.push("quorum.device");
     }
-    Activation::of(&settings).complete(first)
+    with_activation(first, cx.cluster, &settings)
 }

@@ -101,7 +101,7 @@ fn check(cx: &mut Context<'_>) {
             let help = format!("{advice}{hint}, but only after these steps{condition}: {first}");
             finding
                 .help(help)
-                .edits_corosync(&[two_node_setting(cx.cluster)])
+                .edits_votes(&[two_node_setting(cx.cluster)])
         }
     });
 }

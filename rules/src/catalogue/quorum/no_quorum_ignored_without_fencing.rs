@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
             .help(format!(
                 "{enable}, and {advice}; two nodes then need `two_node: 1` in corosync.conf"
             ))
-            .edits_corosync(&["quorum.two_node"])
+            .edits_votes(&["quorum.two_node"])
     };
 
     // Two nodes need `two_node` first: without it, everything stops when a node fails.

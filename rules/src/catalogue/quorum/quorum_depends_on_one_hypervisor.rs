@@ -119,7 +119,7 @@ fn check(cx: &mut Context<'_>) {
             Some((file, span)) => finding(&host, guests, Some("the quorum device"))
                 .related_in(file, span, "the host of the quorum device")
                 .help("run `corosync-qnetd` on a host that runs no cluster node, and write that host in `host`")
-                .edits_corosync(&["quorum.device.net.host"]),
+                .edits_votes(&["quorum.device.net.host"]),
 None => finding(&host, guests, None).help(distribution_advice(members.len())),
         });
     }

@@ -117,7 +117,7 @@ fn corosync_1_finding(cx: &Context<'_>, conf: &ConfFile<'_>, span: Span) -> Find
             Severity::Warning
         })
         .help(help)
-        .without_activation()
+        .edits_votes(&[])
 }
 
 fn has_misspelt_provider_key(conf: &ConfFile<'_>) -> bool {

@@ -51,8 +51,6 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
 
-const REMOVE_TWO_NODE: &str = "remove `two_node`";
-
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         // Most of these settings conflict with a quorum device, and `quorum-settings-refused` reports that.
@@ -60,17 +58,36 @@ fn check(cx: &mut Context<'_>) {
             cx.report_if(check_heuristics(conf));
             continue;
         }
-        for (key, message, help) in ignored_settings(cx, conf) {
+        cx.report_if(check_two_node(cx, conf));
+        for (key, message, help) in ignored_settings(conf) {
             if let Some(entry) = conf.value(&format!("quorum.{key}")) {
-                // The other remedies change `auto_tie_breaker` or `last_man_standing`, which a reload does not.
-                let finding = Finding::for_corosync_value(conf, entry, message).help(help);
-                cx.report(match help {
-                    REMOVE_TWO_NODE => finding,
-                    _ => finding.edits_corosync(&["quorum.auto_tie_breaker"]),
-                });
+                // Removing a setting that has no effect needs neither a reload nor a restart.
+                cx.report(
+                    Finding::for_corosync_value(conf, entry, message)
+                        .help(help)
+                        .edits_votes(&[]),
+                );
             }
         }
     }
+}
+
+fn check_two_node(cx: &Context<'_>, conf: &ConfFile<'_>) -> Option<Finding> {
+    if !conf.is_on("quorum.auto_tie_breaker") || !conf.is_on("quorum.two_node") {
+        return None;
+    }
+    let message = "`two_node` has no effect: `auto_tie_breaker` turns it off";
+    let finding = Finding::for_corosync_value(conf, conf.value("quorum.two_node")?, message);
+    // With the tie breaker, only one of two nodes can run alone. Watchdog fencing needs that.
+    Some(
+        if conf.members().len() == 2 && !relies_on_watchdog(cx.cluster) {
+            finding
+                .help("remove `auto_tie_breaker`")
+                .edits_votes(&["quorum.auto_tie_breaker"])
+        } else {
+            finding.help("remove `two_node`")
+        },
+    )
 }
 
 /// Returns a finding if there are heuristics commands, but no `mode`. Writing `mode: off` is a decision.
@@ -88,27 +105,11 @@ fn check_heuristics(conf: &ConfFile<'_>) -> Option<Finding> {
 }
 
 /// Returns each quorum key that would have no effect, with a message and a help text.
-fn ignored_settings(
-    cx: &Context<'_>,
-    conf: &CorosyncConf<'_>,
-) -> Vec<(&'static str, &'static str, &'static str)> {
+fn ignored_settings(conf: &CorosyncConf<'_>) -> Vec<(&'static str, &'static str, &'static str)> {
     let mut found = Vec::new();
     let breaks_ties = conf.is_on("quorum.auto_tie_breaker");
     let is_last_man_standing = conf.is_on("quorum.last_man_standing");
     let is_odd = conf.node_votes().is_some_and(|votes| votes % 2 == 1);
-    if breaks_ties && conf.is_on("quorum.two_node") {
-        // With the tie breaker, only one of two nodes can run alone. Watchdog fencing needs that.
-        let help = if conf.members().len() == 2 && !relies_on_watchdog(cx.cluster) {
-            "remove `auto_tie_breaker`"
-        } else {
-            REMOVE_TWO_NODE
-        };
-        found.push((
-            "two_node",
-            "`two_node` has no effect: `auto_tie_breaker` turns it off",
-            help,
-        ));
-    }
     // With `last_man_standing` corosync refuses to start.
     if breaks_ties && is_odd && !conf.waits_for_all() && !is_last_man_standing {
         found.push((
@@ -122,14 +123,14 @@ fn ignored_settings(
         found.push((
             "auto_tie_breaker_node",
             "`auto_tie_breaker_node` has no effect without `auto_tie_breaker: 1`",
-            "set `auto_tie_breaker: 1`, or remove `auto_tie_breaker_node`",
+            "remove `auto_tie_breaker_node`, or set `auto_tie_breaker: 1`, which takes effect when the whole cluster next starts",
         ));
     }
     if !is_last_man_standing {
         found.push((
             "last_man_standing_window",
             "`last_man_standing_window` has no effect without `last_man_standing: 1`",
-            "set `last_man_standing: 1`, or remove `last_man_standing_window`",
+            "remove `last_man_standing_window`, or set `last_man_standing: 1`, which takes effect when the whole cluster next starts",
         ));
     } else if conf
         .members()
@@ -139,7 +140,7 @@ fn ignored_settings(
         found.push((
             "last_man_standing",
             "`last_man_standing` has no effect: at least one node has no vote, or several",
-            "give every node one vote, or remove `last_man_standing`",
+            "remove `last_man_standing`, or give every node one vote, which takes effect when the whole cluster next starts",
         ));
     }
     found

@@ -77,12 +77,16 @@ fn check(cx: &mut Context<'_>) {
                     Finding::for_corosync_value(conf, entry, message)
                         .related(device.model.value_span, "the quorum device")
                         .help(format!("remove `{key}`"))
-                        .edits_corosync(&[&path, "quorum.device"]),
+                        .edits_votes(&[&path, "quorum.device"]),
                 );
             }
 
             if let Some((entry, message, help)) = check_device_votes(conf) {
-                cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
+                cx.report(
+                    Finding::for_corosync_value(conf, entry, message)
+                        .help(help)
+                        .edits_votes(&["quorum.device"]),
+                );
             }
         } else if let Some(entry) = conflicting_tie_breaker(conf) {
             let message = "`auto_tie_breaker` and `last_man_standing` exclude each other with an \

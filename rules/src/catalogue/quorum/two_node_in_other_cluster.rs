@@ -16,7 +16,7 @@ pub(crate) const RULE: Rule = Rule {
           the same services and fence each other. Corosync 3.1 gives one of three nodes \
           quorum. The usual cause is a third node that was added by hand.",
     remedy: "Remove `two_node` from corosync.conf on all nodes, and reload it with \
-          `corosync-cfgtool -R`.",
+          `corosync-cfgtool -R`. If sbd runs without a disk, restart the whole cluster instead.",
     references: &[references::VOTEQUORUM],
     bad: &[Example::with_files(
         "`two_node` with three votes",

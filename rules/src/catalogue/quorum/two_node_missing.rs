@@ -20,7 +20,8 @@ pub(crate) const RULE: Rule = Rule {
           than a single node. With `two_node: 1` one vote is enough, and fencing decides which \
           node continues.",
     remedy: "Set `two_node: 1` in the section `quorum` on all nodes, with fencing that works, and run \
-          `corosync-cfgtool -R`. A quorum device is even better. The old openais stack has neither, and needs \
+          `corosync-cfgtool -R`. A quorum device is even better. If sbd runs without a disk, you need \
+          the device, and must restart the whole cluster instead of reloading. The old openais stack has neither, and needs \
           `no-quorum-policy=ignore`.",
     references: &[references::VOTEQUORUM],
     bad: &[
@@ -151,7 +152,7 @@ fn advise(cx: &Context<'_>, finding: Finding) -> Finding {
     }
     finding
         .help(help)
-        .edits_corosync(&[two_node_setting(cx.cluster)])
+        .edits_votes(&[two_node_setting(cx.cluster)])
 }
 
 /// Returns a finding for a running pair whose file is unknown. `corosync-not-reloaded` compares it with a known one.

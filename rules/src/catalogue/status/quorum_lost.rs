@@ -1,8 +1,9 @@
 //! `quorum-lost`: a partition without quorum
 
-use cib_model::cluster::NoQuorumPolicy;
+use cib_model::internal::lacks_quorum;
 
 use crate::prelude::*;
+use crate::shared::absent_nodes::wait_for_all_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-lost",
@@ -12,7 +13,8 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "The cluster had no quorum when the configuration was saved",
     why: "Without quorum, Pacemaker fences no node and, unless `no-quorum-policy` is set otherwise, \
-          stops all resources. This is expected if the other nodes were shut down.",
+          stops all resources. This is expected if the other nodes were shut down. With `wait_for_all`, \
+          which `two_node` turns on, a cluster that starts has no quorum until all nodes have joined.",
     remedy: "Start the other nodes, or find out why they cannot be reached (`corosync-quorumtool -s`).",
     references: &[references::CLUSTER_OPTIONS],
     bad: &[Example::new(
@@ -51,15 +53,20 @@ fn check(cx: &mut Context<'_>) {
     let Some(quorum) = &cluster.cib.have_quorum else {
         return;
     };
-    let policy = cluster.no_quorum_policy();
-    let is_ignored = policy
-        .is_some_and(|(policy, setting)| policy == NoQuorumPolicy::Ignore || setting.conditional);
-    if quorum.get() != Ok(false) || is_ignored || cluster.node_statuses().is_empty() {
+    if !lacks_quorum(cluster) {
         return;
     }
-    let message = "the cluster has no quorum: it fences no node and starts no resource";
-    cx.report(
-        Finding::new(Subject::new("cluster", ""), quorum.span(), message)
-            .help("start the other nodes, or find out why they cannot be reached"),
-    );
+    let (cause, help) = match wait_for_all_advice(cluster) {
+        Some(otherwise) => (
+            " until all nodes have joined (`wait_for_all`)",
+            format!("start the other nodes; {otherwise}"),
+        ),
+        None => (
+            "",
+            "start the other nodes, or find out why they cannot be reached".to_owned(),
+        ),
+    };
+    let message =
+        format!("the cluster has no quorum{cause}: it fences no node and starts no resource");
+    cx.report(Finding::new(Subject::new("cluster", ""), quorum.span(), message).help(help));
 }

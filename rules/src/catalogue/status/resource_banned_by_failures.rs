@@ -1,7 +1,7 @@
 //! `resource-banned-by-failures`: a resource that failed too often on a node
 
-use crate::finding::{Finding, Subject, shell_safe_or};
 use crate::prelude::*;
+use crate::shared::failures::cleanup_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-banned-by-failures",
@@ -77,11 +77,7 @@ fn check(cx: &mut Context<'_>) {
             first.span(),
             message,
         )
-        .help(format!(
-            "find out why it failed, then run `crm_resource --cleanup --resource {} --node {}`",
-            shell_safe_or(count.resource, "ID"),
-            shell_safe_or(count.node.name, "NODE")
-        ));
+        .help(cleanup_advice(cluster, count.resource, count.node.name));
 
         for further in values {
             finding = finding.related(further.span(), "also counted");

@@ -2,8 +2,8 @@
 
 use cib_model::cib::LrmOperation;
 
-use crate::finding::{Finding, Subject, shell_safe_or};
 use crate::prelude::*;
+use crate::shared::failures::cleanup_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-failed",
@@ -86,11 +86,7 @@ fn check(cx: &mut Context<'_>) {
             place(last.operation),
             message,
         )
-        .help(format!(
-            "find out why it failed, then run `crm_resource --cleanup --resource {} --node {}`",
-            shell_safe_or(history.id, "ID"),
-            shell_safe_or(history.node.name, "NODE")
-        ));
+        .help(cleanup_advice(cluster, history.id, history.node.name));
         if let Some(reason) = &last.operation.exit_reason {
             finding = finding.related(reason.span(), "reported by the agent");
         }

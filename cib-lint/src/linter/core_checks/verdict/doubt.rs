@@ -4,10 +4,9 @@ use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, NodeFencing, StepDevice};
 use cib_model::internal::{Quorum, has_one_machine};
 use cib_model::text::quote_value;
+use cib_rules::internal::PROBE_ADVICE;
 
 use crate::report::core_outcome::{CoreOutcome, Status};
-
-const PROBE: &str = "run `cib-lint fencing --live --probe`";
 
 /// The reason for an unknown verdict, and how to settle it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -48,7 +47,7 @@ impl Doubt {
             let name = quote_value(&fencing.node.name);
             Self::new(
                 format!("the file does not show which fencing level stops {name}"),
-                PROBE,
+                PROBE_ADVICE,
             )
         } else {
             Self::new(
@@ -79,7 +78,7 @@ impl Doubt {
         }
         Some(Self::new(
             format!("the file does not show whether another node can use {id}"),
-            PROBE,
+            PROBE_ADVICE,
         ))
     }
 
@@ -101,12 +100,12 @@ impl Doubt {
                 );
             }
             if setting.conditional {
-                return Self::new(format!("a rule decides the {name} of {id}"), PROBE);
+                return Self::new(format!("a rule decides the {name} of {id}"), PROBE_ADVICE);
             }
             if setting.name == "pcmk_host_check" && setting.value.as_str() != "static-list" {
                 return Self::new(
                     format!("with its {name}, only the agent of {id} knows the targets"),
-                    PROBE,
+                    PROBE_ADVICE,
                 );
             }
         }
@@ -121,7 +120,19 @@ impl Doubt {
         };
         Self::new(
             format!("{id} has no host list"),
-            format!("add `{}`, or {PROBE}", own_list.unwrap_or(usual)),
+            format!("add `{}`, or {PROBE_ADVICE}", own_list.unwrap_or(usual)),
+        )
+    }
+
+    /// Describes a device that has failed to start on a node. The cause may be gone, and the fencer still tries the device.
+    pub(super) fn about_failed_start(device: &str, node: &str) -> Self {
+        Self::new(
+            format!(
+                "{} has failed to start on {}",
+                quote_value(device),
+                quote_value(node)
+            ),
+            format!("{PROBE_ADVICE} there"),
         )
     }
 

@@ -154,7 +154,7 @@ impl<'v, 'c> Faults<'v, 'c> {
 
         let mut faults = self.of_all(&self.dependencies(fencing));
         let has_harmful_level = self.has_harmful_level(fencing);
-        if faults.is_empty() || (self.surely_works(fencing) && !has_harmful_level) {
+        if faults.is_empty() || (self.surely_works(fencing, &[]) && !has_harmful_level) {
             return result;
         }
 
@@ -189,8 +189,15 @@ impl<'v, 'c> Faults<'v, 'c> {
         })
     }
 
-    /// Returns whether the node is stopped even if every uncertain finding is right.
-    fn surely_works(&self, fencing: &NodeFencing<'_, '_>) -> bool {
+    /// Returns whether another device, another level or the watchdog stops the node if these devices fail.
+    pub(super) fn has_fallback(&self, fencing: &NodeFencing<'_, '_>, failed: &[&str]) -> bool {
+        self.surely_works(fencing, failed)
+            || (self.cluster.is_fenced_by_watchdog(&fencing.node)
+                && self.of(&Scope::Watchdog).is_empty())
+    }
+
+    /// Returns whether the node is stopped even if every uncertain finding is right, and the `failed` devices do not work.
+    fn surely_works(&self, fencing: &NodeFencing<'_, '_>, failed: &[&str]) -> bool {
         if fencing.verdict.can_be_fenced() != Some(true) || !self.of_node(fencing).is_empty() {
             return false;
         }
@@ -204,7 +211,9 @@ impl<'v, 'c> Faults<'v, 'c> {
             }
 
             let is_sound = |device: &StepDevice<'_, '_>| {
-                device.is_usable() == Some(true) && malfunction(device) == Malfunction::None
+                device.is_usable() == Some(true)
+                    && malfunction(device) == Malfunction::None
+                    && !failed.contains(&device.name)
             };
             if fencing.verdict == FencingVerdict::Covered
                 && self.of_level(step, fencing).is_empty()

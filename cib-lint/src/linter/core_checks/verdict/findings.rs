@@ -69,7 +69,7 @@ impl FencingFindings {
         let confs = companions.corosync.iter().map(|conf| conf.source);
         let secrets = Secrets::of(confs.chain([cluster.parsed().source]));
         let found = run_rules(&mut context, config);
-        let mut judge = Judge::new(cluster, companions);
+        let mut judge = Judge::new(cluster, companions, config);
         for (rule, finding, classification) in &found {
             judge.add(rule, finding, *classification);
         }

@@ -12,6 +12,7 @@ use foldhash::HashMap;
 use super::faults::Faults;
 use super::scopes::Scope;
 use super::{Doubt, Fenceability, NodeVerdict};
+use crate::linter::Config;
 use crate::report::record::NodeHarm;
 
 /// The votes and the findings of a cluster, from which the verdict on each node follows.
@@ -33,10 +34,16 @@ pub(in crate::linter) struct Judge<'v, 'c> {
     harms: HashMap<(Scope, &'static str), NodeHarm>,
     /// The worst verdict so far that the votes are responsible for.
     harm_of_votes: Option<NodeHarm>,
+    /// For each device with an uncleared start failure, a node on which it failed. Empty unless the status is checked.
+    failed_starts: HashMap<&'c str, &'c str>,
 }
 
 impl<'v, 'c> Judge<'v, 'c> {
-    pub(in crate::linter) fn new(cluster: &'v Cluster<'c>, companions: &Companions<'_>) -> Self {
+    pub(in crate::linter) fn new(
+        cluster: &'v Cluster<'c>,
+        companions: &Companions<'_>,
+        config: &Config,
+    ) -> Self {
         let quorum = Quorum::new(cluster, companions);
         let listed = cluster.members().map_or(0, |members| members.len());
         let has_several_members = listed.max(quorum.voting_nodes()) > 1;
@@ -50,6 +57,11 @@ impl<'v, 'c> Judge<'v, 'c> {
             quorum_impact: Impact::Warns,
             harms: HashMap::default(),
             harm_of_votes: None,
+            failed_starts: if config.checks_status() {
+                failed_starts(cluster)
+            } else {
+                HashMap::default()
+            },
         }
     }
 
@@ -130,6 +142,11 @@ impl<'v, 'c> Judge<'v, 'c> {
         let mut result = self.faults.verdict(fencing);
         if result.verdict == Fenceability::Unknown {
             result.doubt = Some(Doubt::about_devices(self.cluster, fencing));
+        } else if result.verdict == Fenceability::Fenceable
+            && let Some(doubt) = self.doubt_from_status(fencing)
+        {
+            result.verdict = Fenceability::Unknown;
+            result.doubt = Some(doubt);
         }
         if !self.has_vote(fencing) || result.verdict == Fenceability::Broken {
             return result;
@@ -159,6 +176,20 @@ impl<'v, 'c> Judge<'v, 'c> {
         result
     }
 
+    /// Returns a doubt if every way to fence the node needs a device that has failed to start.
+    fn doubt_from_status(&self, fencing: &NodeFencing<'_, '_>) -> Option<Doubt> {
+        let devices = fencing.steps.iter().flat_map(|step| &step.devices);
+        let failed: Vec<_> = devices
+            .map(|device| device.name)
+            .filter(|id| self.failed_starts.contains_key(id))
+            .collect();
+        let first = failed.first()?;
+        if self.faults.has_fallback(fencing, &failed) {
+            return None;
+        }
+        Some(Doubt::about_failed_start(first, self.failed_starts[first]))
+    }
+
     /// Returns whether these verdicts on all nodes show that the cluster makes up for its broken devices.
     pub(in crate::linter) fn no_node_lacks_device(&self, verdicts: &[NodeVerdict]) -> bool {
         let has_broken_devices =
@@ -171,4 +202,19 @@ impl<'v, 'c> Judge<'v, 'c> {
 
 fn explains_lost_quorum(rule: &Rule, classification: Classification) -> bool {
     traits(rule).explains_lost_quorum && classification.impact != Impact::Warns
+}
+
+fn failed_starts<'c>(cluster: &Cluster<'c>) -> HashMap<&'c str, &'c str> {
+    let mut failed = HashMap::default();
+    for history in cluster.histories() {
+        if cluster.fence_device(history.id).is_some()
+            && cluster
+                .failures_of(&history, cluster.now())
+                .iter()
+                .any(|failure| failure.task == "start")
+        {
+            failed.insert(history.id, history.node.name);
+        }
+    }
+    failed
 }

@@ -2,6 +2,7 @@
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
+use crate::shared::quorum_advice::two_node_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-fencing-of-two-nodes",
@@ -85,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
     );
     cx.report(
         Finding::for_option(&setting, message)
-            .help("add a quorum device or an SBD disk, unless corosync.conf has a quorum device or `auto_tie_breaker`")
-            .edits_corosync(&["quorum.device"]),
+            .help(format!("unless corosync.conf has a quorum device or `auto_tie_breaker`, add an SBD disk, or {}", two_node_advice(cluster)))
+            .edits_votes(&["quorum.device"]),
     );
 }
