@@ -64,6 +64,10 @@ pub(in crate::cli) fn ensure_fixable(read: &InputFile) -> Result<(), WriteBackEr
 
 /// Returns whether the user expects fixes for a file. The playbooks and guides that a search has found are only checked.
 pub(in crate::cli) fn is_wanted(read: &InputFile) -> bool {
+    // The joined files of `whole-cluster` cannot be written back.
+    if read.play().is_some_and(|play| play.is_crm) {
+        return false;
+    }
     !matches!(read.input, Input::Found(_)) || (read.play().is_none() && can_edit(&read.source))
 }
 

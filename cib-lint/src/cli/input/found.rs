@@ -124,6 +124,9 @@ fn may_be_relevant(source: &SourceFile) -> bool {
     const WORDS: &str = "meta-disk usage-count pcs PCS crm CRM cib pacemaker ha_cluster totem quorum nodelist primitive ocf: stonith class= rsc_ \
         fencing Constraints: Properties: -inf inf: listen_ auth_ unix_sock";
     source.content().starts_with('<')
+        || Path::new(source.name())
+            .extension()
+            .is_some_and(|it| it == "crm")
         || HostFileKind::of(source).is_some()
         || WORDS.split(' ').any(|it| source.text().contains(it))
 }

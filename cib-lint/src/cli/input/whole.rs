@@ -55,7 +55,9 @@ pub(super) fn around(file: &InputFile, settings: &SearchSettings<'_>) -> Option<
     if parts.len() < 2 || !parts.iter().any(|part| part.input.path() == Some(path)) {
         return None;
     }
-    join(parts)
+    let mut joined = join(parts)?;
+    joined.input = Input::File(joined.source.name().into());
+    Some(joined)
 }
 
 fn is_crm(file: &InputFile) -> bool {

@@ -189,3 +189,33 @@ fn fragment_shows_no_outcome_of_a_split() {
     );
     assert!(!ran.stdout.contains("neither"), "{ran:?}");
 }
+
+#[test]
+fn unfollowed_command_in_named_part_is_incomplete() {
+    let sandbox = Sandbox::new(&[("cib-lint.toml", WHOLE.as_bytes())]);
+    write_split(&sandbox, "web", &without(&typed(), "job"));
+    sandbox.write(
+        "web/3-more.crm",
+        "primitive app systemd:app op monitor interval=60 timeout=100\nmodgroup other add vip\n",
+    );
+    assert_eq!(sandbox.run(&["web/3-more.crm"]).code, 2);
+    assert_eq!(sandbox.run(&["web"]).code, 0);
+}
+
+#[test]
+fn fix_only_checks_a_named_part() {
+    let sandbox = Sandbox::new(&[("cib-lint.toml", WHOLE.as_bytes())]);
+    write_split(&sandbox, "web", &typed());
+    let before = sandbox.read("web/1-services.crm");
+    assert_eq!(sandbox.run(&["--fix", "web/1-services.crm"]).code, 1);
+    assert_eq!(sandbox.read("web/1-services.crm"), before);
+}
+
+#[test]
+fn finds_part_with_only_an_option() {
+    let sandbox = Sandbox::new(&[("cib-lint.toml", WHOLE.as_bytes())]);
+    write_split(&sandbox, "web", &typed());
+    sandbox.write("web/3-options.crm", "property maintenance-mode=true\n");
+    let ran = sandbox.run(&["web"]);
+    assert!(ran.stdout.contains("maintenance-mode-left-on"), "{ran:?}");
+}
