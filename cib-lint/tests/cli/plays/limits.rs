@@ -57,3 +57,72 @@ fn checks_any_number_of_inventories() {
         11
     );
 }
+
+#[test]
+fn names_limits_of_templates_and_values() {
+    let (variables, tasks) = ("group_vars/all.yml", "roles/ha/tasks/pause.yml");
+    let off = "pcs property set stonith-enabled=false";
+    let references: Vec<_> = (0..16)
+        .map(|at| format!("v{at}: '{{{{ v{} }}}}'\n", at + 1))
+        .collect();
+    let groups: Vec<_> = (0..32)
+        .map(|at| format!("[g{at}:children]\ng{}\n", at + 1))
+        .collect();
+    for (file, text, note) in [
+        (
+            variables,
+            format!("fencing: '{{{{ false{} }}}}'", " or false".repeat(501)),
+            "500 operators",
+        ),
+        (
+            variables,
+            format!("fencing: '{{{{ v0 }}}}'\n{}v16: false", references.concat()),
+            "16 nested variables",
+        ),
+        (
+            variables,
+            "fencing: '{% for i in range(9000) %}{% set a = i %}{% endfor %}no'".to_owned(),
+            "20000 steps",
+        ),
+        (
+            variables,
+            format!("fencing: {}", "a".repeat(66_000)),
+            "65536 bytes",
+        ),
+        (
+            tasks,
+            format!("- command: {off} a={}", "{{ delay }}".repeat(251)),
+            "250 tags",
+        ),
+        (
+            tasks,
+            format!(
+                "- shell: '{{% if ansible_a %}}{}{off}{{% endif %}}'",
+                "true{% elif ansible_b %}".repeat(32)
+            ),
+            "32 branches",
+        ),
+        (
+            tasks,
+            format!(
+                "- set_fact:\n    fencing: {}{}",
+                "[".repeat(34),
+                "]".repeat(34)
+            ),
+            "32 levels",
+        ),
+        (
+            tasks,
+            format!("- set_fact:\n    fencing: [{}]", "a,".repeat(20_001)),
+            "20000 items",
+        ),
+        (
+            "hosts",
+            format!("[web]\nn1\nn2\n[g32:children]\nweb\n{}", groups.concat()),
+            "32 nested groups",
+        ),
+    ] {
+        let notes = report(&repository(&[(file, &text)]), &["site.yml"])["not_checked"].to_string();
+        assert!(notes.contains(note), "{note}: {notes}");
+    }
+}

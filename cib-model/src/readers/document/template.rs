@@ -10,10 +10,8 @@ use crate::readers::draft::SpannedText;
 use crate::readers::shell::line_end;
 use crate::text::{Span, SyntaxError};
 
-const MAX_VARIANTS: usize = 32;
+pub(super) const MAX_VARIANTS: usize = 32;
 const MAX_DEPTH: usize = 32;
-/// The number of bytes in which the end of a tag is searched.
-const MAX_TAG_LENGTH: usize = 4000;
 
 pub(super) struct Template<'t> {
     text: &'t SpannedText,
@@ -178,12 +176,13 @@ fn count(nodes: &[Node]) -> usize {
 fn tags(text: &str) -> Vec<(Range<usize>, Control)> {
     let mut tags: Vec<(Range<usize>, Control)> = Vec::new();
     let mut done = 0;
+    let mut missing_ends = Vec::new();
     for (start, _) in text.match_indices(['{', '<']) {
         // `${#list[@]}` is shell syntax.
         if start < done || text[..start].ends_with('$') {
             continue;
         }
-        let Some((length, control)) = parse_tag(&text[start..]) else {
+        let Some((length, control)) = parse_tag(&text[start..], &mut missing_ends) else {
             continue;
         };
 
@@ -204,22 +203,30 @@ fn tags(text: &str) -> Vec<(Range<usize>, Control)> {
     tags
 }
 
-fn parse_tag(text: &str) -> Option<(usize, Control)> {
+/// Parses a leading tag. `missing_ends` has the delimiters that were searched in vain, which keeps the search linear.
+fn parse_tag(text: &str, missing_ends: &mut Vec<&'static str>) -> Option<(usize, Control)> {
     let (closing, is_erb) = match text.as_bytes() {
-        [b'{', b'%', ..] => (b"%}", false),
-        [b'{', b'#', b' ' | b'-' | b'\n' | b'\r', ..] => (b"#}", false),
-        [b'<', b'%', next, ..] if *next != b'=' => (b"%>", true),
+        [b'{', b'%', ..] => ("%}", false),
+        [b'{', b'#', b' ' | b'-' | b'\n' | b'\r', ..] => ("#}", false),
+        [b'<', b'%', next, ..] if *next != b'=' => ("%>", true),
         _ => return None,
     };
-    let mut pairs = text.as_bytes()[2..].windows(2).take(MAX_TAG_LENGTH);
-    let end = 2 + pairs.position(|it| it == closing)?;
+    if missing_ends.contains(&closing) {
+        return None;
+    }
+    let Some(length) = text[2..].find(closing) else {
+        missing_ends.push(closing);
+        return None;
+    };
+
+    let end = 2 + length;
     let code = text[2..end].trim_matches(|c: char| c.is_whitespace() || "-+".contains(c));
     let keyword = code
         .split(|c: char| !c.is_ascii_alphabetic())
         .next()
         .unwrap_or_default();
     let control = match keyword {
-        _ if closing == b"#}" || text.starts_with("<%#") => Control::Comment,
+        _ if closing == "#}" || text.starts_with("<%#") => Control::Comment,
         "if" | "unless" | "for" | "case" | "while" => Control::Open,
         "elif" | "elsif" | "else" | "when" => Control::NextBranch,
         "endif" | "endfor" | "end" => Control::Close,

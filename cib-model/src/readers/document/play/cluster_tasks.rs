@@ -10,6 +10,7 @@ use super::substitution::Substitution;
 use super::tasks::is_loop;
 use crate::readers::ansible::{module, short_name};
 use crate::readers::calls::mentions_program;
+use crate::readers::document::template::MAX_VARIANTS;
 use crate::readers::draft::SpannedText;
 use crate::readers::draft::values::is_listed;
 use crate::readers::shell::includes::runs_other_script;
@@ -84,6 +85,11 @@ impl Runner<'_> {
             let is_exact = substitution.variants == 0;
             let mut definitions = substitution.definitions;
             let doubts = self.expressions.take_doubts();
+            // The only command for the cluster can be in a branch beyond the limit.
+            if variants.len() == MAX_VARIANTS && concerns_cluster(&own) {
+                self.add_doubts(&doubts);
+                self.play.unfollowed.push(task.span);
+            }
 
             for (index, mut entries) in variants.into_iter().enumerate() {
                 let delegate = entries

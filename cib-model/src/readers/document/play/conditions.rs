@@ -2,7 +2,6 @@
 
 use super::doubt::DoubtCause;
 use super::expressions::{Expressions, only_expression, words};
-use super::limits::is_shallow;
 use super::runner::{Context, Runner};
 use super::variables::Variables;
 use crate::readers::draft::values::is_listed;
@@ -117,7 +116,7 @@ impl Runner<'_> {
 impl Expressions {
     /// Evaluates a condition. Unlike in minijinja, unknown and false is false, and unknown or true is true.
     pub(super) fn holds(&self, code: &str, variables: &Variables) -> Option<bool> {
-        if !is_shallow(code) {
+        if !self.is_shallow(code) {
             return None;
         }
         for (operator, decisive) in [("or", true), ("and", false)] {

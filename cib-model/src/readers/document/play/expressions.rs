@@ -8,7 +8,6 @@ use minijinja::value::ValueKind;
 use minijinja::{Environment, Error, ErrorKind, UndefinedBehavior, Value};
 
 use super::doubt::{Doubt, DoubtCause};
-use super::limits::is_shallow;
 use super::numbers::{may_compare_number, number, with_numbers};
 use super::variables::{Binding, Level, Variables};
 use crate::facts::is_secret;
@@ -21,7 +20,7 @@ const MAX_STEPS: usize = 200_000;
 /// The limit for variables that refer to other variables.
 const MAX_DEPTH: usize = 16;
 const MAX_VALUE_BYTES: usize = 1 << 16;
-const FUEL: u64 = 20_000;
+const FUEL: u16 = 20_000;
 /// The variables that Ansible defines, besides those that start with `ansible_`.
 const MAGIC_VARIABLES: &str = "environment group_names groups inventory_dir inventory_file inventory_hostname \
     inventory_hostname_short omit play_hosts playbook_dir role_name role_names role_path vars";
@@ -45,7 +44,7 @@ impl Expressions {
     pub(super) fn new(is_secret: fn(&str) -> bool) -> Self {
         let mut environment = Environment::new();
         environment.set_undefined_behavior(UndefinedBehavior::Strict);
-        environment.set_fuel(Some(FUEL));
+        environment.set_fuel(Some(FUEL.into()));
         // Ansible adds these filters to Jinja.
         environment.add_filter("bool", |value: Value| {
             matches!(
@@ -77,7 +76,7 @@ impl Expressions {
     /// Returns whether a value is filled into a task. A variable that was left blank for the user is `None`.
     pub(super) fn can_show(&self, value: &str) -> bool {
         value != "None"
-            && !is_unusable(value)
+            && !self.is_unusable(value)
             && !(self.is_secret)(value)
             && !may_be_secret(&value.replace("://", " "))
     }
@@ -99,7 +98,7 @@ impl Expressions {
 
     /// Evaluates an expression without its braces.
     pub(super) fn evaluate(&self, code: &str, variables: &Variables) -> Option<Value> {
-        if !is_shallow(code) {
+        if !self.is_shallow(code) {
             return None;
         }
         let expression = self
@@ -107,25 +106,46 @@ impl Expressions {
             .compile_expression_owned(code.to_owned())
             .ok()?;
         let context = self.context(expression.undeclared_variables(false), code, variables);
-        let value = expression.eval(context.clone()).ok()?;
+        let value = expression
+            .eval(context.clone())
+            .inspect_err(|error| self.note_error(error))
+            .ok()?;
         let depends_on_type = may_compare_number(code)
             && expression.eval(with_numbers(&context)).is_ok_and(|other| {
                 other.to_string() != value.to_string() && other != with_numbers(&value)
             });
-        let is_known = !value.is_undefined() && !value.as_str().is_some_and(is_unusable);
+        let is_known =
+            !value.is_undefined() && !value.as_str().is_some_and(|text| self.is_unusable(text));
         (is_known && !depends_on_type).then_some(value)
     }
 
     /// Returns the output, and the output if texts that spell numbers are numbers. Where they differ, it is unknown.
     pub(super) fn render(&self, text: &str, variables: &Variables) -> Result<[String; 2], Error> {
-        if !is_shallow(text) {
+        if !self.is_shallow(text) {
             return Err(ErrorKind::InvalidOperation.into());
         }
         let template = self.environment.template_from_str(text)?;
         let context = self.context(template.undeclared_variables(false), text, variables);
-        let output = template.render(context.clone())?;
+        let output = template
+            .render(context.clone())
+            .inspect_err(|error| self.note_error(error))?;
         let other = may_compare_number(text).then(|| template.render(with_numbers(&context)).ok());
         Ok([output.clone(), other.flatten().unwrap_or(output)])
+    }
+
+    fn note_error(&self, error: &Error) {
+        if error.kind() == ErrorKind::OutOfFuel {
+            self.note_limit(FUEL.into(), "steps in a template");
+        }
+    }
+
+    /// Returns whether a result is too long, or a filter such as `join` has printed an unknown value.
+    fn is_unusable(&self, text: &str) -> bool {
+        if text.len() > MAX_VALUE_BYTES {
+            self.note_limit(MAX_VALUE_BYTES, "bytes in a value");
+            return true;
+        }
+        text.contains(&unknown().to_string())
     }
 
     /// Evaluates YAML. A list or mapping can have unknown parts.
@@ -165,7 +185,7 @@ impl Expressions {
         let Some(code) = only_expression(text) else {
             // Ansible sets `trim_blocks`.
             let [output, other] = self.render(&text.replace("%}\n", "%}"), variables).ok()?;
-            return from_output(&output).filter(|_| output == other);
+            return from_output(&output).filter(|_| output == other && !self.is_unusable(&output));
         };
 
         let Some(value) = self.evaluate(code, variables) else {
@@ -189,7 +209,11 @@ impl Expressions {
 
     /// Evaluates a definition. A secret is unknown, so that it cannot reach a report.
     pub(super) fn entry_value(&self, entry: &yaml::Entry, variables: &Variables) -> Option<Value> {
-        if is_secret(entry.key.as_str()) || self.depth.get() == MAX_DEPTH {
+        if is_secret(entry.key.as_str()) {
+            return None;
+        }
+        if self.depth.get() == MAX_DEPTH {
+            self.note_limit(MAX_DEPTH, "nested variables");
             return None;
         }
         self.depth.set(self.depth.get() + 1);
@@ -283,7 +307,7 @@ fn from_output(text: &str) -> Option<Value> {
     match text.trim_end_matches('\n') {
         "True" => Some(Value::from(true)),
         "False" => Some(Value::from(false)),
-        _ if text.starts_with(['[', '{']) || is_unusable(text) => None,
+        _ if text.starts_with(['[', '{']) => None,
         _ => Some(Value::from(text)),
     }
 }
@@ -291,11 +315,6 @@ fn from_output(text: &str) -> Option<Value> {
 /// Returns the value that fails each expression that uses it.
 pub(super) fn unknown() -> Value {
     Value::from(Error::from(ErrorKind::UndefinedError))
-}
-
-/// Returns whether a result is too long, or a filter such as `join` has printed an unknown value.
-fn is_unusable(text: &str) -> bool {
-    text.len() > MAX_VALUE_BYTES || text.contains(&unknown().to_string())
 }
 
 /// Returns the code of a text that is one expression, and so keeps the type of its value.

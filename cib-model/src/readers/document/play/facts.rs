@@ -6,7 +6,6 @@ use minijinja::Value;
 
 use super::doubt::{Doubt, DoubtCause};
 use super::includes::included_name;
-use super::limits::is_small;
 use super::runner::{Context, Runner};
 use super::variables::{Binding, Level, Variables};
 use crate::readers::ansible::module;
@@ -151,7 +150,9 @@ impl Runner<'_> {
     fn fact(&self, entry: &Entry, variables: &Variables, context: &Context) -> Binding {
         self.expressions.take_doubts();
         let value = self.expressions.entry_value(entry, variables);
-        if let Some(value) = value.filter(|value| context.is_certain() && is_small(value)) {
+        if let Some(value) =
+            value.filter(|value| context.is_certain() && self.expressions.is_small(value))
+        {
             // `set_fact` converts these words, even in quotes.
             return Binding::Evaluated(match value.as_str().map(str::to_lowercase).as_deref() {
                 Some("true" | "yes") => Value::from(true),

@@ -163,6 +163,10 @@ impl Inventory {
                 level.extend(group.children.iter().cloned());
             }
         }
+        // The depth decides which group's variable wins.
+        if !level.is_empty() {
+            self.unread = Some(Doubt::limit(MAX_DEPTH, "nested groups"));
+        }
     }
 
     /// Returns a group and all groups in it.

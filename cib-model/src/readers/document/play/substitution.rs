@@ -7,7 +7,7 @@ use minijinja::value::ValueKind;
 
 use super::expressions::{Expressions, only_expression, words};
 use super::variables::{Binding, Variables};
-use crate::readers::document::template::Template;
+use crate::readers::document::template::{MAX_VARIANTS, Template};
 use crate::readers::draft::SpannedText;
 use crate::readers::draft::values::placeholder_length;
 use crate::readers::shell::may_be_secret;
@@ -17,7 +17,7 @@ use crate::text::Span;
 /// Each piece of a text is rendered as its index and its value, after these characters.
 const PIECE: char = '\u{1}';
 const FIELD: char = '\u{2}';
-const MAX_PIECES: usize = 500;
+const MAX_TAGS: usize = 250;
 
 pub(super) struct Substitution<'s> {
     expressions: &'s Expressions,
@@ -95,10 +95,12 @@ impl<'s> Substitution<'s> {
         if let Some(rendered) = self.render(text) {
             return rendered;
         }
-        let variants: Vec<_> = Template::parse(text)
-            .iter()
-            .flat_map(Template::variants)
-            .collect();
+        let template = Template::parse(text);
+        if template.as_ref().and_then(Template::limit_error).is_some() {
+            self.expressions
+                .note_limit(MAX_VARIANTS, "branches in a template");
+        }
+        let variants: Vec<_> = template.iter().flat_map(Template::variants).collect();
         self.variants = self.variants.max(variants.len());
         let chosen = variants
             .get(self.variant)
@@ -110,6 +112,11 @@ impl<'s> Substitution<'s> {
     /// Returns `None` if a condition or loop is unknown. An unknown expression stays as it is.
     fn render(&mut self, text: &SpannedText) -> Option<SpannedText> {
         let mut pieces = split(text)?;
+        // Tags and literals alternate.
+        if pieces.len() / 2 > MAX_TAGS {
+            self.expressions.note_limit(MAX_TAGS, "tags in a template");
+            return None;
+        }
         if pieces.len() == 1 {
             return Some(text.clone());
         }
@@ -224,7 +231,7 @@ fn split(text: &SpannedText) -> Option<Vec<(Kind, SpannedText)>> {
     }
 
     pieces.push((Kind::Literal, text.slice(done..all.len())));
-    (pieces.len() <= MAX_PIECES).then_some(pieces)
+    Some(pieces)
 }
 
 /// Writes each piece on its own line, so that the line of an error tells the piece.
