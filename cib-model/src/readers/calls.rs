@@ -70,12 +70,8 @@ impl Program {
 
     /// Classifies a call of this program by its arguments.
     pub(crate) fn effect(self, arguments: &[SpannedText]) -> Effect {
-        /// Options and subcommands come first, and only a trailing `--help` or `-` can change their meaning.
-        const MAX_WORDS: usize = 32;
-        let last = arguments.iter().skip(MAX_WORDS).next_back();
-        let words = arguments.iter().take(MAX_WORDS).chain(last);
         // crm splits a command that is quoted as a whole, but pcs does not.
-        let words = words.map(|word| match self {
+        let words = arguments.iter().map(|word| match self {
             Self::Crm if arguments.len() <= 2 => word.text().to_owned(),
             _ => word.text().replace(char::is_whitespace, "_"),
         });

@@ -9,7 +9,7 @@ use super::variables::Variables;
 use crate::facts;
 use crate::readers::draft::{SpannedText, values};
 
-/// The number of bytes in which the end of a substitution is searched.
+/// The number of bytes in which the end of a substitution is searched after an unclosed one, which keeps the search linear.
 const MAX_SUBSTITUTION_LENGTH: usize = 2000;
 
 /// The kind of text that is expanded.
@@ -35,6 +35,7 @@ impl Variables {
         let mut at = range.start;
         let mut copied = range.start;
         let mut quote = None;
+        let mut lookahead = usize::MAX;
         while let Some(c) = text[at..].chars().next() {
             let rest = &text[at..];
             let (length, replacement) = match c {
@@ -52,7 +53,7 @@ impl Variables {
                     None => (1, None),
                 },
                 '$' | '`' => {
-                    let length = expansion_length(rest);
+                    let length = expansion_length(rest, &mut lookahead);
                     if length > "$()".len()
                         && !rest.starts_with("${")
                         && rest[..length].ends_with([')', '`'])
@@ -133,14 +134,18 @@ fn unescape(text: &str, context: Context) -> (usize, Option<String>) {
     }
 }
 
-/// Returns the length of the expansion that starts with `$` or a backtick.
-fn expansion_length(text: &str) -> usize {
+/// Returns the length of the expansion that starts with `$` or a backtick. Reduces `lookahead` if it is not closed.
+fn expansion_length(text: &str, lookahead: &mut usize) -> usize {
     if text.starts_with('$') && !text[1..].starts_with(['(', '{']) {
         let is_argument = text[1..].starts_with(|c: char| c.is_ascii_digit() || "@*".contains(c));
         return 1 + name_length(&text[1..]).max(usize::from(is_argument));
     }
-    let end = (0..=text.len().min(MAX_SUBSTITUTION_LENGTH)).rfind(|at| text.is_char_boundary(*at));
-    quoting::enclosed_length(&text[..end.unwrap_or_default()]).unwrap_or(1)
+    let end = (0..=text.len().min(*lookahead)).rfind(|at| text.is_char_boundary(*at));
+    let length = quoting::enclosed_length(&text[..end.unwrap_or_default()]);
+    if length.is_none() {
+        *lookahead = MAX_SUBSTITUTION_LENGTH;
+    }
+    length.unwrap_or(1)
 }
 
 /// Replaces the characters of a placeholder that would split it into several words, or into a name and a value.

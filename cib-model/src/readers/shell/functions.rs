@@ -125,10 +125,10 @@ impl CallOrder {
             if let Some(body) = body {
                 self.insert(body, &branches, is_checked, depth + 1);
             }
-            if let Some(index) = called.filter(|_| depth < MAX_DEPTH) {
+            if let Some(index) = called {
                 self.call(index, &branches, is_checked, depth + 1);
             }
-            if let Some(index) = indirect.filter(|_| depth < MAX_DEPTH) {
+            if let Some(index) = indirect {
                 self.call(index, &[&[start], &branches[..]].concat(), false, depth + 1);
             }
         }
@@ -189,17 +189,27 @@ impl CallOrder {
 
     fn call(&mut self, index: usize, branches: &[u32], is_checked: bool, depth: usize) {
         let function = &mut self.functions[index];
+        let span = Span::new(function.name.start(), function.name.start());
+        let help = "run the script on a test cluster, then check the output of `cibadmin --query`";
+        if depth > MAX_DEPTH {
+            if !function.body.is_empty() {
+                let message = format!(
+                    "function calls are nested more than {MAX_DEPTH} levels deep: the deeper ones are not checked"
+                );
+                self.limit_error
+                    .get_or_insert_with(|| SyntaxError::new(span, message, help));
+            }
+            return;
+        }
+
         // Without its body, a recursive call adds nothing.
         let body = std::mem::take(&mut function.body);
         if std::mem::replace(&mut function.is_called, true) {
             self.repeated_bytes += body.iter().map(length).sum::<usize>();
             if self.repeated_bytes > MAX_REPEATED_KIB * 1024 {
-                let span = Span::new(function.name.start(), function.name.start());
                 let message = format!(
                     "the function calls expand to more than {MAX_REPEATED_KIB} KiB: the remaining ones are not checked"
                 );
-                let help =
-                    "run the script on a test cluster, then check the output of `cibadmin --query`";
                 self.limit_error
                     .get_or_insert_with(|| SyntaxError::new(span, message, help));
                 return;

@@ -15,6 +15,8 @@ pub(super) struct Nesting {
     loop_tests: Vec<u32>,
     /// Whether the scanner reads the body of the next loop once for each item.
     pub(super) unrolls_next_loop: bool,
+    /// Whether a jump has more constructs around it than are recorded, so that its target is unknown.
+    pub(super) is_too_deep: bool,
 }
 
 /// A construct that is open.
@@ -48,6 +50,8 @@ impl Nesting {
         let outer = self.levels.iter().take(MAX_BRANCHES);
         let scopes = outer.filter(|it| it.construct != Construct::Other);
         command.scopes = scopes.map(|it| (it.construct, it.start)).collect();
+        self.is_too_deep |= self.levels.len() > MAX_BRANCHES
+            && matches!(command.name(), "break" | "continue" | "exit" | "return");
         match command.separator {
             Separator::Or => self.guard = Some(end),
             Separator::And if !command.is_step() => self.guard = Some(end),

@@ -12,8 +12,8 @@ use super::loops::{self, Loops, MAX_REPEATED_KIB};
 use super::nesting::Nesting;
 use super::variables::{Assignments, Variables};
 use super::{
-    Command, Line, Separator, Syntax, assigned_name, line_end, quoting, secret_expansion,
-    semicolon, words,
+    Command, Line, MAX_BRANCHES, Separator, Syntax, assigned_name, line_end, quoting,
+    secret_expansion, semicolon, words,
 };
 use crate::readers::draft::{SpannedText, values};
 use crate::text::{Span, SyntaxError};
@@ -87,18 +87,24 @@ impl<'t> Scanner<'t> {
         self
     }
 
-    /// Returns an error if the loops were too long to be unrolled completely.
+    /// Returns an error if the loops were too long to be unrolled completely, or the nesting too deep to be followed.
     pub(in crate::readers) fn limit_error(&self) -> Option<SyntaxError> {
-        self.loops.is_exhausted().then(|| {
-            SyntaxError::new(
-                self.span(0..0),
-                format!(
-                    "the loops expand to more than {MAX_REPEATED_KIB} KiB: \
-                     the remaining items are not checked"
-                ),
-                "run the script on a test cluster, then check the output of `cibadmin --query`",
+        let message = if self.loops.is_exhausted() {
+            format!(
+                "the loops expand to more than {MAX_REPEATED_KIB} KiB: the remaining items are not checked"
             )
-        })
+        } else if self.nesting.is_too_deep {
+            format!(
+                "blocks are nested more than {MAX_BRANCHES} levels deep: their conditions are not checked"
+            )
+        } else {
+            return None;
+        };
+        Some(SyntaxError::new(
+            self.span(0..0),
+            message,
+            "run the script on a test cluster, then check the output of `cibadmin --query`",
+        ))
     }
 
     /// Reads the line that starts at this offset.
@@ -122,6 +128,10 @@ impl<'t> Scanner<'t> {
                 [b'&', b'&', ..] => (Separator::And, 2),
                 [b'|', b'|', ..] => (Separator::Or, 2),
                 [b'|', ..] => (Separator::Pipe, 1),
+                [b'>', b' ', ..] if self.is_continuation_prompt() => {
+                    self.skip_continuation_prompt(&mut command);
+                    continue;
+                }
                 _ if is_redirection(rest) => {
                     documents.extend(self.read_redirection(&mut command, line.commands.len()));
                     continue;
@@ -199,6 +209,33 @@ impl<'t> Scanner<'t> {
     fn is_comment(&self) -> bool {
         !NODE_ATTRIBUTES.iter().any(|it| self.rest().starts_with(it))
             || !self.text[..self.at].ends_with([' ', '\t'])
+    }
+
+    /// Returns whether a continued line starts with a pasted prompt, as in `> ip=192.0.2.1`, unlike `> out.log`.
+    fn is_continuation_prompt(&self) -> bool {
+        if !self.text[..self.at]
+            .trim_end_matches(is_space)
+            .ends_with("\\\n")
+        {
+            return false;
+        }
+
+        let typed = self.rest()[1..].split(['\n', ';', '&', '|', '#']).next();
+        let typed = typed.unwrap_or_default().trim_start();
+        let first = typed.split([' ', '=']).next().unwrap_or_default();
+        !first.contains(['/', '.', '$', '{']) && (first.starts_with("--") || typed.contains('='))
+    }
+
+    /// Reports the prompt, and keeps the word after it as an argument, so that the mistake has one finding.
+    fn skip_continuation_prompt(&mut self, command: &mut Command) {
+        command.error.get_or_insert_with(|| {
+            SyntaxError::new(
+                self.span(self.at..self.at + 1),
+                "`>` looks like a pasted prompt: the shell takes the next argument as an output file",
+                "remove `>` from the start of each continued line",
+            )
+        });
+        self.at += 1;
     }
 
     /// Skips spaces and line continuations.
