@@ -102,3 +102,32 @@ fn reads_quorum_of_pcs_output() {
         ["fence-race", "wait-for-all-off"]
     );
 }
+
+#[test]
+fn debug_option_keeps_the_nodes() {
+    let setup = SETUP.replace('\n', " --debug\n");
+    assert_eq!(problems(&script(&[&setup, DEVICE])), ["fence-race"]);
+}
+
+#[test]
+fn refused_quorum_device_is_not_added() {
+    for option in ["host=192.0.2.3", "algorithm=ffsplit"] {
+        let refused = script(&[SETUP, DEVICE, &ARBITER.replace(option, "")]);
+        assert_eq!(problems(&refused), ["fence-race", "line-unreadable"]);
+        let open = script(&[SETUP, DEVICE, DELAY, &ARBITER.replace(option, "$OPTIONS")]);
+        assert_eq!(problems(&open), [""; 0]);
+    }
+}
+
+#[test]
+fn tells_pasted_prompt_from_redirection() {
+    let commands = [SETUP, DEVICE, ARBITER].concat();
+    for argument in ["algorithm", "'pcmk_host_map"] {
+        let pasted = commands.replace(argument, &format!("\\\n> {argument}"));
+        assert_eq!(problems(&script(&[&pasted])), ["line-unreadable"]);
+    }
+    for file in ["out.log", "out 2>&1", "/tmp/a=b", "$LOG", "out || status=1"] {
+        let redirected = commands.replace('\n', &format!(" \\\n> {file}\n"));
+        assert_eq!(problems(&script(&[&redirected])), [""; 0], "{file}");
+    }
+}

@@ -5,6 +5,8 @@ mod crm;
 mod pcs;
 mod writer;
 
+pub(super) use pcs::device_error;
+
 use super::calls::{Call, Program};
 use super::draft::SpannedText;
 pub(super) use super::draft::corosync::{CorosyncSetup, Node, QuorumDevice, Totem};

@@ -2,20 +2,23 @@
 //!
 //! Source: `pcs/cluster.py`, `pcs/quorum.py` and `pcs/lib/corosync/config_facade.py` of pcs 0.12.
 
-use super::{CorosyncSetup, Node, QuorumDevice, Runs, Totem, update};
+use super::{CorosyncSetup, Node, QuorumDevice, Runs, Totem, update, value_of};
 use crate::readers::calls::Call;
 use crate::readers::calls::pcs_arguments::{Arguments, split_at_keywords};
 use crate::readers::draft::values::is_listed;
 use crate::readers::draft::{SpannedText, values};
 use crate::readers::store::nvsets::Pair;
+use crate::text::SyntaxError;
 use crate::value::placeholder::HIDDEN;
 
 /// The options of `cluster setup` that take no separate word as their value.
 const FLAGS: &str =
-    "--start --enable --force --wait --local --no-keys-sync --no-cluster-uuid --overwrite";
+    "--start --enable --force --wait --local --no-keys-sync --no-cluster-uuid --overwrite --debug";
 /// pcs 0.9 takes the quorum settings as options.
 const OLD_QUORUM_OPTIONS: &str =
     "--wait_for_all --auto_tie_breaker --last_man_standing --last_man_standing_window";
+/// The options of the model `net` that pcs requires, even with `--force`.
+const REQUIRED_NET_OPTIONS: [&str; 2] = ["host", "algorithm"];
 
 pub(super) fn apply(setup: &mut CorosyncSetup, call: &Call, runs: Runs) {
     let arguments = Arguments::new(&call.arguments);
@@ -174,7 +177,34 @@ fn new_device(verb: &SpannedText, words: &[SpannedText]) -> Option<QuorumDevice>
         heuristics: Vec::new(),
     };
     update_device(&mut device, words, Runs::Certainly);
+    // `model net $OPTIONS` can have the required options.
+    if words.iter().any(|word| values::is_open(word.text())) {
+        let unknown = REQUIRED_NET_OPTIONS
+            .map(|name| (SpannedText::synthetic(name), SpannedText::synthetic(HIDDEN)));
+        update(&mut device.model_options, unknown.into(), Runs::Possibly);
+    }
     Some(device)
+}
+
+/// Returns an error if the call adds a quorum device without a required option.
+pub(in crate::readers) fn device_error(call: &Call) -> Option<SyntaxError> {
+    if call.subcommands() != ["quorum", "device", "add"] {
+        return None;
+    }
+    let words = Arguments::new(&call.arguments).words;
+    let device = new_device(words.get(2)?, &words[3..])?;
+    if device.model.text() != "net" {
+        return None;
+    }
+
+    let missing = REQUIRED_NET_OPTIONS
+        .into_iter()
+        .find(|name| value_of(&device.model_options, name).is_none())?;
+    Some(SyntaxError::new(
+        device.model.span(),
+        format!("pcs rejects this quorum device: `{missing}` is missing"),
+        format!("set `{missing}` after `model net`"),
+    ))
 }
 
 fn update_device(device: &mut QuorumDevice, words: &[SpannedText], runs: Runs) {

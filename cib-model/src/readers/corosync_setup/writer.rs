@@ -119,10 +119,13 @@ impl Writer {
         self.pairs("", &setup.quorum);
         if let Some(device) = &setup.device {
             self.quorum_device(device);
-        } else if count > 0 && value_of(&setup.quorum, "two_node").is_none() {
-            // SBD without a disk needs a tie breaker in a cluster of even size.
+        } else if value_of(&setup.quorum, "two_node").is_none() {
             let tie_breaker = value_of(&setup.quorum, "auto_tie_breaker");
-            if setup.has_diskless_sbd && count.is_multiple_of(2) && tie_breaker.is_none() {
+            if count == 0 && tie_breaker != Some("1") {
+                // The nodes are unknown, and their number decides.
+                self.line(&format!("two_node: {HIDDEN}"));
+            } else if setup.has_diskless_sbd && count.is_multiple_of(2) && tie_breaker.is_none() {
+                // SBD without a disk needs a tie breaker in a cluster of even size.
                 self.line("auto_tie_breaker: 1");
             } else if count == 2 && tie_breaker != Some("1") {
                 self.line("two_node: 1");

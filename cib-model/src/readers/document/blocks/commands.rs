@@ -2,7 +2,7 @@
 
 use super::{Reader, is_prose, may_call};
 use crate::readers::calls::{self, Call, CallText, Effect, Program, Target, Wrappers, tools};
-use crate::readers::corosync_setup::concerns_corosync;
+use crate::readers::corosync_setup::{concerns_corosync, device_error};
 use crate::readers::crmsh::{self, CrmText, Trust};
 use crate::readers::document::format::INTERPRETERS;
 use crate::readers::document::{BlockKind, Condition, CorosyncCall, Invocation, Part};
@@ -10,7 +10,7 @@ use crate::readers::draft::{Repair, SpannedText};
 use crate::readers::paste;
 use crate::readers::shell::{self, Command, Separator};
 use crate::readers::skipped::{self, Reason, SkippedCall};
-use crate::text::Span;
+use crate::text::{Span, SyntaxError};
 
 /// How a command is reached.
 #[derive(Clone, Copy)]
@@ -310,12 +310,7 @@ impl Reader<'_> {
                 .operations
                 .extend((effect == Effect::Acts).then(|| call.name.span()));
             if effect == Effect::Acts && concerns_corosync(&call) {
-                let mut conditions = self.conditions.clone();
-                // `corosync.conf` has no copy.
-                conditions.retain(|condition| !matches!(condition, Condition::Pushed(_)));
-                self.contents
-                    .corosync_calls
-                    .push(CorosyncCall { call, conditions });
+                self.read_corosync_call(call, command.error);
             }
             return;
         }
@@ -323,16 +318,7 @@ impl Reader<'_> {
         if let Some(error) = command.error {
             // The words after a missing quote are only a guess.
             if command.is_unclosed {
-                let reason = if call.is_in_prose {
-                    Reason::Ambiguous
-                } else {
-                    Reason::Arguments
-                };
-                let skipped = SkippedCall {
-                    error,
-                    ..SkippedCall::new(&call, reason)
-                };
-                return self.contents.skipped.push(skipped);
+                return self.reject(&call, error);
             }
 
             if call.is_in_prose {
@@ -342,6 +328,35 @@ impl Reader<'_> {
             }
         }
         self.contents.parts.push(Part::Call(call));
+    }
+
+    fn read_corosync_call(&mut self, call: Call, syntax_error: Option<SyntaxError>) {
+        if self.kind == BlockKind::Script {
+            self.contents.errors.extend(syntax_error);
+        }
+        if let Some(error) = device_error(&call) {
+            return self.reject(&call, error);
+        }
+
+        let mut conditions = self.conditions.clone();
+        // `corosync.conf` has no copy.
+        conditions.retain(|condition| !matches!(condition, Condition::Pushed(_)));
+        self.contents
+            .corosync_calls
+            .push(CorosyncCall { call, conditions });
+    }
+
+    fn reject(&mut self, call: &Call, error: SyntaxError) {
+        let reason = if call.is_in_prose {
+            Reason::Ambiguous
+        } else {
+            Reason::Arguments
+        };
+        let skipped = SkippedCall {
+            error,
+            ..SkippedCall::new(call, reason)
+        };
+        self.contents.skipped.push(skipped);
     }
 
     /// Reads the text that a command other than a call passes on: a here-document, a file that it writes, or a variable.
