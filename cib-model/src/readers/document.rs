@@ -204,6 +204,11 @@ pub(super) fn split(source: &SourceFile, format: Format) -> Vec<Contents> {
     for contents in &mut all {
         // A branch can decide a part of any call.
         contents.required_calls.clear();
+        // In a branch, `exit` is a guard.
+        contents.skipped.retain(|call| {
+            call.reason != Reason::EarlyExit
+                || template.conditions_at(call.command.start()).is_empty()
+        });
         for (part, conditions) in contents.parts.iter().zip(&mut contents.conditions) {
             if !matches!(part, Part::PcsOutput(_)) {
                 conditions.extend_from_slice(template.conditions_at(part.span().start()));

@@ -1,6 +1,6 @@
 //! Classifies crm lines by their first word.
 
-use crate::readers::calls::Effect;
+use crate::readers::calls::{Effect, is_configure};
 use crate::text::suggest;
 
 /// Commands that define or modify a configuration object.
@@ -38,7 +38,7 @@ pub(in crate::readers) const DEFINING: [&str; 30] = [
     "set",
 ];
 
-/// Commands that change no definition, or that switch to another crm level.
+/// Commands that contain no definition, or that switch to another crm level. See also [`is_indirect_change`].
 const ACTING: [&str; 35] = [
     "assist",
     "back",
@@ -133,6 +133,20 @@ impl LineKind {
         } else {
             Self::Unknown
         }
+    }
+}
+
+/// Returns whether a line makes a change that it does not show, as `load update site.crm` does.
+pub(in crate::readers) fn is_indirect_change(line: &str) -> bool {
+    let words = line
+        .split_whitespace()
+        .skip_while(|word| is_configure(word));
+    match words.take(3).collect::<Vec<_>>()[..] {
+        ["load", "xml" | "replace" | "update" | "push", _]
+        | ["assist", "template" | "weak-bond" | "weak_bond", _] => true,
+        // `lvm.conf` has `filter = [...]`.
+        ["filter", program, ..] => program.starts_with(['"', '\'', '/', '.']),
+        _ => false,
     }
 }
 

@@ -247,6 +247,7 @@ fn crm_effect(words: &[&str], arguments: &str) -> Effect {
         [] => Effect::ReadsInput,
         ["load", ..] if is_input => Effect::ReadsInput,
         ["load" | "edit" | "filter", ..] => Effect::Loads,
+        ["assist", _, _, ..] => Effect::Unsupported,
         ["upgrade" | "rsctest" | "default-timeouts", ..] | ["schema", _] => Effect::Acts,
         [verb, ..] => crm_keywords::subcommand_effect(verb),
     }

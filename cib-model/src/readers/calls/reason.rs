@@ -17,6 +17,8 @@ pub(in crate::readers) enum Reason {
     File,
     /// The call is quoted in a sentence, is printed, or follows a `#`.
     Ambiguous,
+    /// The script ends before its last changes.
+    EarlyExit,
 }
 
 impl Reason {
@@ -62,6 +64,15 @@ impl Reason {
                 format!("cib-lint does not read what this call of {name} loads"),
                 "check the loaded file, too".to_owned(),
             ),
+            Self::EarlyExit => {
+                return SyntaxError::new(
+                    span,
+                    format!(
+                        "the commands after {name} never run: the configuration without them is not checked"
+                    ),
+                    format!("remove {name}, or the commands after it"),
+                );
+            }
             Self::Ambiguous => (
                 format!("this call of {name} may be a comment or an example"),
                 format!("if it is meant to run, write it on its own line, starting with `{tool}`"),

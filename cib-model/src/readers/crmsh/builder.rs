@@ -34,6 +34,8 @@ pub(super) struct ConfigBuilder {
     /// The definitions that later ones have replaced in such a sequence.
     pub(super) alternatives: Option<Box<Self>>,
     depth: usize,
+    /// Set in the last of the alternatives if it had to drop a definition.
+    pub(super) limit_error: Option<SyntaxError>,
     unread: Vec<SyntaxError>,
     /// The errors for members that may be defined outside this text.
     undefined: Vec<SyntaxError>,
@@ -171,6 +173,14 @@ impl ConfigBuilder {
             self.alternatives
                 .get_or_insert_with(new)
                 .add(definition, written);
+        } else if self.limit_error.is_none() {
+            self.limit_error = Some(SyntaxError::new(
+                first_word_span(written),
+                format!(
+                    "this definition has more than {MAX_ALTERNATIVES} alternatives: it is not checked"
+                ),
+                "split the file",
+            ));
         }
     }
 

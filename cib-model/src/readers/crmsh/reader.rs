@@ -2,10 +2,11 @@
 
 use super::builder::ConfigBuilder;
 use super::edit::Level;
-use super::lex::commands::split_commands;
+use super::lex::commands::{Commands, split_commands};
 use super::references;
 use super::{AclSyntax, Context, CrmText, Cursor, Section, Trust, is_prose, parse, parse_monitor};
 use crate::cib::gap::Gap;
+use crate::readers::calls::reason::Reason;
 use crate::readers::calls::{Call, Program, is_configure, is_reset};
 use crate::readers::draft::{
     Draft, DraftKind, Element, Repair, Repairs, SpannedText, unapplied, values,
@@ -52,6 +53,7 @@ pub(in crate::readers) fn read(
             _ => Origin::Other,
         },
         has_complete_options: false,
+        may_join_files: file.context.is_whole && !has_calls,
         doubts: Vec::new(),
     };
 
@@ -77,6 +79,7 @@ pub(in crate::readers) fn read(
     let mut drafts = vec![reader.finish(is_excerpt)];
     while let Some(mut builder) = alternatives {
         alternatives = builder.alternatives.take();
+        drafts[0].unread.extend(builder.limit_error.take());
         let mut configuration = builder.finish().0;
         references::resolve(&mut configuration);
         drafts.push(Draft {
@@ -105,6 +108,8 @@ struct Reader<'r> {
     syntax: AclSyntax,
     /// Whether the text has a cluster option set with an id. crm prints sets that way, so it contains all options.
     has_complete_options: bool,
+    /// Whether the text can consist of several files, each of which can end with `quit`.
+    may_join_files: bool,
     /// The parts of the configuration that may be incomplete, because a statement was not applied.
     doubts: Vec<Gap>,
 }
@@ -116,6 +121,10 @@ impl Reader<'_> {
             self.doubt_line(text, error);
         }
 
+        // A guide prints the files that it loads.
+        if self.origin != Origin::Guide {
+            self.note_unfollowed(&commands);
+        }
         self.draft.commands.extend(commands.rejected);
         self.draft.output.extend(commands.actions);
         let is_in_prose = text.trust == Trust::Prose;
@@ -148,6 +157,42 @@ impl Reader<'_> {
         {
             self.read_command(&cut, false);
             self.has_complete_options = false;
+        }
+    }
+
+    /// Notes the commands that can change anything, and a `quit` before the last definition.
+    fn note_unfollowed(&mut self, commands: &Commands) {
+        for command in &commands.unfollowed {
+            let keyword = command
+                .text()
+                .split_whitespace()
+                .find(|word| !is_configure(word));
+            let keyword = keyword.unwrap_or_default();
+            let reason = if keyword == "load" {
+                Reason::File
+            } else {
+                Reason::Unsupported
+            };
+            self.draft
+                .ignored
+                .push(reason.error(keyword, Program::Crm, command.span()));
+            self.draft.commands.push(command.span());
+            self.doubts.extend(unapplied::ANYTHING);
+        }
+
+        if let Some(quit) = &commands.quit
+            && !self.may_join_files
+            && commands
+                .all
+                .last()
+                .is_some_and(|last| last.span() > quit.span())
+        {
+            self.draft.ignored.push(Reason::EarlyExit.error(
+                quit.text(),
+                Program::Crm,
+                quit.span(),
+            ));
+            self.doubts.extend(unapplied::ANYTHING);
         }
     }
 

@@ -1,6 +1,7 @@
 //! Separates the shell commands of a block from its other lines.
 
 mod commands;
+mod early_exit;
 
 use std::rc::Rc;
 
@@ -176,6 +177,9 @@ impl Reader<'_> {
 
         self.contents.errors.extend(scanner.limit_error());
         let mut commands = order.advance(script);
+        if let Some(exit) = self.find_exit(&commands, text) {
+            self.read_with_exit(std::mem::take(&mut commands), exit);
+        }
         commands.extend(order.finish(&mut self.contents.errors));
         self.read_commands(commands, is_script);
         languages::read(others, self.kind, self.contents);

@@ -1,7 +1,9 @@
 //! Groups the lines of a crm text into commands.
 
 use super::lines::{self, Line};
-use crate::readers::calls::crm_keywords::{DEFINING, LineKind, begins_with_pair};
+use crate::readers::calls::crm_keywords::{
+    DEFINING, LineKind, begins_with_pair, is_indirect_change,
+};
 use crate::readers::calls::is_sentence;
 use crate::readers::crmsh::{CrmText, Trust, has_crm_syntax, is_prose};
 use crate::readers::draft::{Repair, Repairs, SpannedText};
@@ -19,6 +21,10 @@ pub(in crate::readers) struct Commands {
     pub(in crate::readers) rejected: Vec<Span>,
     /// Commands without arguments that define nothing, such as `commit`.
     pub(in crate::readers) actions: Vec<Span>,
+    /// Commands whose effect on the configuration is not followed, such as `load`.
+    pub(in crate::readers) unfollowed: Vec<SpannedText>,
+    /// The first `quit` that is not typed at a prompt.
+    pub(in crate::readers) quit: Option<SpannedText>,
     /// The last command, if the text ends in the middle of it.
     pub(in crate::readers) cut: Option<SpannedText>,
 }
@@ -33,6 +39,7 @@ pub(in crate::readers) fn split_commands(text: &CrmText, repairs: &mut Repairs) 
         repairs,
         commands: Commands::default(),
         open: None,
+        committed: 0,
         indent: 0,
         quote: None,
         last: PreviousLine::Nothing,
@@ -88,6 +95,8 @@ struct LineJoiner<'r> {
     repairs: &'r mut Repairs,
     commands: Commands,
     open: Option<SpannedText>,
+    /// The number of commands before the last `commit`.
+    committed: usize,
     /// The indentation of the current command.
     indent: usize,
     /// The unclosed quote in the current command.
@@ -135,16 +144,41 @@ impl LineJoiner<'_> {
                 self.quote = words::open_quote(text, None);
                 next
             }
+            _ if is_indirect_change(text) => {
+                self.commands.unfollowed.push(line.text.clone());
+                PreviousLine::Other
+            }
             LineKind::Acting => {
-                if !text.contains(char::is_whitespace) {
-                    self.commands.actions.push(line.text.span());
-                }
+                self.push_action(line);
                 PreviousLine::Other
             }
             _ => self.reject_or_skip(line),
         };
         if self.last == PreviousLine::Unread {
             self.commands.rejected.push(line.text.span());
+        }
+    }
+
+    fn push_action(&mut self, line: &Line) {
+        let commands = &mut self.commands;
+        let words: Vec<_> = line.text.text().split_whitespace().collect();
+        match words[..] {
+            // crm also commits when it leaves the level `configure`.
+            ["commit" | "up" | "end" | "back" | "cd", ..] => self.committed = commands.all.len(),
+            // A pasted session can show the result of an edit, and can start crm again.
+            _ if line.is_prompted => {}
+            ["edit"] | ["edit", _] => return commands.unfollowed.push(line.text.clone()),
+            // This drops the changes since the last commit.
+            ["refresh"] if commands.all.len() > self.committed => {
+                return commands.unfollowed.push(line.text.clone());
+            }
+            ["quit" | "exit" | "bye"] if commands.quit.is_none() => {
+                commands.quit = Some(line.text.clone())
+            }
+            _ => {}
+        }
+        if words.len() == 1 {
+            commands.actions.push(line.text.span());
         }
     }
 

@@ -1,7 +1,7 @@
 //! Separates crm commands from the prose and other output around them.
 
 use super::lines::Line;
-use crate::readers::calls::crm_keywords::{DEFINING, LineKind};
+use crate::readers::calls::crm_keywords::{DEFINING, LineKind, is_indirect_change};
 use crate::readers::calls::is_sentence;
 use crate::readers::crmsh::{Trust, detect, has_crm_syntax};
 use crate::readers::draft::{Repair, Repairs, SpannedText};
@@ -35,6 +35,7 @@ fn is_definition(line: &Line) -> bool {
     (line.is_prompted && !text.is_empty())
         || (line.is_joined && LineKind::classify(text) == LineKind::Defining)
         || detect::is_definition(text)
+        || is_indirect_change(text)
 }
 
 /// Returns whether a line is a sentence, a status such as `Node oak: online`, or the start of a section in braces.
