@@ -253,3 +253,149 @@ fn newer_release_or_schema_fails_only_strict() {
         assert_ne!(run(&["--strict"]).code, 0);
     }
 }
+
+const SETUP: &str = "pcs cluster setup shop a b\n";
+const DEVICE: &str =
+    "pcs stonith create f fence_xvm 'pcmk_host_map=a:vm1;b:vm2' pcmk_delay_max=15s\n";
+
+fn lint_text(name: &str, text: &str) -> RunResult {
+    Sandbox::new(&[(name, text.as_bytes())]).run(&["--format=text", name])
+}
+
+#[test]
+fn unknown_nodes_leave_quorum_unchecked() {
+    for change in ["remove c", "add $NODE"] {
+        let ran = lint_text(
+            "setup.sh",
+            &format!("{SETUP}{DEVICE}pcs cluster node {change}\n"),
+        );
+        let quorum = ran.stdout.lines().find(|line| line.starts_with("quorum"));
+        assert!(
+            quorum.is_some_and(|line| line.contains("not checked")),
+            "{ran:?}"
+        );
+    }
+}
+
+#[test]
+fn reports_indirect_changes_of_crm() {
+    for (command, code) in [
+        ("load update site.crm", 2),
+        ("\nload xml replace site.xml\n", 2),
+        ("configure load push site.crm", 2),
+        ("filter \"sed s/true/false/\"", 2),
+        ("assist weak-bond a b", 2),
+        ("edit", 2),
+        ("refresh", 2),
+        ("quit", 2),
+        ("commit\nrefresh", 0),
+        ("show\nverify\nsave site.crm", 0),
+    ] {
+        let batch = format!(
+            "property stonith-enabled=true\n{command}\nproperty batch-limit=3\ncommit\nquit\n"
+        );
+        let script = format!("crm configure <<END\n{batch}END\n");
+        for ran in [lint_text("cib.crm", &batch), lint_text("setup.sh", &script)] {
+            assert_eq!(ran.code, code, "{command}: {ran:?}");
+        }
+    }
+}
+
+#[test]
+fn early_exit_stops_lint_and_both_gates() {
+    let sandbox = Sandbox::new(&[]);
+    sandbox.write("old/setup.sh", format!("{SETUP}{DEVICE}"));
+    sandbox.write("new/setup.sh", format!("{SETUP}exit 0\n{DEVICE}"));
+    for arguments in [
+        &["new/setup.sh"][..],
+        &["--baseline", "old/setup.sh", "new/setup.sh"],
+        &["diff", "old", "new"],
+    ] {
+        let ran = sandbox.run(arguments);
+        assert!(
+            ran.code == 2 && format!("{ran:?}").contains("never run"),
+            "{ran:?}"
+        );
+    }
+}
+
+#[test]
+fn ordinary_exit_needs_no_note() {
+    for form in [
+        "true || exit 1\n@",
+        "true ||\n  exit 1\n@",
+        "pcs cluster start && exit 0\n@",
+        "if is_done; then exit 0; fi\n@",
+        "stop() { exit 0; }\n@",
+        "(exit 0)\n@",
+        "@exit 0\npcs status\n",
+        "last() {\n@}\ntrap last EXIT\nexit 0\n",
+        "ssh a <<END\nexit\nEND\n@",
+        "ssh a\nsudo -i\nexit\nexit\n@",
+        "crm configure\nexit\n@",
+        "$ exit\n$ @",
+        "{% if is_done %}\nexit 0\n{% endif %}\n@",
+    ] {
+        let ran = lint_text("setup.sh", &format!("{SETUP}{}", form.replace('@', DEVICE)));
+        assert_eq!(ran.code, 0, "{form}: {ran:?}");
+    }
+}
+
+#[test]
+fn script_beyond_a_limit_never_passes() {
+    let off = "pcs property set stonith-enabled=false\n";
+    let on = "pcs property set stonith-enabled=true\n";
+    let (open, close) = ("{\n".repeat(16), "}\n".repeat(16));
+    let callers: Vec<_> = (0..8)
+        .map(|inner| format!("f{}() {{ f{inner}; }}\n", inner + 1))
+        .collect();
+    let define = |address| {
+        format!("crm configure primitive v IPaddr2 params ip={address} op monitor interval=10\n")
+    };
+    let alternatives = [define("192.0.2.1"), define("192.0.2.2")]
+        .concat()
+        .repeat(51);
+    for (text, expected) in [
+        (
+            format!("{on}out=$(echo {}\npcs status\n{off})\n", "a".repeat(2000)),
+            "fencing-disabled",
+        ),
+        (
+            format!("{off}{open}for n in a; do\nt && break\n{on}done\n{close}"),
+            "16 levels",
+        ),
+        (
+            format!("f0() {{\n{off}}}\n{}f0\n{on}f8\n", callers.concat()),
+            "8 levels",
+        ),
+        (
+            [define("192.0.2.300"), alternatives].concat(),
+            "100 alternatives",
+        ),
+        (
+            format!("{off}{{# {}\n{on}#}}\n", "a".repeat(4000)),
+            "fencing-disabled",
+        ),
+        (
+            format!(
+                "{on}pcs {}property set stonith-enabled=false --force\n",
+                "--force ".repeat(32)
+            ),
+            "fencing-disabled",
+        ),
+    ] {
+        let ran = lint_text("setup.sh", &text);
+        assert!(ran.code == 1 && ran.stdout.contains(expected), "{ran:?}");
+    }
+}
+
+#[test]
+fn notes_unfinished_search_for_second_cluster() {
+    let sandbox = Sandbox::new(&[("cib.xml", healthy().as_bytes())]);
+    for number in 0..10_000 {
+        sandbox.write(&format!("many/{number}"), "");
+    }
+    sandbox.write("second/cib.xml", unfenced());
+    let ran = sandbox.run(&["fencing", "."]);
+    assert!(ran.stderr.contains("more than 10000 files"), "{ran:?}");
+}

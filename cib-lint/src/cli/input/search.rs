@@ -66,7 +66,8 @@ pub(super) fn subfolders(top: &Path) -> SearchResult {
 
 /// Returns a note for each subfolder with a configuration or an archive, in a folder that is not searched because it has a CIB.
 pub(super) fn notes_for_unsearched(top: &Path) -> Vec<Note> {
-    let entries = walker(top).build().take(MAX_ENTRIES).flatten();
+    let mut walk = walker(top).build();
+    let entries = walk.by_ref().take(MAX_ENTRIES).flatten();
     let cibs = entries.filter(|entry| entry.depth() > 1 && may_have_cib(entry.path()));
     let mut folders: Vec<_> = cibs
         .filter_map(|entry| {
@@ -86,7 +87,16 @@ pub(super) fn notes_for_unsearched(top: &Path) -> Vec<Note> {
         );
         Note::skipped(&name, message)
     });
-    notes.collect()
+    let mut notes: Vec<_> = notes.collect();
+    if walk.next().is_some() {
+        let name = top.to_string_lossy();
+        let message = format!(
+            "not checked: `{}` has more than {MAX_ENTRIES} files, so a subfolder may have another cluster; name that folder to check it",
+            plain(&name)
+        );
+        notes.push(Note::skipped(&name, message));
+    }
+    notes
 }
 
 /// Lists the files of the project of a named file, and returns whether these are all. Beyond the limit, only the file's
