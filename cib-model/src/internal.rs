@@ -124,7 +124,7 @@ pub use crate::simulation::change::{
     difference::ElementPair,
     element::{Element, Inexpressible},
     patch::render_patch,
-    script::{CRM_HEADER, PCS_HEADER, crm_script, pcs_script},
+    script::{CRM_HEADER, crm_script, is_pcs_script, pcs_script},
 };
 #[cfg(feature = "simulation")]
 pub use crate::simulation::diff::{

@@ -1,17 +1,18 @@
 //! Keeps `--output` from replacing a configuration that cib-gen has not read.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
 use cib_model::cluster::BOOTSTRAP_OPTIONS;
-use cib_model::input::{FileKind, Translation};
-use cib_model::internal::{CRM_HEADER, Element, PCS_HEADER};
+use cib_model::input::Translation;
+use cib_model::internal::{CRM_HEADER, Element, is_pcs_script};
 use cib_model::text::shell_word;
 use cib_model::{Cluster, SourceFile, parse};
 
 use super::input::read_nonempty_file;
 use super::message::Failure;
-use crate::base::ids;
+use crate::base::{ids, read_base};
 use crate::diagnostic::text::escape_unprintable;
 use crate::emit::Format;
 use crate::generate::elements::PARAMS;
@@ -33,16 +34,16 @@ pub(super) fn check(path: &Path, base: Option<&SourceFile>, format: Format) -> R
         shell_word(&name)
     );
     let (problem, help) = match (base, &existing) {
-        (None, Ok(file)) if is_generated(file) => return Ok(()),
+        (_, Ok(file)) if is_generated(file) => return Ok(()),
+        (Some(base), Ok(file)) if is_earlier_merge(file, base, format) => return Ok(()),
         (None, _) => (
             "has content that cib-gen did not generate",
             format!("if it is a CIB, {merge}; to replace it, use `--new`"),
         ),
-        (Some(base), Ok(file)) if is_other_configuration(file, base, format) => (
-            "has a configuration that the output lacks",
+        (Some(_), _) => (
+            "is not an earlier output for this cluster",
             "choose another name, or delete the file first".to_owned(),
         ),
-        (Some(_), _) => return Ok(()),
     };
     Err(Failure::Refused {
         message: format!("`--output` would overwrite {name}, which {problem}"),
@@ -52,34 +53,35 @@ pub(super) fn check(path: &Path, base: Option<&SourceFile>, format: Format) -> R
     })
 }
 
-/// Returns whether a file cannot be an earlier result for this cluster, because the output has none of its services.
-fn is_other_configuration(file: &SourceFile, base: &SourceFile, format: Format) -> bool {
-    if FileKind::of(file).is_some_and(|kind| kind != FileKind::Cib) {
+/// Returns whether a file has the changes of an earlier run, or is a CIB that the output updates.
+fn is_earlier_merge(file: &SourceFile, base: &SourceFile, format: Format) -> bool {
+    let text = file.content();
+    if text.starts_with("<diff ") || text.starts_with(CRM_HEADER) || is_pcs_script(text) {
         return true;
     }
-    let translation = Translation::of(file);
-    let old = services(translation.as_ref().map_or(file, Translation::source));
-    let kept = if format.replaces_configuration() && translation.is_none() {
-        services(base)
-    } else {
-        Vec::new()
+    let (Ok(file), Ok(base)) = (read_base(file), read_base(base)) else {
+        return false;
     };
-    !old.is_empty() && !old.iter().any(|id| kept.contains(id))
+    let [old, new] = [&file, &base].map(|parsed| identifying_names(&Cluster::new(parsed, None)));
+    let overlaps = |(old, new): (&BTreeSet<String>, _)| old.is_empty() || !old.is_disjoint(new);
+    format.replaces_configuration()
+        && file.cib.configuration.is_some()
+        && old.iter().zip(&new).all(overlaps)
 }
 
-/// Returns the ids of the primitives that are not fence devices.
-fn services(source: &SourceFile) -> Vec<String> {
-    let Ok(parsed) = parse(source) else {
-        return Vec::new();
-    };
-    let cluster = Cluster::new(&parsed, None);
+/// Returns the name of a cluster, its nodes, and its services. A later version of it keeps some of each.
+fn identifying_names(cluster: &Cluster<'_>) -> [BTreeSet<String>; 3] {
+    let name = cluster.option("cluster-name").into_iter();
+    let nodes = cluster.members().into_iter().flatten();
     let services = cluster
         .primitives()
         .iter()
         .filter(|primitive| primitive.class() != "stonith");
-    services
-        .map(|primitive| primitive.id().to_owned())
-        .collect()
+    [
+        name.map(|name| name.value.as_str().to_owned()).collect(),
+        nodes.map(|node| node.name.to_string()).collect(),
+        services.map(|service| service.id().to_owned()).collect(),
+    ]
 }
 
 /// Returns whether a file has only what cib-gen writes without a base, in any format.
@@ -88,12 +90,14 @@ fn is_generated(file: &SourceFile) -> bool {
     if let Ok(plan) = serde_json::from_str::<serde_json::Value>(&text) {
         return plan["tool"]["name"] == "cib-gen";
     }
-    if text.starts_with(CRM_HEADER) || text.starts_with(PCS_HEADER) {
+    if text.starts_with(CRM_HEADER) || is_pcs_script(&text) {
         return Translation::of(file)
             .is_some_and(|script| has_only_fencing(script.source(), |_| true));
     }
+    // Pacemaker's tools raise the epoch with each change.
+    let is_unchanged = text.starts_with("<configuration") || text.contains(r#" epoch="1""#);
     text.starts_with(PATCH_HEADER)
-        || (!text.contains("<!--") && has_only_fencing(file, has_generated_ids))
+        || (is_unchanged && !text.contains("<!--") && has_only_fencing(file, has_generated_ids))
 }
 
 /// Returns whether a CIB has only the kinds of objects that cib-gen writes, and each passes `is_own`.

@@ -125,6 +125,8 @@ fn foreign_content_is_overwritten_only_with_new() {
         generated(&["--format", "pcs", "a"], "") + "pcs resource create db Dummy\n",
         "<cib><configuration>".to_owned(),
         "notes".to_owned(),
+        own.replace(r#" epoch="1""#, r#" epoch="2""#),
+        generated(&["--format", "pcs", "a"], "") + "systemctl enable pacemaker\n",
     ] {
         fs::write(&path, &text).unwrap();
         let ran = run(&["--quiet"], &path);
@@ -154,13 +156,34 @@ fn merge_never_replaces_another_cluster() {
     let folder = tempfile::tempdir().unwrap();
     let [base, path] = ["base.xml", "out.xml"].map(|name| folder.path().join(name));
     fs::write(&base, with_service("db")).unwrap();
-    for (service, format, code) in [("db", "xml", 0), ("web", "xml", 2), ("db", "patch", 2)] {
-        fs::write(&path, with_service(service)).unwrap();
+    let other_nodes = r#"<nodes><node id="1" uname="c"/></nodes>"#;
+    for (text, format, code) in [
+        (with_service("db"), "xml", 0),
+        (with_service("web"), "xml", 2),
+        (
+            with_service("db").replace("<nodes/>", other_nodes),
+            "xml",
+            2,
+        ),
+        (with_service("db"), "patch", 2),
+        ("pcs cluster setup web a b\n".to_owned(), "pcs", 2),
+    ] {
+        fs::write(&path, text).unwrap();
         let ran = run(
             &["--base", base.to_str().unwrap(), "--format", format],
             &path,
         );
         assert_eq!(ran.code, code, "{ran:?}");
+    }
+    for format in ["xml", "configuration", "patch", "crm", "pcs", "json"] {
+        fs::remove_file(&path).unwrap();
+        for _ in 0..2 {
+            let ran = run(
+                &["--base", base.to_str().unwrap(), "--format", format, "c"],
+                &path,
+            );
+            assert_eq!(ran.code, 0, "{format}: {ran:?}");
+        }
     }
 }
 

@@ -320,6 +320,18 @@ fn early_exit_stops_lint_and_both_gates() {
 }
 
 #[test]
+fn early_exit_is_found_in_any_form() {
+    for form in [
+        "echo done && exit 0",
+        "{ echo done; exit 0; }",
+        "finish() { exit 0; }\nfinish",
+    ] {
+        let ran = lint_text("setup.sh", &format!("{SETUP}{form}\n{DEVICE}"));
+        assert_eq!(ran.code, 2, "{form}: {ran:?}");
+    }
+}
+
+#[test]
 fn ordinary_exit_needs_no_note() {
     for form in [
         "true || exit 1\n@",
@@ -328,6 +340,10 @@ fn ordinary_exit_needs_no_note() {
         "if is_done; then exit 0; fi\n@",
         "stop() { exit 0; }\n@",
         "(exit 0)\n@",
+        "stop() { exit 0; }\nis_done && stop\n(stop)\n@",
+        "stop() { is_new && return; exit 0; }\nstop\n@",
+        "is_done && { echo done; exit 0; }\n@",
+        "case $1 in -h) exit 0;; esac\n@",
         "@exit 0\npcs status\n",
         "last() {\n@}\ntrap last EXIT\nexit 0\n",
         "ssh a <<END\nexit\nEND\n@",

@@ -137,6 +137,14 @@ impl Command {
             && self.separator != Separator::Pipe
     }
 
+    /// Returns whether the command is an `exit` in braces or in a called function, which always ends the script before `next`.
+    pub(super) fn exits_before(&self, next: &Self) -> bool {
+        self.name() == "exit" && self.scopes.is_empty() && self.separator != Separator::Pipe
+// An earlier `return` makes it conditional.
+&& self.jumps.iter().all(|jump| jump.leaves_script)
+&& next.jumps.iter().any(|jump| jump.leaves_script && !self.jumps.contains(jump))
+    }
+
     /// Returns whether nothing remains of the command without its keywords.
     fn is_empty(&self) -> bool {
         self.words.is_empty() && self.substitutions.is_empty() && self.error.is_none()

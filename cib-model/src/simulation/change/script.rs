@@ -11,7 +11,7 @@ pub(crate) mod pcs;
 pub(crate) mod pcs_edits;
 
 pub use crm::{CRM_HEADER, crm_script};
-pub use pcs::{PCS_HEADER, pcs_script};
+pub use pcs::{is_pcs_script, pcs_script};
 
 /// The attributes of a location constraint for one resource and node, apart from its id.
 const PLAIN_LOCATION: [&str; 3] = ["rsc", "node", "score"];

@@ -173,7 +173,7 @@ impl LineJoiner<'_> {
                 return commands.unfollowed.push(line.text.clone());
             }
             ["quit" | "exit" | "bye"] if commands.quit.is_none() => {
-                commands.quit = Some(line.text.clone())
+                commands.quit = Some(line.text.clone());
             }
             _ => {}
         }

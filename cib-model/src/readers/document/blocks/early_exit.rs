@@ -17,7 +17,11 @@ impl Reader<'_> {
         let mut open_sessions = 0_usize;
         let mut is_chained = false;
         for (at, command) in commands.iter().enumerate() {
-            if command.leaves_script() && command.branches.is_empty() && !is_chained {
+            let exits = command.leaves_script()
+                || commands
+                    .get(at + 1)
+                    .is_some_and(|next| command.exits_before(next));
+            if exits && command.branches.is_empty() && !is_chained {
                 if open_sessions == 0 {
                     return Some(at);
                 }
@@ -26,7 +30,12 @@ impl Reader<'_> {
                 // The file can be a record of what the user has typed.
                 open_sessions += 1;
             }
-            is_chained = command.separator != Separator::Sequence;
+            is_chained = match command.separator {
+                Separator::Sequence => false,
+                // `echo done && exit` tests nothing.
+                Separator::And if matches!(command.name(), "echo" | "printf") => is_chained,
+                _ => true,
+            };
         }
         None
     }

@@ -14,8 +14,7 @@ use crate::simulation::change::verbs::pcs::{self as verbs, Noun};
 use crate::simulation::change::{Element, ElementPair};
 use crate::text::Span;
 
-/// The start of each script.
-pub const PCS_HEADER: &str = "\
+const HEADER: &str = "\
 #!/bin/sh
 # Run `sh FILE` on a node of the cluster, or `sh FILE -f CIB` to change a configuration in a file.
 # The script passes its arguments to pcs.
@@ -32,6 +31,15 @@ case $(pcs --version) in
     *) score=score= ;;
 esac
 ";
+
+/// Returns whether a text is from [`pcs_script`], and has no line of another kind.
+pub fn is_pcs_script(text: &str) -> bool {
+    let Some(body) = text.strip_prefix(HEADER) else {
+        return false;
+    };
+    let mut lines = body.strip_prefix(RELEASE_WORDS).unwrap_or(body).lines();
+    lines.all(|line| line.is_empty() || line.starts_with(r#"pcs "$@" "#))
+}
 
 /// Returns the changes between two `configuration` elements as a shell script of pcs commands.
 pub fn pcs_script(configuration: ElementPair<'_>) -> Result<String> {
@@ -82,11 +90,7 @@ pub fn pcs_script(configuration: ElementPair<'_>) -> Result<String> {
 
     let commands = [devices, locations, old_levels, levels, options, removals].concat();
     let lines = commands.iter().map(|it| format!("pcs \"$@\" {it}\n"));
-    Ok(
-        lines.fold([PCS_HEADER, RELEASE_WORDS].concat(), |text, line| {
-            text + &line
-        }),
-    )
+    Ok(lines.fold([HEADER, RELEASE_WORDS].concat(), |text, line| text + &line))
 }
 
 /// Unlike `prefers` and `avoids`, `add` sets the id and replaces a constraint that has it.
