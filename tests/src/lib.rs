@@ -17,6 +17,7 @@
 //! - [`instructions`]: counts instructions, independently of the machine's load.
 //! - [`libvirt_host`]: a live libvirtd in its own namespaces.
 //! - [`skip`]: skips tests on a machine that lacks a tool.
+//! - [`random`]: seeded random numbers.
 //! - [`release`]: the Pacemaker release that the tests talk to.
 //! - [`repeated`]: enlarges a CIB by repeating its elements.
 //! - [`run`]: runs a program with a clean environment and a time limit.
@@ -62,6 +63,7 @@ pub mod instructions;
 pub mod large_cib;
 pub mod libvirt_host;
 pub mod optimized;
+pub mod random;
 pub mod release;
 pub mod remedy;
 pub mod repeated;

@@ -9,8 +9,5 @@
 mod cases;
 mod known;
 mod lab;
-#[path = "../../../tests/tests/pacemaker/random.rs"]
-#[expect(dead_code, reason = "other test programs use the rest")]
-mod random;
 mod verdicts;
 mod written;

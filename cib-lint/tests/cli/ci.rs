@@ -1,10 +1,6 @@
 //! Runs the CI examples from the manual the way GitHub and GitLab runners do.
 
-mod hand_written;
-mod pull_requests;
-mod revisions;
-mod summary;
-mod verdicts;
+pub(crate) mod pull_requests;
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
@@ -12,11 +8,11 @@ use std::process::Command;
 
 use saphyr::{LoadableYamlNode as _, Yaml};
 
-use crate::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunResult, Sandbox};
 
 const README: &str = include_str!("../../../README.md");
 const PAGE: &str = include_str!("../../../docs/cib-lint/ci.md");
-const ACTION: &str = include_str!("../../../action.yml");
+pub(crate) const ACTION: &str = include_str!("../../../action.yml");
 const RELEASE: &str = include_str!("../../../.github/workflows/release.yml");
 const COMPONENT: &str = include_str!("../../../templates/cib-lint.yml");
 const FAULTY: &str = include_str!("../../../docs/examples/cib.xml");
@@ -59,7 +55,7 @@ fn component_job(files: &str, baseline: &str) -> Yaml<'static> {
 }
 
 /// Returns the action's checking step with these inputs, for a runner that already has cib-lint.
-fn action_script(inputs: &Yaml<'_>) -> String {
+pub(crate) fn action_script(inputs: &Yaml<'_>) -> String {
     let action = Yaml::load_from_str(ACTION).unwrap().remove(0);
     let steps = action["runs"]["steps"].as_sequence().unwrap().iter();
     let mut scripts = steps.filter_map(|step| step.as_mapping_get("run")?.as_str());
@@ -77,10 +73,10 @@ fn action_script(inputs: &Yaml<'_>) -> String {
 }
 
 /// A simulated checkout on a CI runner.
-struct Runner(Sandbox);
+pub(crate) struct Runner(pub(crate) Sandbox);
 
 impl Runner {
-    fn new(cib: &str) -> Self {
+    pub(crate) fn new(cib: &str) -> Self {
         let sandbox = Sandbox::new(&[("cib.xml", cib.as_bytes())]);
         let bin = sandbox.path("bin");
         fs::create_dir(&bin).unwrap();
@@ -90,7 +86,7 @@ impl Runner {
     }
 
     /// Runs a script, and returns whether it succeeded and its stdout.
-    fn run(&self, options: &[&str], script: &str) -> (bool, String) {
+    pub(crate) fn run(&self, options: &[&str], script: &str) -> (bool, String) {
         let file = self.0.path("script.sh");
         fs::write(&file, script).unwrap();
         let mut command = Command::new("bash");

@@ -1,10 +1,17 @@
 //! Every report ends with the four core checks, and `--strict` fails if one was not decided.
 
+mod affected_nodes;
+mod expired_bans;
+mod lines;
+mod running_votes;
+mod survivor;
+mod verdict;
+
 use std::fmt::Write as _;
 
 use serde_json::Value;
 
-use crate::sandbox::Sandbox;
+use crate::support::sandbox::Sandbox;
 
 const HEALTHY: &str = "\
 node 1: a.example.com

@@ -2,6 +2,7 @@
 
 mod gates;
 mod operations;
+mod plans;
 mod scripts;
 mod steps;
 
@@ -10,7 +11,7 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunResult, Sandbox};
 
 const OLD: &str = "\
 node 1: pg1

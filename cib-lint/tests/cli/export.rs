@@ -12,8 +12,8 @@ use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use serde_json::{Value, json};
 
-use crate::own_checks::{CLUSTER, schema};
-use crate::sandbox::Sandbox;
+use crate::settings::own_checks::{CLUSTER, schema};
+use crate::support::sandbox::Sandbox;
 
 /// Defaults with rules about agents and operations.
 const DEFAULTS: &str = r#"<cib validate-with="pacemaker-3.4" epoch="1" admin_epoch="0" num_updates="0"><configuration><crm_config/><nodes/>

@@ -1,10 +1,17 @@
 //! `--fix`, `--unsafe-fixes` and `--diff`.
 
+mod budget;
+mod fence_advice;
+#[cfg(target_os = "linux")]
+mod file_attributes;
+mod previews;
+pub(crate) mod repair;
+
 use std::fs;
 use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _, symlink};
 use std::process::Stdio;
 
-use crate::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunResult, Sandbox};
 use crate::{BROKEN, CLEAN};
 
 /// Returns a fence device with the given host list, a password, and one mistake that has no fix.

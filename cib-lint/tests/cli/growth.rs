@@ -10,7 +10,7 @@ use cib_tests::repeated::{self, Nodes};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-use crate::sandbox::Sandbox;
+use crate::support::sandbox::Sandbox;
 
 /// The number of repeated elements in the small input. The large input has [`SCALE_FACTOR`] times as many.
 const SMALL_SIZE: usize = 40;

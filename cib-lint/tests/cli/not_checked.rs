@@ -1,10 +1,16 @@
 //! The record of what was not checked, in every command and format.
 
+mod fencing;
+mod fragments;
+mod limits;
+mod never_silent;
+mod unknown_values;
+
 use serde_json::Value;
 
-use crate::parsed_output::FORMATS;
-use crate::sample::{healthy, unfenced};
-use crate::sandbox::Sandbox;
+use crate::support::parsed_output::FORMATS;
+use crate::support::sample::{healthy, unfenced};
+use crate::support::sandbox::Sandbox;
 
 fn truncated() -> String {
     unfenced().split("<resources>").next().unwrap().to_owned()
@@ -270,7 +276,10 @@ fn output_never_replaces_an_unread_input() {
     let cib = healthy();
     let files = [
         ("binary.xml", &b"\0\0"[..]),
-        ("empty.zip", &crate::sample::zip(&[("notes", b"x")])),
+        (
+            "empty.zip",
+            &crate::support::sample::zip(&[("notes", b"x")]),
+        ),
         ("c/cib.xml", cib.as_bytes()),
         ("c/cib.xml.bak", cib.as_bytes()),
         (

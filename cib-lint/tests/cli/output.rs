@@ -1,11 +1,18 @@
 //! Output formats, colors and destinations.
 
+mod causes;
+mod endings;
+mod exit_codes;
+mod formats;
+mod masks;
+mod quiet;
+
 use std::fs;
 use std::io::Read as _;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use crate::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunResult, Sandbox};
 use crate::{BROKEN, CLEAN};
 
 #[test]
@@ -193,7 +200,10 @@ fn report_never_replaces_another_configuration() {
 
 #[test]
 fn every_report_can_be_written_again() {
-    let old = crate::running::running("primitive vip Dummy\n", &[("n1", "vip!"), ("n2", "sbd")]);
+    let old = crate::support::running_cib::running(
+        "primitive vip Dummy\n",
+        &[("n1", "vip!"), ("n2", "sbd")],
+    );
     let new = old.replace("600s", "300s");
     let sandbox = Sandbox::new(&[("a.xml", old.as_bytes()), ("b.xml", new.as_bytes())]);
     for (command, formats) in [

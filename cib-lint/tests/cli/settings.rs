@@ -1,8 +1,14 @@
 //! `cib-lint.toml`, and the matching command-line options.
 
+mod accepted;
+mod adoption;
+mod external_rules;
+pub(crate) mod own_checks;
+mod selection;
+
 use serde_json::Value;
 
-use crate::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunResult, Sandbox};
 
 const CIB: &str = r#"<crm_config>
   <cluster_property_set id="cib-bootstrap-options">

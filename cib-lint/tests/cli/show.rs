@@ -6,7 +6,7 @@ use cib_lint::show::{self, Overview};
 use cib_lint::{Config, Project, SourceFile};
 use regex_lite::Regex;
 
-use crate::sandbox::Sandbox;
+use crate::support::sandbox::Sandbox;
 
 const NFS: &str = "\
 node 1: a

@@ -1,5 +1,6 @@
 //! Generates clusters of one to five nodes. About half are healthy, and the others have one or two mistakes.
 
+use cib_tests::random::Random;
 use cib_tests::sample_size::seed;
 
 use crate::cluster::{
@@ -8,7 +9,6 @@ use crate::cluster::{
 };
 use crate::mistakes::Mistake;
 use crate::period::Period;
-use crate::random::Random;
 
 /// Returns the random numbers for the cluster with this number.
 pub(crate) fn random_for(number: u64) -> Random {

@@ -45,9 +45,6 @@ mod maintenance;
 mod mistakes;
 mod parallel;
 mod period;
-#[path = "../../../tests/tests/pacemaker/random.rs"]
-#[expect(dead_code, reason = "other test programs use the rest")]
-mod random;
 mod real_corosync;
 mod scheduler;
 mod tally;

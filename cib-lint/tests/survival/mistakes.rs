@@ -1,8 +1,9 @@
 //! Plants mistakes in a healthy cluster. Whether one does harm is for the truth to decide: a second level may cover it.
 
+use cib_tests::random::Random;
+
 use crate::cluster::{Agent, Algorithm, BAN, Cluster, Delay, Device, Node, Priority, TieBreaker};
 use crate::period::Period;
-use crate::random::Random;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Mistake {

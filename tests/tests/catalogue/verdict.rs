@@ -1,5 +1,5 @@
 //! The verdicts agree with what the rules declare: no node can be fenced, and no core check passes, beside a finding that
-//! says otherwise. `cib-lint/tests/cli/verdict.rs` compares each command with these verdicts.
+//! says otherwise. `cib-lint/tests/cli/core_checks/verdict.rs` compares each command with these verdicts.
 
 #![expect(clippy::print_stdout, reason = "the tests print their figures")]
 

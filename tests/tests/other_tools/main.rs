@@ -8,9 +8,6 @@ mod forms;
 mod mistakes;
 mod pasted;
 mod pcs_text;
-#[path = "../pacemaker/random.rs"]
-#[expect(dead_code, reason = "the other test program uses the rest")]
-mod random;
 mod rejections;
 mod same_cluster;
 mod scripts;

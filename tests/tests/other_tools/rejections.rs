@@ -9,13 +9,12 @@ use cib_lint::{Config, Linter, Severity};
 use cib_model::input::Translation;
 use cib_model::{SourceFile, facts, parse};
 use cib_tests::cib_file::CibFile;
+use cib_tests::random::Random;
 use cib_tests::release::pacemaker_release;
 use cib_tests::run::Invocation;
 use cib_tests::sample_size::{sample_or_full, seed};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
-
-use crate::random::Random;
 
 const SETUP: &str = "#!/bin/sh
 for id in st st2; do pcs stonith create $id fence_ipmilan ip=$id.example.com pcmk_host_list=n1,n2; done

@@ -25,14 +25,13 @@ use cib_model::{Cluster, SourceFile, parse};
 use cib_rules::Context;
 use cib_rules::finding::Subject;
 use cib_tests::cib_file::CibFile;
+use cib_tests::random::Random;
 use cib_tests::run::Invocation;
 use cib_tests::sample_size::{sample_or_full, seed};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 use clusters::Layout;
 use damage::{Damage, LISTS};
-
-use crate::random::Random;
 
 /// A command or fix of a finding.
 struct Suggestion {

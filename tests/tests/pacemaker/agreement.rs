@@ -18,10 +18,10 @@ use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 use cib_tests::corpus;
 use cib_tests::differences::{Differences, Known};
+use cib_tests::random::Random;
 use cib_tests::sample_size::{one_in, sample_or_full, seed};
 
 use crate::drill::clusters;
-use crate::random::Random;
 use crate::status::histories::generate::{NOW, random_cib};
 
 const DIFFERENT: &[Known] = &[

@@ -21,6 +21,7 @@ use cib_model::diff::{Diff, DiffOptions};
 use cib_model::{SourceFile, Version, parse};
 use cib_tests::differences::{Differences, Known};
 use cib_tests::pacemaker_release;
+use cib_tests::random::Random;
 use cib_tests::release::DEBIAN_12;
 use cib_tests::run::Invocation;
 use cib_tests::sample_size::sample_or_full;
@@ -29,7 +30,6 @@ use cib_tests::{corpus, skip};
 use serde_json::Value;
 
 use crate::drill::{clusters, prepared};
-use crate::random::Random;
 
 /// The actions as sorted lines, such as `move web n1 n2`, or the reason why they are not known.
 type Answer = Result<Vec<String>, String>;

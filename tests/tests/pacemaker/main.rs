@@ -12,7 +12,6 @@ mod guides;
 mod harm;
 mod ordering;
 mod parity;
-mod random;
 mod rules;
 mod scheduler;
 mod schema_differential;

@@ -12,12 +12,11 @@ use std::{fs, thread};
 
 use cib_model::analysis;
 use cib_model::{Cluster, SourceFile, Version, parse};
+use cib_tests::random::Random;
 use cib_tests::run::Invocation;
 use cib_tests::sample_size::{sample_or_full, seed};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
-
-use crate::random::Random;
 
 /// The Pacemaker release in Debian 12.
 const INSTALLED_VERSION: Version = Version::new(2, 1, 5);

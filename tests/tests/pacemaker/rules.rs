@@ -13,11 +13,10 @@ use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::differences::Differences;
 use cib_tests::pacemaker_release;
+use cib_tests::random::Random;
 use cib_tests::sample_size::{sample_or_full, seed};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::{Tool, crm_simulate};
-
-use crate::random::Random;
 
 const NODES: [&str; 4] = ["n1", "n2", "n3", "n4"];
 

@@ -3,8 +3,7 @@
 use std::fmt::Write as _;
 
 use cib_tests::pacemaker_release;
-
-use super::random::Random;
+use cib_tests::random::Random;
 
 /// A node, with its machine in `tests/fencings/machines.sh`.
 #[derive(Clone, Copy)]

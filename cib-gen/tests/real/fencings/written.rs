@@ -2,11 +2,11 @@
 
 use std::fs;
 
+use cib_tests::random::Random;
 use cib_tests::sample_size::{one_in, seed};
 
 use super::cases::{Case, Device, GUESTS, Guest, LIBVIRT_AGENTS, SSH_KEY, URI, cib};
 use super::lab::Lab;
-use super::random::Random;
 use crate::common::cib_gen;
 
 /// Merges the devices of an agent into a cluster that has the `existing` ones.

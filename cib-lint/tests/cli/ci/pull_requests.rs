@@ -116,7 +116,7 @@ fn cib(edits: Edits) -> String {
 }
 
 #[track_caller]
-pub(super) fn shell(runner: &Runner, script: &str) {
+pub(crate) fn shell(runner: &Runner, script: &str) {
     let (succeeds, log) = runner.run(&["-e"], &format!("exec 2>&1; {script}"));
     assert!(succeeds, "{script}: {log}");
 }

@@ -1,8 +1,8 @@
 //! What `--fail-on regression` accepts: steps of scripts, maintenance, attributes, and actions that are not known.
 
 use super::{OLD, run};
-use crate::running::running;
 use crate::status::verdicts::assert_says;
+use crate::support::running_cib::running;
 
 const VIP: &str = "primitive vip IPaddr2 params ip=192.0.2.10 op monitor interval=10s\n";
 const PROMOTABLE: &str =

@@ -1,7 +1,7 @@
 //! Scripts whose steps differ from their result, and folders with related files.
 
 use super::{OLD, actions, edited, fields, report, run};
-use crate::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunResult, Sandbox};
 
 const TWO_NODE: &str = "totem {\n version: 2\n cluster_name: c\n}\nquorum {\n provider: corosync_votequorum\n two_node: 1\n}\n\
     nodelist {\n node {\n name: pg1\n nodeid: 1\n ring0_addr: 10.0.1.1\n }\n node {\n name: pg2\n nodeid: 2\n ring0_addr: 10.0.1.2\n }\n}\n";

@@ -7,7 +7,7 @@ use cib_tests::tools::Tool;
 
 use super::node::{Node, device, levels};
 use super::{OFF, assert_failed};
-use crate::sandbox::RunResult;
+use crate::support::sandbox::RunResult;
 
 const UUID: &str = "00000000-0000-4000-8000-00000000000";
 

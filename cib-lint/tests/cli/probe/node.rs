@@ -9,7 +9,7 @@ use cib_model::facts;
 use cib_tests::run::as_root;
 use serde_json::Value;
 
-use crate::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunResult, Sandbox};
 
 /// Records the call, and then runs the file `NAME.sh` if there is one. `$input` is the standard input.
 const RECORDER: &str = r#"#!/bin/sh

@@ -5,7 +5,7 @@ use cib_tests::tools::Tool;
 
 use super::node::{Node, device};
 use super::{assert_failed, pdu};
-use crate::sandbox::RunResult;
+use crate::support::sandbox::RunResult;
 
 const PROBE: [&str; 3] = ["fencing", "--live", "--probe"];
 

@@ -5,7 +5,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use serde_json::{Value, json};
 
 use super::{edited, fields, fixture, report, validated};
-use crate::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunResult, Sandbox};
 
 const PENDING: &str = r#"status="pending""#;
 const FAILED: &str = r#"status="failed" delegate="pg1" completed="2026-12-27 01:10:05.553296 +02:00" exit-reason="timed out with Tr0ub4dor""#;

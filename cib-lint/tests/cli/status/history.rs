@@ -1,7 +1,7 @@
 //! `cib-lint status --history`.
 
 use super::{START_FAILED, edited, fields, fixture, validated};
-use crate::sandbox::Sandbox;
+use crate::support::sandbox::Sandbox;
 
 const REPORT: &[u8] = include_bytes!("../../status/report.tar.bz2");
 

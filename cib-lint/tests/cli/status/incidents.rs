@@ -1,7 +1,7 @@
 //! The incidents of a history, and the log lines that they quote.
 
 use super::validated;
-use crate::sandbox::Sandbox;
+use crate::support::sandbox::Sandbox;
 
 pub(super) fn series(name: &str) -> String {
     format!("{}/tests/status/series/{name}", env!("CARGO_MANIFEST_DIR"))

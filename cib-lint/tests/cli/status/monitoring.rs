@@ -3,7 +3,7 @@
 use std::os::unix::fs::PermissionsExt as _;
 
 use super::{START_FAILED, edited, fixture, run, with_constraints, with_option};
-use crate::sandbox::Sandbox;
+use crate::support::sandbox::Sandbox;
 
 const NAGIOS: [&str; 2] = ["--format", "nagios"];
 

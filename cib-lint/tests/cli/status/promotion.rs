@@ -2,8 +2,8 @@
 
 use super::verdicts::assert_says;
 use super::{edited, run};
-use crate::running::running;
-use crate::sandbox::Sandbox;
+use crate::support::running_cib::running;
+use crate::support::sandbox::Sandbox;
 
 const CLONE: &str =
     "primitive db ocf:pacemaker:Stateful\nclone all db meta promotable=true clone-max=2\n";

@@ -2,7 +2,7 @@
 
 use super::verdicts::assert_says;
 use super::{edited, run};
-use crate::running::running;
+use crate::support::running_cib::running;
 
 const VIP: &str = "primitive vip IPaddr2 params ip=192.0.2.10 op monitor interval=10s\n";
 const DRBD: &str = "\
@@ -238,7 +238,7 @@ fn drill_names_the_ban_rather_than_the_colocation() {
             &services,
             &[("n1", "sbd vip db+ master-db=10000"), ("n2", n2)],
         );
-        let sandbox = crate::sandbox::Sandbox::new(&[("cib.xml", cib.as_bytes())]);
+        let sandbox = crate::support::sandbox::Sandbox::new(&[("cib.xml", cib.as_bytes())]);
         let text = sandbox.run(&["drill", "cib.xml"]).stdout;
         assert!(
             text.contains("`leftover`") && !text.contains("`with-db`"),
@@ -348,7 +348,7 @@ fn ban_from_promotion_is_no_promotion_score() {
         "primitive db ocf:pacemaker:Stateful\nclone all db meta promotable=true\nlocation l all rule $role=Promoted -inf: #uname ne n1\n",
         &[("n1", "db"), ("n2", "db"), ("n2", "sbd")],
     );
-    let text = crate::sandbox::Sandbox::new(&[])
+    let text = crate::support::sandbox::Sandbox::new(&[])
         .feed(&["status", "-"], cib.as_bytes())
         .stdout;
     assert!(

@@ -9,7 +9,7 @@ use cib_model::value::{Date, Scalar as _};
 use cib_tests::sample_size::sweep;
 use serde_json::Value;
 
-use crate::sandbox::Sandbox;
+use crate::support::sandbox::Sandbox;
 
 const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/fixtures/recordings");
 

@@ -1,7 +1,7 @@
 //! An all-clear means that the services run, and would after the failure of a node.
 
 use super::{edited, fixture, run, with_constraints, with_option};
-use crate::sandbox::{RunResult, Sandbox};
+use crate::support::sandbox::{RunResult, Sandbox};
 
 const SCORE: &str = r#"name="master-db" value="-INFINITY""#;
 const DRBD: &str = r##"<rsc_location id="drbd-fence-by-handler-r0-db-clone" rsc="db-clone"><rule id="r" role="Promoted" score="-INFINITY"><expression id="e" attribute="#uname" operation="ne" value="n1"/></rule></rsc_location>"##;

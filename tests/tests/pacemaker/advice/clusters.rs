@@ -3,9 +3,9 @@
 use std::fmt::Write as _;
 
 use cib_model::change::{Change, ChangeTarget};
+use cib_tests::random::Random;
 
 use super::agents;
-use crate::random::Random;
 
 /// The nodes, fence devices and bans of a cluster.
 #[derive(Debug, Clone)]

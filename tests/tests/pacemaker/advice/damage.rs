@@ -1,7 +1,8 @@
 //! The mistakes that people make in fence devices.
 
+use cib_tests::random::Random;
+
 use super::clusters::{Device, Layout};
-use crate::random::Random;
 
 /// One mistake. Its seed chooses the device and the details, so it can be repeated on other versions of a cluster.
 #[derive(Debug, Clone, Copy)]

@@ -2,9 +2,8 @@
 
 use std::ops::Range;
 
+use cib_tests::random::Random;
 use roxmltree::{Document, Node};
-
-use crate::random::Random;
 
 const RESOURCES: [&str; 4] = ["primitive", "group", "clone", "master"];
 const CONSTRAINTS: [&str; 4] = ["rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket"];

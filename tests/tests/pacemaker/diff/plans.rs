@@ -9,13 +9,13 @@ use cib_model::diff::changes_between;
 use cib_model::plan::{Plan, PlanFormat, PlanOptions};
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::cib_file::CibFile;
+use cib_tests::random::Random;
 use cib_tests::run::{Invocation, SEARCH_PATH};
 use cib_tests::sample_size::sample_or_full;
 use cib_tests::tools::Tool;
 use cib_tests::{corpus, skip};
 
 use super::{mutations, recorded_changes};
-use crate::random::Random;
 
 const FORMATS: [PlanFormat; 3] = [PlanFormat::Patch, PlanFormat::Pcs, PlanFormat::Crm];
 

@@ -3,7 +3,7 @@
 
 use std::fmt::Write as _;
 
-use crate::random::Random;
+use cib_tests::random::Random;
 
 /// An optional feature of a generated cluster, beyond primitives, nodes and options without fencing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

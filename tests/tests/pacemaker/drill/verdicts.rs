@@ -14,13 +14,12 @@ use std::collections::BTreeMap;
 use std::env;
 
 use answers::Build;
+use cib_tests::random::Random;
 use cib_tests::sample_size::{sample_or_full, seed};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use damage::Change;
 use state::State;
-
-use crate::random::Random;
 
 const MEMBERS: [&str; 3] = ["n1", "n2", "n3"];
 

@@ -1,8 +1,7 @@
 //! The content models in the grammar, which define the children of an element.
 
+use cib_tests::random::Random;
 use serde::Deserialize;
-
-use crate::random::Random;
 
 #[derive(Debug, Deserialize)]
 #[serde(from = "String")]

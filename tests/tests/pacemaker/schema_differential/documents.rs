@@ -1,10 +1,10 @@
 //! Chooses and builds the test documents.
 
 use cib_model::facts::Schema;
+use cib_tests::random::Random;
 use cib_tests::release::DEBIAN_12;
 use cib_tests::{corpus, pacemaker_release};
 
-use crate::random::Random;
 use crate::schema_differential::document::{Document, ROOT};
 use crate::schema_differential::generate;
 use crate::schema_differential::grammar::{Grammar, Vocabulary};

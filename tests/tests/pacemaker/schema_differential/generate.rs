@@ -1,8 +1,8 @@
 //! Generates valid documents with random elements, attributes, forms and values.
 
 use cib_model::{SourceFile, Version, parse};
+use cib_tests::random::Random;
 
-use crate::random::Random;
 use crate::schema_differential::document::{Content, Document, ROOT};
 use crate::schema_differential::grammar::{Grammar, Kind, Vocabulary};
 

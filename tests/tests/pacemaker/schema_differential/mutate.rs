@@ -4,7 +4,8 @@ mod structure;
 mod texture;
 mod values;
 
-use crate::random::Random;
+use cib_tests::random::Random;
+
 use crate::schema_differential::document::{Document, ROOT};
 use crate::schema_differential::grammar::Vocabulary;
 

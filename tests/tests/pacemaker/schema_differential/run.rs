@@ -7,8 +7,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 
 use cib_model::facts::Schema;
+use cib_tests::random::Random;
 
-use crate::random::Random;
 use crate::schema_differential::document::Document;
 use crate::schema_differential::documents::Source;
 use crate::schema_differential::verdict::{self, Verdict};

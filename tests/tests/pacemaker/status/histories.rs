@@ -8,13 +8,13 @@ use cib_model::cluster::{FailureBan, OnFail};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::differences::{Differences, Known};
+use cib_tests::random::Random;
 use cib_tests::release::{downgrade, pacemaker_release};
 use cib_tests::sample_size::{sample_or_full, seed};
 use cib_tests::skip;
 use cib_tests::tools::{Tool, crm_simulate};
 
 use super::{Answer, ours, parse_answer};
-use crate::random::Random;
 use generate::{NODES, NOW, random_cib};
 
 /// The cases that differ, each named `SEED-NUMBER`.

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use cib_model::value::Version;
+use cib_tests::random::Random;
 use cib_tests::run::Invocation;
 use roxmltree::Document;
 
 use super::state::{Layout, Service, State};
 use crate::drill::prepared::release;
 use crate::drill::simulation::{with_attribute, without_attribute};
-use crate::random::Random;
 
 /// A change of a cluster, and its result in `crm_simulate`.
 pub(super) struct Change {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use crate::random::Random;
+use cib_tests::random::Random;
 
 pub(super) const NODES: [&str; 3] = ["n1", "n2", "n3"];
 

@@ -1,0 +1,110 @@
+//! The natural guess works, or the answer names the right form.
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
+use std::process::Command;
+
+use crate::support::sample::unfenced;
+use crate::support::sandbox::Sandbox;
+
+fn cluster() -> Sandbox {
+    Sandbox::new(&[("cib.xml", unfenced().as_bytes())])
+}
+
+#[test]
+fn allow_accepts_the_resource_of_an_operation() {
+    const RULE: &str = "operation-timeout-below-advised";
+    let run = |subject: &str| {
+        let settings = format!("[[allow]]\nrule = '{RULE}'\nreason = 'small'\n{subject}\n");
+        let cib = b"primitive db pgsql op start timeout=120s op stop timeout=20s\n";
+        let ran = Sandbox::new(&[("cib.crm", cib), ("cib-lint.toml", settings.as_bytes())])
+            .run(&["cib.crm"]);
+        ran.stdout + &ran.stderr
+    };
+
+    for subject in ["subject = 'db'", "subject = 'db-stop-*'"] {
+        assert!(!run(subject).contains(RULE), "{}", run(subject));
+    }
+    assert!(run("subject = 'pgsql'").contains("the rule reports only `db-stop-"));
+    assert!(run("").contains("has no `subject`: add the id of the resource"));
+}
+
+#[test]
+fn extension_selects_the_format() {
+    let sandbox = cluster();
+    for (file, format) in [
+        ("a.json", "json"),
+        ("a.sarif", "sarif"),
+        ("a.md", "markdown"),
+        ("a.txt", "concise"),
+    ] {
+        let ran = sandbox.run(&["-o", file, "cib.xml"]);
+        assert!(ran.stderr.contains("Failed: 1 error in cib.xml"), "{ran:?}");
+        assert_eq!(
+            sandbox.read(file),
+            sandbox.run(&["--format", format, "cib.xml"]).stdout
+        );
+    }
+
+    let ran = sandbox.run(&["-q", "--format", "gitlab", "-o", "b.json", "cib.xml"]);
+    assert!(ran.stderr.is_empty() && sandbox.read("b.json").contains("check_name"));
+
+    let ran = sandbox.run(&["drill", "-o", "b.md", "cib.xml"]);
+    assert!(ran.stderr.contains("has only `text`, `json`"), "{ran:?}");
+}
+
+#[test]
+fn usage_error_names_the_right_form() {
+    let sandbox = cluster();
+    for (arguments, expected) in [
+        (&["--json"][..], "use `--format json`"),
+        (&["status", "--json"], "use `--format json`"),
+        (&["--fix", "--dry-run"], "use `--diff`"),
+        (&["diff", "--dry-run"], "omit `--dry-run`"),
+        (&["--write-baseline"], "`-o baseline.json`"),
+        (&["-o", "a.pdf"], "print that page"),
+        (&["--quite"], "'--quiet'"),
+        (&["show", "--json"], "unexpected argument"),
+    ] {
+        let ran = sandbox.run(&[arguments, &["cib.xml"]].concat());
+        assert!(ran.code == 2 && ran.stderr.contains(expected), "{ran:?}");
+        assert!(!ran.stderr.contains("as a value"), "{ran:?}");
+    }
+    assert_eq!(sandbox.names(), ["cib.xml"]);
+}
+
+#[test]
+fn init_reads_the_running_cluster() {
+    let sandbox = cluster();
+    sandbox.write("cibadmin", "#!/bin/sh\n/bin/cat cib.xml\n");
+    fs::set_permissions(sandbox.path("cibadmin"), fs::Permissions::from_mode(0o755)).unwrap();
+
+    let ran = sandbox
+        .command(&["init", "--live"])
+        .env("PATH", sandbox.path(""))
+        .output()
+        .unwrap();
+    assert!(ran.status.success(), "{ran:?}");
+    assert!(sandbox.read("cib-lint.toml").contains("[[allow]]"));
+}
+
+#[test]
+fn baseline_can_be_in_git() {
+    let sandbox = cluster();
+    for arguments in [
+        "init -q",
+        "add .",
+        "-c user.name=a -c user.email=a@example.org commit -qm first",
+    ] {
+        let ran = Command::new("git")
+            .env_clear()
+            .args(arguments.split(' '))
+            .current_dir(sandbox.path(""))
+            .output()
+            .unwrap();
+        assert!(ran.status.success(), "{ran:?}");
+    }
+
+    let status = |baseline| sandbox.run(&["--baseline", baseline, "cib.xml"]).code;
+    assert_eq!([status("HEAD:cib.xml"), status("HEAD:other.xml")], [0, 2]);
+}

@@ -1,0 +1,313 @@
+//! The worst votes decide: those of the running corosync, and of each copy of `corosync.conf`.
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
+
+use crate::support::sandbox::{RunResult, Sandbox};
+
+const TWO_NODE: &str = "two_node: 1";
+const DEVICE: &str = "device {\nmodel: net\nvotes: 1\nnet {\nhost: 192.0.2.9\n}\n}";
+const PAIR: &str = "1 1 n1 (local)\n2 1 n2";
+
+fn cib() -> String {
+    crate::support::running_cib::running(
+        "primitive vip Dummy op monitor interval=10s\n",
+        &[("n1", "vip"), ("n2", "sbd")],
+    )
+}
+
+fn corosync_conf(quorum: &str) -> String {
+    let [n1, n2] = [1, 2]
+        .map(|id| format!("node {{\nring0_addr: 192.0.2.{id}\nname: n{id}\nnodeid: {id}\n}}\n"));
+    format!(
+        "totem {{\nversion: 2\n}}\nnodelist {{\n{n1}{n2}}}\nquorum {{\nprovider: corosync_votequorum\n{quorum}\n}}\n"
+    )
+}
+
+/// Returns a script that prints what `corosync-quorumtool -s` does.
+fn votes(expected: u8, flags: &str, members: &str) -> String {
+    format!("echo 'Quorum information\nHighest expected: {expected}\nFlags: {flags}\n{members}'")
+}
+
+/// A node whose corosync tools run this script.
+fn node(quorum: &str, tools: &str) -> Sandbox {
+    let sandbox = Sandbox::new(&[
+        ("live.txt", cib().as_bytes()),
+        ("corosync.conf", corosync_conf(quorum).as_bytes()),
+    ]);
+    for (name, script) in [
+        ("cibadmin", "cat live.txt"),
+        ("corosync-quorumtool", tools),
+        ("corosync-cmapctl", tools),
+        ("stonith_admin", "exit 1"),
+    ] {
+        sandbox.write(name, format!("#!/bin/sh\n{script}\n"));
+        fs::set_permissions(sandbox.path(name), fs::Permissions::from_mode(0o755)).unwrap();
+    }
+    sandbox
+}
+
+fn run_live(sandbox: &Sandbox, args: &[&str], variables: &[(&str, &str)]) -> RunResult {
+    // `status --live` takes no files, so it knows only the running votes.
+    let files: &[&str] = if args.first() == Some(&"status") {
+        &[]
+    } else {
+        &["corosync.conf"]
+    };
+    run_with_tools(sandbox, &[args, &["--live"], files].concat(), variables)
+}
+
+fn run_with_tools(sandbox: &Sandbox, args: &[&str], variables: &[(&str, &str)]) -> RunResult {
+    let mut command = sandbox.command(args);
+    let path = format!("{}:/bin:/usr/bin", sandbox.0.path().display());
+    command.env("PATH", path).envs(variables.iter().copied());
+    command.output().unwrap().into()
+}
+
+#[test]
+fn every_command_uses_the_running_votes() {
+    let loaded = node(TWO_NODE, &votes(2, "2Node Quorate WaitForAll", PAIR));
+    let unloaded = node(TWO_NODE, &votes(2, "Quorate", PAIR));
+    for (command, words) in [
+        (&[][..], "`two_node` is on in the file, but off in corosync"),
+        (&["fencing"], "2 CANNOT BE FENCED"),
+        (&["drill"], "Result: an outage"),
+        (&["status"], "the cluster loses quorum"),
+    ] {
+        let output = run_live(&loaded, command, &[]).stdout;
+        assert!(!output.contains(words), "{output}");
+        let output = run_live(&unloaded, command, &[]).stdout;
+        assert!(output.contains(words), "{output}");
+    }
+}
+
+#[test]
+fn file_decides_if_it_is_worse() {
+    let sandbox = node("", &votes(2, "2Node Quorate WaitForAll", PAIR));
+    assert_eq!(run_live(&sandbox, &["fencing"], &[]).code, 1);
+    let report = run_live(&sandbox, &["--format", "json"], &[]).stdout;
+    assert!(
+        report.contains("correct the votes in the file before corosync loads it"),
+        "{report}"
+    );
+}
+
+#[test]
+fn device_counts_only_where_it_votes() {
+    let members = "1 1 A,V,NMW n1 (local)\n2 1 NR n2\n0 1 Qdevice";
+    let tools = votes(3, "Quorate Qdevice", members);
+    // With this file, the device would not start again.
+    let unnamed = run_live(&node(DEVICE, &tools), &["fencing"], &[]).stdout;
+    assert!(unnamed.contains("0 of 2 nodes"), "{unnamed}");
+
+    let sandbox = node(
+        &format!("{DEVICE}\n}}\ntotem {{\ncluster_name: lab"),
+        &tools,
+    );
+    let output = run_live(&sandbox, &["fencing"], &[]).stdout;
+    assert!(
+        output.contains("n1    CANNOT BE FENCED") && output.contains("n2    can be fenced"),
+        "{output}"
+    );
+}
+
+#[test]
+fn node_that_corosync_does_not_expect_has_no_vote() {
+    for (expected, words) in [(1, "n2    can be fenced"), (2, "n2    CANNOT BE FENCED")] {
+        let sandbox = node("", &votes(expected, "", "1 1 n1 (local)"));
+        // Without a named file, that of this machine would be read.
+        sandbox.write("sbd", "SBD_DEVICE=/dev/disk/by-id/sbd\n");
+        let output = run_with_tools(&sandbox, &["fencing", "--live", "sbd"], &[]).stdout;
+        assert!(output.contains(words), "{output}");
+    }
+}
+
+#[test]
+fn answer_without_quorum_is_read() {
+    let script = format!("{}; exit 2", votes(2, "", "1 1 n1 (local)"));
+    let output = run_live(&node(TWO_NODE, &script), &[], &[]).stdout;
+    assert!(output.contains("corosync-not-reloaded"), "{output}");
+}
+
+#[test]
+fn unreachable_corosync_is_one_stated_assumption() {
+    let sandbox = node(TWO_NODE, "echo 'Error CS_ERR_ACCESS' >&2; exit 1");
+    for command in [&[][..], &["fencing"], &["drill"]] {
+        let result = run_live(&sandbox, command, &[]);
+        let assumptions = result
+            .stderr
+            .matches("assumed: the running corosync has loaded");
+        assert_eq!(assumptions.count(), 1, "{command:?}: {}", result.stderr);
+    }
+    assert_eq!(run_live(&sandbox, &["fencing"], &[]).code, 0);
+}
+
+#[test]
+fn corosync_is_not_asked_about_another_cib() {
+    let sandbox = node(TWO_NODE, &votes(2, "Quorate", PAIR));
+    let result = run_live(&sandbox, &["fencing"], &[("CIB_file", "live.txt")]);
+    assert_eq!(result.code, 0, "{}", result.stdout);
+}
+
+#[test]
+fn worst_copy_decides_in_any_order() {
+    let sandbox = Sandbox::new(&[
+        ("cib.xml", cib().as_bytes()),
+        ("n1/corosync.conf", corosync_conf(TWO_NODE).as_bytes()),
+        ("n2/corosync.conf", corosync_conf("").as_bytes()),
+    ]);
+    for copies in [
+        ["n1/corosync.conf", "n2/corosync.conf"],
+        ["n2/corosync.conf", "n1/corosync.conf"],
+    ] {
+        for (command, words) in [
+            ("fencing", "2 CANNOT BE FENCED"),
+            ("drill", "Result: an outage"),
+        ] {
+            let output = sandbox
+                .run(&[&[command, "cib.xml"][..], &copies].concat())
+                .stdout;
+            assert!(output.contains(words), "{output}");
+        }
+    }
+}
+
+#[test]
+fn undoing_an_unloaded_edit_needs_no_restart() {
+    let help = |flags| {
+        let sandbox = node("auto_tie_breaker: 1", &votes(2, flags, PAIR));
+        run_live(
+            &sandbox,
+            &["--format", "json", "--select", "area:quorum"],
+            &[],
+        )
+        .stdout
+    };
+    assert!(help("Quorate AutoTieBreaker").contains("restart the whole cluster"));
+    assert!(!help("2Node Quorate WaitForAll").contains("restart the whole cluster"));
+}
+
+#[test]
+fn pass_says_that_only_this_node_was_asked() {
+    let sandbox = node(TWO_NODE, &votes(2, "2Node Quorate WaitForAll", PAIR));
+    let report = run_live(&sandbox, &["--format", "json"], &[]).stdout;
+    assert!(
+        report.contains("assumes that the other nodes have loaded the same"),
+        "{report}"
+    );
+}
+
+#[test]
+fn unloaded_device_needs_a_restart_with_diskless_sbd() {
+    let sandbox = node(DEVICE, &votes(2, "2Node Quorate WaitForAll", PAIR));
+    for (settings, is_reloaded) in [
+        ("SBD_DEVICE=/dev/sdb", true),
+        ("SBD_WATCHDOG_TIMEOUT=35", false),
+    ] {
+        sandbox.write("sbd", settings);
+        let report = run_live(&sandbox, &["--format=json", "sbd"], &[]).stdout;
+        assert_eq!(report.contains("corosync-cfgtool"), is_reloaded, "{report}");
+    }
+}
+
+#[test]
+fn lone_node_is_told_about_wait_for_all() {
+    const CANCEL: &str = "quorum.cancel_wait_for_all u8 1` on `n1` only";
+    let alone = |options| {
+        crate::support::running_cib::running(options, &[("n1", "")])
+            .replace(r#"have-quorum="1""#, r#"have-quorum="0""#)
+    };
+    for (flags, options, is_advised, is_fenced) in [
+        ("2Node WaitForAll", "", true, true),
+        (
+            "2Node WaitForAll",
+            "property stonith-enabled=false",
+            true,
+            false,
+        ),
+        (
+            "2Node WaitForAll",
+            "property startup-fencing=false",
+            true,
+            false,
+        ),
+        ("WaitForAll", "", false, false),
+    ] {
+        let sandbox = node(TWO_NODE, &votes(2, flags, "1 1 n1 (local)"));
+        sandbox.write("live.txt", alone(options));
+        for command in ["check", "status"] {
+            let report = run_live(&sandbox, &[command, "--format=json"], &[]).stdout;
+            assert_eq!(report.contains(CANCEL), is_advised, "{report}");
+            assert_eq!(
+                report.contains("make sure that fencing works"),
+                is_fenced,
+                "{report}"
+            );
+            assert!(
+                !report.contains("\"corosync-cmapctl"),
+                "it is a command: {report}"
+            );
+        }
+        let report = run_live(&sandbox, &["fencing"], &[]);
+        assert!(
+            report.stderr.contains("has no quorum") && !report.stdout.contains("Passed"),
+            "{}",
+            report.stdout
+        );
+    }
+}
+
+#[test]
+fn failed_start_without_fallback_is_not_checked() {
+    const SPARE: &str = "primitive spare stonith:fence_xvm params pcmk_host_list=n1,n2\n";
+    let sandbox = node(TWO_NODE, &votes(2, "2Node Quorate WaitForAll", PAIR));
+    let result = |run: RunResult| {
+        let report: serde_json::Value = serde_json::from_str(&run.stdout).unwrap();
+        report["core_checks"][0]["result"].clone()
+    };
+    for (more, expected) in [
+        (SPARE, "passed"),
+        (&format!("{SPARE}fencing_topology sbd spare"), "passed"),
+        (&format!("{SPARE}fencing_topology sbd,spare"), "not-checked"),
+        ("property stonith-enabled=false", "failed"),
+        ("", "not-checked"),
+    ] {
+        sandbox.write(
+            "live.txt",
+            crate::support::running_cib::running(more, &[("n1", "sbd!"), ("n2", "sbd!")]),
+        );
+        assert_eq!(
+            result(run_live(&sandbox, &["--format=json"], &[])),
+            expected,
+            "{more}"
+        );
+    }
+    for command in ["check", "fencing", "status"] {
+        let report = run_live(&sandbox, &[command, "--format=json"], &[]).stdout;
+        assert!(
+            report.contains("cib-lint fencing --live --probe"),
+            "{report}"
+        );
+    }
+    // A saved status is stale.
+    assert_eq!(
+        result(sandbox.run(&["--format=json", "live.txt"])),
+        "passed"
+    );
+}
+
+#[test]
+fn monitoring_shows_an_unchecked_quorum_device() {
+    for (quorum, is_unchecked) in [(TWO_NODE, false), (DEVICE, true)] {
+        let sandbox = node(quorum, "");
+        for (format, words) in [
+            ("nagios", "the quorum device was not checked |"),
+            ("prometheus", "\ncib_lint_quorum_device_unchecked 1"),
+        ] {
+            let report = sandbox
+                .run(&["status", "--format", format, "live.txt", "corosync.conf"])
+                .stdout;
+            assert_eq!(report.contains(words), is_unchecked, "{report}");
+        }
+    }
+}

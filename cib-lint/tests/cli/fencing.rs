@@ -1,0 +1,60 @@
+//! The `fencing` command and its output formats.
+
+mod command;
+mod formats;
+mod many;
+
+use std::fmt::Write as _;
+
+use cib_lint::fencing::FencingReport;
+use cib_model::input::Companions;
+use cib_model::{Cluster, SourceFile, parse};
+
+/// Builds the fencing report for a CIB.
+fn report(cib: &str) -> FencingReport {
+    let source = SourceFile::new("cib.xml", cib);
+    let parsed = parse(&source).unwrap();
+    FencingReport::new(&Cluster::new(&parsed, None), &Companions::default()).unwrap()
+}
+
+/// Returns a CIB with these nodes and resources, followed by `rest`.
+fn cib(nodes: &[&str], resources: &str, rest: &str) -> String {
+    let mut listed = String::new();
+    for (at, name) in nodes.iter().enumerate() {
+        let _ = write!(listed, r#"<node id="{}" uname="{name}"/>"#, at + 1);
+    }
+    format!(
+        r#"<cib><configuration>
+<crm_config><cluster_property_set id="cib-bootstrap-options">
+<nvpair id="o" name="stonith-enabled" value="true"/>
+</cluster_property_set></crm_config>
+<nodes>{listed}</nodes><resources>{resources}</resources>{rest}
+</configuration></cib>"#
+    )
+}
+
+/// Returns the XML of a fence device with these parameters.
+fn device(id: &str, agent: &str, parameters: &[(&str, &str)]) -> String {
+    let mut pairs = String::new();
+    for (name, value) in parameters {
+        let _ = write!(
+            pairs,
+            r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#
+        );
+    }
+    format!(
+        r#"<primitive id="{id}" class="stonith" type="{agent}">
+<instance_attributes id="{id}-p">{pairs}</instance_attributes>
+<operations><op id="{id}-m" name="monitor" interval="60s"/></operations></primitive>"#
+    )
+}
+
+/// Returns the XML of an `external/libvirt` device.
+fn libvirt(id: &str, hosts: &str, hypervisor: &str) -> String {
+    let uri = format!("lxc+ssh://root@{hypervisor}/");
+    device(
+        id,
+        "external/libvirt",
+        &[("hostlist", hosts), ("hypervisor_uri", &uri)],
+    )
+}

@@ -1,0 +1,70 @@
+//! All trials of a report share one budget, and what it leaves out is neither suggested nor applied.
+
+use std::fmt::Write as _;
+
+use serde_json::Value;
+
+use crate::support::sandbox::Sandbox;
+
+/// Returns a cluster with this many misspelt parameters.
+fn cluster(mistakes: usize) -> String {
+    let mut text =
+        "node 1: a\nnode 2: b\nnode 3: c\nprimitive sbd stonith:fence_sbd op monitor interval=60s
+property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync\n"
+            .to_owned();
+    for host in 1..=mistakes {
+        writeln!(text, "primitive ip{host} IPaddr2 params ip=192.0.2.{host} cidr_netmsk=24 op monitor interval=10s").unwrap();
+    }
+    text
+}
+
+fn json(text: &str, flags: &[&str]) -> Vec<Value> {
+    let sandbox = Sandbox::new(&[]);
+    sandbox.write("cib.crm", text);
+    let arguments = [
+        &[
+            "--format",
+            "json",
+            "--select",
+            "parameter-unknown",
+            "cib.crm",
+        ],
+        flags,
+    ]
+    .concat();
+    let report: Value = serde_json::from_str(&sandbox.run(&arguments).stdout).unwrap();
+    report["findings"].as_array().unwrap().clone()
+}
+
+#[test]
+fn command_beyond_the_budget_is_withheld_until_drill() {
+    // Each trial places all these instances.
+    let text = cluster(70) + "primitive job Dummy\nclone jobs job meta clone-max=600\n";
+    let findings = json(&text, &[]);
+    assert!(findings[0]["command"].is_string());
+    let last = findings.last().unwrap();
+    assert!(
+        last["command"].is_null() && last["help"].as_str().unwrap().contains("not verified"),
+        "{last}"
+    );
+
+    assert!(
+        json(&text, &["--drill"])
+            .iter()
+            .all(|finding| finding["command"].is_string())
+    );
+}
+
+#[test]
+fn huge_clone_is_not_simulated_and_not_fixed() {
+    let text = cluster(1) + "primitive job Dummy\nclone jobs job meta clone-max=1000000\n";
+    assert!(json(&text, &[])[0]["command"].is_null());
+
+    let sandbox = Sandbox::new(&[]);
+    sandbox.write("cib.crm", &text);
+    let ran = sandbox.run(&["--fix", "--unsafe-fixes", "cib.crm"]);
+    assert!(
+        ran.stderr.contains("not verified") && ran.stderr.contains("fixed 0 findings"),
+        "{ran:?}"
+    );
+}

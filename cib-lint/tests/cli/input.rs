@@ -1,0 +1,22 @@
+//! Finding and reading the files of a cluster.
+
+mod agents;
+mod all_commands;
+mod archives;
+mod corosync_release;
+mod crm;
+mod documents;
+pub(crate) mod encodings;
+mod files;
+mod folder_notes;
+mod folders;
+pub(crate) mod host_files;
+pub(crate) mod in_memory;
+mod live;
+mod malformed;
+mod plays;
+mod real_cluster;
+mod repository;
+mod repository_styles;
+mod runbooks;
+mod unrelated_files;

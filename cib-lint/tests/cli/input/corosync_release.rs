@@ -1,0 +1,88 @@
+//! The sources of the corosync release, and their effect on the findings.
+
+use crate::support::sandbox::Sandbox;
+
+/// Two rings, as corosync 2 configures them.
+const RINGS: &str = "totem {
+  version: 2
+  cluster_name: erp
+  rrp_mode: passive
+  transport: udpu
+  interface {
+    ringnumber: 0
+  }
+  interface {
+    ringnumber: 1
+  }
+}
+nodelist {
+  node {
+    ring0_addr: 192.0.2.1
+    ring1_addr: 198.51.100.1
+  }
+}
+quorum {
+  provider: corosync_votequorum
+}
+";
+
+const REFUSED: &str = "error[corosync-too-many-links]";
+
+fn sandbox() -> Sandbox {
+    Sandbox::new(&[("corosync.conf", RINGS.as_bytes())])
+}
+
+#[test]
+fn unknown_release_gives_only_infos() {
+    let result = sandbox().run(&["corosync.conf"]);
+    assert_eq!(result.code, 0, "{}", result.stdout);
+    assert!(result.stdout.contains("release is not known"));
+}
+
+#[test]
+fn flag_overrides_setting() {
+    let sandbox = sandbox();
+    sandbox.write("cib-lint.toml", "corosync-version = \"3.1\"\n");
+    assert!(sandbox.run(&["corosync.conf"]).stdout.contains(REFUSED));
+    let result = sandbox.run(&["--corosync-version", "2.4", "corosync.conf"]);
+    assert_eq!(result.code, 0, "{}", result.stdout);
+    assert!(!result.stdout.contains("corosync-setting-removed"));
+}
+
+#[test]
+fn file_for_corosync_1_has_one_finding() {
+    let text = "totem {\n  version: 2\n  secauth: on\n}\nservice {\n  name: pacemaker\n}\n";
+    let sandbox = Sandbox::new(&[("corosync.conf", text.as_bytes())]);
+    let found = "[quorum-provider-missing] this file is for corosync 1";
+    let unknown = sandbox.run(&["corosync.conf"]).stdout;
+    assert!(unknown.contains(&format!("warning{found}")), "{unknown}");
+    assert_eq!(unknown.matches("corosync.conf:").count(), 1, "{unknown}");
+    let with = |release| {
+        sandbox
+            .run(&["--corosync-version", release, "corosync.conf"])
+            .stdout
+    };
+    assert!(with("1.4").contains(&format!("info{found}")));
+    assert!(with("2.4").contains("the quorum provider is missing"));
+}
+
+#[test]
+fn package_list_overrides_pacemaker_release() {
+    for (package, is_refused) in [("corosync-2.4.6-1.x86_64", false), ("none", true)] {
+        let text = format!(
+            "#==[ Command ]==#\n# rpm -qa\n{package}\n\
+             #==[ Command ]==#\n# /usr/sbin/cibadmin -Q\n<resources/>\n\
+             #==[ Configuration File ]==#\n# /etc/corosync/corosync.conf\n{RINGS}"
+        );
+        let sandbox = Sandbox::new(&[("ha.txt", text.as_bytes())]);
+        let result = sandbox.run(&["--pacemaker", "3.0", "ha.txt"]);
+        assert_eq!(result.stdout.contains(REFUSED), is_refused, "{package}");
+    }
+}
+
+#[test]
+fn target_reports_what_the_upgrade_breaks() {
+    let result = sandbox().run(&["--target", "sles-16", "corosync.conf"]);
+    let expected = "error[corosync-upgrade-breaks] the transport `udpu` supports only one link";
+    assert!(result.stdout.contains(expected), "{}", result.stdout);
+}

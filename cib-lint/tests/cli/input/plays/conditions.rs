@@ -1,0 +1,193 @@
+//! A condition is true, false or unknown, and a command that may not run decides nothing.
+
+use crate::support::sandbox::{RunResult, Sandbox};
+
+const SETUP: &str = "pcs cluster setup db a b c";
+const DEVICE: &str = "pcs stonith create fence fence_xvm pcmk_host_list=a,b,c";
+const SERVICE: &str = "pcs resource create vip IPaddr2 ip=192.0.2.1";
+const DISABLE: &str = "pcs property set stonith-enabled=false";
+const ENABLE: &str = "pcs property set stonith-enabled=true";
+
+/// Lints a playbook without an inventory. Each task is a command and its condition.
+fn lint(tasks: &[(&str, &str)]) -> RunResult {
+    let tasks = tasks.iter().map(|(command, condition)| {
+        format!("    - shell: \"{command}\"\n      when: \"{condition}\"\n")
+    });
+    let variables =
+        format!("{{up: true, down: false, both: '{{{{ fact and down }}}}', call: {DISABLE}}}");
+    let text = format!(
+        "- hosts: db\n  vars: {variables}\n  tasks:\n{}",
+        tasks.collect::<Vec<_>>().concat()
+    );
+    Sandbox::new(&[("site.yml", text.as_bytes())]).run(&["site.yml"])
+}
+
+#[test]
+fn conditions_have_three_values() {
+    for (condition, value) in [
+        ("fact and down", Some(false)),
+        ("fact or up", Some(true)),
+        ("fact and up", None),
+        ("fact or down", None),
+        ("fact and down or up", Some(true)),
+        ("fact or up and down", None),
+        ("(fact or up)and(fact or not down)", Some(true)),
+        ("not (fact or up)", Some(false)),
+        ("not down and fact", None),
+        ("fact == 'é and down'", None),
+        ("fact and down if fact else up", None),
+        ("both | bool", Some(false)),
+    ] {
+        let is_disabled = |tasks: &[_]| lint(tasks).stdout.contains("error[fencing-disabled]");
+        let may_run = is_disabled(&[(DISABLE, condition)]);
+        let may_not_run = is_disabled(&[(DISABLE, "up"), (ENABLE, condition)]);
+        assert_eq!(
+            (may_run, may_not_run),
+            (value != Some(false), value != Some(true)),
+            "{condition}"
+        );
+    }
+}
+
+#[test]
+fn unset_switch_is_named_and_no_error() {
+    for switch in [
+        "lab | default(false)",
+        "not lab | d(false) | bool",
+        "lab is defined",
+        "ansible_virtual and lab | default(false)",
+    ] {
+        for guarded in [
+            &[(DEVICE, switch)][..],
+            &[(DEVICE, "up"), (DISABLE, switch)],
+        ] {
+            let ran = lint(&[&[(SETUP, "up"), (SERVICE, "up")], guarded].concat());
+            assert!(
+                ran.code == 0 && ran.stderr.contains("no file sets `lab`"),
+                "{guarded:?}: {ran:?}"
+            );
+            let has_device = guarded.len() == 1 && switch.starts_with("not");
+            assert_eq!(
+                ran.stderr.contains("Passed"),
+                has_device,
+                "{guarded:?}: {ran:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn mistakes_that_no_switch_chooses_are_reported() {
+    let wrong = "pcs resource create vip IPaddr2 ip=192.0.2.300";
+    for task in [
+        (wrong, "vip is defined"),
+        (wrong, "create | default(false)"),
+        (wrong, "create | default(true)"),
+        (DISABLE, "inventory_hostname == first"),
+        (DISABLE, "groups.db is defined"),
+    ] {
+        assert_eq!(lint(&[task]).code, 1, "{task:?}");
+    }
+}
+
+#[test]
+fn skipped_tasks_are_only_named() {
+    for command in [DISABLE, "{{ call }}"] {
+        let ran = lint(&[(SERVICE, "up"), (command, "down")]);
+        assert!(
+            ran.stdout.is_empty()
+                && ran
+                    .stderr
+                    .contains("do not run with these variables: site.yml:6"),
+            "{ran:?}"
+        );
+    }
+}
+
+#[test]
+fn only_a_certain_setup_tells_the_release() {
+    const OLD_SETUP: &str = "pcs cluster setup --name db a b c";
+    const OLD: &str = "pcs cluster auth a b c";
+    const NEW: &str = "pcs host auth a b c";
+    for (tasks, is_rejected) in [
+        ([(OLD, "up"), (SETUP, "up")], true),
+        ([(NEW, "up"), (OLD_SETUP, "up")], true),
+        ([(OLD, "fact"), (SETUP, "fact")], true),
+        ([(OLD, "fact"), (SETUP, "not fact")], false),
+        ([(NEW, "fact"), (OLD_SETUP, "not fact")], false),
+        (
+            [
+                (NEW, "up"),
+                (
+                    "pcs cluster setup {% if fact %}--name{% endif %} db a b",
+                    "up",
+                ),
+            ],
+            false,
+        ),
+        (
+            [(OLD, "up"), ("pcs cluster setup {{ flag }} db a b", "up")],
+            false,
+        ),
+        (
+            [
+                ("pcs cluster auth a || pcs host auth a", "up"),
+                (SETUP, "up"),
+            ],
+            false,
+        ),
+    ] {
+        let ran = lint(&tasks);
+        assert_eq!(
+            ran.stdout.contains("command-unsupported"),
+            is_rejected,
+            "{tasks:?}: {ran:?}"
+        );
+    }
+}
+
+#[test]
+fn follows_standby_and_its_end() {
+    for end in [
+        "pcs node unstandby a",
+        "pcs node unstandby --all",
+        "pcs status",
+    ] {
+        let ran = lint(
+            &[SETUP, DEVICE, SERVICE, "pcs node standby a", end].map(|command| (command, "up")),
+        );
+        assert!(!ran.stdout.contains("command-not-checked"), "{ran:?}");
+        assert_eq!(
+            ran.stdout.contains("standby"),
+            end == "pcs status",
+            "{ran:?}"
+        );
+    }
+}
+
+#[test]
+fn follows_standby_that_depends_on_a_fact() {
+    let fact = "ansible_os_family == 'RedHat'";
+    let ran = lint(&[
+        (SETUP, "up"),
+        ("pcs node standby a", fact),
+        (DEVICE, "up"),
+        ("pcs node unstandby a", fact),
+    ]);
+    assert_eq!(ran.code, 0, "{ran:?}");
+}
+
+#[test]
+fn unrelated_switch_hides_no_missing_fencing() {
+    for command in ["pcs status", "pcs property set maintenance-mode=true"] {
+        let ran = lint(&[
+            (SETUP, "up"),
+            (SERVICE, "up"),
+            (command, "debug | default(false)"),
+        ]);
+        assert!(
+            ran.stdout.contains("error[no-fence-device]") && !ran.stdout.contains("maintenance"),
+            "{ran:?}"
+        );
+    }
+}
