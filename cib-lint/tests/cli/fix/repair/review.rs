@@ -16,9 +16,15 @@ pub(super) fn assert_held_back(cib: &str, reason: &str) {
     assert!(text == cib && messages.contains(reason), "{messages}");
 
     let report = Sandbox::new(&[])
-        .feed(&["--format", "text", "-"], cib.as_bytes())
+        .feed(&["--format", "json", "-"], cib.as_bytes())
         .stdout;
-    assert!(!report.contains("can be fixed"), "{report}");
+    let report: serde_json::Value = serde_json::from_str(&report).unwrap();
+    for finding in report["findings"].as_array().unwrap() {
+        assert!(
+            finding["fix"].is_null() || finding["fix"]["safety"] == "manual",
+            "{finding}"
+        );
+    }
 }
 
 #[test]
