@@ -24,8 +24,8 @@ use std::ffi::OsString;
 use std::process::ExitCode;
 
 use args::{Args, Command, LintArgs};
-use clap::CommandFactory as _;
 use clap::error::ErrorKind;
+use clap::{Args as _, CommandFactory as _, FromArgMatches as _};
 // For cib-gen.
 #[doc(hidden)]
 pub use input::live_corosync::{LiveCorosync, local_corosync_conf};
@@ -69,7 +69,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     }
     let has = |word: &str| arguments.iter().any(|argument| argument == word);
     let is_plugin = has("nagios") || has("--format=nagios");
-    let code = match crate::system::manual::short_help::parse(&arguments, &args::COMMON) {
+    let code = match parse(&arguments) {
         Ok(args) => dispatch(args),
         Err(error) => {
             let code = print_usage_error(&error);
@@ -85,6 +85,23 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         }
     };
     code.into()
+}
+
+/// Parses the command line. Defining the subcommands takes a tenth of a small lint, so the lint's own options are tried first.
+fn parse(arguments: &[OsString]) -> Result<Args, clap::Error> {
+    let mut words = arguments.iter().filter_map(|word| word.to_str());
+    if !words.any(first_word::is_command)
+        && let Ok(matches) =
+            LintArgs::augment_args(clap::Command::new("cib-lint")).try_get_matches_from(arguments)
+    {
+        return Ok(Args {
+            command: None,
+            color: args::Color::Auto,
+            debug: false,
+            lint: LintArgs::from_arg_matches(&matches)?,
+        });
+    }
+    crate::system::manual::short_help::parse(arguments, &args::COMMON)
 }
 
 fn dispatch(args: Args) -> u8 {

@@ -50,12 +50,15 @@ pub(crate) mod threads;
 mod translated;
 pub(crate) mod trial;
 
+use std::sync::OnceLock;
+
 use cib_model::internal::Budget;
 use cib_model::{Cluster, SourceFile};
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Severity};
 pub use config::Config;
 use diagnostic::Diagnostic;
+use foldhash::HashSet;
 use preview::Previews;
 use review::Review;
 use run_options::RunOptions;
@@ -69,6 +72,8 @@ type Diagnostics = Vec<Diagnostic>;
 #[derive(Debug, Clone, Default)]
 pub struct Linter {
     config: Config,
+    /// The ids of the rules in `config`.
+    enabled: OnceLock<HashSet<&'static str>>,
     processors: Processors,
     /// Whether only the location, severity and message of each finding are needed.
     is_brief: bool,
@@ -120,7 +125,8 @@ impl Linter {
     }
 
     pub(crate) fn is_enabled(&self, rule: &str) -> bool {
-        self.config.rules.iter().any(|own| own.id == rule)
+        let ids = || self.config.rules.iter().map(|own| own.id).collect();
+        self.enabled.get_or_init(ids).contains(rule)
     }
 
     pub(crate) fn config(&self) -> &Config {

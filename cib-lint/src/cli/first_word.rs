@@ -4,9 +4,9 @@ use std::ffi::OsString;
 use std::path::Path;
 
 use cib_model::text::suggest;
-use clap::CommandFactory as _;
+use clap::{CommandFactory as _, Subcommand as _};
 
-use super::args::Args;
+use super::args::{Args, Command};
 
 /// The name that other linters give to the default command.
 pub(super) const CHECK: &str = "check";
@@ -74,8 +74,8 @@ pub(super) fn suggestion(word: &str) -> Option<String> {
     Some(advice.to_owned())
 }
 
-fn is_command(word: &str) -> bool {
-    word == "help" || Args::command().find_subcommand(word).is_some()
+pub(super) fn is_command(word: &str) -> bool {
+    word == "help" || Command::has_subcommand(word)
 }
 
 /// Returns the path that is no file, but the name of a command, as in `cib-lint --format json drill cib.xml`.

@@ -10,7 +10,6 @@ use cib_rules::internal::{
     take_skips, traits,
 };
 use cib_rules::{Category, Context, Rule, Severity, reading};
-use foldhash::HashSet;
 
 use super::causes::link_causes;
 use super::core_checks::NodeSummary;
@@ -223,12 +222,11 @@ impl Linter {
 
     /// Runs the remaining core rules if any core check is selected: ignoring a rule hides its findings, but passes no check.
     fn run_ignored_core_rules(&self, mut context: Context<'_>, skips: &mut Skips) -> Diagnostics {
-        let enabled: HashSet<_> = self.config.rules.iter().map(|rule| rule.id).collect();
         let selected = core_checks::selected(self);
 
         let mut all = Vec::new();
         for rule in cib_rules::ALL {
-            if enabled.contains(rule.id) || selected.is_empty() || !may_concern_core_check(rule) {
+            if self.is_enabled(rule.id) || selected.is_empty() || !may_concern_core_check(rule) {
                 continue;
             }
 

@@ -1,6 +1,7 @@
 //! Recognizes the names of parameters and options whose values are secrets.
 
 use std::ops::Range;
+use std::sync::LazyLock;
 
 use super::{
     AUTHORIZATION_SCHEMES, LOGIN_CONNECTORS, LOGIN_OPTIONS, PASSWORD_OPTIONS, PASSWORD_PHRASES,
@@ -8,6 +9,11 @@ use super::{
     SECRET_SETTING_PARTS, SECRET_SETTINGS, SECRET_WORD_PARTS, SECRET_WORDS,
 };
 use crate::value::placeholder;
+
+// The lists with which every name is compared.
+static PARTS: LazyLock<Vec<Word<'_>>> = LazyLock::new(|| Word::all(SECRET_PARTS));
+static WORD_PARTS: LazyLock<Vec<Word<'_>>> = LazyLock::new(|| Word::all(SECRET_WORD_PARTS));
+static WORDS: LazyLock<Vec<Word<'_>>> = LazyLock::new(|| Word::all(SECRET_WORDS));
 
 /// Returns whether a parameter name, even a misspelled one, indicates a secret value. Ignores case and word separators.
 ///
@@ -27,8 +33,8 @@ pub fn is_secret(name: &str) -> bool {
         .iter()
         .any(|known| equals_ignoring_separators(known, numbered))
         || SECRET_ENDS.iter().any(|end| numbered.ends_with(end))
-        || SECRET_PARTS.iter().any(|part| whole_word.contains(part))
-        || SECRET_WORD_PARTS.iter().any(|part| name.contains(part))
+        || PARTS.iter().any(|part| whole_word.contains(part))
+        || WORD_PARTS.iter().any(|part| name.contains(part))
         || is_typo_of_secret(name.text, &whole);
     looks_secret && !has_non_secret_suffix(&whole)
 }
@@ -88,7 +94,9 @@ pub(crate) fn password_phrases() -> &'static [&'static str] {
 pub(crate) fn is_secret_setting(name: &str) -> bool {
     let name = without_separators(&name.to_ascii_lowercase());
     let word = Word::new(&name);
-    SECRET_SETTINGS.iter().any(|known| word.is_typo_of(known))
+    SECRET_SETTINGS
+        .iter()
+        .any(|known| word.is_typo_of(&Word::new(known)))
         || SECRET_SETTING_PARTS.iter().any(|part| name.contains(part))
 }
 
@@ -133,10 +141,12 @@ fn without_separators(name: &str) -> String {
 
 /// Returns whether `known`, without its separators, equals `whole`.
 fn equals_ignoring_separators(known: &str, whole: &str) -> bool {
-    known
-        .chars()
-        .filter(|c| !is_separator(*c))
-        .eq(whole.chars())
+    // A known name starts with a letter, which rules out most names at once.
+    known.as_bytes().first() == whole.as_bytes().first()
+        && known
+            .chars()
+            .filter(|c| !is_separator(*c))
+            .eq(whole.chars())
 }
 
 /// Returns whether a name describes the location or handling of a secret, like `password_script`, rather than the
@@ -153,7 +163,7 @@ fn is_typo_of_secret(name: &str, whole: &str) -> bool {
     let mut words = name.split(is_separator).chain(whole);
     words.any(|word| {
         let word = Word::new(word);
-        SECRET_WORDS.iter().any(|secret| word.is_typo_of(secret))
+        WORDS.iter().any(|secret| word.is_typo_of(secret))
     })
 }
 
@@ -173,25 +183,26 @@ impl<'t> Word<'t> {
         Self { text, letters }
     }
 
-    /// Returns whether more than `more_than` letters of `other` are missing from this word.
-    fn lacks_letters(&self, more_than: usize, other: &str) -> bool {
-        let mut lacking = other
-            .bytes()
-            .filter(|byte| self.letters & letter_bit(*byte) == 0);
-        lacking.nth(more_than).is_some()
+    fn all(texts: &[&'t str]) -> Vec<Self> {
+        texts.iter().copied().map(Self::new).collect()
     }
 
-    fn contains(&self, part: &str) -> bool {
-        !self.lacks_letters(0, part) && self.text.contains(part)
+    /// Counts the different letters of `other` that this word lacks.
+    fn missing_letters(&self, other: &Word<'_>) -> usize {
+        (other.letters & !self.letters).count_ones() as usize
+    }
+
+    fn contains(&self, part: &Word<'_>) -> bool {
+        self.missing_letters(part) == 0 && self.text.contains(part.text)
     }
 
     /// Returns whether this word is a likely typo of `known`: at most one edit away, or two for long words.
-    fn is_typo_of(&self, known: &str) -> bool {
-        let max_edits = if known.len() < 8 { 1 } else { 2 };
-        self.text.len().abs_diff(known.len()) <= max_edits
-            && !self.lacks_letters(max_edits, known)
-            && !Word::new(known).lacks_letters(max_edits, self.text)
-            && strsim::damerau_levenshtein(self.text, known) <= max_edits
+    fn is_typo_of(&self, known: &Word<'_>) -> bool {
+        let max_edits = if known.text.len() < 8 { 1 } else { 2 };
+        self.text.len().abs_diff(known.text.len()) <= max_edits
+            && self.missing_letters(known) <= max_edits
+            && known.missing_letters(self) <= max_edits
+            && strsim::damerau_levenshtein(self.text, known.text) <= max_edits
     }
 }
 
@@ -255,7 +266,7 @@ mod tests {
                         format!("{before}{letter}{}", &behind[1..]),
                         format!("{before}{}", &behind[1..]),
                     ] {
-                        assert!(Word::new(&slip).is_typo_of(known), "{slip}");
+                        assert!(Word::new(&slip).is_typo_of(&Word::new(known)), "{slip}");
                     }
                 }
             }

@@ -18,6 +18,10 @@ const HEADING: &str = "#==[ ";
 
 /// Returns whether a text has supportconfig headings.
 pub(super) fn has_headings(bytes: &[u8]) -> bool {
+    // This runs for every input, and most need not be decoded.
+    if !bytes.contains(&b'#') || !bytes.contains(&b'[') {
+        return false;
+    }
     let text = decode(bytes);
     let mut headings = memchr::memmem::find_iter(text.as_bytes(), HEADING);
     headings.any(|at| at == 0 || text.as_bytes()[at - 1] == b'\n')

@@ -13,9 +13,9 @@ impl Agent {
             self.apply_correction(correction);
         }
         let class = self.class().to_owned();
-        for parameter in &mut self.parameters {
+        for parameter in self.parameters.iter_mut().filter(|it| it.required) {
             let any = facts::read_by_any_agent(&class, &parameter.name);
-            parameter.required &= !any.is_some_and(|any| any.supplied);
+            parameter.required = !any.is_some_and(|any| any.supplied);
         }
         self
     }
