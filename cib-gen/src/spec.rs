@@ -17,6 +17,7 @@ use std::collections::HashSet;
 
 pub use builder::{GuestBuilder, SpecBuilder};
 use cib_model::Span;
+use cib_model::internal::StableSort as _;
 use cib_model::value::{Duration, Scalar as _};
 use default_agent::AgentChoice;
 pub(crate) use file::wrong_file::DOMAINS;
@@ -210,7 +211,7 @@ impl Spec {
     /// Groups the guests by hypervisor, as a specification file does.
     pub(crate) fn sort_guests(&mut self) {
         self.guests
-            .sort_by_key(|guest| (guest.hypervisor, guest.migrates));
+            .stable_sort_by_key(|guest| (guest.hypervisor, guest.migrates));
         self.index.rebuild(&self.guests);
     }
 

@@ -22,7 +22,7 @@ mod services;
 use std::fmt;
 
 use cib_model::diff::DiffOptions;
-use cib_model::internal::{FailoverCheck, Phase, Prediction, predictions};
+use cib_model::internal::{FailoverCheck, Phase, Prediction, StableSort as _, predictions};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile};
 use cib_rules::internal::ids;
@@ -195,7 +195,7 @@ impl ChangeReview {
                 hazards.append(&mut found);
             }
 
-            hazards.sort_by_key(|hazard| (!hazard.kind.is_harm(), hazard.kind));
+            hazards.stable_sort_by_key(|hazard| (!hazard.kind.is_harm(), hazard.kind));
             for hazard in &mut hazards {
                 for text in hazard.help.iter_mut().chain([&mut hazard.message]) {
                     new.project.secrets.hide_in_message(text);

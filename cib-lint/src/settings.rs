@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 
 use checks::Standard;
 use cib_model::input::SourceError;
+use cib_model::internal::StableSort as _;
 use cib_model::{SourceFile, Span};
 use cib_rules::{Rule, Severity};
 use serde::Deserialize;
@@ -216,7 +217,7 @@ impl Reader<'_> {
         }
 
         // Severities of single rules go last, so that they win regardless of the alphabetical order of the keys.
-        severities.sort_by_key(|(choice, _)| {
+        severities.stable_sort_by_key(|(choice, _)| {
             matches!(choice, RuleSelector::Rule(_)) && choice.core_check().is_none()
         });
         Ok(Config {

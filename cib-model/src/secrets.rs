@@ -50,6 +50,7 @@ use tag::{Attribute, Tag};
 use crate::facts;
 use crate::host::HostFileKind;
 use crate::input::FileKind;
+use crate::text::sort::StableSort as _;
 use crate::text::{SourceFile, Span};
 
 /// Returns the byte range of a URI that is or may be a password. Mask it before showing any part of the URI.
@@ -231,7 +232,7 @@ fn chunk_at(text: &str, start: usize) -> Range<usize> {
 
 fn merge_ranges(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
     ranges.retain(|range| !range.is_empty());
-    ranges.sort_by_key(|range| (range.start, range.end));
+    ranges.stable_sort_by_key(|range| (range.start, range.end));
     ranges.dedup_by(|next, last| {
         let touches = next.start <= last.end;
         if touches {

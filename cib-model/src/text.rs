@@ -20,6 +20,7 @@ pub mod limits;
 pub(crate) mod list;
 pub(crate) mod quote;
 pub(crate) mod shell;
+pub(crate) mod sort;
 pub(crate) mod source;
 pub(crate) mod span;
 pub(crate) mod suggest;

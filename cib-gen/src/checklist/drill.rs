@@ -1,5 +1,7 @@
 //! Tests of the fencing: the harmless ones first, then one node at a time.
 
+use cib_model::internal::StableSort as _;
+
 use super::item::{Item, Section};
 use super::situation::{ChecklistInput, Host};
 use crate::agent::Agent;
@@ -191,7 +193,7 @@ fn disruptive_tests(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Item>
         .iter()
         .flat_map(|host| host.targets.iter().map(move |target| (host, target)))
         .collect();
-    targets.sort_by_key(|(_, target)| Some(target.node.as_str()) == protected);
+    targets.stable_sort_by_key(|(_, target)| Some(target.node.as_str()) == protected);
     let nodes = input.nodes();
 
     let mut items = Vec::new();

@@ -7,6 +7,7 @@
 use std::net::IpAddr;
 
 use cib_model::facts;
+use cib_model::internal::StableSort as _;
 
 use super::item::Item;
 use super::situation::{ChecklistInput, FIREWALL_CAPTION, Host};
@@ -118,7 +119,7 @@ fn socket_item(host: &Host<'_>, transport: &str) -> Item {
         .filter(|daemon| daemon.network)
         .map(|d| d.name)
         .collect();
-    names.sort_by_key(|name| *name == "libvirtd");
+    names.stable_sort_by_key(|name| *name == "libvirtd");
     let sockets: Vec<_> = names
         .iter()
         .map(|name| format!("{name}-{transport}.socket"))

@@ -4,6 +4,7 @@ use std::time::Duration;
 use std::{io, panic, thread};
 
 use cib_lint::system::process;
+use cib_model::internal::StableSort as _;
 use cib_model::libvirt::is_uuid;
 
 use crate::inventory::{FoundDomain, HypervisorDomains};
@@ -121,7 +122,7 @@ fn parse_domain_lists(printed: &str) -> Option<Vec<FoundDomain>> {
         }
     }
 
-    domains.sort_by(|one, other| one.name.cmp(&other.name));
+    domains.stable_sort_by(|one, other| one.name.cmp(&other.name));
     is_transient.then_some(domains)
 }
 

@@ -7,6 +7,7 @@
 use cib_model::cib::{Attr, Edits, ElementSpans, FencingLevel, Location};
 use cib_model::cluster::{FenceDevice, host_domain_entries, host_list_entries, host_map_entries};
 use cib_model::corosync::CorosyncConf;
+use cib_model::internal::StableSort as _;
 use cib_model::text::{Edit, apply_edits};
 use cib_model::{Cluster, SourceFile, Span};
 
@@ -291,7 +292,7 @@ impl Pruned {
         self.removals
             .retain(|removal| edits.iter().all(|edit| edit.span != removal.span));
         edits.extend(self.removals);
-        edits.sort_by_key(|edit| (edit.span.start(), edit.span.end()));
+        edits.stable_sort_by_key(|edit| (edit.span.start(), edit.span.end()));
         generated.edits = edits;
         // A level that the plan creates again under the same id is not worth a note.
         let plan = &mut generated.plan;

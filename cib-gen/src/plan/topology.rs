@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use cib_model::cib::{Attr, FencingLevel};
 use cib_model::cluster::WATCHDOG;
+use cib_model::internal::StableSort as _;
 use cib_model::{Cluster, Span};
 
 use super::device::Device;
@@ -160,7 +161,7 @@ impl<'c> ExistingLevels<'c> {
             });
         }
 
-        levels.sort_by_key(|level| level.index);
+        levels.stable_sort_by_key(|level| level.index);
         Ok(levels)
     }
 
@@ -270,7 +271,7 @@ fn sort_by_index<'c>(levels: impl Iterator<Item = &'c FencingLevel<'c>>) -> Vec<
     let mut levels: Vec<_> = levels
         .filter_map(|level| Some((level.valid_index()?, level)))
         .collect();
-    levels.sort_by_key(|(index, _)| *index);
+    levels.stable_sort_by_key(|(index, _)| *index);
     levels
 }
 

@@ -1,6 +1,7 @@
 //! Checks that each guest runs where the specification expects it.
 
 use cib_model::Cib;
+use cib_model::internal::StableSort as _;
 
 use super::Obstacle;
 use super::verdict::Verdict;
@@ -23,7 +24,7 @@ pub(super) fn join_hypervisors(verdicts: &mut Vec<Verdict>, node: &str) {
         .filter(|verdict| has_state(verdict, "running"))
         .count();
     // The level needs every hypervisor, so any problem decides.
-    own.sort_by_key(|verdict| {
+    own.stable_sort_by_key(|verdict| {
         (
             verdict.problem.is_none(),
             !has_state(verdict, "running"),

@@ -5,6 +5,7 @@ use std::fmt;
 use cib_lint::Severity;
 use cib_lint::hazards::{Hazard, HazardKind};
 use cib_model::SourceFile;
+use cib_model::internal::StableSort as _;
 use cib_model::secrets::Secrets;
 use cib_rules::internal::ids;
 
@@ -146,7 +147,7 @@ impl Reviewed {
         messages.extend(risks);
         messages.extend(self.describe_format());
         messages.extend(hazards.0.into_iter().map(|(_, message)| message));
-        messages.sort_by_key(|message| message.kind);
+        messages.stable_sort_by_key(|message| message.kind);
 
         self.hide_secrets(messages.iter_mut().flat_map(|message| {
             [
@@ -306,7 +307,7 @@ impl<'r> Hazards<'r> {
             }
         }
         // The state of a node explains the other hazards with its remedy, such as the stop of its services.
-        hazards.sort_by_key(|hazard| hazard.node.is_none());
+        hazards.stable_sort_by_key(|hazard| hazard.node.is_none());
 
         let mut entries: Vec<(&Hazard, Message)> = Vec::new();
         for hazard in hazards {

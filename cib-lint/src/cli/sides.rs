@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
-use cib_model::internal::Play;
+use cib_model::internal::{Play, StableSort as _};
 
 use super::args::LintArgs;
 use super::input::{self, Extent, Inputs, SearchSettings};
@@ -287,7 +287,7 @@ impl RevisionFiles {
         let mut text = text.to_owned();
         // An inner path comes first: `cib.xml` starts with `cib`.
         let mut paths: Vec<_> = self.paths.iter().collect();
-        paths.sort_by_key(|(copy, _)| std::cmp::Reverse(copy.as_os_str().len()));
+        paths.stable_sort_by_key(|(copy, _)| std::cmp::Reverse(copy.as_os_str().len()));
         for (copy, shown) in paths {
             let copy = copy.to_string_lossy();
             text = text.replace(copy.trim_end_matches('/'), shown.trim_end_matches('/'));

@@ -1,5 +1,6 @@
 //! The lines of a diff report that the terminal and Markdown formats share.
 
+use cib_model::internal::StableSort as _;
 use foldhash::HashMap;
 
 use super::{
@@ -238,7 +239,7 @@ fn action_groups(
 /// Returns the rows for the actions of one step, in the order in which they complete.
 fn action_rows(report: &DiffReport, actions: &[Action]) -> Vec<ActionRow> {
     let mut actions: Vec<_> = actions.iter().collect();
-    actions.sort_by_key(|action| action.sequence);
+    actions.stable_sort_by_key(|action| action.sequence);
     let is_same = |one: &&Action, other: &&Action| {
         (&one.resource, one.action, &one.reason, &one.causes)
             == (&other.resource, other.action, &other.reason, &other.causes)

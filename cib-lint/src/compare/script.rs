@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use cib_model::diff::{DiffOptions, apply_script};
 use cib_model::input::Translation;
-use cib_model::internal::{UnfollowedReason, accept_commands, unfollowed};
+use cib_model::internal::{StableSort as _, UnfollowedReason, accept_commands, unfollowed};
 use cib_model::secrets::Secrets;
 use cib_model::{Parsed, SourceFile};
 use cib_rules::reading::COMMAND_NOT_CHECKED;
@@ -66,7 +66,7 @@ pub(super) fn programs(project: &Project<'_>) -> (Vec<Program>, Vec<NotChecked>)
         .unwrap_or_default()
         .iter()
         .collect();
-    commands.sort_by_key(|it| (it.span, &it.program));
+    commands.stable_sort_by_key(|it| (it.span, &it.program));
     commands.dedup_by_key(|it| (it.span, &it.program));
 
     let mut lines = BTreeMap::<_, Vec<u32>>::new();
@@ -96,7 +96,7 @@ pub(super) fn programs(project: &Project<'_>) -> (Vec<Program>, Vec<NotChecked>)
     }
 
     let mut lines: Vec<_> = lines.into_iter().collect();
-    lines.sort_by_key(|(_, numbers)| numbers[0]);
+    lines.stable_sort_by_key(|(_, numbers)| numbers[0]);
     let programs = lines.into_iter().map(|((name, reason), mut numbers)| {
         numbers.dedup();
         let noun = if numbers.len() == 1 { "line" } else { "lines" };

@@ -3,6 +3,8 @@
 mod changes;
 pub(super) mod harms;
 
+use cib_model::internal::StableSort as _;
+
 use super::effect::{Effect, Kind, Place, Severity};
 use super::{DrillReport, EventKind, NotFenced, PlayedEvent, Reaction};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
@@ -212,7 +214,7 @@ fn guest_reactions(event: &PlayedEvent) -> Vec<Effect<'_>> {
         })
     });
     let mut effects: Vec<_> = effects.collect();
-    effects.sort_by_key(|effect| effect.kind);
+    effects.stable_sort_by_key(|effect| effect.kind);
     effects.dedup();
     effects
 }

@@ -1,5 +1,6 @@
 //! Renders the examples of a rule, annotated with its findings.
 
+use cib_model::internal::StableSort as _;
 use cib_model::text::{Language, Position};
 use cib_model::{SourceFile, Span, facts};
 use cib_rules::{Example, Rule};
@@ -60,7 +61,7 @@ pub(super) fn with_findings(
         .flat_map(Annotation::all)
         .filter_map(|mark| cib.map_or(Some(mark), |cib| mark.in_text(cib)))
         .collect();
-    marks.sort_by_key(|mark| (mark.start, mark.sign));
+    marks.stable_sort_by_key(|mark| (mark.start, mark.sign));
     let marked = |source: &SourceFile| {
         let mut text = String::new();
         for (line, number) in with_final_newline(source.text()).lines().zip(1..) {

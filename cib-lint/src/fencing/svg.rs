@@ -7,6 +7,8 @@ mod layout;
 use footer::Footer;
 use layout::{Layout, Span};
 
+use cib_model::internal::StableSort as _;
+
 use super::graph::{DeviceBox, Edge, EndpointBox, Graph};
 use super::labels::{self, NOT_FENCED};
 use super::{Coverage, FencedNode, FencingReport, Way};
@@ -151,7 +153,7 @@ impl Picture<'_> {
     fn draw(&self, canvas: &mut Canvas) {
         // Draw edges below boxes, and usable edges below unusable ones.
         let mut edges: Vec<&Edge> = self.graph.edges.iter().collect();
-        edges.sort_by_key(|edge| edge.usable == Some(false));
+        edges.stable_sort_by_key(|edge| edge.usable == Some(false));
         for edge in edges {
             self.edge(canvas, edge);
         }
@@ -203,7 +205,7 @@ impl Picture<'_> {
             .iter()
             .filter_map(|at| self.layout.devices.get(*at))
             .collect();
-        spans.sort_by_key(|span| span.top);
+        spans.stable_sort_by_key(|span| span.top);
 
         for (at, device) in spans.into_iter().enumerate() {
             let y = device.middle();

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use cib_model::change::{Commands, Impact};
 use cib_model::diff::{PropertyKind, changes_between};
 use cib_model::input::Translation;
-use cib_model::internal::{Budget, has_too_many_instances, literal_edit};
+use cib_model::internal::{Budget, StableSort as _, has_too_many_instances, literal_edit};
 use cib_model::text::{Edit, Language, apply_edits};
 use cib_model::xml::Root;
 use cib_model::{Cluster, SourceFile, Span};
@@ -101,7 +101,7 @@ impl FixVerifier<'_, '_> {
             .iter()
             .flat_map(|candidate| candidate.fix.edits.clone())
             .collect();
-        edits.sort_by_key(|edit| edit.span);
+        edits.stable_sort_by_key(|edit| edit.span);
         if !are_valid_edits(&edits, self.original.cluster.parsed().source.text()) {
             return Err((FixRejection::Misplaced, None));
         }
@@ -140,7 +140,7 @@ impl FixVerifier<'_, '_> {
         fixes: &[Candidate<'_>],
     ) -> Result<(), Rejection> {
         let mut rules: Vec<_> = fixes.iter().map(|fix| fix.finding.rule).collect();
-        rules.sort_by_key(|rule| rule.id);
+        rules.stable_sort_by_key(|rule| rule.id);
         rules.dedup_by_key(|rule| rule.id);
         let before = self.original.findings(&rules);
         let resolved = findings_of(fixes, &before);
@@ -320,7 +320,7 @@ fn literal_edits(
         .iter()
         .map(|edit| literal_edit(source, translation, edit))
         .collect::<Option<Vec<_>>>()?;
-    edits.sort_by_key(|edit| edit.span);
+    edits.stable_sort_by_key(|edit| edit.span);
     // In a loop, the fixes for several resources edit one word.
     edits.dedup();
     are_valid_edits(&edits, source.text()).then_some(edits)

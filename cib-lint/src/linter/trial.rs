@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use cib_model::input::{Companions, Translation};
-use cib_model::internal::{has_maintenance, with_files_of, without_maintenance};
+use cib_model::internal::{StableSort as _, has_maintenance, with_files_of, without_maintenance};
 use cib_model::text::{Edit, apply_edits, quote_value};
 use cib_model::{Cluster, SourceFile};
 use cib_rules::{Area, Category, Rule, Severity};
@@ -54,7 +54,7 @@ pub(crate) fn after_maintenance<T>(
 /// Sorts edits, and drops each one that overlaps the one before: it can lie inside an element that another one removes.
 pub(super) fn disjoint(edits: &[Edit]) -> Vec<Edit> {
     let mut edits = edits.to_vec();
-    edits.sort_by_key(|edit| edit.span);
+    edits.stable_sort_by_key(|edit| edit.span);
     edits.dedup_by(|next, last| next.span.start() < last.span.end());
     edits
 }
@@ -226,7 +226,7 @@ impl Trial<'_, '_, '_> {
         };
         // A disabled rule reports harm just as well.
         let mut rules = [cib_rules::ALL, &linter.config.rules].concat();
-        rules.sort_by_key(|rule| rule.id);
+        rules.stable_sort_by_key(|rule| rule.id);
         rules.dedup_by_key(|rule| rule.id);
         let after = group_by_rule(linter.rerun(new, related, &rules));
         if after.is_empty() {

@@ -2,6 +2,7 @@
 //!
 //! An agent that receives no action reboots its target. No other code builds the input of an agent.
 
+use cib_model::internal::StableSort as _;
 use cib_model::secrets::has_secret;
 use cib_model::text::quote_value;
 
@@ -131,7 +132,7 @@ impl Command {
     fn agent(check: &Check, mut pairs: Vec<(String, String)>, action: &str) -> Self {
         // An agent uses the last of `port` and `plug`. A device for which that may be a different `port`, as with any
         // GLib before 2.60, is not probed: see `PlugReading::UsesEither`.
-        pairs.sort_by_key(|(name, _)| name == "plug");
+        pairs.stable_sort_by_key(|(name, _)| name == "plug");
         if check.is_of_cluster_glue() {
             pairs.push(("plugin".to_owned(), check.agent.clone()));
         }

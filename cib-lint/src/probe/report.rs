@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use cib_model::internal::StableSort as _;
 use cib_model::text::quote_value;
 use serde::Serialize;
 
@@ -99,7 +100,7 @@ impl ProbeReport {
     /// Returns one sentence for each failure, those without a working fallback first.
     pub(crate) fn failures(&self) -> Vec<String> {
         let mut nodes = Vec::from_iter(&self.nodes);
-        nodes.sort_by_key(|node| node.result != Outcome::Failed);
+        nodes.stable_sort_by_key(|node| node.result != Outcome::Failed);
         let from = quote_value(&self.from);
 
         let mut sentences = Vec::new();

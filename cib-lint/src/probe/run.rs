@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 use std::io::ErrorKind;
 use std::time::{Duration, Instant};
 
+use cib_model::internal::StableSort as _;
+
 use super::check::Check;
 use super::command::{Command, Query, Reply};
 use super::diagnose::NO_POWER_STATE;
@@ -67,7 +69,7 @@ pub(crate) fn run_within(
         results
     };
     let mut results = threads::map(MAX_PARALLEL, &groups, || run_group).concat();
-    results.sort_by_key(|(at, _)| *at);
+    results.stable_sort_by_key(|(at, _)| *at);
     results.into_iter().map(|(_, result)| result).collect()
 }
 

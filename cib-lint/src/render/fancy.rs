@@ -5,6 +5,7 @@ mod excerpt;
 use std::io::{self, Write};
 
 use cib_model::SourceFile;
+use cib_model::internal::StableSort as _;
 use cib_rules::{Safety, Severity};
 use excerpt::Excerpts;
 
@@ -149,7 +150,7 @@ impl<'r> TerminalView<'r> {
             self.write_in_full(problem, &excerpts, out)?;
         }
 
-        brief.sort_by_key(|it| (it.first.file, it.first.finding.primary.span));
+        brief.stable_sort_by_key(|it| (it.first.file, it.first.finding.primary.span));
         for info in &brief {
             self.write_briefly(info, out)?;
         }
@@ -201,7 +202,7 @@ impl<'r> TerminalView<'r> {
             .collect();
         steps.dedup();
         // An effect without a command would seem to belong to the command before it.
-        steps.sort_by_key(|(command, _)| command.is_some());
+        steps.stable_sort_by_key(|(command, _)| command.is_some());
 
         for (command, effect) in steps {
             // Without a command, the effect is that of following the help.

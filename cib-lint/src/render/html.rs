@@ -12,6 +12,7 @@ mod side;
 use std::io::{self, Write};
 
 use cib_model::SourceFile;
+use cib_model::internal::StableSort as _;
 use file::Files;
 use maud::{DOCTYPE, Markup, PreEscaped, html as markup};
 use overview::ClusterView;
@@ -168,7 +169,7 @@ fn counts(Totals(counted): &Totals) -> Markup {
 /// Renders the pages of the rules that have findings, folded.
 fn rules(problems: &[Problem<'_>]) -> Markup {
     let mut rules: Vec<_> = problems.iter().map(|it| it.first.finding.rule).collect();
-    rules.sort_by_key(|rule| rule.id);
+    rules.stable_sort_by_key(|rule| rule.id);
     rules.dedup_by_key(|rule| rule.id);
     markup! {
         @if !rules.is_empty() {

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
+use cib_model::internal::StableSort as _;
 use cib_rules::Safety;
 
 use super::common::problems::with_effective_severities;
@@ -45,7 +46,7 @@ pub(crate) fn statistics(review: &Review, out: &mut dyn Write) -> io::Result<()>
     }
 
     let mut rows: Vec<_> = counts.into_iter().collect();
-    rows.sort_by_key(|(_, (all, _))| Reverse(*all));
+    rows.stable_sort_by_key(|(_, (all, _))| Reverse(*all));
     writeln!(out, "COUNT  FIXABLE  SEVERITY  RULE")?;
 
     for ((Reverse(severity), rule), (all, fixable)) in rows {

@@ -7,6 +7,7 @@ use std::hash::BuildHasher as _;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use cib_model::input::FileId;
+use cib_model::internal::StableSort as _;
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
 use cib_rules::finding::{Affected, Finding};
@@ -156,7 +157,7 @@ impl Record {
                 .all(|affected| affected.object != *subject);
 
         self.affected
-            .sort_by(|one, other| one.object.id.cmp(&other.object.id));
+            .stable_sort_by(|one, other| one.object.id.cmp(&other.object.id));
         self.affected.dedup_by(|next, kept| {
             let is_same = next.object == kept.object;
             if is_same {
@@ -229,7 +230,7 @@ pub(crate) struct Records(Vec<Record>);
 impl Records {
     pub(crate) fn extend(&mut self, records: impl IntoIterator<Item = Record>) {
         self.0.extend(records);
-        self.0.sort_by_key(|record| record.key);
+        self.0.stable_sort_by_key(|record| record.key);
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = &Record> {

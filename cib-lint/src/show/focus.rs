@@ -2,6 +2,7 @@
 
 use cib_model::SourceFile;
 use cib_model::diff::{Diff, DiffOptions, apply_script};
+use cib_model::internal::StableSort as _;
 use cib_model::text::shell_word;
 
 use super::{Link, LinkKind, Overview, links, stacks, units};
@@ -118,7 +119,7 @@ fn effect_of_stop(project: &Project<'_>, id: &str) -> Option<String> {
 
     let own = cluster.primitives_within(cluster.resource(id)?);
     actions.retain(|action| !action.is_direct && own.iter().all(|it| it.id() != action.resource));
-    actions.sort_by_key(|action| action.kind);
+    actions.stable_sort_by_key(|action| action.kind);
     let clauses = actions.chunk_by(|one, other| one.kind == other.kind);
     let clauses: Vec<_> = clauses
         .map(|same| {

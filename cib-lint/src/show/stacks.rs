@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cib_model::internal::StableSort as _;
+
 use super::{Link, LinkKind, Stack, Unit};
 use crate::text::phrases::short_comma_list;
 
@@ -127,7 +129,7 @@ pub(super) fn arrange(units: &[Unit], links: Vec<Link>) -> Vec<Stack> {
     for start in 0..units.len() {
         let mut members = walk(&neighbours, start, &mut is_grouped);
         // What no order concerns, such as an address beside a database, comes last.
-        members.sort_by_key(|at| (earlier[*at].is_empty(), *at));
+        members.stable_sort_by_key(|at| (earlier[*at].is_empty(), *at));
 
         let mut stack = Stack::default();
         for at in members
@@ -152,6 +154,6 @@ pub(super) fn arrange(units: &[Unit], links: Vec<Link>) -> Vec<Stack> {
         });
     }
 
-    stacks.sort_by_key(|stack| stack.links.is_empty());
+    stacks.stable_sort_by_key(|stack| stack.links.is_empty());
     stacks
 }

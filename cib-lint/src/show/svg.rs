@@ -3,6 +3,8 @@
 
 use std::collections::BTreeMap;
 
+use cib_model::internal::StableSort as _;
+
 use super::{Link, LinkKind, Overview, Stack, Unit};
 use crate::picture::{Canvas, STYLE, TextStyle, to_i64};
 
@@ -54,7 +56,7 @@ impl<'s> Side<'s> {
         }
 
         let mut spans = Vec::from_iter(spans);
-        spans.sort_by_key(|(_, span)| *span);
+        spans.stable_sort_by_key(|(_, span)| *span);
         let mut ends = Vec::new();
         let mut lanes = BTreeMap::new();
         for (primary, (first, last)) in spans {

@@ -5,7 +5,7 @@ mod groups;
 use cib_model::cluster::{ActiveInstance, ClusterResource, RecordedFailure};
 use cib_model::drill::{Drill, PlanAction};
 use cib_model::input::Companions;
-use cib_model::internal::{changed_cluster, with_files_of};
+use cib_model::internal::{StableSort as _, changed_cluster, with_files_of};
 use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{self, DateTime};
@@ -105,7 +105,7 @@ impl StatusReport {
         let filter = selected.map(|_| &services[..]);
         let mut groups = groups::by_root_cause(investigator.diagnose(&services), filter);
         // A fence device alone takes no service down, so it must not be named as the first cause of an outage.
-        groups.sort_by_key(|group| {
+        groups.stable_sort_by_key(|group| {
             let is_device = |it: &Diagnosis<'_>| matches!(it.subject, Subject::Service(index) if snapshot.services[index].is_fence_device());
             (!group[0].is_alarm, group.iter().all(is_device))
         });
@@ -245,7 +245,7 @@ impl Builder<'_, '_> {
                 role: Role::Stopped,
             });
         let mut now: Vec<_> = active.chain(stopped).collect();
-        now.sort_by(|one, other| {
+        now.stable_sort_by(|one, other| {
             (&one.resource, one.instance, &one.node).cmp(&(
                 &other.resource,
                 other.instance,

@@ -6,6 +6,7 @@ mod nodes;
 mod placement;
 
 use cib_model::cluster::SlowOperation;
+use cib_model::internal::StableSort as _;
 use cib_model::text::quote_value;
 use cib_model::value::Role;
 
@@ -148,7 +149,7 @@ impl<'v> Investigator<'_, 'v> {
             );
         }
         states.extend(self.recovered(index));
-        states.sort_by_key(|(state, _)| *state == State::Unmanaged);
+        states.stable_sort_by_key(|(state, _)| *state == State::Unmanaged);
         states
     }
 
@@ -221,7 +222,7 @@ impl<'v> Investigator<'_, 'v> {
             .iter()
             .filter(|it| it.is_orphan)
             .collect();
-        orphans.sort_by_key(|it| it.resource);
+        orphans.stable_sort_by_key(|it| it.resource);
         let is_kept = self
             .snapshot
             .cluster

@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use cib_model::drill::Event;
-use cib_model::internal::{Judgement, Loss, Shortfall, acts_without, broken_replication};
+use cib_model::internal::{
+    Judgement, Loss, Shortfall, StableSort as _, acts_without, broken_replication,
+};
 use cib_model::text::quote_value;
 use cib_model::value::Role;
 
@@ -120,7 +122,7 @@ impl Failover {
         }
 
         losses.retain(|loss| loss.pin.is_none());
-        losses.sort_by_key(|loss| {
+        losses.stable_sort_by_key(|loss| {
             (
                 loss.shortfall != Shortfall::Unpromoted,
                 snapshot.service_of(loss.service),

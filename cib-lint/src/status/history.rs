@@ -35,6 +35,7 @@ mod step;
 mod summary;
 pub(super) mod timeline;
 
+use cib_model::internal::StableSort as _;
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Version};
 use event::{Certainty, Event, EventKind, Source};
@@ -260,7 +261,7 @@ fn prepare(steps: &mut [Step], files: &[SavedCib], cluster: &Cluster<'_>) {
     let secrets = cluster.secrets();
     for step in steps {
         step.events
-            .sort_by_key(|event| (event.seconds.is_none(), event.seconds));
+            .stable_sort_by_key(|event| (event.seconds.is_none(), event.seconds));
         for event in &mut step.events {
             event.file.clone_from(&files[step.file].name);
             event

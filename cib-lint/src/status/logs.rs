@@ -8,7 +8,7 @@ mod scanner;
 mod stamp;
 mod zones;
 
-use cib_model::internal::FencingResult;
+use cib_model::internal::{FencingResult, StableSort as _};
 use cib_model::value::DateTime;
 pub(super) use records::BY_HAND;
 pub(crate) use scanner::LogScanner;
@@ -196,7 +196,7 @@ fn quote<'e>(entries: impl Iterator<Item = &'e Entry>, limit: usize) -> Vec<LogL
         .filter(|entry| seen.insert(entry.message.replace(|c: char| c.is_ascii_digit(), "")))
         .take(limit)
         .collect();
-    chosen.sort_by_key(|entry| std::ptr::from_ref(*entry));
+    chosen.stable_sort_by_key(|entry| std::ptr::from_ref(*entry));
     let line = |entry: &Entry| LogLine {
         time: DateTime::from_epoch_seconds(entry.time).to_string(),
         node: entry.host.clone(),
@@ -207,7 +207,7 @@ fn quote<'e>(entries: impl Iterator<Item = &'e Entry>, limit: usize) -> Vec<LogL
 
 /// Sorts lines by time, and removes repetitions.
 pub(super) fn sort(lines: &mut Vec<LogLine>) {
-    lines.sort_by(|one, other| one.time.cmp(&other.time));
+    lines.stable_sort_by(|one, other| one.time.cmp(&other.time));
     let mut seen = foldhash::HashSet::default();
     lines.retain(|line| seen.insert((line.node.clone(), line.text.clone())));
 }

@@ -37,6 +37,7 @@ use crate::cib::{Colocation, Setting};
 use crate::cluster::{Cluster, ClusterResource, OrderedAction, ResourceElement};
 use crate::facts::{self, ResourceKind, Thing};
 use crate::text::hash::HashSet;
+use crate::text::sort::StableSort as _;
 use crate::value::Role;
 
 /// The maximum number of resources or actions to visit when following a chain of constraints.
@@ -248,7 +249,7 @@ fn checked_needs<'v, 'c>(cluster: &'v Cluster<'c>) -> CheckedNeeds<'v, 'c> {
         }
     }
 
-    needs.sort_by_key(|(it, _)| it.dependent().at);
+    needs.stable_sort_by_key(|(it, _)| it.dependent().at);
     CheckedNeeds {
         is_over_limit: !needs.is_empty() && checker.has_given_up(),
         needs,

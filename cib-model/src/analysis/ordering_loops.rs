@@ -12,6 +12,7 @@ use crate::cib::{Attr, Order};
 use crate::cluster::{Cluster, ClusterResource, OrderAction, Ordering};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
+use crate::text::sort::StableSort as _;
 
 /// The maximum number of search passes. Each pass ignores the orders that closed a loop in earlier passes. Any further
 /// loops are reported once the user has fixed these.
@@ -109,7 +110,7 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
                     .collect()
             });
             // A loop of starts usually implies a loop of stops. Report it once, for the starts.
-            components.sort_by_key(|component| !self.has_start_action(component));
+            components.stable_sort_by_key(|component| !self.has_start_action(component));
             let found = loops.len();
 
             for component in &components {

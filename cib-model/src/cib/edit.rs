@@ -11,6 +11,7 @@ use layout::{Layout, join_lines};
 use crate::cib::attr::Attr;
 use crate::cib::element::ElementSpans;
 use crate::cib::elements::document::Cib;
+use crate::text::sort::StableSort as _;
 use crate::text::{Edit, SourceFile, Span, apply_edits};
 
 /// A builder of text edits that follow the indentation and line endings of the source file.
@@ -245,7 +246,7 @@ impl<'s> Edits<'s> {
             self.changes.push(edit);
         }
         self.changes
-            .sort_by_key(|edit| (edit.span.start(), edit.span.end()));
+            .stable_sort_by_key(|edit| (edit.span.start(), edit.span.end()));
         distinct(self.changes)
     }
 

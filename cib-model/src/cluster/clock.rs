@@ -11,6 +11,7 @@ use super::options::index_by_alias;
 use super::rules::evaluate::{AttributeValue, Environment, Subject};
 use crate::cib::{Condition, DateExpression, Rule};
 use crate::text::hash::HashMap;
+use crate::text::sort::StableSort as _;
 use crate::value::DateTime;
 
 /// The maximum number of fixed dates.
@@ -79,7 +80,7 @@ impl Cluster<'_> {
                 found.push(DatedRule { rule, dates });
             }
         }
-        found.sort_by_key(|dated| dated.rule.place.tag);
+        found.stable_sort_by_key(|dated| dated.rule.place.tag);
         found.dedup_by_key(|dated| dated.rule.place.tag);
         found
     }

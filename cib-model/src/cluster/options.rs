@@ -11,6 +11,7 @@ use super::{Cluster, read};
 use crate::cib::{AttributeSet, Cib, NvPair, Setting};
 use crate::facts::{self, ClusterOption};
 use crate::text::hash::HashMap;
+use crate::text::sort::StableSort as _;
 use crate::value::{Boolean, DateTime, Duration, Scalar as _, Score, Version};
 
 /// The id of the property set that takes precedence over all others (`lib/common/nvpair.c`).
@@ -180,7 +181,7 @@ impl<'c> Cluster<'c> {
         for values in &mut all {
             // Pacemaker searches all sets for the new name before it tries the old one (`lib/common/options.c`).
             let reads = |name: &str| self.reads_option(name);
-            values.sort_by_key(|value| value.option.renamed_to.is_some_and(reads));
+            values.stable_sort_by_key(|value| value.option.renamed_to.is_some_and(reads));
             mark_overridden(values);
         }
         all.into_iter().flatten().collect()

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::index::references::References;
 use crate::cib::{AttributeSet, NvPair, Setting};
 use crate::text::hash::{HashMap, HashSet};
+use crate::text::sort::StableSort as _;
 use crate::value::Score;
 
 /// Attribute sets in Pacemaker's lookup order: the first set that has a name wins.
@@ -23,7 +24,7 @@ impl<'c> LayeredSets<'c> {
     ) -> Self {
         let mut sets: Vec<_> = sets.into_iter().map(|set| references.set(set)).collect();
         sets.reverse();
-        sets.sort_by_key(|set| {
+        sets.stable_sort_by_key(|set| {
             let named =
                 first.is_some_and(|first| set.id.as_ref().is_some_and(|id| id.as_str() == first));
             (!named, std::cmp::Reverse(set_score(set)))

@@ -2,6 +2,7 @@
 
 use super::{CorosyncConf, Entry, Section, SectionId};
 use crate::text::Span;
+use crate::text::sort::StableSort as _;
 
 /// A node in corosync's `nodelist`: a voting member of the cluster.
 #[derive(Debug)]
@@ -115,7 +116,7 @@ impl<'a, 'c> Member<'a, 'c> {
                 None => links.push(Link { number, address }),
             }
         }
-        links.sort_by_key(|link| link.number);
+        links.stable_sort_by_key(|link| link.number);
         links
     }
 

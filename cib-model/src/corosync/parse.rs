@@ -5,6 +5,7 @@ use std::ops::Range;
 use std::sync::OnceLock;
 
 use super::{CorosyncConf, Entry, Problem, ProblemKind, Section, SectionId};
+use crate::text::sort::StableSort as _;
 use crate::text::{SourceFile, Span};
 use crate::value::placeholder::{is_marker, is_omission, is_unknown};
 
@@ -136,7 +137,9 @@ impl<'c> Parser<'c> {
         if self.conf.is_excerpt {
             self.conf.problems.clear();
         }
-        self.conf.problems.sort_by_key(|problem| problem.span);
+        self.conf
+            .problems
+            .stable_sort_by_key(|problem| problem.span);
         self.conf
     }
 

@@ -11,6 +11,7 @@ use crate::host::{
     UnitSetting, UnitState, UnitTimeout, template_of,
 };
 use crate::libvirt::domain::GuestDisks;
+use crate::text::sort::StableSort as _;
 use crate::text::{SourceFile, Span, SyntaxError, limits};
 use crate::value::placeholder::{self, has_control_tags};
 
@@ -215,7 +216,7 @@ impl<'c> HostFiles<'c> {
                 .cloned()
                 .collect();
             // A file in `/etc` replaces the packaged file of the same name.
-            files.sort_by_key(|file| (file.drop_in(), !file.path.contains("etc/systemd")));
+            files.stable_sort_by_key(|file| (file.drop_in(), !file.path.contains("etc/systemd")));
             files.dedup_by_key(|file| file.drop_in());
             self.units.push(Unit {
                 name: name.clone(),

@@ -54,6 +54,7 @@ use super::store::refusal::{self, Outcome, refuse};
 use crate::cib::Parsed;
 use crate::facts;
 use crate::facts::command_forms::ToolReleases;
+use crate::text::sort::StableSort as _;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 
 /// The value that stands for a secret in a variable.
@@ -147,7 +148,7 @@ pub(super) fn apply(
     }
     run.unread.extend(run.files.finish().err());
     run.commit(statements.last().map_or(Span::NONE, |it| it.span));
-    run.unread.sort_by_key(|error| error.span);
+    run.unread.stable_sort_by_key(|error| error.span);
     run.unread.dedup_by_key(|error| error.span);
     let statements: BTreeSet<_> = statements.iter().map(|it| it.span).collect();
     Some(Applied {

@@ -44,6 +44,7 @@ use crate::cib::{Parsed, parse};
 use crate::facts::command_forms::ToolReleases;
 use crate::readers::document::play::Play;
 use crate::readers::{ansible, document, pcs, script};
+use crate::text::sort::StableSort as _;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 use crate::value::Version;
 use crate::xml::XmlError;
@@ -210,8 +211,8 @@ impl Translation {
         statements.extend(draft.output);
         statements.retain(|span| !span.is_none());
         statements.sort_unstable();
-        unread.sort_by_key(|error| error.span);
-        ignored.sort_by_key(|error| error.span);
+        unread.stable_sort_by_key(|error| error.span);
+        ignored.stable_sort_by_key(|error| error.span);
         let generated = draft
             .corosync
             .map(|setup| GeneratedFiles::new(Some(setup.write()), None));
@@ -404,7 +405,7 @@ pub fn unsupported_commands(
         .filter_map(|call| Some(call.rejected_by(tools.or(call.implied_tools)?, is_device)))
         .flatten()
         .collect();
-    errors.sort_by_key(|error| error.span);
+    errors.stable_sort_by_key(|error| error.span);
     errors.dedup_by_key(|error| error.span);
     errors
 }

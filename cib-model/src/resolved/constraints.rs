@@ -4,6 +4,7 @@ use super::{Object, Origin, ValueType};
 use crate::cib::{Attr, ElementSpans, ResourceSet};
 use crate::cluster::Cluster;
 use crate::text::Span;
+use crate::text::sort::StableSort as _;
 use crate::value::Id;
 use crate::value::placeholder::{HIDDEN, NOT_SHOWN};
 
@@ -108,7 +109,7 @@ pub(super) fn resolve<'c>(
         objects.push(finish(cluster, object, &ticket.resource_sets, is_written));
     }
 
-    objects.sort_by_key(|object| object.span);
+    objects.stable_sort_by_key(|object| object.span);
     objects
 }
 

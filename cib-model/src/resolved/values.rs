@@ -10,6 +10,7 @@ use crate::cluster::Cluster;
 use crate::cluster::effective::EffectiveValues;
 use crate::cluster::rules::evaluate::{Environment, Subject};
 use crate::text::Span;
+use crate::text::sort::StableSort as _;
 use crate::value::placeholder::{self, HIDDEN};
 
 /// The place that a value comes from.
@@ -221,7 +222,7 @@ impl<'c> Values<'c> {
             .flatten()
             .flatten()
             .collect();
-        values.sort_by_key(|value| !value.is_configured());
+        values.stable_sort_by_key(|value| !value.is_configured());
         for value in values {
             self.add(old, value.clone());
             self.add(new, value);

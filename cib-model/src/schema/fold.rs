@@ -8,6 +8,7 @@ use crate::schema::ids::Ids;
 use crate::schema::violation::{Problem, RelatedRole, Violation};
 use crate::text::Span;
 use crate::text::hash::HashMap;
+use crate::text::sort::StableSort as _;
 
 /// Adds the id violations, merges follow-up violations and sorts by position. Dangling references are reported only if
 /// `knows_all_ids` is set.
@@ -16,7 +17,7 @@ pub(super) fn finish<'a>(
     mut ids: Ids<'a>,
     knows_all_ids: bool,
 ) -> Vec<Violation<'a>> {
-    violations.sort_by_key(|violation| violation.span);
+    violations.stable_sort_by_key(|violation| violation.span);
     violations.retain(|violation| !refers_to_invalid_id(violation, &ids));
     merge_misplaced_elements(&mut violations);
     merge_misplaced_attributes(&mut violations);
@@ -26,7 +27,7 @@ pub(super) fn finish<'a>(
         merge_dangling_references(&mut violations, &mut dangling);
         violations.extend(dangling);
     }
-    violations.sort_by_key(|violation| violation.span);
+    violations.stable_sort_by_key(|violation| violation.span);
     violations
 }
 

@@ -7,6 +7,7 @@ use crate::schema::datatype::trim_xml_whitespace;
 use crate::schema::violation::{Owner, Problem, RelatedRole, Violation};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
+use crate::text::sort::StableSort as _;
 use crate::value::is_ncname;
 use crate::xml::{Node, RawAttr};
 
@@ -133,8 +134,9 @@ impl<'a> Ids<'a> {
     /// Ids in `copied`, the sorted outermost spans already reported as repeated, are skipped.
     pub(super) fn duplicates(&mut self, copied: &[Span]) -> Vec<Violation<'a>> {
         let mut duplicates = std::mem::take(&mut self.duplicates);
-        duplicates
-            .sort_by_key(|duplicate| (duplicate.site.element.start(), duplicate.site.id.start()));
+        duplicates.stable_sort_by_key(|duplicate| {
+            (duplicate.site.element.start(), duplicate.site.id.start())
+        });
 
         let mut violations: Vec<Violation<'a>> = Vec::new();
         let mut outer: Vec<(IdLocation, IdLocation, usize)> = Vec::new();

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use cib_model::cluster::ClusterResource;
 use cib_model::drill::{Drill, Event, Harm, HarmKind, InstanceRole, NotKnown, Placement};
-use cib_model::internal::Budget;
+use cib_model::internal::{Budget, StableSort as _};
 use cib_model::text::quote_value;
 use cib_model::{Cluster, facts};
 
@@ -107,7 +107,7 @@ pub(crate) fn running_instances<'c>(
     let mut nodes: Vec<_> = instances
         .filter_map(|it| Some((it.host.or(it.node)?, it.role)))
         .collect();
-    nodes.sort_by_key(|(_, role)| std::cmp::Reverse(*role));
+    nodes.stable_sort_by_key(|(_, role)| std::cmp::Reverse(*role));
     nodes
 }
 

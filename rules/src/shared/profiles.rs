@@ -9,6 +9,7 @@ use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Setting;
 use cib_model::cluster::{ClusterResource, SapRole};
 use cib_model::facts::{self, Advice, AdvisedConstraint, Given, Layer, Topic};
+use cib_model::internal::StableSort as _;
 use cib_model::resolved::Expectation;
 use cib_model::text::quote_value;
 use cib_model::{Cluster, Span};
@@ -99,7 +100,7 @@ impl<'c> Recommendations<'c> {
         }
 
         let mut best: Vec<_> = best.into_values().collect();
-        best.sort_by_key(|(_, at, _)| *at);
+        best.stable_sort_by_key(|(_, at, _)| *at);
         best.into_iter().map(|(_, _, row)| row).collect()
     }
 

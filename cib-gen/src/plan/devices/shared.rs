@@ -2,6 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
+use cib_model::internal::StableSort as _;
 
 use crate::diagnostic::note::Note;
 use crate::plan::device::{Device, Target};
@@ -29,7 +30,7 @@ pub(in crate::plan) fn keep_existing_targets(
             .iter()
             .position(|it| it.node.eq_ignore_ascii_case(&target.node))
     };
-    targets.sort_by_key(|target| place(target).unwrap_or(known.len()));
+    targets.stable_sort_by_key(|target| place(target).unwrap_or(known.len()));
 }
 
 /// Adds a note for each target that is not in the specification.

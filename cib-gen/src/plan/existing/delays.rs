@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use cib_model::Cluster;
+use cib_model::internal::StableSort as _;
 use cib_model::value::Duration;
 
 use super::targets::{libvirt_devices, targets_of};
@@ -45,7 +46,7 @@ pub(crate) fn cluster_delay(cluster: &Cluster<'_>) -> ClusterDelay {
     if let Some(members) = cluster.members() {
         delays.retain(|(name, _)| members.iter().any(|member| member.is_named(name)));
     }
-    delays.sort_by_key(|(_, delay)| *delay);
+    delays.stable_sort_by_key(|(_, delay)| *delay);
     let Some((
         node,
         NodeDelay {

@@ -5,6 +5,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use cib_model::input::FileKind;
+use cib_model::internal::StableSort as _;
 use cib_model::{Cib, Parsed, SourceFile, parse};
 
 use crate::input::{host, names};
@@ -30,7 +31,7 @@ pub(super) fn find(files: &[(PathBuf, SourceFile)]) -> Vec<(usize, usize)> {
         .map(|(at, (path, source))| Candidate::new(at, path, source))
         .collect();
     // Prefer files without a backup name as originals, and among those the newest version.
-    candidates.sort_by_key(|it| (it.is_backup, std::cmp::Reverse(it.version())));
+    candidates.stable_sort_by_key(|it| (it.is_backup, std::cmp::Reverse(it.version())));
 
     let mut kept: Vec<Candidate<'_>> = Vec::new();
     let mut copies = Vec::new();

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
 use cib_model::input::{FileKind, Translation};
+use cib_model::internal::StableSort as _;
 use cib_model::parse;
 
 use super::folder::{self, Discovery, Folder};
@@ -72,7 +73,7 @@ pub(super) fn add_to(cluster: &mut Folder, path: &Path) {
         }
     }
 
-    files.sort_by(|one, other| one.source.name().cmp(other.source.name()));
+    files.stable_sort_by(|one, other| one.source.name().cmp(other.source.name()));
     for mut file in files {
         path.clone_into(&mut file.origin);
         cluster.files.push(file);

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use cib_model::input::{OtherFormat, Translation};
-use cib_model::internal::Play;
+use cib_model::internal::{Play, StableSort as _};
 
 use super::folder::{self, Discovery, Folder};
 use super::search_settings::SearchSettings;
@@ -92,7 +92,7 @@ fn join(mut parts: Vec<InputFile>) -> Option<InputFile> {
     }
 
     let mut sources: Vec<_> = parts.into_iter().map(|file| file.source).collect();
-    sources.sort_by(|one, other| one.name().cmp(other.name()));
+    sources.stable_sort_by(|one, other| one.name().cmp(other.name()));
     let source = Play::of_crm_files(&sources)?;
     Some(InputFile {
         input: Input::Found(source.name().into()),

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use cib_model::Cluster;
 use cib_model::drill::{Drill, Event, NodeScore};
+use cib_model::internal::StableSort as _;
 
 use super::Redactor;
 use crate::drill::{DrillReport, EventKind, PlacedInstance, PlayedEvent, Role, Service};
@@ -85,7 +86,7 @@ impl DrillReport {
                 .iter()
                 .map(|it| self.node_scores(&redactor, &resource, it, played))
                 .collect();
-            nodes.sort_by_key(|it| (Reverse(it.role), Reverse(it.score)));
+            nodes.stable_sort_by_key(|it| (Reverse(it.role), Reverse(it.score)));
             all.push(Scores {
                 is_down: self.is_down(&resource, played),
                 resource,

@@ -1,5 +1,7 @@
 //! Compares the placements before and after an event.
 
+use cib_model::internal::StableSort as _;
+
 use crate::drill::effect::{Effect, Kind, Place};
 use crate::drill::locations::{Location, Locations, ServicePart, split_service};
 use crate::drill::{DrillReport, EventKind, PlayedEvent, Reaction, Role, Service};
@@ -105,7 +107,7 @@ impl<'r> Context<'r> {
                 effect.kind = Kind::Waits;
             }
         }
-        effects.sort_by_key(|it| (it.kind, it.place));
+        effects.stable_sort_by_key(|it| (it.kind, it.place));
         effects
     }
 

@@ -1,5 +1,6 @@
 //! Merges events with equal outcomes into rows, and labels them. Each label is a valid `--event`.
 
+use cib_model::internal::StableSort as _;
 use cib_model::text::{comma_list, prose_list};
 use foldhash::HashSet;
 
@@ -133,7 +134,7 @@ pub(super) fn rows<'r>(report: &'r DrillReport, events: Vec<&'r PlayedEvent>) ->
             }
         });
     let mut rows: Vec<_> = rows.collect();
-    rows.sort_by_key(|it| (it.severity, it.kind));
+    rows.stable_sort_by_key(|it| (it.severity, it.kind));
     rows
 }
 

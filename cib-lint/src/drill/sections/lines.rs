@@ -1,5 +1,7 @@
 //! Formats an outcome with one line for each effect.
 
+use cib_model::internal::StableSort as _;
+
 use super::groups::group_by;
 use super::{Detail, Line};
 use crate::drill::effect::{Effect, Kind, Place, Subject};
@@ -67,7 +69,7 @@ pub(super) fn doubt(outcome: &Outcome<'_>) -> Option<Line> {
 fn possible_results(outcome: &Outcome<'_>, node: Option<&str>, detail: Detail) -> Vec<Line> {
     let mut results: Vec<_> = outcome.possible.iter().collect();
     if detail == Detail::Short && results.len() > MAX_POSSIBLE {
-        results[1..].sort_by_key(|it| it.severity());
+        results[1..].stable_sort_by_key(|it| it.severity());
         results.truncate(MAX_POSSIBLE);
     }
     let has_conditions = results.iter().any(|it| it.condition.is_some());

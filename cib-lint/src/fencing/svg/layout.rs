@@ -2,6 +2,8 @@
 
 use std::cmp::Ordering;
 
+use cib_model::internal::StableSort as _;
+
 use crate::fencing::graph::Graph;
 use crate::picture::to_i64;
 
@@ -148,7 +150,7 @@ impl Layout {
         let endpoints = graph.endpoints.iter();
         let beside: Vec<Span> = endpoints.map(|endpoint| reach(&endpoint.devices)).collect();
         let mut sorted = beside.clone();
-        sorted.sort_by_key(|span| span.top);
+        sorted.stable_sort_by_key(|span| span.top);
         let mut pairs = sorted.windows(2);
         self.endpoints_span_devices =
             pairs.all(|pair| matches!(pair, [a, b] if a.bottom() < b.top));
@@ -186,7 +188,7 @@ fn rows(graph: &Graph<'_>) -> Vec<usize> {
         let node = graph.nodes.get(node);
         node.is_some_and(|node| !node.coverage.is_gap())
     };
-    rows.sort_by_key(|node| (is_covered(*node), endpoints.get(*node)));
+    rows.stable_sort_by_key(|node| (is_covered(*node), endpoints.get(*node)));
     rows
 }
 
@@ -206,7 +208,7 @@ struct PreferredPosition {
 /// Moves overlapping boxes apart, keeping them as close as possible to their preferred positions. Uses isotonic
 /// regression, which pools adjacent boxes that overlap.
 fn resolve_overlaps(mut wanted: Vec<PreferredPosition>, top: i64) -> Vec<(usize, Span)> {
-    wanted.sort_by(|a, b| match a.middle.cmp(&b.middle) {
+    wanted.stable_sort_by(|a, b| match a.middle.cmp(&b.middle) {
         Ordering::Equal => a.at.cmp(&b.at),
         order => order,
     });

@@ -1,5 +1,7 @@
 //! Fits the columns of the fencing table into the terminal width.
 
+use cib_model::internal::StableSort as _;
+
 use crate::text::terminal::{Page, Style, pad, wrap_words};
 
 /// The number of spaces between two columns.
@@ -231,7 +233,7 @@ fn stack_cells(
 pub(super) fn add_lines(page: &mut Page, lines: Vec<Vec<PositionedCell>>) {
     for mut cells in lines {
         cells.retain(|(_, cell)| !cell.text.is_empty());
-        cells.sort_by_key(|(start, _)| *start);
+        cells.stable_sort_by_key(|(start, _)| *start);
         let mut line = String::new();
         for (start, cell) in cells {
             line = pad(&line, start) + &page.paint(&cell.text, cell.style);

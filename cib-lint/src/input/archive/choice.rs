@@ -6,6 +6,8 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use cib_model::internal::StableSort as _;
+
 use super::DecodedFile;
 use super::candidate::{Candidate, CibSource};
 use super::texts::NodeMarkers;
@@ -27,7 +29,7 @@ pub(super) struct ChosenCib {
 /// Returns the CIBs to check.
 pub(super) fn choose(texts: &[DecodedFile], marks: &NodeMarkers) -> Vec<ChosenCib> {
     let mut candidates = Candidate::all(texts, marks);
-    candidates.sort_by_key(|candidate| {
+    candidates.stable_sort_by_key(|candidate| {
         let is_current = candidate.state >= CibSource::Saved;
         let quality = (
             is_current,
@@ -51,7 +53,7 @@ pub(super) fn choose(texts: &[DecodedFile], marks: &NodeMarkers) -> Vec<ChosenCi
         }
     }
 
-    clusters.sort_by_key(|cluster| cluster[0].at);
+    clusters.stable_sort_by_key(|cluster| cluster[0].at);
     let choices = clusters.iter().map(|cluster| ChosenCib {
         cib: cluster[0].at,
         folders: cluster.iter().map(|it| it.folder.to_owned()).collect(),

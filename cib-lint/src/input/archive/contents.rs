@@ -2,6 +2,7 @@
 
 use std::io::{self, Read};
 
+use cib_model::internal::StableSort as _;
 use cib_model::text::limits;
 
 use super::member::{Member, Role};
@@ -205,7 +206,7 @@ impl Contents {
     pub(crate) fn into_members(self) -> (Vec<Member>, Vec<Omission>) {
         let mut members = self.members;
         members.extend(self.input);
-        members.sort_by(|one, other| one.path.cmp(&other.path));
+        members.stable_sort_by(|one, other| one.path.cmp(&other.path));
         (members, self.omissions)
     }
 }

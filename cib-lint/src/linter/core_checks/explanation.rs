@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::iter::successors;
 
+use cib_model::internal::StableSort as _;
 use cib_rules::internal::FencingEffect;
 use foldhash::{HashMap, HashSet};
 
@@ -92,7 +93,7 @@ fn root_causes<'r>(findings: &[&'r Record], all: &[&'r Record]) -> Vec<&'r Recor
     };
 
     let mut findings = findings.to_vec();
-    findings.sort_by_key(|record| {
+    findings.stable_sort_by_key(|record| {
         (
             record.state,
             record.is_later,

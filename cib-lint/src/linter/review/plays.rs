@@ -1,6 +1,6 @@
 //! Moves the findings of an Ansible play or of several crm files, which are linted as one joined text, to their files.
 
-use cib_model::internal::{Play, part_of};
+use cib_model::internal::{Play, StableSort as _, part_of};
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
 use cib_rules::reading::ALLOW_WITHOUT_EFFECT;
@@ -151,7 +151,7 @@ impl Review {
         let secrets = Secrets::of([joined]);
         for home in std::collections::BTreeSet::from_iter(homes) {
             let findings = &mut self.report.files[home].findings;
-            findings.sort_by_key(|finding| (finding.primary.span, finding.rule.id));
+            findings.stable_sort_by_key(|finding| (finding.primary.span, finding.rule.id));
             self.file_infos[home].language = self.file_infos[owner].language;
             self.file_infos[home].hash_values(findings, &sources[home], &secrets);
         }

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::iter;
 
-use cib_model::internal::Play;
+use cib_model::internal::{Play, StableSort as _};
 use cib_model::text::truncated_list;
 use foldhash::{HashMap, HashSet};
 
@@ -79,7 +79,7 @@ impl Review {
         };
         let mut equal: BTreeMap<Vec<_>, Vec<Vec<Place>>> = BTreeMap::new();
         for mut group in self.findings_by_cause().into_values() {
-            group.sort_by_key(content);
+            group.stable_sort_by_key(content);
             let all = equal
                 .entry(group.iter().map(content).collect())
                 .or_default();

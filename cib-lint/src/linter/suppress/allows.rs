@@ -5,6 +5,7 @@ mod index;
 use std::collections::BTreeSet;
 
 use cib_model::SourceFile;
+use cib_model::internal::StableSort as _;
 use cib_model::secrets::Secrets;
 use cib_model::text::quote_value;
 use cib_rules::finding::{Affected, Finding};
@@ -195,7 +196,7 @@ impl<'c> AllowFilter<'c> {
         // A finding can have moved to the object that is not accepted.
         report
             .findings
-            .sort_by_key(|finding| (finding.primary.span, finding.rule.id));
+            .stable_sort_by_key(|finding| (finding.primary.span, finding.rule.id));
     }
 
     /// Records the finding as accepted if there is a reason. Otherwise returns it.

@@ -19,6 +19,7 @@ mod worse;
 use std::collections::{BTreeMap, VecDeque};
 
 use cib_model::SourceFile;
+use cib_model::internal::StableSort as _;
 use cib_rules::internal::ids;
 use foldhash::{HashMap, HashSet};
 use known::KnownFinding;
@@ -225,7 +226,7 @@ impl Baseline {
         for (file, findings) in known {
             review.known += findings.len();
             let open = &mut review.report.files[file].findings;
-            open.sort_by_key(|finding| (finding.primary.span, finding.rule.id));
+            open.stable_sort_by_key(|finding| (finding.primary.span, finding.rule.id));
             if let Some(file_info) = review.file_infos.get_mut(file) {
                 for finding in &findings {
                     file_info.records.close(finding, State::Known);

@@ -1,5 +1,6 @@
 //! The four core checks as four rows of text, for any number of clusters.
 
+use cib_model::internal::StableSort as _;
 use cib_model::text::truncated_list;
 use cib_rules::internal::CoreCheck;
 
@@ -110,7 +111,7 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
         })
     };
     // The row quotes the first, and a new failure matters most.
-    worst.sort_by_key(failed_before);
+    worst.stable_sort_by_key(failed_before);
 
     let is_at_risk = worst.iter().copied().any(is_at_risk);
     if is_at_risk {

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::iter;
 
+use cib_model::internal::StableSort as _;
 use cib_model::text::truncated_list;
 use cib_rules::Severity;
 use cib_rules::internal::ids;
@@ -268,7 +269,7 @@ pub(crate) fn by_urgency(mut problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
         .iter()
         .position(|problem| problem.first.finding.rule.id == ids::FENCING_DISABLED)
     {
-        problems[at..].sort_by_key(|problem| !problem.breaks_fencing());
+        problems[at..].stable_sort_by_key(|problem| !problem.breaks_fencing());
     }
     problems
 }

@@ -2,6 +2,8 @@
 
 use std::ops::Range;
 
+use cib_model::internal::StableSort as _;
+
 use crate::text::sanitize::visible;
 
 /// The maximum number of characters of a line that is shown in full.
@@ -127,7 +129,7 @@ fn visible_ranges(
         [start, end]
     });
     let mut parts: Vec<_> = ends.collect();
-    parts.sort_by_key(|part| (part.start, part.end));
+    parts.stable_sort_by_key(|part| (part.start, part.end));
     parts.dedup_by(|next, last| {
         let touches = next.start <= last.end;
         if touches {

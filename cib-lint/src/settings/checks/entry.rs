@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use cib_model::internal::StableSort as _;
 use cib_model::text::{prose_list, quote_value, suggest};
 use glob::Pattern;
 use toml::Spanned;
@@ -92,7 +93,7 @@ impl<'t> Entry<'t> {
                 value,
             })
             .collect();
-        entries.sort_by_key(|entry| entry.span().start);
+        entries.stable_sort_by_key(|entry| entry.span().start);
         if entries.is_empty() && self.key.is_some() {
             return Err(self.mistake(format!("{} is empty", quote_value(self.key()))));
         }

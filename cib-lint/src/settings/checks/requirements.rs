@@ -1,6 +1,7 @@
 //! Reads the settings that a table has conditions on, such as `operations.monitor.interval`.
 
 use cib_model::facts;
+use cib_model::internal::StableSort as _;
 use cib_model::value::{Role, Scalar as _};
 
 use super::condition::{self, COMPARISONS, MODIFIERS};
@@ -122,7 +123,7 @@ pub(super) fn settings(table: Entry<'_>) -> Result<Vec<(Setting, Entry<'_>)>, Mi
         }
     }
 
-    found.sort_by_key(|(_, entry)| entry.span().start);
+    found.stable_sort_by_key(|(_, entry)| entry.span().start);
     Ok(found)
 }
 

@@ -1,5 +1,6 @@
 //! Groups diagnoses into trees, each with a root cause and its consequences.
 
+use cib_model::internal::StableSort as _;
 use foldhash::HashMap;
 
 use crate::status::causes::Subject;
@@ -13,7 +14,7 @@ pub(super) fn by_root_cause<'v>(
     services: Option<&[usize]>,
 ) -> Vec<Vec<Diagnosis<'v>>> {
     // An alarm must come first to be the root of a cause that it shares.
-    diagnoses.sort_by_key(|it| !it.is_alarm);
+    diagnoses.stable_sort_by_key(|it| !it.is_alarm);
     let parents = parents(&mut diagnoses);
     let mut is_kept = vec![services.is_none(); diagnoses.len()];
     for (index, diagnosis) in diagnoses.iter().enumerate() {
@@ -44,7 +45,7 @@ pub(super) fn by_root_cause<'v>(
         group
     });
     let mut groups: Vec<_> = groups.collect();
-    groups.sort_by_key(|group| {
+    groups.stable_sort_by_key(|group| {
         (
             !group[0].is_alarm,
             matches!(group[0].explanation.cause, Cause::Pending | Cause::Unknown),

@@ -1,5 +1,6 @@
 //! Adds to an explanation how often a service has failed, and when its failures expire.
 
+use cib_model::internal::StableSort as _;
 use cib_model::text::quote_value;
 use cib_model::value::Score;
 
@@ -83,7 +84,7 @@ impl<'v> Investigator<'_, 'v> {
         let mut counts: Vec<_> = counted(service)
             .filter(|(_, count)| *count > one || threshold.is_some())
             .collect();
-        counts.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+        counts.stable_sort_by_key(|(_, count)| std::cmp::Reverse(*count));
         let clause = |(node, count): &(&str, Score)| format!("on {} is {count}", quote_value(node));
         if let Some(highest) = counts.first() {
             let limit = threshold.map(|it| format!(", and its `migration-threshold` is {it}"));

@@ -1,6 +1,7 @@
 //! The states of a service that is active and has failed: failed, blocked, degraded or recovered.
 
 use cib_model::cluster::{ActiveInstance, FailureBan, NodeCondition, OnFail};
+use cib_model::internal::StableSort as _;
 use cib_model::text::quote_value;
 
 use crate::status::State;
@@ -204,7 +205,7 @@ impl<'v> Investigator<'_, 'v> {
             .iter()
             .filter(|it| !it.is_expired && !it.is_masked_probe)
             .collect();
-        failures.sort_by_key(|it| std::cmp::Reverse(it.failure.operation.time()));
+        failures.stable_sort_by_key(|it| std::cmp::Reverse(it.failure.operation.time()));
         failures.first()?;
         let mut explanation = Explanation::from_failures(service.id(), &failures);
         let banned = failures.iter().filter(|it| it.ban != FailureBan::Nowhere);

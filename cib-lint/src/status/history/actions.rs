@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use cib_model::internal::StableSort as _;
 use cib_model::text::quote_value;
 
 use super::event::{Certainty, Event, EventKind};
@@ -21,7 +22,7 @@ pub(super) fn between(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
         .into_iter()
         .flat_map(|resource| Transition { old, new, resource }.events())
         .collect();
-    numbered.sort_by_key(|(call, _)| *call);
+    numbered.stable_sort_by_key(|(call, _)| *call);
     numbered.into_iter().map(|(_, event)| event).collect()
 }
 

@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cib_model::internal::StableSort as _;
+
 use super::event::{Certainty, Event};
 use super::incident::Incident;
 use super::timeline::Timeline;
@@ -95,7 +97,7 @@ pub(in crate::status) fn svg(timeline: &Timeline, incidents: &[Incident]) -> Opt
             .filter(|((start, _), end)| start <= period.end() && end >= period.start())
             .collect();
         // Short outages are drawn last, on top.
-        bars.sort_by_key(|((_, nodes), _)| nodes.as_ref().is_some_and(Vec::is_empty));
+        bars.stable_sort_by_key(|((_, nodes), _)| nodes.as_ref().is_some_and(Vec::is_empty));
 
         for ((start, nodes), end) in bars {
             let (class, state) = match nodes.as_deref() {

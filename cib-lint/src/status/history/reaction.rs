@@ -3,6 +3,7 @@
 use cib_model::cluster::{ClusterResource, NodeCondition};
 use cib_model::diff::ActionKind;
 use cib_model::drill::{self, Drill, PlanAction};
+use cib_model::internal::StableSort as _;
 use cib_model::text::quote_value;
 use cib_model::value::Score;
 
@@ -76,7 +77,7 @@ impl Reaction {
 
         let mut actions = forecast.lasting_actions(snapshot);
         // The others usually follow a resource that has failed or is demoted.
-        actions.sort_by_key(|action| {
+        actions.stable_sort_by_key(|action| {
             (
                 !snapshot
                     .failures
@@ -106,7 +107,7 @@ impl Reaction {
             .flat_map(|action| explain(snapshot, drill, action))
             .collect();
         // The reason of a resource itself is closer to the cause than one that it inherits.
-        reasons.sort_by_key(|(is_inherited, ..)| *is_inherited);
+        reasons.stable_sort_by_key(|(is_inherited, ..)| *is_inherited);
         let mut seen = foldhash::HashSet::default();
         let has_own = reasons
             .first()
@@ -254,7 +255,7 @@ fn explain<'v>(
     let mut scores = drill
         .why(&drill::Event::Now, action.resource)
         .unwrap_or_default();
-    scores.sort_by_key(|score| (Some(score.node) != action.from, -score.score));
+    scores.stable_sort_by_key(|score| (Some(score.node) != action.from, -score.score));
 
     let mut reasons = Vec::new();
     for score in &scores {

@@ -1,5 +1,6 @@
 //! Lists an incident in order of time: its events, the lines of the logs, and after an action its reason.
 
+use cib_model::internal::StableSort as _;
 use cib_model::value::DateTime;
 
 use super::clauses::{self, Clause, NO_RESULT};
@@ -152,7 +153,7 @@ fn records(evidence: &Evidence) -> Vec<(String, Row)> {
         let time = DateTime::from_epoch_seconds(*seconds).to_string();
         records.push((time.clone(), Row::at(Some(&time), text.clone())));
     }
-    records.sort_by(|one, other| one.0.cmp(&other.0));
+    records.stable_sort_by(|one, other| one.0.cmp(&other.0));
     records
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use cib_model::cib::Attr;
 use cib_model::cluster::{Membership, UncleanReason};
 use cib_model::input::Companions;
-use cib_model::internal::{secret_values, without_secrets};
+use cib_model::internal::{StableSort as _, secret_values, without_secrets};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile, parse};
 use foldhash::HashMap;
@@ -146,7 +146,7 @@ impl<'f> Series<'f> {
     /// Returns at least one file of one cluster, in chronological order.
     pub(super) fn sort(&mut self) -> Result<Vec<Header>, StatusError> {
         let mut headers = self.read_headers();
-        headers.sort_by_key(|it| (it.time.is_none(), it.time, it.version));
+        headers.stable_sort_by_key(|it| (it.time.is_none(), it.time, it.version));
         // A CIB without a time, such as that of the running cluster, can only continue the series.
         let last_input = headers
             .iter()

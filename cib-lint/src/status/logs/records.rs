@@ -3,7 +3,7 @@
 //! Without a time zone, a line could be taken for a further event, so nothing is interpreted then.
 
 use cib_model::cluster::FencingHistory;
-use cib_model::internal::{FencingResult, fencing_results};
+use cib_model::internal::{FencingResult, StableSort as _, fencing_results};
 
 use super::{Entry, Logs, Topic};
 
@@ -73,7 +73,7 @@ impl Logs {
             .filter_map(Entry::attempt)
             .collect();
         all.extend(history.into_iter().flat_map(fencing_results));
-        all.sort_by_key(|attempt| attempt.time);
+        all.stable_sort_by_key(|attempt| attempt.time);
         for new in all {
             let tolerance = if new.has_succeeded { SAME_FENCING } else { 1 };
             let earlier = self.attempts.iter().rev();

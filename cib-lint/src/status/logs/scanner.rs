@@ -5,7 +5,7 @@ use std::io::{self, BufRead as _, BufReader, Read};
 
 use cib_model::Cluster;
 use cib_model::cib::Setting;
-use cib_model::internal::{mask_log_message, secret_values};
+use cib_model::internal::{StableSort as _, mask_log_message, secret_values};
 use foldhash::{HashMap, HashSet};
 
 use super::line::Line;
@@ -275,7 +275,7 @@ impl LogScanner {
             entries.push(entry);
         }
 
-        entries.sort_by_key(|entry| entry.time);
+        entries.stable_sort_by_key(|entry| entry.time);
         if !is_zone_known {
             self.notes.push(NotChecked::new(
                 Cause::Skipped,

@@ -9,6 +9,7 @@ use crate::cluster::NodeSet;
 use crate::cluster::{Cluster, ClusterNode, ClusterResource, NodeKind};
 use crate::facts::ResourceKind;
 use crate::text::hash::HashMap;
+use crate::text::sort::StableSort as _;
 use crate::value::Role;
 
 /// A service that can run on only one cluster node.
@@ -77,7 +78,7 @@ pub fn confined_services<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Confined<'v, '
         }
     }
 
-    confined.sort_by_key(|entry| {
+    confined.stable_sort_by_key(|entry| {
         let primitive = cluster.resolved(entry.service);
         primitive.is_some_and(|it| cluster.kind_of(it) == ResourceKind::Address)
     });

@@ -6,6 +6,7 @@ use crate::cluster::{Cluster, ClusterResource, ResolvedPrimitive, ResourceElemen
 use crate::facts::{self, Thing, ThingSource};
 use crate::libvirt::domain::GuestDisks;
 use crate::text::hash::{HashMap, HashSet};
+use crate::text::sort::StableSort as _;
 
 /// A thing that a resource provides, such as a mount or an address.
 pub(super) struct Supply<'v, 'c> {
@@ -54,7 +55,7 @@ pub(super) fn supplies<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Supply<'v, 'c>> 
         })
     });
     supplies.extend(units);
-    supplies.sort_by_key(|it| it.provider.at);
+    supplies.stable_sort_by_key(|it| it.provider.at);
     supplies
 }
 

@@ -9,6 +9,7 @@ use crate::cluster::{Cluster, ClusterResource, OrderAction, OrderedAction, Resol
 use crate::cluster::{is_filesystem, paths};
 use crate::facts;
 use crate::text::hash::HashSet;
+use crate::text::sort::StableSort as _;
 use crate::value::{Role, Score};
 
 /// A device that two resources may mount at the same time.
@@ -47,7 +48,7 @@ fn mounts_by_source<'v, 'c>(
         Some((name, (resource, device)))
     });
     let mut mounts: Vec<_> = mounts.collect();
-    mounts.sort_by(|one, other| one.0.cmp(&other.0));
+    mounts.stable_sort_by(|one, other| one.0.cmp(&other.0));
     mounts
 }
 

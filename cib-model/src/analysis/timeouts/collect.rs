@@ -7,6 +7,7 @@ use crate::corosync::Entry;
 use crate::facts::{FenceAgent, Timer};
 use crate::host::{SbdConfig, StartDelay, UnitSetting, UnitTimeout, unit_name};
 use crate::input::{Companions, FileId, HostFiles, OnHost};
+use crate::text::sort::StableSort as _;
 use crate::text::{Span, quote_value};
 use crate::value::Duration;
 
@@ -55,7 +56,7 @@ pub(super) fn chain<'c>(
         }
     }
     collector.units(hosts);
-    collector.chain.values.sort_by_key(|it| it.timer);
+    collector.chain.values.stable_sort_by_key(|it| it.timer);
     collector.chain
 }
 

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{TimeoutChain, TimeoutLink, TimerValue, needed_for};
+use crate::text::sort::StableSort as _;
 use crate::value::Duration;
 
 /// The values that the timeouts of a chain need. A setting is identified by its name in messages, which is the same on
@@ -85,7 +86,7 @@ impl<'c> TimeoutRepair<'c> {
             open.extend(direct.filter(|it| names.insert(*it)).map(String::as_str));
         }
         let mut found: Vec<_> = names.iter().filter_map(|it| self.setting(it)).collect();
-        found.sort_by_key(|it| Reverse(it.timer));
+        found.stable_sort_by_key(|it| Reverse(it.timer));
         found
     }
 }

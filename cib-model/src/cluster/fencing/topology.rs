@@ -11,6 +11,7 @@ use crate::cluster::constraints::pattern::{Pattern, Patterns};
 use crate::cluster::nodes::lowercase_key;
 use crate::cluster::{Cluster, ClusterNode};
 use crate::text::hash::HashMap;
+use crate::text::sort::StableSort as _;
 use crate::value::placeholder::is_unknown;
 
 /// The fencing levels, grouped by target and sorted by index as in the fencer.
@@ -78,7 +79,7 @@ impl<'c> Topology<'c> {
 
             entry.retain(|(other, _)| *other != index);
             entry.push((index, level));
-            entry.sort_by_key(|(index, _)| *index);
+            entry.stable_sort_by_key(|(index, _)| *index);
         }
         topology
     }

@@ -9,6 +9,7 @@ use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::facts::{self, AgentParameter};
 use crate::text::Span;
 use crate::text::hash::HashMap;
+use crate::text::sort::StableSort as _;
 
 /// A parameter value that may take effect, with the primitives that receive it.
 #[derive(Debug, Clone)]
@@ -116,7 +117,7 @@ impl<'c> Cluster<'c> {
         }
 
         // The definitions are all in one slice, so their addresses give the metadata order.
-        known.sort_by_key(|it| std::ptr::from_ref(it.parameter));
+        known.stable_sort_by_key(|it| std::ptr::from_ref(it.parameter));
         known
     }
 

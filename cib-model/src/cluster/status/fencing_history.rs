@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use crate::secrets::masked_value;
 use crate::text::SourceFile;
+use crate::text::sort::StableSort as _;
 use crate::value::{Date, Scalar as _};
 use crate::xml::{Document, Node};
 
@@ -53,7 +54,7 @@ impl FencingHistory {
                 _ => {}
             }
         }
-        attempts.sort_by_key(|it| (!it.is_pending, Reverse(it.completed)));
+        attempts.stable_sort_by_key(|it| (!it.is_pending, Reverse(it.completed)));
         Some(Self { attempts })
     }
 

@@ -1,6 +1,7 @@
 //! Collects the problems in the variables, and the parts of the file that an excerpt may show.
 
 use crate::text::hash::HashSet;
+use crate::text::sort::StableSort as _;
 use crate::text::{Span, SyntaxError};
 
 /// A scalar that the role reads, with the name that tells whether it is a secret.
@@ -63,7 +64,7 @@ impl Diagnostics {
     /// Sorts the problems, and removes those that an alias has repeated.
     pub(super) fn finish(&mut self) {
         for list in [&mut self.errors, &mut self.unchecked, &mut self.ignored] {
-            list.sort_by(|a, b| (a.span, &a.message).cmp(&(b.span, &b.message)));
+            list.stable_sort_by(|a, b| (a.span, &a.message).cmp(&(b.span, &b.message)));
             list.dedup_by(|a, b| a.span == b.span && a.message == b.message);
         }
     }

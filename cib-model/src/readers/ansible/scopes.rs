@@ -14,6 +14,7 @@ use super::tasks::{calls_role, module};
 use super::variables::{self, Variable};
 use crate::readers::yaml::{Entry, Node, Value};
 use crate::text::Span;
+use crate::text::sort::StableSort as _;
 
 /// The variables of one cluster. A later definition replaces an earlier one as a whole.
 #[derive(Debug, Clone, Default)]
@@ -288,7 +289,7 @@ impl Finder<'_> {
         let is_all = |name: &str| name == "all";
         let mut groups: Vec<_> = inventory.entries().iter().collect();
         // All other groups inherit from `all`.
-        groups.sort_by_key(|group| !is_all(group.key.as_str()));
+        groups.stable_sort_by_key(|group| !is_all(group.key.as_str()));
         for group in groups {
             let name = group.key.as_str();
             let scope = self.visit_group(name, &group.value, &all);

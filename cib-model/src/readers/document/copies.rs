@@ -3,6 +3,7 @@
 use super::{Condition, Contents, Part};
 use crate::readers::calls::{self, Program};
 use crate::readers::shell::Command;
+use crate::text::sort::StableSort as _;
 use crate::text::{SourceFile, SyntaxError, quote_value};
 
 /// The remedy for a copy that lacks changes of the cluster, so that its push would undo them.
@@ -56,7 +57,7 @@ impl Contents {
                 .any(|call| call.contains("cluster cib"))
             || parts.any(|(part, own)| matches!(part, Part::Call(_)) && !is_on_copy(own));
         let mut unpushed: Vec<_> = self.unpushed.iter().collect();
-        unpushed.sort_by_key(|(_, parts)| parts.first());
+        unpushed.stable_sort_by_key(|(_, parts)| parts.first());
 
         let mut copies = Vec::new();
         for (name, parts) in unpushed {

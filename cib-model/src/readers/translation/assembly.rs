@@ -11,6 +11,7 @@ use crate::readers::skipped::Reason;
 use crate::readers::store::{resources_in, tree};
 use crate::readers::{ansible, crmsh, embedded, pcs};
 use crate::text::hash::HashSet;
+use crate::text::sort::StableSort as _;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 use crate::value::Version;
 
@@ -90,7 +91,7 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
         errors.dedup_by_key(|it| it.span);
     }
 
-    notes.mistakes.sort_by_key(|(_, error)| error.span);
+    notes.mistakes.stable_sort_by_key(|(_, error)| error.span);
     notes.mistakes.dedup_by_key(|(_, error)| error.span);
     notes.statements.dedup();
     branches.sort_unstable();
@@ -326,7 +327,7 @@ fn read_parts(
         (Language::Crm, crmsh::read(&crm, &file, repairs)),
         (Language::Pcs, pcs::read(&pcs, &file, repairs)),
     ];
-    tools.sort_by_key(|(_, drafts)| {
+    tools.stable_sort_by_key(|(_, drafts)| {
         let rank = |main: &Draft| {
             (
                 main.kind == DraftKind::Dump,

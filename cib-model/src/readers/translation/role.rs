@@ -7,6 +7,7 @@ use crate::input::host_files::HostFiles;
 use crate::readers::ansible::{self, NamedValue, RoleDraft};
 use crate::readers::document::{self, Contents, Format};
 use crate::readers::draft::SpannedText;
+use crate::text::sort::StableSort as _;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 
 /// The parts of the variables of the Ansible role `ha_cluster` that a CIB cannot express.
@@ -86,7 +87,7 @@ impl Translation {
         } = role;
         draft.unread.extend(diagnostics.errors);
         let mut unread = std::mem::take(&mut draft.unread);
-        unread.sort_by_key(|error| error.span);
+        unread.stable_sort_by_key(|error| error.span);
         let mut translation = Self::new(source, Language::Pcs, draft);
         (translation.unread, translation.ignored) = (unread, diagnostics.unchecked);
         if tasks.iter().any(Contents::has_changes) {
@@ -108,7 +109,7 @@ impl Translation {
             (&mut self.ignored, &mut tasks.ignored),
         ] {
             all.append(more);
-            all.sort_by_key(|error| error.span);
+            all.stable_sort_by_key(|error| error.span);
         }
         self.statements = std::mem::take(&mut tasks.statements);
         self.secrets = std::mem::take(&mut tasks.secrets);

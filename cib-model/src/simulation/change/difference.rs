@@ -4,6 +4,7 @@ use std::collections::{HashMap, VecDeque};
 
 use super::{Element, Inexpressible};
 use crate::text::Span;
+use crate::text::sort::StableSort as _;
 
 /// The old and new version of an element.
 #[derive(Debug, Clone, Copy)]
@@ -75,7 +76,7 @@ impl<'t> ElementPair<'t> {
             pairs.push(Self::new(like.map(|(_, child)| child), Some(child)));
         }
         let mut gone: Vec<_> = old.into_values().flatten().collect();
-        gone.sort_by_key(|(at, _)| *at);
+        gone.stable_sort_by_key(|(at, _)| *at);
         pairs.extend(gone.into_iter().map(|(_, it)| Self::new(Some(it), None)));
         pairs
     }

@@ -6,6 +6,7 @@ use std::collections::HashMap;
 use super::located::id_of;
 use super::{Change, ChangeTarget, Commands};
 use crate::cib::{Attr, Cib, NvPair, Operation, Scope, ScopedSet};
+use crate::text::sort::StableSort as _;
 use crate::text::{Edit, Span, apply_edits};
 use crate::xml::Node;
 
@@ -53,7 +54,7 @@ impl<'c> ConfigIndex<'c> {
             }
         }
 
-        indexed_pairs.sort_by_key(|indexed_pair| indexed_pair.pair.place.whole);
+        indexed_pairs.stable_sort_by_key(|indexed_pair| indexed_pair.pair.place.whole);
         let operations = cib.scoped_operations();
         let operations = operations.map(|(holder, it)| (it.id(), (holder, it)));
         Self {

@@ -10,6 +10,7 @@ use crate::cib::gap::{Gap, is_pcs_output};
 use crate::cluster::{Cluster, ClusterResource};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
+use crate::text::sort::StableSort as _;
 
 /// The text that replaces a secret.
 const MASK: &str = "******";
@@ -195,7 +196,7 @@ fn compare_objects([old, new]: [&Cluster<'_>; 2], all: [&[Object]; 2]) -> Compar
     }
 
     comparison.shared = shared::separate(&mut comparison.changes, [old, new]);
-    comparison.changes.sort_by_key(|it| it.object);
+    comparison.changes.stable_sort_by_key(|it| it.object);
     comparison.is_reordered =
         !is_text(old.parsed()) && !is_text(new.parsed()) && order(old, new) != order(new, old);
     comparison

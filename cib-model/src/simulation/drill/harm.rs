@@ -13,6 +13,7 @@ use super::simulator::Drill;
 use super::state::{ClusterState, FencingCause, Running};
 use super::transition::Settled;
 use crate::cluster::ResolvedPrimitive;
+use crate::text::sort::StableSort as _;
 use crate::value::Score;
 
 /// One result of an event, with all that is needed to judge it.
@@ -41,7 +42,7 @@ impl<'v> Judge<'_, 'v, '_> {
                 harms.extend(self.displaced(before));
             }
         }
-        harms.sort_by_key(|it| (it.kind, it.subject));
+        harms.stable_sort_by_key(|it| (it.kind, it.subject));
         harms.dedup_by_key(|it| (it.kind, it.subject));
         harms
     }

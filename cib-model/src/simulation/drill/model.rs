@@ -26,6 +26,7 @@ pub(super) use tickets::is_granted;
 use super::index::{NodeId, PerNode, PerUnit, UnitId};
 use super::outcome::{InstanceRole, NotKnown};
 use super::release::{Change, Release};
+use crate::text::sort::StableSort as _;
 
 use super::scores::Scores;
 use crate::cib::{Attr, Colocation, Location, Order, Ticket};
@@ -330,7 +331,7 @@ impl<'v> Model<'v> {
         capacity::add_utilization(&mut model, cluster, &unit_map);
         model
             .top
-            .sort_by_key(|unit| std::cmp::Reverse(model.units[*unit].priority));
+            .stable_sort_by_key(|unit| std::cmp::Reverse(model.units[*unit].priority));
         if model.release.behavior.has(Change::StaticInheritance) {
             model.all_colocations = inheritance::all_colocations(&model);
         }

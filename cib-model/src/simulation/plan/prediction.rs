@@ -10,6 +10,7 @@ use crate::simulation::diff::{Effects, checksum, sections};
 use crate::simulation::drill::InstanceRole;
 use crate::simulation::drill::reconfigure::Reconfiguration;
 use crate::text::shell_word;
+use crate::text::sort::StableSort as _;
 
 /// The maximum number of resources in one line of actions.
 const MAX_RESOURCES_PER_LINE: usize = 8;
@@ -120,7 +121,7 @@ pub(super) fn describe(effects: Result<&Effects, &str>) -> Vec<String> {
     );
 
     let mut actions: Vec<_> = effects.actions.iter().collect();
-    actions.sort_by_key(|action| action.sequence);
+    actions.stable_sort_by_key(|action| action.sequence);
     let groups = actions
         .chunk_by(|one, other| {
             (one.kind, &one.from, &one.to) == (other.kind, &other.from, &other.to)

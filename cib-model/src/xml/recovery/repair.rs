@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::mem::discriminant;
 
+use crate::text::sort::StableSort as _;
 use crate::text::{SourceFile, Span, SyntaxError};
 use crate::xml::recovery::cause::Cause;
 use crate::xml::recovery::copy::{self, EditedCopy};
@@ -53,7 +54,7 @@ impl<'s> Repair<'s> {
         {
             repair.record_parser_error(&error);
         }
-        repair.flaws.sort_by_key(|flaw| flaw.span);
+        repair.flaws.stable_sort_by_key(|flaw| flaw.span);
         repair
     }
 
@@ -102,7 +103,7 @@ impl<'s> Repair<'s> {
         });
         self.flaws.extend(flaws);
         if !found.edits.is_empty() {
-            found.edits.sort_by_key(|edit| edit.span);
+            found.edits.stable_sort_by_key(|edit| edit.span);
             self.copies.push(EditedCopy::new(self.text(), &found.edits));
         }
     }

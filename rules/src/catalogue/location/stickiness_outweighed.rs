@@ -1,6 +1,7 @@
 //! `stickiness-outweighed`: a resource moves back when its preferred node returns, although it has a stickiness
 
 use cib_model::drill::{Event, HarmCause, HarmKind};
+use cib_model::internal::StableSort as _;
 use cib_model::value::{Scalar as _, Score};
 
 use crate::prelude::*;
@@ -88,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
         may_win.then_some((&*node.name, id, score, resource))
     });
     let mut preferences: Vec<_> = preferences.collect();
-    preferences.sort_by_key(|(node, ..)| *node);
+    preferences.stable_sort_by_key(|(node, ..)| *node);
 
     for for_node in preferences.chunk_by(|one, other| one.0 == other.0) {
         let Some(drill) = drill(cx, 2 * preferences.len()) else {

@@ -3,6 +3,7 @@
 use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::{KnownParameter, ResolvedPrimitive};
 use cib_model::facts::{self, AgentParameter};
+use cib_model::internal::StableSort as _;
 use cib_model::{Cluster, Version};
 use foldhash::{HashSet, HashSetExt as _};
 
@@ -97,7 +98,7 @@ fn deprecated_settings<'v, 'c>(
             written.deprecated && !is_ignored && !is_plug
         });
     let mut old: Vec<_> = old.collect();
-    old.sort_by_key(|(setting, _)| setting.name_span().start());
+    old.stable_sort_by_key(|(setting, _)| setting.name_span().start());
     old
 }
 

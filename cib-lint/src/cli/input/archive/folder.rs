@@ -5,6 +5,8 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
+use cib_model::internal::StableSort as _;
+
 use crate::input::archive::{self, ArchiveKind, Budget, Contents, Omission, Role};
 
 /// Entries that identify an unpacked sosreport or supportconfig.
@@ -58,7 +60,7 @@ struct FolderWalker<'r> {
 impl FolderWalker<'_> {
     fn folder(&mut self, folder: &Path, path: &str) -> io::Result<()> {
         let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
-        entries.sort_by_key(fs::DirEntry::file_name);
+        entries.stable_sort_by_key(fs::DirEntry::file_name);
         for entry in entries {
             let name = entry.file_name();
             let path = format!("{path}/{}", name.to_string_lossy());

@@ -1,5 +1,6 @@
 //! Finds the allows that cover a finding, without trying all of them.
 
+use cib_model::internal::StableSort as _;
 use cib_rules::{Rule, Subject};
 use foldhash::HashMap;
 
@@ -55,7 +56,7 @@ pub(super) struct CommentSweep<'c> {
 impl<'c> CommentSweep<'c> {
     pub(super) fn new(comments: &'c [CommentAllow]) -> Self {
         let mut ahead: Vec<_> = (0..comments.len()).collect();
-        ahead.sort_by_key(|at| std::cmp::Reverse(comments[*at].covers.start()));
+        ahead.stable_sort_by_key(|at| std::cmp::Reverse(comments[*at].covers.start()));
         Self {
             comments,
             ahead,

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use cib_model::internal::StableSort as _;
 use cib_rules::Severity;
 use maud::{Markup, html};
 
@@ -36,7 +37,7 @@ impl Line<'_> {
                 (start..range.end.clamp(start, line.end), finding.severity)
             })
             .collect();
-        marks.sort_by_key(|(range, severity)| (range.start, std::cmp::Reverse(*severity)));
+        marks.stable_sort_by_key(|(range, severity)| (range.start, std::cmp::Reverse(*severity)));
         let ranges: Vec<_> = marks.iter().map(|(range, _)| range.clone()).collect();
         let shown = DisplayLine::new(self.text.text(), line.clone(), &ranges);
         let mut end = 0;

@@ -3,7 +3,7 @@
 use cib_model::Span;
 use cib_model::cib::{Location, Setting};
 use cib_model::cluster::NodeKind;
-use cib_model::internal::attribute_setter;
+use cib_model::internal::{StableSort as _, attribute_setter};
 use cib_model::text::quote_value;
 
 use crate::status::Cause;
@@ -189,7 +189,7 @@ impl<'v> Investigator<'_, 'v> {
     fn failed_on(&self, service: &Service<'v>, nodes: &[&str]) -> Explanation<'v> {
         let last = nodes.iter().filter_map(|node| service.bans_on(node).pop());
         let mut failures: Vec<_> = last.collect();
-        failures.sort_by_key(|it| (it.is_masked_probe, it.node));
+        failures.stable_sort_by_key(|it| (it.is_masked_probe, it.node));
         let mut explanation = Explanation::from_failures(service.id(), &failures);
         if failures.is_empty() {
             explanation.summary = format!("{} has failed too often", quote_value(service.id()));

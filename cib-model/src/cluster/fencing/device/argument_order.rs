@@ -4,6 +4,7 @@
 //! either from its place. The table is that of `GLib` 2.60 and later; the real fencings test this model of it.
 
 use super::arguments::Argument;
+use crate::text::sort::StableSort as _;
 
 /// The sizes of the table, each with the prime number that selects a slot.
 const SIZES: [(usize, u32); 4] = [(8, 7), (16, 13), (32, 31), (64, 61)];
@@ -25,7 +26,7 @@ pub(super) fn plug_comes_last(arguments: &[(&str, Argument)]) -> bool {
     let first_configured = 1 + added.count();
 
     SIZES.into_iter().all(|(_, prime)| {
-        names[first_configured..].sort_by_key(|name| home_slot(name, prime));
+        names[first_configured..].stable_sort_by_key(|name| home_slot(name, prime));
         let mut sent = table_of(&names).into_iter().flatten();
         sent.rfind(|name| matches!(*name, "plug" | "port")) == Some("plug")
     })

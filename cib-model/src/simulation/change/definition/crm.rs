@@ -6,6 +6,7 @@ use super::words::Tool::Crm;
 use super::words::{Result, operations};
 use super::{Statement, clause, members, objects, wrap};
 use crate::simulation::change::Element;
+use crate::text::sort::StableSort as _;
 
 const SETS: [&str; 3] = ["instance_attributes", "meta_attributes", "utilization"];
 
@@ -183,7 +184,7 @@ fn topology(section: Element<'_>) -> Result<Statement> {
         levels.push((level.required("index")?.parse().ok(), at, level));
     }
 
-    levels.sort_by_key(|(index, ..)| *index);
+    levels.stable_sort_by_key(|(index, ..)| *index);
     for (index, at, level) in levels {
         if index != Some(statement[at].len()) {
             return Err(level.inexpressible("an index that is not one more than the last"));

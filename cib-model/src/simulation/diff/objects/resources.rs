@@ -7,6 +7,7 @@ use super::{Builder, Object, ObjectKind, PropertyKind, Value, text};
 use crate::cib::{Attr, Bundle, Operation};
 use crate::cluster::{ClusterResource, ResolvedPrimitive, ResourceElement};
 use crate::text::hash::HashSet;
+use crate::text::sort::StableSort as _;
 
 impl<'c> Builder<'_, 'c> {
     pub(super) fn add_resources(&mut self) {
@@ -171,7 +172,7 @@ impl<'c> Builder<'_, 'c> {
         }
 
         for (name, mut values) in by_name {
-            values.sort_by(|one, other| one.text.cmp(&other.text));
+            values.stable_sort_by(|one, other| one.text.cmp(&other.text));
             let joined = values.into_iter().reduce(|one, other| Value {
                 text: format!("{}; {}", one.text, other.text),
                 is_secret: one.is_secret || other.is_secret,

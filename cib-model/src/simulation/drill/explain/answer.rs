@@ -12,6 +12,7 @@ use crate::simulation::drill::scheduler::Cause;
 use crate::simulation::drill::state::Condition;
 use crate::simulation::drill::transition::Settled;
 use crate::simulation::drill::transition::restart_cause::RestartCause;
+use crate::text::sort::StableSort as _;
 use crate::value::Score;
 
 /// The resource to explain, and the simulation results that the explanation is built from.
@@ -61,7 +62,7 @@ impl<'v> Explainer<'_, 'v> {
                 if let Some(first) = parts.first_mut().filter(|_| is_least) {
                     first.words.insert_str(0, "the least score, because ");
                 }
-                parts.sort_by_key(|part| Reverse(part.score.unsigned_abs()));
+                parts.stable_sort_by_key(|part| Reverse(part.score.unsigned_abs()));
                 parts.extend(self.alternative_remark(unit, node));
                 parts
             }

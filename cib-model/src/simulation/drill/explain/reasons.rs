@@ -7,6 +7,7 @@ use crate::simulation::drill::index::{NodeId, UnitId};
 use crate::simulation::drill::model::{Model, UnitKind};
 use crate::simulation::drill::scheduler::trace::selection::TracedResources;
 use crate::simulation::drill::scheduler::{Cause, Decision, PropagatedScore, ScoreChange};
+use crate::text::sort::StableSort as _;
 use crate::value::Score;
 
 /// The longest chain of colocations that is followed to find a reason.
@@ -287,7 +288,7 @@ impl<'d, 'v> Reasons<'d, 'v> {
             .filter_map(|it| self.model.leaves(*it).first().copied())
             .collect();
         // Prefer an unassigned instance: its bans are the most informative.
-        firsts.sort_by_key(|it| self.decision.nodes[*it].is_some());
+        firsts.stable_sort_by_key(|it| self.decision.nodes[*it].is_some());
         let is_banned = |it: &UnitId| !self.decision.scores[*it].allows(node);
         let first = firsts.first().filter(|_| firsts.iter().all(is_banned));
         first.map_or_else(Vec::new, |it| self.bans(*it, node))

@@ -12,6 +12,7 @@ use crate::cluster::{Cluster, ClusterResource, OrderAction, OrderKind, OrderedAc
 use crate::simulation::drill::index::{NodeId, PerUnit, UnitId};
 use crate::simulation::drill::model::Clock;
 use crate::simulation::drill::outcome::NotKnown;
+use crate::text::sort::StableSort as _;
 use crate::value::{Boolean, Role, Scalar as _, Score};
 
 /// The preference of a bundle's connection for the host of its container. It is finite, because that host may be a remote
@@ -368,7 +369,8 @@ fn sort_colocations(model: &mut Model<'_>) {
     });
     let keys: PerUnit<_> = keys.collect();
     let mut colocations: Vec<usize> = (0..model.colocations.len()).collect();
-    colocations.sort_by_key(|at| (keys[model.colocations[*at].primary], std::cmp::Reverse(*at)));
+    colocations
+        .stable_sort_by_key(|at| (keys[model.colocations[*at].primary], std::cmp::Reverse(*at)));
 
     let mut rank = 0;
     let mut last = None;
@@ -379,7 +381,7 @@ fn sort_colocations(model: &mut Model<'_>) {
         model.units[colocation.dependent].as_dependent.push(*at);
     }
 
-    colocations.sort_by_key(|at| {
+    colocations.stable_sort_by_key(|at| {
         (
             keys[model.colocations[*at].dependent],
             std::cmp::Reverse(*at),

@@ -10,6 +10,7 @@ use crate::simulation::drill::state::{
     ClusterState, Condition, Running, Stray, StrayKind, history,
 };
 use crate::simulation::drill::steps::{ActionKind, Steps, Trigger, instance_name};
+use crate::text::sort::StableSort as _;
 
 /// Returns the state for the new model. Records the stops of orphans, that is, of instances that the new configuration lacks.
 pub(super) fn carry_over<'v>(
@@ -40,7 +41,7 @@ pub(super) fn carry_over<'v>(
             .iter()
             .filter_map(|it| Some((&old_model.units[*it], old_state.running[*it]?)))
             .collect();
-        running.sort_by_key(|(_, it)| old_model.nodes[it.node].status_position);
+        running.stable_sort_by_key(|(_, it)| old_model.nodes[it.node].status_position);
 
         let mut orphans = Vec::new();
         for (unit, old) in &running {

@@ -4,6 +4,7 @@ use crate::simulation::drill::index::{NodeId, UnitId};
 use crate::simulation::drill::model::Model;
 use crate::simulation::drill::outcome::{Instance, InstanceRole, Placement};
 use crate::simulation::drill::state::{ClusterState, Condition, StrayKind};
+use crate::text::sort::StableSort as _;
 
 /// Converts a cluster state into a [`Placement`], replacing indexes with resource and node names.
 pub(in crate::simulation::drill) fn placement<'v>(
@@ -40,7 +41,7 @@ pub(in crate::simulation::drill) fn placement<'v>(
                 bundle,
             })
         }));
-        instances[first..].sort_by_key(|it| (it.instance, it.node));
+        instances[first..].stable_sort_by_key(|it| (it.instance, it.node));
         if instances.len() == first {
             instances.push(Instance {
                 resource,

@@ -5,8 +5,8 @@ use cib_model::cib::Setting;
 use cib_model::cluster::{FenceDevice, NodeKind, Targets};
 use cib_model::facts::is_secret;
 use cib_model::internal::{
-    PlugDefect, PlugSource, SwitchedMachine, ValueCheck, plug_defect, switched_machines,
-    uses_reservations,
+    PlugDefect, PlugSource, StableSort as _, SwitchedMachine, ValueCheck, plug_defect,
+    switched_machines, uses_reservations,
 };
 
 use crate::prelude::*;
@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
             }
         }
 
-        invalid.sort_by_key(|(_, check)| !check.is_certain);
+        invalid.stable_sort_by_key(|(_, check)| !check.is_certain);
         cx.report_if(form_finding(cluster, device, &invalid));
     }
 }
