@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Runs tests, including those that `cargo test` ignores because they need real tools.
+# Runs tests, including those that `cargo test` ignores because they are slow or need real tools.
 #
 #   tests/with-real-tools.sh [ARGUMENT OF cargo test]...
-#   tests/with-real-tools.sh --group GROUP      only the tests that are marked #[ignore = "GROUP: needs ..."]
+#   tests/with-real-tools.sh --group GROUP      only the tests that are marked #[ignore = "GROUP: ..."]
 #
 # As root on Debian, first installs missing packages, and then treats any tool that is still missing as a failure.
 # Otherwise, reports the missing tools and continues without them. The last lines list what was not checked.
@@ -13,7 +13,7 @@ cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
 PATH=$PATH:/usr/sbin:/sbin:${CARGO_HOME:-${HOME:-/root}/.cargo}/bin
 
 # Each group is run by one step of .ci/run or .ci/full.
-groups='offline|corpus|main-job|live|crm-pcs|growth|page'
+groups='slow|offline|corpus|main-job|live|crm-pcs|growth|page'
 
 fail() {
     printf '%s: %s\n' "${0##*/}" "$*" >&2
@@ -27,7 +27,7 @@ if [[ ${1:-} = --group ]]; then
     [[ $# = 2 && $2 =~ ^($groups)$ ]] || fail "--group takes one of $groups"
     # `--list` omits the reasons. `--bench` runs no test either, and prints `test NAME ... ignored, REASON`.
     ignored=$(cargo test --quiet --tests -- --ignored --bench --format pretty | grep '^test .* \.\.\. ignored')
-    if grep -vE "ignored, ($groups): needs " <<<"$ignored"; then
+    if grep -vE "ignored, ($groups): " <<<"$ignored"; then
         fail "no step would run these tests: start their reason with one of $groups"
     fi
     mapfile -t names < <(grep "ignored, $2: " <<<"$ignored" | cut -d ' ' -f 2)

@@ -154,6 +154,7 @@ fn guest_names_become_valid_xml_ids() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn huge_inputs_do_not_overflow_stack() {
     let count = sample_or_full(10_000, 100_000);
     let deep = |open: &str, close: &str| open.repeat(100_000) + &close.repeat(100_000);

@@ -195,6 +195,7 @@ fn keeps_machines_and_survivor_in_corpus() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn keeps_machines_and_survivor_in_examples() {
     let mut documents = Vec::new();
     for rule in cib_rules::ALL {

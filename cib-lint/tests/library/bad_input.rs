@@ -60,6 +60,7 @@ fn lint_and_render(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn extreme_documents_give_short_reports() {
     for extreme in Extreme::ALL {
         let report = lint_and_render(&extreme.document(extreme.large_size()));
@@ -88,6 +89,7 @@ fn edit_unmarks_secret(at: usize) -> bool {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn deleted_byte_never_leaks_secret() {
     for (at, c) in sweep(WITH_SECRETS.char_indices(), |(at, _)| at.to_string()) {
         let text = [&WITH_SECRETS[..at], &WITH_SECRETS[at + c.len_utf8()..]].concat();
@@ -181,6 +183,7 @@ const URIS_WITH_PASSWORDS: &[&str] = &[
 ];
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn mistyped_uri_never_leaks_password() {
     for uri in URIS_WITH_PASSWORDS {
         for quote in ['"', '\''] {

@@ -273,6 +273,7 @@ fn allow_comment_applies_to_next_command() {
 
 /// A text that is truncated or has a stray character anywhere still parses, and all spans stay in bounds.
 #[test]
+#[ignore = "slow: many combinations"]
 fn survives_damage_at_any_offset() {
     const STRAY_TOKENS: [&str; 16] = [
         "", "\"", "'", "\\", "(", "]", "<", "{{", "é", "\0", "=", ":", "\n", "#", "$id-ref=", "@",

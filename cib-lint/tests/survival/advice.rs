@@ -207,6 +207,7 @@ fn checks_pass_after_following_the_advice() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn no_cluster_gets_a_reload_with_diskless_sbd() {
     let folder = tempfile::tempdir().unwrap();
     let mut restarts = 0;

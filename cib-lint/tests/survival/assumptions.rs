@@ -57,6 +57,7 @@ fn check(number: u64) -> usize {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn each_assumed_alternative_passes() {
     let numbers = cluster_numbers(sample_or_full(60, 2000));
     let counts = parallel::map(parallel::processors(), &numbers, |number| check(*number));

@@ -108,6 +108,7 @@ fn check(number: u64) -> (usize, Vec<String>) {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn both_gates_follow_the_verdicts() {
     let numbers = cluster_numbers(sample_or_full(sweep_size(70).into(), 1000));
     let results = parallel::map(parallel::processors(), &numbers, |number| check(*number));

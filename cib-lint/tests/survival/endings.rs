@@ -31,6 +31,7 @@ fn faults(number: u64) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn last_line_agrees_with_exit_status() {
     let numbers = cluster_numbers(sample_or_full(40, 2000));
     let faults = parallel::map(parallel::processors(), &numbers, |number| faults(*number)).concat();

@@ -112,6 +112,7 @@ fn assert_refusals_stay(check: impl Fn(u64) -> Vec<bool> + Sync) {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn fix_refuses_the_same_in_maintenance() {
     assert_refusals_stay(|number| {
         let [normal, paused] = in_both_modes(generate(number).0, number, |folder| {
@@ -137,6 +138,7 @@ fn fix_refuses_the_same_in_maintenance() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn generator_refuses_the_same_in_maintenance() {
     let cib_gen = optimized(&Path::new(env!("CARGO_BIN_EXE_cib-lint")).with_file_name("cib-gen"));
     if !cib_gen.exists() {

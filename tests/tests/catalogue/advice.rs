@@ -377,6 +377,7 @@ fn other_corosync_advice_names_only_the_edit() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn no_example_gets_a_reload_with_diskless_sbd() {
     let linter = Linter::new(Config::default());
     let mut restarts = 0;

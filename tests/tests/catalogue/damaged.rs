@@ -68,11 +68,13 @@ fn findings_on_damaged_documents_are_sound() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn findings_on_damaged_text_are_sound() {
     for_each_input(promises::assert_findings_are_sound);
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn fixes_on_damaged_text_converge() {
     for_each_input(promises::assert_fixes_converge);
 }

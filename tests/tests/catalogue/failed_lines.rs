@@ -46,6 +46,7 @@ fn quoted<'r>(review: &'r Review, result: &CoreResult) -> Option<(usize, &'r Rep
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn following_a_failed_line_ends_its_failure() {
     let (mut failed, mut followed, mut wrong) = (0, 0, Vec::new());
     let mut second_mistakes = BTreeSet::new();

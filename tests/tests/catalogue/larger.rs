@@ -46,6 +46,7 @@ fn padded(example: &Example) -> Option<Vec<SourceFile>> {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn unrelated_resources_hide_no_finding() {
     let (mut kept, mut skipped, mut lost) = (0, 0, Vec::new());
     for rule in ALL {
@@ -116,6 +117,7 @@ fn fencing_with_last_device(nodes: usize, usual: &str, last: &str) -> CoreStatus
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn more_nodes_hide_no_verdict() {
     let usual = "fence_xvm params pcmk_host_list=@";
     for nodes in [3, 33, 200] {

@@ -170,6 +170,7 @@ fn check_copy(
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn second_mistake_is_new_and_repair_is_not() {
     let (mut covered, mut uncovered, mut failures) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
     for rule in cases::sampled_rules() {

@@ -96,6 +96,7 @@ fn with_placeholder(text: &str, assignment: &Captures<'_>, placeholder: &str) ->
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn every_excuse_is_needed() {
     let assignment = Regex::new(ASSIGNMENT).unwrap();
     let mut unneeded = BTreeSet::new();
@@ -125,6 +126,7 @@ fn every_excuse_is_needed() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn unknown_value_causes_no_alarm() {
     let assignment = Regex::new(ASSIGNMENT).unwrap();
     let mut placeholders = UNKNOWN.iter().cycle();

@@ -101,6 +101,7 @@ fn false_all_clear(check: &FencingCheck, finding: &Finding) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn reports_agree_with_declared_traits() {
     let mut differences = Differences::default();
     let (mut examples, mut disputing) = (0, 0);

@@ -110,6 +110,7 @@ fn pasted_variants(text: &str) -> Vec<(&'static str, String)> {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn pasted_text_has_the_same_findings() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/shown");
     for (turn, name) in TEXTS.into_iter().enumerate() {

@@ -244,12 +244,14 @@ impl Case {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn suggestions_repair_damage_and_do_no_harm() {
     let rules = try_suggestions(agents::LIBVIRT_AND_IPMI);
     assert!(rules.len() >= 20, "{rules:?}");
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn suggestions_for_other_agents_do_no_harm() {
     let rules = try_suggestions(agents::OTHERS);
     assert!(rules.len() >= 12, "{rules:?}");

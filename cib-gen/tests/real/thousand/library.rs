@@ -56,6 +56,7 @@ fn compare(wanted: &RandomSpec, base: Option<&SourceFile>, format: Format) -> Op
 
 #[test]
 #[expect(clippy::print_stdout, reason = "the test prints its figures")]
+#[ignore = "slow: many combinations"]
 fn library_agrees_with_the_command() {
     let cases = sweep_size(500);
     let config = Config {

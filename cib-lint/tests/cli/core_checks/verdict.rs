@@ -333,6 +333,7 @@ fn parse(run: &RunResult) -> Value {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn commands_agree_on_examples() {
     let mut examples = cases::small_sample(10);
     examples.retain(|(rule, _)| cases::is_core(rule));

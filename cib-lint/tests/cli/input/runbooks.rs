@@ -32,6 +32,7 @@ fn assert_all(arguments: &str, cases: &[(&str, i32, &str)]) {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn no_wrapper_hides_a_change() {
     let wrappers = [
         "@",

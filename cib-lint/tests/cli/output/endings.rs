@@ -19,6 +19,7 @@ fn last_line(text: &str) -> &str {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn last_line_agrees_with_exit_status_in_all_examples() {
     let mut wrong = Vec::new();
     for (_, example) in cases::small_sample(1) {

@@ -36,6 +36,7 @@ fn cib_with_special_strings() -> String {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn every_format_escapes_special_characters() {
     let odd_name = "a|<b>`,:%]]>\u{fffe}\n::error::.xml";
     let cib = cib_with_special_strings();

@@ -116,6 +116,7 @@ fn contradictions(incident: &Value, truth: &[Value]) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn no_subset_contradicts_all_files() {
     let (mut subsets, mut wrong) = (0, Vec::new());
     for entry in fs::read_dir(RECORDINGS).unwrap() {

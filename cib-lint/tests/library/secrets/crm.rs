@@ -35,6 +35,7 @@ fn assert_no_leak_in_text(title: &str, text: &str) {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn redacts_pairs_in_crm_syntax() {
     for (title, pair) in [
         ("bare", "NAME=SECRET"),
@@ -65,6 +66,7 @@ fn wrap_at_80_columns(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn redacts_damaged_crm_text() {
     let text = config_with_pairs(&|name| format!("{name}=\"{SECRET}\""));
     let marked = format!("> {}", text.trim_end().replace('\n', "\n> "));

@@ -16,6 +16,7 @@ fn pairs(pair: &str, place: usize, between: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn redacts_pairs_in_pcs_output_and_commands() {
     for pair in [
         "NAME=SECRET",

@@ -86,6 +86,7 @@ fn results(report: &Value, cluster: usize) -> Value {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn any_two_clusters_get_their_own_results() {
     for layout in Layout::ALL {
         let lint = |clusters: &[(&str, &str)]| report(&layout.repository(clusters), &["."]);
@@ -156,6 +157,7 @@ fn inventory_without_the_hosts_is_no_cluster() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn baseline_knows_a_finding_only_for_its_cluster() {
     let states = [
         [DISABLED, HEALTHY],
