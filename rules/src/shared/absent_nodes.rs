@@ -84,7 +84,16 @@ pub fn wait_for_all_advice(cluster: &Cluster<'_>) -> Option<String> {
 
 /// Returns the advice for a node that is not online, and that `corosync.conf` lacks.
 pub(crate) fn leftover_node_advice(cluster: &Cluster<'_>, node: &str) -> String {
-    let removal = removal_from_pacemaker(cluster, node);
+    let mut removal = removal_from_pacemaker(cluster, node);
+    let quorum = Quorum::new(cluster, &Companions::default());
+    if returns_after_removal(cluster, node)
+        && quorum
+            .single_failures()
+            .any(|(_, may_act)| may_act == Some(false))
+    {
+        removal.insert_str(0, "first correct and load the votes, because restarting a node now costs the quorum; then ");
+    }
+
     // Without the confirmation, a lost node can return as unclean at the next failure, and block the recovery.
     match expected_state(cluster, node) {
         Some("member") => format!("{}; then {removal}", confirmation_advice(node)),
@@ -99,12 +108,17 @@ fn expected_state<'c>(cluster: &Cluster<'c>, node: &str) -> Option<&'c str> {
     Some(status.state.expected.as_ref()?.as_str())
 }
 
+/// Returns whether the running controllers remember a node, and add it to the CIB again.
+fn returns_after_removal(cluster: &Cluster<'_>, node: &str) -> bool {
+    expected_state(cluster, node).is_some() && cluster.version < FORGETS_NODES_SINCE
+}
+
 fn removal_from_pacemaker(cluster: &Cluster<'_>, node: &str) -> String {
     let advice = format!(
         "remove the node with `crm_node --force --remove {}`",
         shell_word(node)
     );
-    if expected_state(cluster, node).is_some() && cluster.version < FORGETS_NODES_SINCE {
+    if returns_after_removal(cluster, node) {
         return format!(
             "restart the cluster software on each remaining node in turn, which interrupts the services there, and then {advice} (without the restarts, the node returns and blocks all services at the next start of the cluster)"
         );

@@ -156,6 +156,9 @@ fn node_removed_only_from_the_file_is_unloaded() {
         with_quorum(&without_node(&conf, "c"), "two_node: 1")
     });
     apply(&lab.cluster, SPEC);
+    // With Pacemaker 2.1, replacing the CIB can bring the node back. A restart would prevent that, but also load the file.
+    wait_for_service(&lab.cluster, "b");
+    run(&lab.cluster, "crm_node --force --remove c");
     lab.assert_advice_works("corosync-not-reloaded", None);
 }
 

@@ -311,3 +311,27 @@ fn monitoring_shows_an_unchecked_quorum_device() {
         }
     }
 }
+
+#[test]
+fn votes_are_loaded_before_a_rolling_restart() {
+    let left = r#"<node_state id="3" uname="n3" in_ccm="false" crmd="offline" join="down" expected="down"/></status>"#;
+    let cib = cib()
+        .replace("</nodes>", r#"<node id="3" uname="n3"/></nodes>"#)
+        .replace("</status>", left);
+    for (expected, flags, is_loaded) in
+        [(2, "2Node Quorate WaitForAll", true), (3, "Quorate", false)]
+    {
+        let sandbox = node(TWO_NODE, &votes(expected, flags, PAIR));
+        sandbox.write("live.txt", &cib);
+        let report = run_live(&sandbox, &["--format=json"], &[]).stdout;
+        assert!(
+            report.contains("on each remaining node in turn"),
+            "{report}"
+        );
+        assert_eq!(
+            report.contains("first correct and load the votes"),
+            !is_loaded,
+            "{report}"
+        );
+    }
+}
