@@ -96,7 +96,8 @@ impl<'a, T> Attr<'a, T> {
     /// Returns the value with XML entities resolved. A value that a script or template leaves open is `****`.
     pub fn as_str(&self) -> &str {
         let text = self.with_placeholders();
-        if hidden_text(text).is_some() {
+        // This runs for every value, and the first byte rules out nearly all.
+        if text.as_bytes().first() == Some(&b'*') && hidden_text(text).is_some() {
             HIDDEN
         } else {
             text
