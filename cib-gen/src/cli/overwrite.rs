@@ -21,8 +21,13 @@ use crate::plan::is_planned_option;
 /// The start of a patch without a base. One from `crm_diff` has a `<source>`.
 const PATCH_HEADER: &str = "<diff format=\"2\">\n  <version>\n    <target ";
 
-/// Fails if writing to `path` would lose something that the output does not have.
-pub(super) fn check(path: &Path, base: Option<&SourceFile>, format: Format) -> Result<(), Failure> {
+/// Fails if writing to `path` would lose something that the output does not have. `document` is the resulting CIB.
+pub(super) fn check(
+    path: &Path,
+    base: Option<&SourceFile>,
+    document: &str,
+    format: Format,
+) -> Result<(), Failure> {
     if !fs::metadata(path).is_ok_and(|file| file.is_file() && file.len() > 0) {
         return Ok(());
     }
@@ -36,6 +41,10 @@ pub(super) fn check(path: &Path, base: Option<&SourceFile>, format: Format) -> R
     let (problem, help) = match (base, &existing) {
         (_, Ok(file)) if is_generated(file) => return Ok(()),
         (Some(base), Ok(file)) if is_earlier_merge(file, base, format) => return Ok(()),
+        // The same run can write this file again.
+        (Some(base), Ok(file)) if file.text() == document && base.text() != document => {
+            return Ok(());
+        }
         (None, _) => (
             "has content that cib-gen did not generate",
             format!("if it is a CIB, {merge}; to replace it, use `--new`"),

@@ -14,7 +14,7 @@ split    `a` survives, and fences `b`
 
 note: all fencing depends on `192.168.122.1`: if it cannot be reached, no node can be fenced
   help: distribute the nodes over several hosts, and give each a `second-level`
-note: this is a new configuration: with `--scope configuration`, `cibadmin --replace` deletes all resources and nodes of a cluster; use `--live` to add the fencing to one
+note: this is a new configuration: with `--scope configuration`, `cibadmin --replace` deletes all resources and nodes of a cluster; to add the fencing to one, use `--live`, `--base FILE`, or `--base -` for stdin
 
 Before you apply this, on each node: install cluster-glue and virsh, and run `cib-gen probe` with the same guests.
 ";

@@ -217,7 +217,6 @@ fn every_report_can_be_written_again() {
         ("show", "text svg dot mermaid"),
         ("drill", "text json"),
         ("needs", "text json"),
-        ("export", "json"),
     ] {
         // Each report replaces the one before it.
         for format in formats.split(' ') {
@@ -230,5 +229,7 @@ fn every_report_can_be_written_again() {
             );
         }
     }
-    assert_eq!(sandbox.run(&["export", "a.xml", "-o", "report"]).code, 0);
+    for _ in 0..2 {
+        assert_eq!(sandbox.run(&["export", "a.xml", "-o", "report"]).code, 0);
+    }
 }

@@ -53,7 +53,12 @@ pub(in crate::cli) fn run(
     if let Some(path) = &arguments.output.output
         && !arguments.new
     {
-        overwrite::check(path.as_ref(), context.base, arguments.output.format)?;
+        overwrite::check(
+            path.as_ref(),
+            context.base,
+            &reviewed.generated.document,
+            arguments.output.format,
+        )?;
     }
 
     let generated = &reviewed.generated;
