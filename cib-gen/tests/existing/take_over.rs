@@ -8,7 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cib_gen::{Agent, ClusterContext, Encryption, Hypervisor, Note, Problem, Spec, recover};
-use cib_lint::fencing::FencingCheck;
+use cib_lint::fencing::{Coverage, FencingCheck};
 use cib_model::text::{Edit, apply_edits};
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::sample_size::sweep;
@@ -344,4 +344,23 @@ fn ban_shows_target_of_device_without_host_list() {
             .any(|note| matches!(note, Note::UnlistedDeviceStays { .. }))
     );
     assert_eq!(survivor(&beside.document), None);
+}
+
+#[test]
+fn saved_start_failure_changes_no_verdict() {
+    let status = r#"<status><node_state id="2" uname="b" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="2"><lrm_resources>
+        <lrm_resource id="fence-a" class="stonith" type="fence_virsh">
+        <lrm_rsc_op id="fence-a_last_failure_0" operation="start" transition-key="1:1:0:x" call-id="1" rc-code="1" op-status="0" interval="0"/>
+        </lrm_resource></lrm_resources></lrm></node_state></status>"#;
+    let base = pair(&(virsh("a", &[]) + &virsh("b", &[]))).replace("<status/>", status);
+    let document = take_over(&base).unwrap();
+    assert!(document.contains("last_failure"), "{document}");
+
+    let sources = [SourceFile::new("cib.xml", document)];
+    let saved = cib_lint::fencing::of_files(&sources, None)
+        .remove(0)
+        .unwrap();
+    assert_eq!(saved.nodes[0].coverage, Coverage::Covered);
+    let live = FencingCheck::new(&sources, &cib_lint::Config::live()).unwrap();
+    assert_eq!(live.report.nodes[0].coverage, Coverage::Undecided);
 }

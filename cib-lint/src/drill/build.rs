@@ -47,7 +47,7 @@ pub(crate) enum Placements {
 /// Returns the drill report for each file, in order. An entry is `None` if the file is not a CIB, cannot be parsed, or
 /// lacks nodes, resources or constraints. For other settings, use [`Project::load_each`].
 pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Option<DrillReport>> {
-    Project::load_each(sources, &Config::for_release(pacemaker), |project| {
+    Project::load_each(sources, &Config::for_saved_cib(pacemaker), |project| {
         Some(
             DrillReport::with_placements(project.cluster, Placements::Complete, None)?
                 .with_lines(project),

@@ -33,7 +33,7 @@ use crate::linter::project::Project;
 /// Returns the fencing report for each file of a cluster, in order. An entry is `None` if the file is not a CIB, cannot
 /// be parsed, or neither lists nor names its nodes. For other settings, use [`Project::load_each`].
 pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Option<FencingReport>> {
-    Project::load_each(sources, &Config::for_release(pacemaker), |project| {
+    Project::load_each(sources, &Config::for_saved_cib(pacemaker), |project| {
         FencingReport::of_project(project)
     })
 }

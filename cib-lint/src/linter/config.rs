@@ -109,9 +109,8 @@ impl Config {
     /// status section, which is outdated in a saved CIB.
     pub fn standard() -> Self {
         Self {
-            rules: RuleSelection::default().rules(&[]),
             now: Some(system_time()),
-            ..Self::default()
+            ..Self::for_saved_cib(None)
         }
     }
 
@@ -128,6 +127,14 @@ impl Config {
         Self {
             pacemaker,
             ..Self::default()
+        }
+    }
+
+    /// Like [`for_release`](Self::for_release), but the status section does not count.
+    pub(crate) fn for_saved_cib(pacemaker: Option<Version>) -> Self {
+        Self {
+            rules: RuleSelection::default().rules(&[]),
+            ..Self::for_release(pacemaker)
         }
     }
 

@@ -4,7 +4,7 @@ mod groups;
 
 use cib_model::cluster::{ActiveInstance, ClusterResource, RecordedFailure};
 use cib_model::drill::{Drill, PlanAction};
-use cib_model::input::Companions;
+use cib_model::input::{Companions, HostFiles};
 use cib_model::internal::{StableSort as _, changed_cluster, with_files_of};
 use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, suggest};
@@ -47,10 +47,14 @@ pub fn of_files(
 impl StatusReport {
     /// Diagnoses the state that the status section of a CIB records.
     pub fn new(cluster: &Cluster<'_>, options: &StatusOptions) -> Result<Self, StatusError> {
+        let config = Config::for_release(Some(cluster.version));
         Self::with_verdicts(
             cluster,
-            |cluster| FencingFindings::of_cluster(cluster, &Companions::default()).verdicts,
-            &Config::for_release(Some(cluster.version)),
+            |cluster| {
+                FencingFindings::new(cluster, &Companions::default(), HostFiles::NONE, &config)
+                    .verdicts
+            },
+            &config,
             options,
         )
     }

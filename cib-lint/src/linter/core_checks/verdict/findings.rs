@@ -51,7 +51,12 @@ impl FencingFindings {
 
     /// For callers that have neither the settings nor the files of the nodes.
     pub(crate) fn of_cluster(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Self {
-        Self::new(cluster, companions, HostFiles::NONE, &Config::default())
+        Self::new(
+            cluster,
+            companions,
+            HostFiles::NONE,
+            &Config::for_saved_cib(None),
+        )
     }
 
     pub(crate) fn new<'c>(
