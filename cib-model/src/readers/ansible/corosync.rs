@@ -27,7 +27,10 @@ pub(super) fn write(scope: &Scope, nodes: &Nodes<'_>) -> Option<SpannedText> {
         nodes: Vec::new(),
         quorum: pairs(list(quorum, "options")),
         device: quorum.and_then(|it| it.get("device")).and_then(device),
-        has_diskless_sbd: scope.get("sbd_enabled").is_some_and(Node::is_truthy) && !has_disk,
+        diskless_sbd: scope
+            .get("sbd_enabled")
+            .filter(|enabled| enabled.is_truthy() && !has_disk)
+            .map(|enabled| enabled.span),
     };
     if nodes.are_complete {
         for member in &nodes.members {

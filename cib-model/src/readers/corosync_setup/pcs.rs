@@ -64,8 +64,8 @@ pub(super) fn apply(setup: &mut CorosyncSetup, call: &Call, runs: Runs) {
         }
         ["stonith", "sbd", "enable", ..] => {
             let mut words = call.arguments.iter().map(SpannedText::text);
-            setup.has_diskless_sbd =
-                !words.any(|word| word.trim_start_matches('-').starts_with("device"));
+            let has_disk = words.any(|word| word.trim_start_matches('-').starts_with("device"));
+            setup.diskless_sbd = (!has_disk).then(|| call.subcommands_span());
         }
         _ => {}
     }

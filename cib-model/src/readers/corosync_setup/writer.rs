@@ -1,6 +1,6 @@
 //! Writes the `corosync.conf` that pcs creates.
 //!
-//! What pcs adds by itself has no span, so findings about it are dropped.
+//! The defaults of pcs have no span, so findings about them are dropped.
 
 use std::net::IpAddr;
 
@@ -124,9 +124,12 @@ impl Writer {
             if count == 0 && tie_breaker != Some("1") {
                 // The nodes are unknown, and their number decides.
                 self.line(&format!("two_node: {HIDDEN}"));
-            } else if setup.has_diskless_sbd && count.is_multiple_of(2) && tie_breaker.is_none() {
+            } else if let Some(span) = setup.diskless_sbd
+                && count.is_multiple_of(2)
+                && tie_breaker.is_none()
+            {
                 // SBD without a disk needs a tie breaker in a cluster of even size.
-                self.line("auto_tie_breaker: 1");
+                self.entry("auto_tie_breaker", span, &SpannedText::replaced("1", span));
             } else if count == 2 && tie_breaker != Some("1") {
                 self.line("two_node: 1");
             }

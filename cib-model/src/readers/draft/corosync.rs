@@ -11,8 +11,8 @@ pub(in crate::readers) struct CorosyncSetup {
     pub(in crate::readers) nodes: Vec<Node>,
     pub(in crate::readers) quorum: Vec<Pair>,
     pub(in crate::readers) device: Option<QuorumDevice>,
-    /// Whether SBD runs without a disk.
-    pub(in crate::readers) has_diskless_sbd: bool,
+    /// The setting that enables SBD without a disk.
+    pub(in crate::readers) diskless_sbd: Option<Span>,
 }
 
 /// The arguments of `pcs cluster setup` that end up in the section `totem`.
