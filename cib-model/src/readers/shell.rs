@@ -137,12 +137,15 @@ impl Command {
             && self.separator != Separator::Pipe
     }
 
-    /// Returns whether the command is an `exit` in braces or in a called function, which always ends the script before `next`.
+    /// Returns whether the command always ends the script before `next`: `exec`, or `exit` in braces or in a called function.
     pub(super) fn exits_before(&self, next: &Self) -> bool {
-        self.name() == "exit" && self.scopes.is_empty() && self.separator != Separator::Pipe
-// An earlier `return` makes it conditional.
-&& self.jumps.iter().all(|jump| jump.leaves_script)
-&& next.jumps.iter().any(|jump| jump.leaves_script && !self.jumps.contains(jump))
+        let is_own_jump = |jump: &Jump| jump.leaves_script && !self.jumps.contains(jump);
+        let follows_return = self.jumps.iter().any(|jump| !jump.leaves_script);
+        matches!(self.name(), "exit" | "exec")
+            && self.scopes.is_empty()
+            && self.separator != Separator::Pipe
+            && !follows_return
+            && next.jumps.iter().any(is_own_jump)
     }
 
     /// Returns whether nothing remains of the command without its keywords.

@@ -325,9 +325,42 @@ fn early_exit_is_found_in_any_form() {
         "echo done && exit 0",
         "{ echo done; exit 0; }",
         "finish() { exit 0; }\nfinish",
+        "exec sleep infinity",
     ] {
         let ran = lint_text("setup.sh", &format!("{SETUP}{form}\n{DEVICE}"));
         assert_eq!(ran.code, 2, "{form}: {ran:?}");
+    }
+}
+
+#[test]
+fn exit_status_shows_that_plain_text_is_a_script() {
+    for (form, code) in [
+        ("exit 0", 2),
+        ("exit", 0),
+        ("true || exit 1", 0),
+        ("if is_done; then\n  exit 0\nfi", 0),
+        ("stop() {\n  exit 1\n}", 0),
+    ] {
+        let ran = lint_text("setup", &format!("{SETUP}{form}\n{DEVICE}"));
+        assert_eq!(ran.code, code, "{form}: {ran:?}");
+    }
+}
+
+#[test]
+fn tie_breaker_of_diskless_sbd_is_reported() {
+    let script = "pcs cluster setup shop ash elm\npcs stonith sbd enable\npcs property set stonith-watchdog-timeout=10\n";
+    let device = "pcs quorum device add model net host=oak algorithm=ffsplit\n";
+    for (script, is_reported) in [
+        (script.to_owned(), true),
+        (format!("{script}{device}"), false),
+        (script.replace("elm", "elm fir yew"), false),
+    ] {
+        let ran = lint_text("setup.sh", &script);
+        assert_eq!(
+            ran.stdout.contains("quorum-depends-on-one-node"),
+            is_reported,
+            "{ran:?}"
+        );
     }
 }
 
@@ -340,6 +373,10 @@ fn ordinary_exit_needs_no_note() {
         "if is_done; then exit 0; fi\n@",
         "stop() { exit 0; }\n@",
         "(exit 0)\n@",
+        "(exec true)\n@",
+        "exec 200>lock\nexec 3<&0 4>&-\nexec 3< <(ls)\nexec 3<<<a\n@",
+        "exec >log 2>&1\nexec {lock}>lock\nexec > >(tee log)\n@",
+        "is_root || exec sudo \"$0\"\n@",
         "stop() { exit 0; }\nis_done && stop\n(stop)\n@",
         "stop() { is_new && return; exit 0; }\nstop\n@",
         "is_done && { echo done; exit 0; }\n@",

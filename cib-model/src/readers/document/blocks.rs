@@ -106,6 +106,7 @@ impl Reader<'_> {
 
         let mut others = Vec::new();
         let mut script = Vec::new();
+        let mut exit_in_text = None;
         let mut at = 0;
         while at < text.len() {
             let end = logical_line_end(text, at, hash_is_prompt);
@@ -168,13 +169,17 @@ impl Reader<'_> {
                 }
 
                 // The line can still be a jump.
-                order.advance(line.commands);
+                let commands = order.advance(line.commands);
+                exit_in_text = exit_in_text.or_else(|| self.find_exit_in_text(&commands, text));
                 scanner.discard_after(end);
             }
             others.extend(paste::lines(&block.slice(at..end)));
             at = end;
         }
 
+        if let Some(exit) = exit_in_text {
+            self.note_if_early(&exit);
+        }
         self.contents.errors.extend(scanner.limit_error());
         let mut commands = order.advance(script);
         if let Some(exit) = self.find_exit(&commands, text) {

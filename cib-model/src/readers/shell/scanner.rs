@@ -397,8 +397,7 @@ impl<'t> Scanner<'t> {
     /// Consumes a redirection. Returns the here-document that it starts, if any.
     fn read_redirection(&mut self, command: &mut Command, index: usize) -> Option<Document> {
         let rest = self.rest();
-        let after = rest.trim_start_matches(|c: char| c.is_ascii_digit());
-        let after = after.trim_start_matches(['<', '>', '&']);
+        let after = strip_descriptor(rest).trim_start_matches(['<', '>', '&']);
         let operator = &rest[..rest.len() - after.len()];
         let after = after.strip_prefix('-').unwrap_or(after);
         let target = after.trim_start_matches(is_space);
@@ -410,7 +409,7 @@ impl<'t> Scanner<'t> {
         let range = self.read_word(command);
         let is_quoted = self.text[range.clone()].contains(['"', '\'', '\\']);
         let target = self.fields(range, command).into_iter().next()?;
-        match operator {
+        match strip_descriptor(operator) {
             "<<" => {
                 return Some(Document {
                     command: index,
@@ -419,7 +418,9 @@ impl<'t> Scanner<'t> {
                 });
             }
             "<<<" => command.input = Some(target),
-            ">" | ">>" => (command.output, command.appends) = (Some(target), operator == ">>"),
+            ">" | ">>" if operator.starts_with('>') => {
+                (command.output, command.appends) = (Some(target), operator == ">>")
+            }
             _ => {}
         }
         None
@@ -501,11 +502,23 @@ fn is_broken_continuation(text: &str) -> bool {
 
 /// Returns whether a text starts with `>`, `2>`, `&>` or `<`, rather than with a placeholder such as `<address>`.
 fn is_redirection(text: &str) -> bool {
-    let operator = text.strip_prefix(|c: char| c.is_ascii_digit() || c == '&');
-    operator.is_some_and(|it| it.starts_with('>'))
-        || (text.starts_with(['<', '>'])
-            && values::placeholder_length(text).is_none()
-            && values::description_length(text).is_none())
+    let operator = strip_descriptor(text);
+    text.starts_with("&>")
+        || (operator.starts_with(['<', '>'])
+            && values::placeholder_length(operator).is_none()
+            && values::description_length(operator).is_none())
+}
+
+/// Removes a leading file descriptor: `2`, `200` or `{lock}`.
+fn strip_descriptor(text: &str) -> &str {
+    let is_of_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
+    match text.strip_prefix('{') {
+        Some(name) => name
+            .trim_start_matches(is_of_name)
+            .strip_prefix('}')
+            .unwrap_or(text),
+        None => text.trim_start_matches(|c: char| c.is_ascii_digit()),
+    }
 }
 
 fn is_set_bracket(text: &str, command: &Command, open_sets: usize) -> bool {

@@ -1,10 +1,16 @@
-//! Reports an unconditional `exit` before the last change of a script.
+//! Reports an unconditional `exit` or `exec` before the last change of a script.
 
-use super::Reader;
+use super::{BlockKind, Reader};
 use crate::readers::calls::{Effect, Program, Target, Wrappers};
 use crate::readers::draft::SpannedText;
 use crate::readers::shell::{self, Command, Separator};
 use crate::readers::skipped::{Reason, SkippedCall};
+
+/// A command that ends every run of a script.
+pub(super) struct Exit {
+    name: SpannedText,
+    earlier_changes: usize,
+}
 
 impl Reader<'_> {
     /// Returns the index of the `exit` that ends every run of a script.
@@ -40,19 +46,36 @@ impl Reader<'_> {
         None
     }
 
+    /// Returns the `exit` in a line of plain text. It needs a status, which nobody types only to leave a shell.
+    pub(super) fn find_exit_in_text(&self, line: &[Command], text: &str) -> Option<Exit> {
+        let command = &line[self.find_exit(line, text)?];
+        (self.kind == BlockKind::Plain && command.words.len() > 1).then(|| Exit {
+            name: command.words[0].clone(),
+            earlier_changes: self.count_changes(),
+        })
+    }
+
     /// Reads all commands, and notes the one at the index `exit` if a change follows it.
     pub(super) fn read_with_exit(&mut self, mut commands: Vec<Command>, exit: usize) {
-        let span = commands[exit].words[0].span();
+        let name = commands[exit].words[0].clone();
         let unreachable = commands.split_off(exit + 1);
         self.read_commands(commands, true);
         let earlier_changes = self.count_changes();
         self.read_commands(unreachable, true);
-        if self.count_changes() > earlier_changes {
-            let (program, reason) = (Program::Pcs, Reason::EarlyExit);
+        self.note_if_early(&Exit {
+            name,
+            earlier_changes,
+        });
+    }
+
+    /// Notes an exit if a change has been read since.
+    pub(super) fn note_if_early(&mut self, exit: &Exit) {
+        if self.count_changes() > exit.earlier_changes && !self.contents.is_guide {
+            let (program, reason, span) = (Program::Pcs, Reason::EarlyExit, exit.name.span());
             self.contents.skipped.push(SkippedCall {
                 program,
                 reason,
-                error: reason.error("exit", program, span),
+                error: reason.error(exit.name.text(), program, span),
                 command: span,
             });
         }
