@@ -1,6 +1,6 @@
 //! Corrects the fixes that a report offers, by what `--fix` would do with them.
 
-use cib_model::SourceFile;
+use cib_model::{Cluster, SourceFile};
 use cib_rules::{Safety, Severity};
 use foldhash::HashMap;
 
@@ -44,15 +44,9 @@ impl Linter {
     ) -> Option<usize> {
         let source = &fixed.source;
         let related = related_files(source, files);
-        let Some(budget) = self.with_original(source, &related, |original, _| {
-            Some(self.budget(original.cluster, 0))
-        }) else {
-            return Some(0);
-        };
+        let budget = |cluster: &Cluster<'_>| self.budget(cluster, 0).half().half();
         let rounds = Rounds::new(self, source, &related, Safety::Unsafe);
-        let more = rounds
-            .limited_to(Severity::Info, budget.half().half())
-            .run();
+        let more = rounds.limited_to(Severity::Info, &budget).run();
 
         let count = |refused: &[(Attempt, FixRejection)], wanted| {
             refused
@@ -92,11 +86,9 @@ impl Linter {
 
         let related = related_files(source, cluster);
         let work = review.work_in(review.file_infos.get(file)?.main_file);
-        let budget = self.with_original(source, &related, |original, _| {
-            Some(self.budget(original.cluster, work))
-        })?;
+        let budget = |cluster: &Cluster<'_>| self.budget(cluster, work);
         let rounds =
-            Rounds::new(self, source, &related, Safety::Unsafe).limited_to(mildest, budget);
+            Rounds::new(self, source, &related, Safety::Unsafe).limited_to(mildest, &budget);
         Some(Refusals::new(&rounds.run().refused))
     }
 }

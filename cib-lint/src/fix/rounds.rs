@@ -1,6 +1,6 @@
 //! Lints and fixes a text in turn, until no fix is left.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 
 use cib_model::input::Translation;
 use cib_model::internal::{Budget, is_editable};
@@ -19,6 +19,9 @@ use crate::report::effect::Effect;
 /// The maximum number of rounds of linting and fixing.
 const MAX_ROUNDS: usize = 10;
 
+/// Returns the budget of all rounds, for the unfixed cluster.
+type InitialBudget<'b> = &'b dyn Fn(&Cluster<'_>) -> Budget;
+
 /// What stays the same in all rounds.
 pub(super) struct Rounds<'r> {
     /// A linter that keeps the proposals of its findings, whatever the output needs.
@@ -28,7 +31,9 @@ pub(super) struct Rounds<'r> {
     least: Safety,
     /// The mildest severity whose fixes are tried.
     mildest: Severity,
-    budget: RefCell<Budget>,
+    initial_budget: InitialBudget<'r>,
+    /// What is left of it. The first round sets it, because it has the cluster.
+    budget: OnceCell<RefCell<Budget>>,
 }
 
 pub(super) struct Outcome {
@@ -50,15 +55,16 @@ impl<'r> Rounds<'r> {
             related,
             least,
             mildest: Severity::Info,
-            budget: RefCell::new(Budget::UNLIMITED),
+            initial_budget: &|_| Budget::UNLIMITED,
+            budget: OnceCell::new(),
         }
     }
 
     /// Tries only the fixes of findings with at least this severity, and only within a budget.
-    pub(super) fn limited_to(self, mildest: Severity, budget: Budget) -> Self {
+    pub(super) fn limited_to(self, mildest: Severity, initial_budget: InitialBudget<'r>) -> Self {
         Self {
             mildest,
-            budget: RefCell::new(budget),
+            initial_budget,
             ..self
         }
     }
@@ -146,7 +152,9 @@ impl<'r> Rounds<'r> {
             original,
             text,
             related: self.related,
-            budget: &self.budget,
+            budget: self
+                .budget
+                .get_or_init(|| RefCell::new((self.initial_budget)(original.cluster))),
             total_effect: (self.least == Safety::Safe).then_some(&total_effect),
         };
 

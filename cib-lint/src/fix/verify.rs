@@ -121,7 +121,7 @@ impl FixVerifier<'_, '_> {
             }
 
             self.check_findings(trial, fixes)?;
-            if !only_changes_operations(self.original.cluster, trial.copy, effect.as_ref()) {
+            if !effect.as_ref().is_some_and(only_changes_operations) {
                 self.check_hazards(trial, fixes[0].purpose)?;
             }
             self.check_disruption(trial, effect, fixes[0].purpose)?;
@@ -288,15 +288,8 @@ fn completes_corrected_option(
 }
 
 /// Returns whether fixes only add or adjust operations, and cause no action. Most do, and cannot weaken fencing or a failover.
-fn only_changes_operations(old: &Cluster<'_>, new: &Cluster<'_>, effect: Option<&Effect>) -> bool {
-    if effect.is_none_or(|effect| effect.summary.is_some() || effect.reason.is_some()) {
-        return false;
-    }
-
-    changes_between(old, new)
-        .iter()
-        .flat_map(|change| &change.properties)
-        .all(|changed| changed.property == PropertyKind::Operation)
+fn only_changes_operations(effect: &Effect) -> bool {
+    effect.is_limited_to_operations && effect.summary.is_none() && effect.reason.is_none()
 }
 
 /// Returns whether a change is of a kind that can start, stop or move a service.

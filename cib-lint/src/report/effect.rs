@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use cib_model::Cluster;
 use cib_model::change::Impact;
-use cib_model::diff::{ActionKind, Diff, Effects, Harm, Outage};
+use cib_model::diff::{ActionKind, Diff, Effects, Harm, Outage, PropertyKind};
 use cib_model::internal::{Phase, lost_failover, predictions};
 use cib_model::secrets::Secrets;
 use cib_model::text::{prose_list, quote_value, truncated_list};
@@ -33,6 +33,9 @@ pub(crate) struct Effect {
     /// A phrase such as "would leave `db` running nowhere", unless the change asks to stop a service.
     #[serde(skip)]
     pub(crate) unintended_outage: Option<String>,
+    /// Whether a comparison has shown that only operations differ.
+    #[serde(skip)]
+    pub(crate) is_limited_to_operations: bool,
 }
 
 #[derive(Debug, Clone, Serialize)]
@@ -90,6 +93,11 @@ impl Effect {
             ));
         }
         effect.summary = join(&clauses);
+        effect.is_limited_to_operations = diff
+            .changes
+            .iter()
+            .flat_map(|change| &change.properties)
+            .all(|changed| changed.property == PropertyKind::Operation);
         effect
     }
 
