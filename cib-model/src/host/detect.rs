@@ -47,8 +47,11 @@ impl HostFileKind {
             .next()
             .unwrap_or_default();
         let content = source.content();
+        if content.starts_with('<') || source.play.is_some() {
+            return None;
+        }
+
         let kind = match word::content_lines(source).next() {
-            _ if content.starts_with('<') || source.play.is_some() => None,
             // `/etc/sysconfig/sbd` is a shell fragment, but the script that starts SBD has that name too.
             _ if content.starts_with("#!") => Self::of_name(source, name)
                 .filter(|_| word::content_lines(source).all(|it| Assignment::parse(it).is_some())),

@@ -113,9 +113,9 @@ pub fn is_program_source(source: &SourceFile) -> bool {
         let mut lines = source.content().lines().map(str::trim_end);
         lines.any(|it| it.ends_with(['{', ';', ')', ':']))
     };
-    let has_interpreter = INTERPRETERS.iter().any(|it| first.contains(it));
+    let has_interpreter = || INTERPRETERS.iter().any(|it| first.contains(it));
     (is_listed(EXTENSIONS, &extension) && (extension != "pm" || has_code()))
-        || (shell::has_shebang(first) && has_interpreter)
+        || (shell::has_shebang(first) && has_interpreter())
 }
 
 /// Returns the extension of a name in lower case, without that of a template: `sh` for `setup.sh.j2`.

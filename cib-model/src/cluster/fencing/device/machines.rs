@@ -8,6 +8,7 @@ use super::host_list::{self, HostEntry};
 use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::{FenceDevice, Plug, Targets};
+use crate::cluster::nodes::lowercase_key;
 use crate::facts::FenceAgent;
 use crate::facts::fence_parameters::{node_parameter, plug_names};
 use crate::facts::fence_values::has_machine_list;
@@ -253,7 +254,8 @@ pub fn switched_machines<'c>(
     }
     if machines.len() > 1 {
         let mut seen = HashSet::default();
-        machines.retain(|machine| seen.insert(machine.node.to_ascii_lowercase()));
+        seen.reserve(machines.len());
+        machines.retain(|machine| seen.insert(lowercase_key(machine.node)));
     }
     machines
 }
