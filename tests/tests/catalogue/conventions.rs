@@ -3,14 +3,11 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
-use std::sync::LazyLock;
 
-use cib_model::SourceFile;
 use cib_rules::{ALL, Example, Rule, find};
 use cib_tests::cases;
 
-use crate::examples::linter;
-
+use crate::example_reports::findings;
 use crate::layers::rust_files;
 
 #[test]
@@ -114,7 +111,7 @@ fn texts_have_no_split_names_or_stray_backslashes() {
         }
     }
 
-    for (rule, example, text) in &*FINDING_TEXTS {
+    for (rule, example, text) in finding_texts() {
         let is_quoted = |part: &str| example.texts().any(|(_, own)| own.contains(part));
         let is_plain = |part: &str| !part.contains('\\') || is_quoted(part);
         assert!(
@@ -158,9 +155,7 @@ fn texts_avoid_confusing_phrases() {
     let of_rules = ALL
         .iter()
         .flat_map(|rule| [rule.summary, rule.why, rule.remedy].map(|text| (rule.id, text)));
-    let of_findings = FINDING_TEXTS
-        .iter()
-        .map(|(rule, _, text)| (rule.id, text.as_str()));
+    let of_findings = finding_texts().map(|(rule, _, text)| (rule.id, text.as_str()));
     for (id, text) in of_rules.chain(of_findings) {
         let words = format!(" {} ", text.to_lowercase());
         let found = CONFUSING_PHRASES
@@ -175,38 +170,20 @@ fn texts_avoid_confusing_phrases() {
 
 #[test]
 fn findings_have_no_unfilled_placeholders() {
-    for (rule, example, text) in &*FINDING_TEXTS {
+    for (rule, example, text) in finding_texts() {
         let is_of_user = example.texts().any(|(_, own)| own.contains('{'));
         assert!(is_of_user || !text.contains('{'), "{}: {text}", rule.id);
     }
 }
 
-/// The texts of the findings for all examples, which are linted once for several tests.
-static FINDING_TEXTS: LazyLock<Vec<(&Rule, &Example, String)>> = LazyLock::new(|| {
-    let mut all = Vec::new();
-    for rule in ALL {
-        for example in cases::all(rule) {
-            let texts = finding_texts(rule, example).into_iter();
-            all.extend(texts.map(|text| (*rule, example, text)));
-        }
-    }
-    all
-});
-
-/// Returns every message, help text, fix title and label that a rule produces for an example.
-fn finding_texts(rule: &'static Rule, example: &Example) -> Vec<String> {
-    let texts = example.texts();
-    let sources = texts.map(|(name, text)| SourceFile::new(name, text.replace(['«', '»'], "")));
-    let report = linter(&[rule], example).lint_cluster(&sources.collect::<Vec<_>>());
-    let findings = report.files.into_iter().flat_map(|file| file.findings);
-    let texts = findings.flat_map(|finding| {
-        let places = std::iter::once(finding.primary).chain(finding.related);
-        let titles = finding.fix.map(|fix| fix.title);
-        let own = std::iter::once(finding.message)
-            .chain(finding.help)
-            .chain(titles);
-        own.chain(places.map(|place| place.text))
-            .collect::<Vec<_>>()
-    });
-    texts.collect()
+/// Returns every message, help text, fix title and label of the findings for the examples.
+fn finding_texts() -> impl Iterator<Item = (&'static Rule, &'static Example, &'static String)> {
+    findings().flat_map(|(example, finding)| {
+        [&finding.message, &finding.primary.text]
+            .into_iter()
+            .chain(&finding.help)
+            .chain(finding.fix.iter().map(|fix| &fix.title))
+            .chain(finding.related.iter().map(|place| &place.text))
+            .map(move |text| (finding.rule, example, text))
+    })
 }

@@ -16,6 +16,8 @@ use cib_tests::sample_size::in_turn;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
+use crate::example_reports;
+
 pub(crate) fn linter(rules: &[&'static Rule], example: &Example) -> Linter {
     Linter::new(config(rules, example))
 }
@@ -290,8 +292,16 @@ fn fixes_resolve_their_finding_and_add_none() {
                 assert_eq!(alone.source.text(), expected, "{title}");
                 assert_eq!(alone.report.findings().count(), 0, "{title}: still found");
                 assert!(parse(&alone.source).is_ok(), "{title}");
+                let after = if fixed.source.text() == alone.source.text() {
+                    counts_by_rule(&fixed.report)
+                } else {
+                    counts_by_rule(&linter(ALL, example).lint(&alone.source))
+                };
+                if after.is_empty() {
+                    continue;
+                }
+
                 let before = counts_by_rule(&linter(ALL, example).lint(source));
-                let after = counts_by_rule(&linter(ALL, example).lint(&alone.source));
                 let fences_more =
                     after.get("node-without-fencing") < before.get("node-without-fencing");
                 for (other, found) in after {
@@ -309,25 +319,15 @@ fn fixes_resolve_their_finding_and_add_none() {
 
 #[test]
 fn messages_follow_style_and_have_help() {
-    for rule in ALL {
-        for example in cases::bad(rule) {
-            let report = lint(rule, example, &with_prefix(example, "").sources);
-            for finding in report.findings() {
-                let message = &finding.message;
-                assert!(
-                    !message.contains('\n') && !message.ends_with('.'),
-                    "{}: {message}",
-                    rule.id
-                );
-                let first = message.chars().next().unwrap();
-                assert!(!first.is_uppercase(), "{}: {message}", rule.id);
-                assert!(
-                    finding.help.is_some(),
-                    "{}: a finding says what to do",
-                    rule.id
-                );
-            }
-        }
+    for (_, finding) in example_reports::findings() {
+        let (id, message) = (finding.rule.id, &finding.message);
+        assert!(
+            !message.contains('\n') && !message.ends_with('.'),
+            "{id}: {message}"
+        );
+        let first = message.chars().next().unwrap();
+        assert!(!first.is_uppercase(), "{id}: {message}");
+        assert!(finding.help.is_some(), "{id}: a finding says what to do");
     }
 }
 

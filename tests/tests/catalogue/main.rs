@@ -6,6 +6,7 @@ mod conventions;
 mod corpus;
 mod damaged;
 mod differences;
+mod example_reports;
 mod examples;
 mod failed_lines;
 mod guides;

@@ -3,21 +3,12 @@
 use std::fs;
 use std::path::Path;
 
-use cib_model::SourceFile;
 use cib_model::input::HostFiles;
 use cib_rules::internal::{FencingEffect, declared_traits, traits};
-use cib_rules::{ALL, Area, Example};
-use cib_tests::cases::{self, unmark};
+use cib_rules::{ALL, Area};
 
-use crate::examples::linter;
+use crate::example_reports::{findings, sources};
 use crate::layers::rust_files;
-
-fn sources(example: &Example) -> Vec<SourceFile> {
-    let texts = example.texts();
-    texts
-        .map(|(name, text)| SourceFile::new(name, unmark(text).0))
-        .collect()
-}
 
 #[test]
 fn fencing_quorum_and_host_rules_declare_their_effect() {
@@ -51,15 +42,10 @@ fn rule_with_an_effect_has_a_core_check() {
 
 #[test]
 fn rule_declares_the_fix_of_its_examples() {
-    let mut undeclared = Vec::new();
-    for rule in ALL.iter().filter(|rule| !traits(rule).has_fix) {
-        for example in cases::bad(rule) {
-            let report = linter(&[rule], example).lint_cluster(&sources(example));
-            if report.findings().any(|finding| finding.fix.is_some()) {
-                undeclared.push(rule.id);
-            }
-        }
-    }
+    let undeclared: Vec<_> = findings()
+        .filter(|(_, finding)| finding.fix.is_some() && !traits(finding.rule).has_fix)
+        .map(|(_, finding)| finding.rule.id)
+        .collect();
     assert!(undeclared.is_empty(), "set `has_fix` in {undeclared:?}");
 }
 
