@@ -62,6 +62,15 @@ pub fn unordered_within_limit<'v, 'c>(
         .iter()
         .map(|it| (it.dependent().at, it.thing.name))
         .collect();
+    let confined = confined_resources(cluster, &pairs);
+    // A clone that also runs on the nodes without an address cannot need it.
+    let runs_without_address = |gap: &Unordered<'_, 'c>| {
+        let [top, other] = [gap.dependent, gap.provider].map(|it| cluster.outermost(it));
+        gap.kind == ResourceKind::Address
+            && top.is_clone()
+            && !other.is_clone()
+            && !confined.contains(&top.at)
+    };
 
     let mut found = Vec::new();
     let mut is_over_limit = false;
@@ -99,6 +108,7 @@ pub fn unordered_within_limit<'v, 'c>(
                 !explained.contains(&(gap.dependent.at, thing.name))
                     && !unclear.contains_key(&top)
                     && !unclear.contains_key(&other)
+                    && !runs_without_address(gap)
                     && reported.insert(top)
             }));
         }
@@ -113,6 +123,18 @@ pub fn unordered_within_limit<'v, 'c>(
     let services = unordered_services(cluster, &pairs).into_iter();
     found.extend(services.filter(|it| !reported.contains(&cluster.outermost(it.dependent).at)));
     (found, is_over_limit)
+}
+
+/// Returns the positions of the top-level resources that must follow a resource with only one instance.
+fn confined_resources<'c>(
+    cluster: &Cluster<'c>,
+    pairs: &[ColocatedPair<'_, 'c>],
+) -> HashSet<usize> {
+    pairs
+        .iter()
+        .filter(|pair| !cluster.outermost(pair.primary.resource).is_clone())
+        .map(|pair| cluster.outermost(pair.dependent.resource).at)
+        .collect()
 }
 
 /// Returns the services that must run with another service, and that no order constraint names.
@@ -224,12 +246,6 @@ fn unordered_in<'v, 'c>(
         let is_misplaced =
             top.is_group() && top.is(&cluster.outermost(provider.resource)) && is_only_user;
         let (is_reported, is_likely) = match provider.kind {
-            // A clone also runs on the nodes without the address, so it cannot need it.
-            ResourceKind::Address
-                if top.is_clone() && !cluster.outermost(provider.resource).is_clone() =>
-            {
-                (false, false)
-            }
             // Many guides start the address last, so that clients arrive when the service is ready.
             ResourceKind::Address if is_reversed => {
                 (is_misplaced && binds && !is_proxy(dependent), false)
