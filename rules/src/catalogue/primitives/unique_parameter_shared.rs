@@ -1,8 +1,9 @@
 //! `unique-parameter-shared`: two resources with the same value of a unique parameter
 
+mod exports;
+
 use std::borrow::Cow;
 use std::collections::hash_map::Entry;
-use std::path::Path;
 
 use cib_model::cib::Setting;
 use cib_model::cluster::{ResolvedPrimitive, ResourceElement};
@@ -79,7 +80,7 @@ struct FirstUser<'c> {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     check_system_services(cx);
-    check_export_ids(cx);
+    exports::check(cx);
     let mut holders = HashMap::new();
     for resource in cluster.primitives() {
         // Fence devices may share a value if their targets differ.
@@ -153,54 +154,6 @@ fn check_system_services(cx: &mut Context<'_>) {
                     "use a clone, or give {id} its own instance of a template unit"
                 )),
         );
-    }
-}
-
-/// Reports NFS exports of different directories with the same `fsid`. A directory may keep it for further clients.
-fn check_export_ids(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    let mut users = HashMap::new();
-    for resource in cluster.resources() {
-        let Some(export) = cluster.resolved(resource) else {
-            continue;
-        };
-        if export
-            .agent()
-            .is_none_or(|agent| agent.as_str() != "exportfs")
-            || cluster.is_stopped(export).is_some()
-        {
-            continue;
-        }
-        let [Some(fsid), Some(directory)] = ["fsid", "directory"].map(|name| {
-            cluster.parameter(export, name).filter(|setting| {
-                !setting.conditional && !setting.is_hidden() && !setting.value.as_str().is_empty()
-            })
-        }) else {
-            continue;
-        };
-
-        let directory = Path::new(directory.value.as_str());
-        let (first, first_directory, first_span) =
-            *users
-                .entry(fsid.value.as_str())
-                .or_insert((resource, directory, fsid.value.span()));
-        if directory == first_directory || !cluster.share_allowed_node(first, resource) {
-            continue;
-        }
-
-        let id = quote_value(resource.id());
-        let message = format!(
-            "{} and {id} export different directories with the same `fsid` {}: clients can get the wrong one",
-            quote_value(first.id()),
-            quote_value(fsid.value.as_str())
-        );
-        let finding = Finding::for_resource(resource, fsid.value.span(), message)
-            .affects_all("primitive", [first.id(), resource.id()])
-            .related(first_span, "the same value")
-            .help(format!(
-                "give {id} another `fsid`; its clients must then mount it again"
-            ));
-        cx.report(lower_for_copy(finding, export, RULE.severity));
     }
 }
 
