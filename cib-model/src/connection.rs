@@ -191,12 +191,12 @@ fn check_value(agent: &str, metadata: Option<&Agent>, name: &str, value: &str) -
         ConnectionType::Host => host::check(text, HostSyntax::Plain),
         ConnectionType::HostAndPort => host::check(host::without_port(text), HostSyntax::Plain),
         ConnectionType::HostAndOptions => {
-            host::check(host::without_options(text), HostSyntax::Plain)
+            host::check(host::without_options(text), HostSyntax::Bare)
         }
         ConnectionType::UrlHost => host::check(text, HostSyntax::InUrl),
         ConnectionType::UrlHostAndPort => host::check(host::without_port(text), HostSyntax::InUrl),
         ConnectionType::Command => command::check(name, text),
-        ConnectionType::SshHost => host::check(text, HostSyntax::Ssh),
+        ConnectionType::BareHost => host::check(text, HostSyntax::Bare),
         ConnectionType::Port => {
             let default = parameter(name).and_then(|it| it.default.as_deref()?.parse().ok());
             number::check_port(text, default)

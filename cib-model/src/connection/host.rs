@@ -13,8 +13,8 @@ pub(super) enum HostSyntax {
     Plain,
     /// An agent parameter that becomes part of a URL. An IPv6 address needs brackets.
     InUrl,
-    /// An agent parameter that is passed to ssh.
-    Ssh,
+    /// An agent parameter that is passed to ssh or ipmitool, which accept no brackets.
+    Bare,
     /// The host of a URI, without its brackets.
     Uri,
 }
@@ -22,10 +22,10 @@ pub(super) enum HostSyntax {
 pub(super) fn check(text: &str, syntax: HostSyntax) -> Option<Defect> {
     let bracketed = text.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
     match (bracketed, syntax) {
-        (Some(address), HostSyntax::Ssh) => {
+        (Some(address), HostSyntax::Bare) => {
             let help = format!("write {}", quote_value(address));
             Some(
-                invalid_host_defect(text, "has brackets, which ssh does not accept", help)
+                invalid_host_defect(text, "has an address in brackets", help)
                     .with_replacement(address),
             )
         }

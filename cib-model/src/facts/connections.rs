@@ -40,7 +40,7 @@ pub(crate) enum ConnectionType {
     Host,
     HostAndPort,
     HostAndOptions,
-    SshHost,
+    BareHost,
     UrlHost,
     UrlHostAndPort,
     Word,
