@@ -49,7 +49,7 @@ pub use crate::cluster::plug_conflict::{
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::quorum::{
     Quorum, QuorumAid, cannot_join, is_blocked_by_wait_for_all, is_in_membership, lacks_quorum,
-    sbd::{has_diskless_sbd, reload_endangers_sbd},
+    sbd::{has_diskless_sbd, may_run_diskless_sbd, reload_endangers_sbd},
     voting_members,
 };
 pub use crate::cluster::recorded_failures::ignored_failures;

@@ -6,7 +6,7 @@ use cib_model::facts::{CorosyncValue, FenceAgent};
 use cib_model::input::{FileId, InFile};
 use cib_model::internal::{
     FenceRace, Quorum, has_diskless_sbd, heuristics_commands, heuristics_mode, link_address,
-    running_votes, with_priorities,
+    may_run_diskless_sbd, running_votes, with_priorities,
 };
 use cib_model::text::{prose_list, quote_value};
 use cib_model::{Cluster, Span};
@@ -73,6 +73,7 @@ pub(crate) fn has_quorum_device(cx: &Context<'_>) -> bool {
 /// fence each other regardless of the votes.
 pub(crate) fn relies_on_watchdog(cluster: &Cluster<'_>) -> bool {
     has_diskless_sbd(cluster) != Some(false)
+        || may_run_diskless_sbd(cluster)
         || (cluster.has_watchdog_fencing() && !cluster.has_fence_agent(FenceAgent::leaves_message))
 }
 

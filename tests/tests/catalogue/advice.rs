@@ -377,6 +377,26 @@ fn other_corosync_advice_names_only_the_edit() {
 }
 
 #[test]
+fn diskless_sbd_without_cib_gets_no_two_node() {
+    let linter = Linter::new(Config::default());
+    for (sbd, advice) in [
+        ("SBD_WATCHDOG_DEV=/dev/watchdog\n", "add a quorum device"),
+        ("SBD_DEVICE=/dev/disk/by-id/sbd\n", "set `two_node: 1`"),
+    ] {
+        let report = linter.lint_cluster(&[
+            SourceFile::new("corosync.conf", COROSYNC.replace("two_node: 1", "")),
+            SourceFile::new("sbd", sbd),
+        ]);
+        let mut findings = report.findings();
+        let finding = findings
+            .find(|it| it.rule.id == "two-node-missing")
+            .unwrap();
+        let help = finding.help.as_deref().unwrap();
+        assert!(help.starts_with(advice), "{help}");
+    }
+}
+
+#[test]
 #[ignore = "slow: many combinations"]
 fn no_example_gets_a_reload_with_diskless_sbd() {
     let linter = Linter::new(Config::default());

@@ -16,6 +16,13 @@ pub fn has_diskless_sbd(cluster: &Cluster<'_>) -> Option<bool> {
     cluster.node_files.has_diskless_sbd.or(by_option)
 }
 
+/// Returns whether the settings of sbd name no disk, and no cluster option shows whether it runs.
+pub fn may_run_diskless_sbd(cluster: &Cluster<'_>) -> bool {
+    cluster.node_files.has_diskless_sbd == Some(true)
+        && !cluster.knows_options()
+        && cluster.option("have-watchdog").is_none()
+}
+
 /// Returns whether sbd may reset nodes if corosync reloads its file with a change of these settings. `None` if the input
 /// shows nothing about sbd.
 ///
