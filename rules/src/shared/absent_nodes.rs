@@ -68,17 +68,35 @@ pub fn wait_for_all_advice(cluster: &Cluster<'_>) -> Option<String> {
     };
 
     // Pacemaker does not fence a node that it believes to be down.
-    let is_fenced = |node: &&ClusterNode<'_>| {
-        expected_state(cluster, &node.name) != Some("down")
-            && cluster.fencing_of(node).verdict.can_be_fenced() != Some(false)
+    let is_unclean = |node: &ClusterNode<'_>| {
+        cluster.fences_unseen() && expected_state(cluster, &node.name) != Some("down")
     };
-    if cluster.fences_unseen() && missing.iter().all(is_fenced) {
+    let lacks_fencing =
+        |node: &ClusterNode<'_>| cluster.fencing_of(node).verdict.can_be_fenced() == Some(false);
+    if missing
+        .iter()
+        .all(|node| is_unclean(node) && !lacks_fencing(node))
+    {
         return Some(format!(
             "if that is impossible, make sure that fencing works or that {names} {verb} off, and only then {CANCEL} on {here} only: Pacemaker then fences {names}"
         ));
     }
-    Some(format!(
+
+    let advice = format!(
         "if that is impossible, make sure that {names} {verb} off, and only then {CANCEL} on {here} only (otherwise resources can run twice, which can corrupt data)"
+    );
+    // No service starts while Pacemaker waits for a fencing that cannot succeed.
+    let confirmations: Vec<_> = missing
+        .iter()
+        .filter(|node| is_unclean(node) && lacks_fencing(node))
+        .map(|node| format!("`stonith_admin --confirm {}`", shell_word(&node.name)))
+        .collect();
+    if confirmations.is_empty() || cluster.fencing_enabled() == Some(false) {
+        return Some(advice);
+    }
+    Some(format!(
+        "{advice}; then run {}",
+        prose_list(confirmations, "and")
     ))
 }
 

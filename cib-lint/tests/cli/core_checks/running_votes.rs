@@ -258,6 +258,33 @@ fn lone_node_is_told_about_wait_for_all() {
 }
 
 #[test]
+fn lone_node_confirms_a_peer_without_fencing() {
+    const LEVEL: &str =
+        "primitive xvm stonith:fence_xvm params pcmk_host_list=n1\nfencing_topology n2: xvm\n";
+    let sandbox = node(TWO_NODE, &votes(2, "2Node WaitForAll", "1 1 n1 (local)"));
+    for (options, is_confirmed) in [
+        ("", true),
+        ("property stonith-enabled=false", false),
+        ("property startup-fencing=false", false),
+    ] {
+        let cib = crate::support::running_cib::running(&format!("{LEVEL}{options}"), &[("n1", "")]);
+        sandbox.write(
+            "live.txt",
+            cib.replace(r#"have-quorum="1""#, r#"have-quorum="0""#),
+        );
+        for command in ["check", "status"] {
+            let report = run_live(&sandbox, &[command, "--format=json"], &[]).stdout;
+            assert!(report.contains("cancel_wait_for_all"), "{report}");
+            assert_eq!(
+                report.contains("then run `stonith_admin --confirm n2`"),
+                is_confirmed,
+                "{report}"
+            );
+        }
+    }
+}
+
+#[test]
 fn failed_start_without_fallback_is_not_checked() {
     const SPARE: &str = "primitive spare stonith:fence_xvm params pcmk_host_list=n1,n2\n";
     let sandbox = node(TWO_NODE, &votes(2, "2Node Quorate WaitForAll", PAIR));
