@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
+use cib_model::cib::Cib;
 use cib_model::cluster::BOOTSTRAP_OPTIONS;
 use cib_model::input::Translation;
 use cib_model::internal::{CRM_HEADER, Element, is_pcs_script};
@@ -40,7 +41,7 @@ pub(super) fn check(
     );
     let (problem, help) = match (base, &existing) {
         (_, Ok(file)) if is_generated(file) => return Ok(()),
-        (Some(base), Ok(file)) if is_earlier_merge(file, base, format) => return Ok(()),
+        (Some(_), Ok(file)) if is_earlier_merge(file, document, format) => return Ok(()),
         // The same run can write this file again.
         (Some(base), Ok(file)) if file.text() == document && base.text() != document => {
             return Ok(());
@@ -50,7 +51,7 @@ pub(super) fn check(
             format!("if it is a CIB, {merge}; to replace it, use `--new`"),
         ),
         (Some(_), _) => (
-            "is not an earlier output for this cluster",
+            "has content that the output lacks",
             "choose another name, or delete the file first".to_owned(),
         ),
     };
@@ -63,22 +64,31 @@ pub(super) fn check(
 }
 
 /// Returns whether a file has the changes of an earlier run, or is a CIB that the output updates.
-fn is_earlier_merge(file: &SourceFile, base: &SourceFile, format: Format) -> bool {
+fn is_earlier_merge(file: &SourceFile, document: &str, format: Format) -> bool {
     let text = file.content();
     if text.starts_with("<diff ") || text.starts_with(CRM_HEADER) || is_pcs_script(text) {
         return true;
     }
-    let (Ok(file), Ok(base)) = (read_base(file), read_base(base)) else {
+    let result = SourceFile::new("result", document);
+    let (Ok(file), Ok(result)) = (read_base(file), read_base(&result)) else {
         return false;
     };
-    let [old, new] = [&file, &base].map(|parsed| identifying_names(&Cluster::new(parsed, None)));
-    let overlaps = |(old, new): (&BTreeSet<String>, _)| old.is_empty() || !old.is_disjoint(new);
+    let [old, new] = [&file, &result].map(|parsed| identifying_names(&Cluster::new(parsed, None)));
     format.replaces_configuration()
         && file.cib.configuration.is_some()
-        && old.iter().zip(&new).all(overlaps)
+        && configuration_version(&file.cib) <= configuration_version(&result.cib)
+        && old.iter().zip(&new).all(|(old, new)| old.is_subset(new))
 }
 
-/// Returns the name of a cluster, its nodes, and its services. A later version of it keeps some of each.
+/// Returns the counters that Pacemaker's tools raise with each change. A merge keeps those of its base.
+fn configuration_version(cib: &Cib<'_>) -> [i64; 2] {
+    [&cib.admin_epoch, &cib.epoch].map(|counter| {
+        let number = counter.as_ref().and_then(|it| it.as_str().parse().ok());
+        number.unwrap_or(0)
+    })
+}
+
+/// Returns the name of a cluster, its nodes, and its services.
 fn identifying_names(cluster: &Cluster<'_>) -> [BTreeSet<String>; 3] {
     let name = cluster.option("cluster-name").into_iter();
     let nodes = cluster.members().into_iter().flatten();

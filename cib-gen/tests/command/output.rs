@@ -152,7 +152,8 @@ fn own_output_is_regenerated_in_every_format() {
 }
 
 #[test]
-fn merge_never_replaces_another_cluster() {
+fn merge_never_replaces_unread_content() {
+    const FURTHER: &str = r#"<primitive id="draft" class="systemd" type="draft"/></resources>"#;
     let folder = tempfile::tempdir().unwrap();
     let [base, path] = ["base.xml", "out.xml"].map(|name| folder.path().join(name));
     fs::write(&base, with_service("db")).unwrap();
@@ -160,6 +161,16 @@ fn merge_never_replaces_another_cluster() {
     for (text, format, code) in [
         (with_service("db"), "xml", 0),
         (with_service("web"), "xml", 2),
+        (
+            with_service("db").replace("</resources>", FURTHER),
+            "xml",
+            2,
+        ),
+        (
+            with_service("db").replace(r#" epoch="1""#, r#" epoch="2""#),
+            "xml",
+            2,
+        ),
         (
             with_service("db").replace("<nodes/>", other_nodes),
             "xml",
