@@ -87,6 +87,8 @@ pub(super) struct Command {
     pub(super) is_error_handler: bool,
     /// The offsets of the branches that must be taken for the command to run.
     pub(super) branches: Vec<u32>,
+    /// For a command after `else`, the branch after `then`, if the `if` has no further one.
+    pub(super) opposite_branch: Option<u32>,
     /// The conditions of some of those branches.
     pub(super) conditions: Vec<(u32, Truth)>,
     /// The number by which such a condition refers to this command.
@@ -146,6 +148,18 @@ impl Command {
             && self.separator != Separator::Pipe
             && !follows_return
             && next.jumps.iter().any(is_own_jump)
+    }
+
+    /// Returns the branch in which this `exit` ends the script, if nothing else decides that.
+    pub(super) fn branch_of_exit(&self) -> Option<u32> {
+        let [branch] = self.branches[..] else {
+            return None;
+        };
+        let ends_script = self.name() == "exit"
+            && self.scopes.is_empty()
+            && self.separator != Separator::Pipe
+            && self.jumps.iter().all(|jump| jump.leaves_script);
+        ends_script.then_some(branch)
     }
 
     /// Returns whether nothing remains of the command without its keywords.

@@ -326,6 +326,9 @@ fn early_exit_is_found_in_any_form() {
         "{ echo done; exit 0; }",
         "finish() { exit 0; }\nfinish",
         "exec sleep infinity",
+        "pcs status && exit 0 || exit 1",
+        "if pcs status; then echo ok; exit 0; else echo bad; exit 1; fi",
+        "finish() { if is_done; then exit 0; else exit 1; fi; }\nfinish",
     ] {
         let ran = lint_text("setup.sh", &format!("{SETUP}{form}\n{DEVICE}"));
         assert_eq!(ran.code, 2, "{form}: {ran:?}");
@@ -371,6 +374,12 @@ fn ordinary_exit_needs_no_note() {
         "true ||\n  exit 1\n@",
         "pcs cluster start && exit 0\n@",
         "if is_done; then exit 0; fi\n@",
+        "if is_done; then exit 0; fi\nif is_new; then echo new; else exit 1; fi\n@",
+        "if is_done; then exit 0; elif is_new; then echo new; else exit 1; fi\n@",
+        "if is_done; then if is_ok; then exit 0; else exit 1; fi; fi\n@",
+        "if is_done; then is_ok && exit 0 || exit 1; fi\n@",
+        "stop() { if is_ok; then exit 0; else exit 1; fi; }\nis_done && stop\n@",
+        "stop() { is_ok && exit 0 || exit 1; }\nis_done && stop\n@",
         "stop() { exit 0; }\n@",
         "(exit 0)\n@",
         "(exec true)\n@",

@@ -28,6 +28,9 @@ struct Level {
     /// Whether this or an outer construct is a loop that is not unrolled.
     may_repeat: bool,
     is_case: bool,
+    has_elif: bool,
+    /// After `else`, the branch after `then`, if there is only one.
+    opposite_branch: Option<u32>,
 }
 
 impl Nesting {
@@ -47,6 +50,7 @@ impl Nesting {
         let branches = inner().filter_map(|it| it.branch);
         command.branches = self.guard.into_iter().chain(branches).collect();
         command.branches.dedup();
+        command.opposite_branch = self.levels.last().and_then(|level| level.opposite_branch);
         let outer = self.levels.iter().take(MAX_BRANCHES);
         let scopes = outer.filter(|it| it.construct != Construct::Other);
         command.scopes = scopes.map(|it| (it.construct, it.start)).collect();
@@ -110,6 +114,8 @@ impl Nesting {
             branch,
             may_repeat,
             is_case: false,
+            has_elif: false,
+            opposite_branch: None,
         });
     }
 
@@ -137,6 +143,15 @@ impl Nesting {
         if let Some(level) = self.levels.last_mut() {
             level.branch = Some(offset);
         }
+    }
+
+    /// Starts the branch after `else` or `elif`.
+    fn start_alternative(&mut self, keyword: &str, offset: u32) {
+        if let Some(level) = self.levels.last_mut() {
+            level.has_elif |= keyword == "elif";
+            level.opposite_branch = if level.has_elif { None } else { level.branch };
+        }
+        self.start_branch(offset);
     }
 
     /// Returns the number of leading keywords, and updates the levels.
@@ -185,7 +200,8 @@ impl Nesting {
                     }
                     self.close();
                 }
-                "then" | "else" | "elif" => self.start_branch(start),
+                "then" => self.start_branch(start),
+                keyword @ ("else" | "elif") => self.start_alternative(keyword, start),
                 "!" | "function" | "()" => {}
                 text if is_function
                     || (text.ends_with("()") && !text.contains('='))

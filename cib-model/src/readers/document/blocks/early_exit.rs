@@ -5,6 +5,7 @@ use crate::readers::calls::{Effect, Program, Target, Wrappers};
 use crate::readers::draft::SpannedText;
 use crate::readers::shell::{self, Command, Separator};
 use crate::readers::skipped::{Reason, SkippedCall};
+use crate::text::hash::HashSet;
 
 /// A command that ends every run of a script.
 pub(super) struct Exit {
@@ -22,7 +23,20 @@ impl Reader<'_> {
 
         let mut open_sessions = 0_usize;
         let mut is_chained = false;
+        let mut branches_with_exit = HashSet::default();
         for (at, command) in commands.iter().enumerate() {
+            // `if ready; then exit 0; else exit 1; fi`
+            if let Some(branch) = command.branch_of_exit() {
+                let opposite = command.opposite_branch;
+                if opposite.is_some_and(|other| branches_with_exit.contains(&other)) {
+                    return Some(at);
+                }
+                branches_with_exit.insert(branch);
+            }
+            if ends_with_two_exits(&commands[..=at]) {
+                return Some(at);
+            }
+
             let exits = command.leaves_script()
                 || commands
                     .get(at + 1)
@@ -85,6 +99,16 @@ impl Reader<'_> {
     fn count_changes(&self) -> usize {
         self.contents.parts.len() + self.contents.corosync_calls.len() + self.contents.skipped.len()
     }
+}
+
+/// Returns whether the last commands exit after both results of a test: `ready && exit 0 || exit 1`.
+fn ends_with_two_exits(commands: &[Command]) -> bool {
+    let [.., test, success, failure] = commands else {
+        return false;
+    };
+    (test.separator, success.separator) == (Separator::And, Separator::Or)
+        && success.leaves_script()
+        && failure.leaves_script()
 }
 
 /// Returns whether a command starts an interactive shell: `ssh node1`, `sudo -i` or `crm configure`.
