@@ -3,10 +3,9 @@
 use std::net::Ipv4Addr;
 use std::path::Path;
 
-use cib_model::Cluster;
-use cib_model::cib::Setting;
 use cib_model::cluster::{ClusterResource, ResolvedPrimitive};
 use cib_model::text::quote_value;
+use cib_model::{Cluster, Span};
 use foldhash::{HashMap, HashMapExt as _};
 
 use super::RULE;
@@ -14,17 +13,19 @@ use crate::assumptions::lower_for_copy;
 use crate::context::Context;
 use crate::finding::Finding;
 
+/// One exported directory.
 struct Export<'c> {
     resource: &'c ClusterResource<'c>,
     primitive: &'c ResolvedPrimitive<'c>,
-    fsid: Setting<'c>,
+    fsid: String,
+    fsid_span: Span,
     directory: &'c Path,
     clients: &'c str,
 }
 
 impl<'c> Export<'c> {
-    /// Returns `None` for another agent, a stopped resource, or unknown parameters.
-    fn new(cluster: &'c Cluster<'c>, resource: &'c ClusterResource<'c>) -> Option<Self> {
+    /// Returns the exports of a resource. `None` for another agent, a stopped resource, or unknown parameters.
+    fn all(cluster: &'c Cluster<'c>, resource: &'c ClusterResource<'c>) -> Option<Vec<Self>> {
         let primitive = cluster.resolved(resource)?;
         if primitive.agent()?.as_str() != "exportfs" || cluster.is_stopped(primitive).is_some() {
             return None;
@@ -35,13 +36,18 @@ impl<'c> Export<'c> {
                 !setting.conditional && !setting.is_hidden() && !setting.value.as_str().is_empty()
             })
         };
-        Some(Self {
+        let first_fsid = known("fsid")?.value;
+        let clients = known("clientspec")?.value.as_str();
+        let directories = known("directory")?.value.as_str().split_whitespace();
+        let exports = (0..).zip(directories).map(|(index, directory)| Self {
             resource,
             primitive,
-            fsid: known("fsid")?,
-            directory: Path::new(known("directory")?.value.as_str()),
-            clients: known("clientspec")?.value.as_str(),
-        })
+            fsid: fsid_of_directory(first_fsid.as_str(), index),
+            fsid_span: first_fsid.span(),
+            directory: Path::new(directory),
+            clients,
+        });
+        Some(exports.collect())
     }
 
     fn shares_client_with(&self, other: &Self) -> bool {
@@ -56,26 +62,31 @@ impl<'c> Export<'c> {
 /// further clients, and each network may have its own root.
 pub(super) fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut by_fsid: HashMap<&str, Vec<Export<'_>>> = HashMap::new();
+    let mut by_fsid: HashMap<String, Vec<Export<'_>>> = HashMap::new();
     for resource in cluster.resources() {
-        let Some(export) = Export::new(cluster, resource) else {
-            continue;
-        };
-
-        let fsid = match export.fsid.value.as_str() {
-            "root" => "0",
-            fsid => fsid,
-        };
-        let earlier = by_fsid.entry(fsid).or_default();
-        let rival = earlier.iter().find(|other| {
-            other.directory != export.directory
-                && other.shares_client_with(&export)
-                && cluster.share_allowed_node(other.resource, resource)
-        });
-        match rival {
-            Some(first) => cx.report(finding(first, &export)),
-            None => earlier.push(export),
+        for export in Export::all(cluster, resource).unwrap_or_default() {
+            let earlier = by_fsid.entry(export.fsid.clone()).or_default();
+            let rival = earlier.iter().find(|other| {
+                !other.resource.is(resource)
+                    && other.directory != export.directory
+                    && other.shares_client_with(&export)
+                    && cluster.share_allowed_node(other.resource, resource)
+            });
+            if let Some(first) = rival {
+                cx.report(finding(first, &export));
+                break;
+            }
+            earlier.push(export);
         }
+    }
+}
+
+/// Returns the `fsid` of the directory at this index. The agent counts upwards from the parameter.
+fn fsid_of_directory(parameter: &str, index: u64) -> String {
+    let first = if parameter == "root" { "0" } else { parameter };
+    match first.parse::<u64>() {
+        Ok(number) => number.saturating_add(index).to_string(),
+        Err(_) => first.to_owned(),
     }
 }
 
@@ -84,11 +95,11 @@ fn finding(first: &Export<'_>, second: &Export<'_>) -> Finding {
     let message = format!(
         "{} and {id} export different directories with the same `fsid` {}: clients can get the wrong one",
         quote_value(first.resource.id()),
-        quote_value(second.fsid.value.as_str())
+        quote_value(&second.fsid)
     );
-    let finding = Finding::for_resource(second.resource, second.fsid.value.span(), message)
+    let finding = Finding::for_resource(second.resource, second.fsid_span, message)
         .affects_all("primitive", [first.resource.id(), second.resource.id()])
-        .related(first.fsid.value.span(), "the same value")
+        .related(first.fsid_span, "the other `fsid`")
         .help(format!(
             "give {id} another `fsid`; its clients must then mount it again"
         ));
