@@ -88,18 +88,18 @@ fn configuration_version(cib: &Cib<'_>) -> [i64; 2] {
     })
 }
 
-/// Returns the name of a cluster, its nodes, and its services.
+/// Returns the name of a cluster, its nodes, and the resources that cib-gen did not generate.
 fn identifying_names(cluster: &Cluster<'_>) -> [BTreeSet<String>; 3] {
     let name = cluster.option("cluster-name").into_iter();
     let nodes = cluster.members().into_iter().flatten();
-    let services = cluster
+    let resources = cluster
         .primitives()
         .iter()
-        .filter(|primitive| primitive.class() != "stonith");
+        .filter(|primitive| !is_generated_device(primitive.class(), primitive.id()));
     [
         name.map(|name| name.value.as_str().to_owned()).collect(),
         nodes.map(|node| node.name.to_string()).collect(),
-        services.map(|service| service.id().to_owned()).collect(),
+        resources.map(|resource| resource.id().to_owned()).collect(),
     ]
 }
 
@@ -140,14 +140,16 @@ fn is_fencing(object: Element<'_>) -> bool {
                     .children()
                     .all(|pair| pair.attribute("name").is_some_and(is_planned_option))
         }
-        "primitive" => {
-            object.attribute("class") == Some("stonith") && ids::name_of_device_id(id).is_some()
-        }
+        "primitive" => is_generated_device(object.attribute("class").unwrap_or_default(), id),
         "rsc_location" => object
             .attribute("rsc")
             .is_some_and(|device| ids::is_ban_id(id, device)),
         tag => tag == "fencing-level",
     }
+}
+
+fn is_generated_device(class: &str, id: &str) -> bool {
+    class == "stonith" && ids::name_of_device_id(id).is_some()
 }
 
 /// Returns whether a level, or the parts of a device, have the ids that cib-gen gives them. Only XML shows these.

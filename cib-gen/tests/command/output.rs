@@ -161,6 +161,7 @@ fn merge_never_replaces_unread_content() {
     for (text, format, code) in [
         (with_service("db"), "xml", 0),
         (with_service("web"), "xml", 2),
+        (with_service("db").replace("fence-a", "vcenter"), "xml", 2),
         (
             with_service("db").replace("</resources>", FURTHER),
             "xml",
