@@ -9,6 +9,7 @@ use cib_model::text::{prose_list, quote_value, shell_word};
 use cib_model::{Cluster, Version};
 
 use crate::finding::with_activation;
+use crate::shared::corosync::relies_on_watchdog;
 use crate::shared::quorum_advice::{two_node_advice, two_node_setting};
 
 /// The first tested release whose controller forgets a removed node.
@@ -73,10 +74,9 @@ pub fn wait_for_all_advice(cluster: &Cluster<'_>) -> Option<String> {
     };
     let lacks_fencing =
         |node: &ClusterNode<'_>| cluster.fencing_of(node).verdict.can_be_fenced() == Some(false);
-    if missing
-        .iter()
-        .all(|node| is_unclean(node) && !lacks_fencing(node))
-    {
+    // Watchdog fencing only assumes that a node without quorum has reset itself.
+    let is_fenced = |node: &&ClusterNode<'_>| is_unclean(node) && !lacks_fencing(node);
+    if missing.iter().all(is_fenced) && !relies_on_watchdog(cluster) {
         return Some(format!(
             "if that is impossible, make sure that fencing works or that {names} {verb} off, and only then {CANCEL} on {here} only: Pacemaker then fences {names}"
         ));

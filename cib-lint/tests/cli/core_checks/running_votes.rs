@@ -231,6 +231,12 @@ fn lone_node_is_told_about_wait_for_all() {
             true,
             false,
         ),
+        (
+            "2Node WaitForAll",
+            "primitive xvm stonith:fence_xvm params pcmk_host_list=n1,n2\ndelete sbd\nproperty have-watchdog=true stonith-watchdog-timeout=10",
+            true,
+            false,
+        ),
         ("WaitForAll", "", false, false),
     ] {
         let sandbox = node(TWO_NODE, &votes(2, flags, "1 1 n1 (local)"));
