@@ -62,14 +62,14 @@ pub fn unordered_within_limit<'v, 'c>(
         .iter()
         .map(|it| (it.dependent().at, it.thing.name))
         .collect();
-    let confined = confined_resources(cluster, &pairs);
+    let followers = followers_of_single_resources(cluster, &pairs);
     // A clone that also runs on the nodes without an address cannot need it.
     let runs_without_address = |gap: &Unordered<'_, 'c>| {
         let [top, other] = [gap.dependent, gap.provider].map(|it| cluster.outermost(it));
         gap.kind == ResourceKind::Address
             && top.is_clone()
             && !other.is_clone()
-            && !confined.contains(&top.at)
+            && !followers.contains(&top.at)
     };
 
     let mut found = Vec::new();
@@ -126,7 +126,7 @@ pub fn unordered_within_limit<'v, 'c>(
 }
 
 /// Returns the positions of the top-level resources that must follow a resource with only one instance.
-fn confined_resources<'c>(
+fn followers_of_single_resources<'c>(
     cluster: &Cluster<'c>,
     pairs: &[ColocatedPair<'_, 'c>],
 ) -> HashSet<usize> {

@@ -419,7 +419,7 @@ impl<'t> Scanner<'t> {
             }
             "<<<" => command.input = Some(target),
             ">" | ">>" if operator.starts_with('>') => {
-                (command.output, command.appends) = (Some(target), operator == ">>")
+                (command.output, command.appends) = (Some(target), operator == ">>");
             }
             _ => {}
         }
