@@ -1,6 +1,6 @@
 //! Checks that the nodes that may run a fence device in the model match the scheduler's scores.
 //!
-//! Each node's fencer uses that node's scores (`usable_devices_match_fencer` in `fencer/who.rs`), computed from
+//! Each node's fencer uses that node's scores (`usable_devices_match_fencer` in `fencer/executors.rs`), computed from
 //! location constraints alone. Colocations are therefore not tested here.
 
 #![expect(
