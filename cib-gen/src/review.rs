@@ -205,7 +205,7 @@ fn review(
     let fencing = fencing::fencing_report(&generated, &related, now);
     let broken = fencing
         .as_ref()
-        .map(|report| fencing::note_broken_guests(report, spec))
+        .map(|(report, verdicts)| fencing::note_broken_guests(report, verdicts, spec))
         .unwrap_or_default();
 
     let safety = if generated.plan.pending_action().is_some()
@@ -229,7 +229,7 @@ fn review(
         safety,
         findings,
         comparison,
-        fencing,
+        fencing: fencing.map(|(report, _)| report),
         overridden,
         inputs: Inputs {
             base: context.base.cloned(),

@@ -248,6 +248,9 @@ pub struct Trap {
     pub message: String,
     /// The safe way to reach the same goal.
     pub help: String,
+    /// The node that is fenced, for the kind `node-fenced`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub node: Option<String>,
 }
 
 /// Something that is worse or better with the new configuration.

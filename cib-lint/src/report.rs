@@ -1,6 +1,7 @@
 //! The lint report: findings with their lines and columns.
 
 pub(crate) mod core_outcome;
+pub(crate) mod core_reason;
 pub(crate) mod effect;
 mod fix;
 #[cfg(feature = "html")]

@@ -50,6 +50,8 @@ struct Unit {
     id: String,
     /// Such as `group` or `promotable clone`. Empty for a primitive.
     kind: String,
+    /// The kind, without the name of a cloned group.
+    shape: String,
     rows: Vec<Row>,
     /// Its location and ticket constraints, and the units that are folded into it.
     notes: Vec<String>,
@@ -64,6 +66,8 @@ struct Row {
     value: String,
     /// Such as `on node1`, or `disabled`. It can be empty.
     state: String,
+    /// The state, without the names of nodes.
+    condition: Vec<&'static str>,
     is_down: bool,
 }
 

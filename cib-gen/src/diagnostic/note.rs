@@ -402,6 +402,8 @@ pub enum Note {
         node: String,
         /// A phrase that names the findings.
         reason: String,
+        /// The ids of their rules.
+        rules: Vec<&'static str>,
     },
     /// An action on a service is in progress, so the configuration must not be replaced now. A patch is safe.
     #[non_exhaustive]
@@ -562,7 +564,7 @@ impl Note {
             Self::GuestsAssumed { guests } => format!("the guests are the cluster nodes, with these domains: {}; if one differs, name all guests as `NODE:DOMAIN`", abbreviated_list(guests)),
             Self::StatusMissing => "the base has no status: replacing the CIB of a running cluster would erase its tickets, shutdown locks or remote node states; use `--live`, or `--format patch`".to_owned(),
             Self::UnlistedDeviceStays { device } => format!("`{device}` has no host list, so Pacemaker may use it for any guest, with its own domain and delay: give it a `pcmk_host_map`, and run cib-gen again"),
-            Self::FencingBroken { node, reason } => format!("`{node}` cannot be fenced, {reason}"),
+            Self::FencingBroken { node, reason, .. } => format!("`{node}` cannot be fenced, {reason}"),
             Self::ActionPending { action, resource } => pending_action_message(action, resource),
             Self::NothingToChange => "nothing to change: the configuration already has this fencing, so do not load it again".to_owned(),
         }

@@ -1,5 +1,6 @@
 //! Gets the verdict of `cib-lint fencing` on the result.
 
+use cib_lint::NodeVerdict;
 use cib_lint::fencing::FencingReport;
 use cib_model::input::{Companions, HostFiles};
 use cib_model::internal::with_votes;
@@ -13,17 +14,22 @@ use crate::plan::Plan;
 use crate::spec::Spec;
 
 /// Returns a warning for each guest whose fencing a finding shows to be broken.
-pub(super) fn note_broken_guests(report: &FencingReport, spec: &Spec) -> Vec<Note> {
+pub(super) fn note_broken_guests(
+    report: &FencingReport,
+    verdicts: &[NodeVerdict],
+    spec: &Spec,
+) -> Vec<Note> {
     let mut notes = Vec::new();
-    for node in report.gaps().filter(|node| spec.has_guest(&node.name)) {
-        if let Some(reason) = node
-            .weaknesses
-            .iter()
-            .find(|weakness| weakness.explains_verdict())
+    for (node, verdict) in report.nodes.iter().zip(verdicts) {
+        let mut weaknesses = node.weaknesses.iter();
+        if node.coverage.is_gap()
+            && spec.has_guest(&node.name)
+            && let Some(reason) = weaknesses.find(|weakness| weakness.explains_verdict())
         {
             notes.push(Note::FencingBroken {
                 node: node.name.clone(),
                 reason: reason.text.clone(),
+                rules: verdict.rules.clone(),
             });
         }
     }
@@ -35,12 +41,12 @@ pub(super) fn fencing_report(
     generated: &Generated,
     related: &[SourceFile],
     now: Option<DateTime>,
-) -> Option<FencingReport> {
+) -> Option<(FencingReport, Vec<NodeVerdict>)> {
     let companions = Companions::read(related);
     let hosts = HostFiles::read(related);
     let report = |cluster: Cluster<'_>| {
         let cluster = with_votes(cluster, &companions).with_hosts(&hosts);
-        FencingReport::for_display(&cluster, &companions)
+        FencingReport::with_verdicts(&cluster, &companions)
     };
     let source = SourceFile::new("the result", generated.document.as_str());
     let parsed = parse(&source).ok()?;

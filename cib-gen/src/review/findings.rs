@@ -5,9 +5,7 @@ use std::collections::{HashMap, HashSet};
 
 use cib_lint::compare::DiffReport;
 use cib_lint::hazards::{Hazard, HazardKind};
-use cib_lint::{
-    Area, Config, CoreResult, CoreStatus, FileReport, Linter, ReportedFinding, Rule, Severity,
-};
+use cib_lint::{Area, Config, CoreStatus, FileReport, Linter, ReportedFinding, Rule, Severity};
 use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 use cib_rules::internal::{FencingEffect, ids, traits};
@@ -64,8 +62,11 @@ pub(super) fn relevant_findings(
     let review = linter.review(&sources);
     let mut checks = review.core_checks();
     checks.retain(|check| check.outcome.status == CoreStatus::Failed);
-    let fails_check =
-        |finding: &ReportedFinding| checks.iter().any(|check| contributes_to(check, finding));
+    let fails_check = |finding: &ReportedFinding| {
+        checks
+            .iter()
+            .any(|check| review.contributes_to(check, finding))
+    };
     let devices = &generated.plan.devices;
     let is_ours = |finding: &ReportedFinding| {
         devices
@@ -133,20 +134,6 @@ pub(super) fn relevant_findings(
         }
     }
     Ok(messages)
-}
-
-/// Whether a finding has a part in the failure of a core check. The warning of a general rule, such as about a repeated
-/// option, does only if the check names it.
-fn contributes_to(check: &CoreResult, finding: &ReportedFinding) -> bool {
-    let id = finding.rule.id;
-    let is_named = check
-        .outcome
-        .reason
-        .iter()
-        .chain(&check.outcome.help)
-        .any(|text| text.contains(id));
-    let can_fail = traits(finding.rule).core_check.is_some() || finding.severity == Severity::Error;
-    is_named || (can_fail && check.rules.contains(&id))
 }
 
 /// Fails if a device that the merge keeps has an error that lets it report success while its target runs.

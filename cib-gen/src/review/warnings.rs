@@ -181,7 +181,11 @@ impl Reviewed {
             {
                 None
             }
-            Note::FencingBroken { reason, .. } if rules.any(|rule| reason.contains(rule)) => None,
+            Note::FencingBroken { rules: causes, .. }
+                if rules.any(|rule| causes.contains(&rule)) =>
+            {
+                None
+            }
             Note::Uncovered { nodes } => {
                 let mut nodes = nodes.clone();
                 nodes.retain(|node| !hazards.concern(node) && !self.is_missing_in_corosync(node));
@@ -204,9 +208,7 @@ impl Reviewed {
             }
             Note::FencedAtOnce { node } => {
                 let mut traps = self.comparison.iter().flat_map(|report| &report.traps);
-                let own = traps.find(|trap| {
-                    trap.kind == NODE_FENCED && trap.message.contains(&format!("`{node}`"))
-                });
+                let own = traps.find(|trap| trap.node.as_ref() == Some(node));
                 Some(Message::of_note(note, own.map(|trap| &*trap.help)))
             }
             Note::ActionPending { action, resource } => {
@@ -229,7 +231,7 @@ impl Reviewed {
     /// Returns the message for a finding, with the guests whose fencing it breaks.
     fn describe_finding(&self, finding: &LintMessage) -> Message {
         let broken_node = |note: &Note| match note {
-            Note::FencingBroken { node, reason } if reason.contains(finding.rule) => {
+            Note::FencingBroken { node, rules, .. } if rules.contains(&finding.rule) => {
                 Some(node.clone())
             }
             _ => None,

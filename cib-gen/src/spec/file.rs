@@ -1,5 +1,6 @@
 //! Parses a specification from TOML. Unknown keys are errors.
 
+mod complaint;
 mod slips;
 pub(super) mod table;
 mod write;

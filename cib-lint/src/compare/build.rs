@@ -345,6 +345,7 @@ impl Builder<'_, '_, '_> {
                 change: trap.change,
                 message: self.redact_message(&trap.message),
                 help: self.redact_message(&trap.help),
+                node: self.redact_optional(trap.node.as_ref()),
             })
             .collect()
     }

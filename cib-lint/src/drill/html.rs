@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use maud::{Markup, html as markup};
 
 use super::DrillReport;
+use super::effect::Severity;
 use super::sections::{Line, Overview, Section};
 use crate::text::html::inline_markup;
 use crate::text::terminal::Style;
@@ -26,9 +27,9 @@ pub(crate) fn verdict_and_table(report: &DrillReport) -> (Markup, Markup) {
     (span(&overview.verdict), tables(&overview))
 }
 
-/// Returns whether the worst result is an outage.
+/// Returns whether the worst result is an outage, or a recovery that is not correct.
 pub(crate) fn predicts_outage(report: &DrillReport) -> bool {
-    css_class(Overview::new(report).verdict.style) == Some("error")
+    Overview::new(report).worst <= Severity::Risk
 }
 
 /// Returns the lines of the constraints and settings that cause an outage.

@@ -30,6 +30,7 @@ const FAILED_FOR_GOOD: &str = "a failed resource cannot start again on its node"
 /// The overview of all events.
 pub(super) struct Overview {
     pub(super) title: String,
+    pub(super) worst: Severity,
     /// The worst result, such as "an outage in 3 of 9 events".
     pub(super) verdict: Line,
     pub(super) sections: Vec<Section>,
@@ -142,12 +143,14 @@ impl Overview {
             let at = if shows_present { sections.len() } else { 0 };
             sections.insert(at, Section::placement(heading, rows));
         }
+        let (verdict, worst) = verdict(report, &rows);
         Self {
             title: match &report.cluster {
                 Some(cluster) => format!("Fire drill of the cluster {}", name(cluster)),
                 None => "Fire drill of the cluster".to_owned(),
             },
-            verdict: verdict(report, &rows),
+            worst,
+            verdict: Line::new(verdict, worst.style()),
             sections,
             notes: notes(report, &rows),
         }
@@ -214,13 +217,20 @@ fn current_placements(report: &DrillReport) -> Vec<Section> {
     }
 }
 
-fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
-    let outage = Severity::Outage.style();
+/// Describes the worst result, and returns its severity.
+fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> (String, Severity) {
+    let outage = Severity::Outage;
     if report.running.iter().any(|it| report.is_gap(it)) && !rows.is_empty() {
-        return Line::new("some resources do not run, even without a failure", outage);
+        return (
+            "some resources do not run, even without a failure".to_owned(),
+            outage,
+        );
     }
     if report.gaps().next().is_some() {
-        return Line::new("some resources do not run after a cold start", outage);
+        return (
+            "some resources do not run after a cold start".to_owned(),
+            outage,
+        );
     }
 
     let starts_with = |kind| {
@@ -229,7 +239,10 @@ fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
             .is_some_and(|start| start.harms.iter().any(|it| it.kind == kind))
     };
     if starts_with(HarmKind::NotPromoted) {
-        return Line::new("some resources are not promoted after a cold start", outage);
+        return (
+            "some resources are not promoted after a cold start".to_owned(),
+            outage,
+        );
     }
 
     let has_outage = rows
@@ -237,23 +250,28 @@ fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
         .is_some_and(|it| it.severity == Severity::Outage);
     match report.start().filter(|_| !has_outage) {
         Some(start) if start.never_settles => {
-            return Line::new("the cluster never settles after a cold start", outage);
+            return (
+                "the cluster never settles after a cold start".to_owned(),
+                outage,
+            );
         }
         Some(start) if !start.apart.is_empty() => {
-            return Line::new(
-                "after a cold start, some resources run on another node than a resource that they need",
+            return ("after a cold start, some resources run on another node than a resource that they need".to_owned(),
                 outage,
             );
         }
         _ => {}
     }
     let Some(worst) = rows.first().map(|it| it.severity) else {
-        return Line::new("not known, no failure was simulated", Style::Doubtful);
+        return (
+            "not known, no failure was simulated".to_owned(),
+            Severity::Unknown,
+        );
     };
     if starts_with(HarmKind::NodeFenced) && worst >= Severity::Harm {
-        return Line::new(
-            "a healthy node is fenced at a cold start",
-            Severity::Harm.style(),
+        return (
+            "a healthy node is fenced at a cold start".to_owned(),
+            Severity::Harm,
         );
     }
 
@@ -270,7 +288,7 @@ fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
         Severity::Harm => format!("no outage, but side effects in {alike} of {all}"),
         Severity::Handled => format!("no outage in {all}"),
     };
-    Line::new(text, worst.style())
+    (text, worst)
 }
 
 /// Returns the assumptions and next steps that apply to these rows.

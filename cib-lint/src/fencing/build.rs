@@ -56,13 +56,19 @@ impl FencingReport {
     /// Builds the report for a table or picture. It shortens the lists of nodes that can run a device, which are
     /// quadratic in the size of the cluster.
     pub fn for_display(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
+        Some(Self::with_verdicts(cluster, companions)?.0)
+    }
+
+    /// Like [`FencingReport::for_display`], and also returns the verdict on each of its nodes.
+    #[doc(hidden)]
+    pub fn with_verdicts(
+        cluster: &Cluster<'_>,
+        companions: &Companions<'_>,
+    ) -> Option<(Self, Vec<NodeVerdict>)> {
         cluster.nodes()?;
-        Self::build(
-            cluster,
-            companions,
-            &FencingFindings::of_cluster(cluster, companions),
-            ListDetail::Short,
-        )
+        let findings = FencingFindings::of_cluster(cluster, companions);
+        let report = Self::build(cluster, companions, &findings, ListDetail::Short)?;
+        Some((report, findings.verdicts))
     }
 
     /// Like [`FencingReport::new`], but also uses the files of the nodes, and without a list, the nodes that the
@@ -101,7 +107,8 @@ impl FencingReport {
             let messages = findings.messages(&fencing);
             fencing.verdict = in_terms_of_model(verdict);
             let mut node = fenced_node(&fencing, cluster, &messages, &hypervisors, lists);
-            node.weaknesses.splice(..0, reason_for(verdict));
+            let reason = reason_for(verdict).or_else(|| lingering_ban(&fencing, findings));
+            node.weaknesses.splice(..0, reason);
             node
         };
 
@@ -180,13 +187,20 @@ fn reason_for(node: &NodeVerdict) -> Option<Weakness> {
         }
         Fenceability::Disputed => format!("unknown: may not work, because of {rules}"),
         Fenceability::Unknown => {
-            format!("unknown: {}", node.doubt.as_ref()?.to_outcome().details())
+            format!("unknown: {}", node.doubt.as_ref()?.details())
         }
         _ if !node.has_hidden_fault() => return None,
         _ if node.rules.is_empty() => "the probe has failed".to_owned(),
         _ => format!("because of {rules}"),
     };
     Some(Weakness::new(VERDICT, text))
+}
+
+/// Names the expired ban that keeps a device from the other nodes. The constraints seem to allow it there, so the usual
+/// reason would puzzle the reader.
+fn lingering_ban(fencing: &NodeFencing<'_, '_>, findings: &FencingFindings) -> Option<Weakness> {
+    let ban = findings.lingering_ban(fencing)?;
+    (fencing.verdict == FencingVerdict::OnlyByItself).then(|| Weakness::new(VERDICT, ban.clone()))
 }
 
 fn fenced_node<'c>(

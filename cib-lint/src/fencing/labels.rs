@@ -2,8 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use cib_rules::internal::ids;
-
 use super::{
     Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
     Outcome, Split, Tie, Way,
@@ -154,16 +152,6 @@ impl FencedNode {
         let weakness = |kind| self.weaknesses.iter().find(|it| it.kind == kind);
         if let Some(reason) = weakness(VERDICT) {
             return &reason.text;
-        }
-        // The constraints seem to allow the device on another node, so the usual reason would puzzle the reader.
-        let expired = format!("({})", ids::RULE_EXPIRED);
-        if self.coverage == Coverage::OnlyByItself
-            && let Some(ban) = self
-                .weaknesses
-                .iter()
-                .find(|it| it.text.ends_with(&expired))
-        {
-            return &ban.text;
         }
 
         match self.coverage {

@@ -132,6 +132,9 @@ fn add_findings(
         if record.classification != Classification::NOT_CORE || causes.contains(&record.id) {
             record.statement = Some(Box::new(Statement::of(&finding, secrets)));
         }
+        if let Some(concerned) = &mut record.concerned {
+            concerned.redact(secrets);
+        }
 
         // The finding of an ignored rule leaves only its record, for the core checks.
         if record.state == State::Open {

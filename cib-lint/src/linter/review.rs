@@ -135,7 +135,7 @@ impl Review {
 
     /// Returns the record of a finding, which is looked up by its content. Identical files have identical findings, so the
     /// search starts with the file that the reference points into. A caller's clone points into none.
-    fn record_of(&self, finding: &ReportedFinding) -> Option<&Record> {
+    pub(crate) fn record_of(&self, finding: &ReportedFinding) -> Option<&Record> {
         let has_it = |file: &FileReport| {
             file.findings
                 .as_ptr_range()

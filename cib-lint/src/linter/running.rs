@@ -190,14 +190,15 @@ impl Linter {
         let nodes = NodeSummary::new(cluster, &related.companions, &self.config, found);
         if self.is_enabled(ids::NODE_WITHOUT_FENCING)
             && let Some(doubt) = &nodes.doubt
+            && let (Some(reason), Some(help)) = (&doubt.reason, &doubt.help)
         {
             let file = cluster.parsed().source.name();
             info.unjudged.extend(unjudged::fencing(
                 file,
                 cluster,
                 &nodes.unknown,
-                &doubt.reason,
-                &doubt.help,
+                reason,
+                help,
             ));
         }
 

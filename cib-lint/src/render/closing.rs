@@ -8,7 +8,8 @@ use super::common::problems::{by_urgency, problems};
 use super::common::result_line::result_line;
 use super::common::summary::Totals;
 use crate::linter::review::Review;
-use crate::report::core_outcome::{CoreOutcome, Status};
+use crate::report::core_outcome::Status;
+use crate::report::core_reason::Reason;
 use crate::report::not_checked::lines::{self, Note};
 use crate::report::not_checked::{Cause, Topic};
 use crate::report::outcome::Outcome;
@@ -111,12 +112,7 @@ fn text_after(earlier: &[Row], row: &Row) -> String {
 pub(crate) fn not_checked_lines(review: &Review) -> Vec<String> {
     let fragments = Fragments::of(review);
     let mut results = review.core_checks();
-    // Input that was not read has its own messages.
-    results.retain(|result| {
-        result.outcome.status == Status::NotChecked
-            && result.outcome != CoreOutcome::unread()
-            && !fragments.cover_result(result)
-    });
+    results.retain(|result| result.outcome.is_undecided() && !fragments.cover_result(result));
     let rows = core_rows::rows_of(review, &results);
 
     // A missing `corosync.conf` is usual, and must not displace the rest.
@@ -207,9 +203,9 @@ fn replaces(row: &Row, note: &Note<'_>) -> bool {
     if entry.cause == Cause::Nodes {
         return row.name == Words::of(CoreCheck::Fencing).id;
     }
-    match row.outcome.reason.as_deref() {
-        Some(CoreOutcome::EXCERPT) => entry.topic == Topic::Remainder,
-        Some(reason) => entry.skip_reason.as_deref() == Some(reason),
-        None => false,
+    match &row.outcome.basis.reason {
+        Reason::Excerpt => entry.topic == Topic::Remainder,
+        Reason::RuleGaveUp { reason, .. } => entry.skip_reason.as_ref() == Some(reason),
+        _ => false,
     }
 }

@@ -1,8 +1,13 @@
 //! The results of the four core checks, with which every report ends.
 
+use std::collections::BTreeSet;
+
 use cib_model::secrets::Secrets;
 use cib_rules::internal::CoreCheck;
 pub(crate) use cib_rules::internal::Words;
+
+use super::core_reason::{Concerned, DECLARE, Reason};
+use super::record::FindingId;
 
 /// The result of a core check, in the order of the reports.
 #[derive(
@@ -64,47 +69,71 @@ pub struct CoreOutcome {
     /// For a pass, what the files show, such as "all 3 nodes can be fenced".
     #[serde(default)]
     pub evidence: Option<String>,
+    #[serde(skip)]
+    pub(crate) basis: Basis,
+}
+
+/// The values from which the texts of a [`CoreOutcome`] are written. Decisions read these, and never the texts.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Basis {
+    pub(crate) reason: Reason,
+    pub(crate) concerned: Concerned,
+    /// The findings that decide the result, or put a pass at risk, with their rules. The first is the one to correct first.
+    pub(crate) causes: Vec<(FindingId, &'static str)>,
+    /// Whether the setting `whole-cluster` could answer the check.
+    pub(crate) needs_whole_cluster: bool,
+}
+
+/// The basis is not serialized, and a deserialized outcome must equal its original.
+impl PartialEq for Basis {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for Basis {}
+
+impl From<Reason> for CoreOutcome {
+    fn from(reason: Reason) -> Self {
+        Self::new(reason, Concerned::default())
+    }
 }
 
 impl CoreOutcome {
-    /// The reason for a script or a section of a CIB.
-    pub(crate) const EXCERPT: &str = "the file may be only a part of the configuration";
-
-    /// The help if the input lacks a part or a value.
-    pub(crate) const QUERY: &str = "pass the whole CIB, from `cibadmin --query`";
-
-    /// The help if a hand-written crm file may lack a part.
-    pub(crate) const DECLARE: &str = "set `whole-cluster = true` in cib-lint.toml if the crm files of the folder are complete, \
-        or pass `cibadmin --query`";
-
-    /// The help for an agent whose metadata is not bundled.
-    pub(crate) const INSTALLED_AGENTS: &str = "run `cib-lint --installed-agents` on a node";
-
-    /// The help if only the CIB's part of quorum was checked.
-    pub(crate) const VOTES: &str = "for the votes, also pass corosync.conf";
-
-    /// The help for a disputed node, until the help of the responsible finding replaces it.
-    pub(crate) const DISPUTE: &str = "check that the CIB and corosync.conf have the same nodes";
-
-    /// The start of the reason if the nodes are unknown.
-    pub(crate) const UNLISTED: &str = "the nodes are not listed";
-
-    pub(crate) fn new(status: Status, reason: impl Into<String>) -> Self {
+    pub(crate) fn new(reason: Reason, concerned: Concerned) -> Self {
         Self {
-            status,
-            reason: Some(reason.into()),
-            help: None,
+            status: reason.status(),
+            reason: reason.describe(&concerned),
+            help: reason.help(),
             evidence: None,
+            basis: Basis {
+                reason,
+                concerned,
+                ..Basis::default()
+            },
         }
+    }
+
+    pub(crate) fn about_nodes(reason: Reason, nodes: BTreeSet<String>) -> Self {
+        let devices = BTreeSet::new();
+        Self::new(reason, Concerned { nodes, devices })
+    }
+
+    pub(crate) fn about_devices(reason: Reason, devices: BTreeSet<String>) -> Self {
+        let nodes = BTreeSet::new();
+        Self::new(reason, Concerned { nodes, devices })
+    }
+
+    pub(crate) fn about_device(reason: Reason, id: &str) -> Self {
+        Self::about_devices(reason, [id.to_owned()].into())
     }
 
     /// Creates a pass. There is none without evidence.
     pub(crate) fn passed(evidence: String) -> Self {
         Self {
             status: Status::Passed,
-            reason: None,
-            help: None,
             evidence: Some(evidence),
+            ..Reason::Explained.into()
         }
     }
 
@@ -119,26 +148,27 @@ impl CoreOutcome {
         parts.join("; ")
     }
 
-    pub(crate) fn excerpt() -> Self {
-        Self::new(Status::NotChecked, Self::EXCERPT).help(Self::QUERY)
-    }
-
     pub(crate) fn lacks_only_votes(&self) -> bool {
-        self.help.as_deref() == Some(Self::VOTES)
+        matches!(self.basis.reason, Reason::OnlyPolicy(_))
     }
 
     pub(crate) fn is_excerpt(&self) -> bool {
-        self.reason.as_deref() == Some(Self::EXCERPT)
+        self.basis.reason == Reason::Excerpt
     }
 
-    pub(crate) fn unread() -> Self {
-        Self::new(Status::NotChecked, "part of the input was not read")
-            .help("correct the input, or check the output of `cibadmin --query`")
+    /// Returns whether the check was not made, although all input was read. Unread input has its own messages.
+    pub(crate) fn is_undecided(&self) -> bool {
+        self.status == Status::NotChecked && self.basis.reason != Reason::Unread
     }
 
-    pub(crate) fn help(mut self, help: impl Into<String>) -> Self {
-        self.help = Some(help.into());
-        self
+    pub(crate) fn redact(&mut self, secrets: &Secrets<'_>) {
+        for text in self.reason.iter_mut().chain(&mut self.evidence) {
+            secrets.hide_in_message(text);
+        }
+        if let Reason::RuleGaveUp { reason, .. } = &mut self.basis.reason {
+            secrets.hide_in_message(reason);
+        }
+        self.basis.concerned.redact(secrets);
     }
 }
 
@@ -148,17 +178,17 @@ pub(crate) struct CoreOutcomes(pub(crate) [CoreOutcome; 4]);
 
 impl CoreOutcomes {
     pub(crate) fn unread() -> Self {
-        Self(CoreCheck::ALL.map(|_| CoreOutcome::unread()))
+        Self(CoreCheck::ALL.map(|_| Reason::Unread.into()))
     }
 
     /// Says how a hand-written crm file can be completed without an export.
     pub(crate) fn advise_for_crm_file(&mut self, is_declared_whole: bool) {
         let may_be_declared = !is_declared_whole && self.0.iter().any(CoreOutcome::is_excerpt);
         for outcome in &mut self.0 {
-            let reason = outcome.reason.as_deref().unwrap_or_default();
-            let lacks_nodes = reason.starts_with(CoreOutcome::UNLISTED);
+            let lacks_nodes = outcome.basis.reason == Reason::UnlistedNodes;
             if may_be_declared && (lacks_nodes || outcome.is_excerpt()) {
-                outcome.help = Some(CoreOutcome::DECLARE.to_owned());
+                outcome.basis.needs_whole_cluster = true;
+                outcome.help = Some(DECLARE.to_owned());
             } else if lacks_nodes {
                 let help = "pass a corosync.conf that names the nodes, or `cibadmin --query`";
                 outcome.help = Some(help.to_owned());
@@ -168,9 +198,7 @@ impl CoreOutcomes {
 
     pub(crate) fn redacted(mut self, secrets: &Secrets<'_>) -> Self {
         for outcome in &mut self.0 {
-            for text in outcome.reason.iter_mut().chain(&mut outcome.evidence) {
-                secrets.hide_in_message(text);
-            }
+            outcome.redact(secrets);
         }
         self
     }

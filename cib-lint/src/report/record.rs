@@ -15,6 +15,7 @@ use cib_rules::internal::{Classification, FencingEffect, ids};
 use cib_rules::{Rule, Severity};
 use foldhash::fast::FixedState;
 
+use super::core_reason::Concerned;
 use super::objects::with_open_objects;
 use super::suggestion::{Proposal, Suggestion};
 use super::{Location, ReportedFinding};
@@ -76,6 +77,8 @@ pub(crate) struct Record {
     /// Whether all nodes were judged with this finding, and none lacks a working device. The votes can still break one.
     pub(crate) no_node_lacks_device: bool,
     pub(crate) node_harm: Option<NodeHarm>,
+    /// Set for a finding about a core check.
+    pub(crate) concerned: Option<Box<Concerned>>,
     /// The texts of a finding about a core check, or of a cause. The report lacks them once the finding is closed.
     pub(crate) statement: Option<Box<Statement>>,
     /// Whether the finding applies only in a later period.
@@ -124,6 +127,7 @@ impl Record {
             classification: Classification::NOT_CORE,
             no_node_lacks_device: false,
             node_harm: None,
+            concerned: None,
             statement: None,
             is_later: false,
             state: State::Open,

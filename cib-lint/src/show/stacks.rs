@@ -28,8 +28,8 @@ pub(super) fn fold(units: &mut Vec<Unit>, links: &mut Vec<Link>) {
         let rows = unit
             .rows
             .iter()
-            .map(|row| (&row.agent, row.is_down, row.state.split("on ").next()));
-        (unit.kind.split(" of ").next(), rows.collect::<Vec<_>>())
+            .map(|row| (&row.agent, row.is_down, &row.condition));
+        (&unit.shape, rows.collect::<Vec<_>>())
     }));
 
     // Each round tells apart the units whose neighbours differ.

@@ -68,9 +68,15 @@ pub(super) fn of(project: &Project<'_>) -> (Vec<Unit>, Indexes) {
             && (top.kind() == "bundle" || !cluster.primitives_within(&top).iter().all(is_device))
         {
             indexes.insert(top.number(), units.len());
+            let shape = shape(cluster, &top);
+            let group = cluster.members_of(&top).find(|it| it.is_group());
             units.push(Unit {
                 id: top.id().to_owned(),
-                kind: kind(cluster, &top),
+                kind: match group {
+                    Some(group) => format!("{shape} of the group {}", group.id()),
+                    None => shape.clone(),
+                },
+                shape,
                 rows: Vec::new(),
                 notes: Vec::new(),
             });
@@ -120,8 +126,8 @@ pub(super) fn of(project: &Project<'_>) -> (Vec<Unit>, Indexes) {
 #[derive(Default)]
 struct Instances<'c> {
     working: HashMap<&'c str, Vec<ActiveInstance<'c>>>,
-    /// Descriptions of those that have failed, or are on a lost node.
-    doubtful: HashMap<&'c str, Vec<String>>,
+    /// Those that have failed, or are on a lost node: a word for that, and a description.
+    doubtful: HashMap<&'c str, Vec<(&'static str, String)>>,
 }
 
 /// Returns `None` without a status section.
@@ -160,12 +166,15 @@ fn working_instances<'c>(cluster: &Cluster<'c>, now: DateTime) -> Option<Instanc
             .doubtful
             .entry(instance.resource)
             .or_default()
-            .push(format!("{word}: may still be {role} on {}", instance.node));
+            .push((
+                word,
+                format!("{word}: may still be {role} on {}", instance.node),
+            ));
     }
     Some(instances)
 }
 
-fn kind<'c>(cluster: &Cluster<'c>, top: &ClusterResource<'c>) -> String {
+fn shape<'c>(cluster: &Cluster<'c>, top: &ClusterResource<'c>) -> String {
     if cluster.resolved(top).is_some() {
         return String::new();
     }
@@ -183,19 +192,11 @@ fn kind<'c>(cluster: &Cluster<'c>, top: &ClusterResource<'c>) -> String {
         return "unordered group".to_owned();
     }
 
-    let group = cluster
-        .members_of(top)
-        .find(|it| it.is_group())
-        .map(|it| format!(" of the group {}", it.id()));
     let replicas = cluster
         .replicas_of(top)
         .filter(|all| !all.is_empty())
         .map(|all| format!(", {}", count(all.len(), "replica")));
-    format!(
-        "{promotable}{}{}",
-        top.kind(),
-        group.or(replicas).unwrap_or_default()
-    )
+    format!("{promotable}{}{}", top.kind(), replicas.unwrap_or_default())
 }
 
 fn row<'c>(
@@ -242,12 +243,13 @@ fn row<'c>(
         (is_disabled, "disabled"),
         (management(cluster, resource).is_unmanaged(), "unmanaged"),
     ];
-    let mut state: Vec<_> = flags
-        .iter()
-        .filter(|(applies, _)| *applies)
-        .map(|(_, word)| (*word).to_owned())
-        .collect();
-    state.extend(doubtful.iter().take(3).cloned());
+    let flags = flags.iter().filter(|(applies, _)| *applies);
+    let mut condition: Vec<_> = flags.map(|(_, word)| *word).collect();
+    let mut state: Vec<_> = condition.iter().copied().map(str::to_owned).collect();
+    for (word, description) in doubtful.iter().take(3) {
+        condition.push(word);
+        state.push(description.clone());
+    }
 
     for (role, words) in [
         (Role::Promoted, "promoted on"),
@@ -262,6 +264,7 @@ fn row<'c>(
         nodes.sort();
         nodes.dedup();
         if !nodes.is_empty() {
+            condition.push(words);
             state.push(format!("{words} {}", short_comma_list(&nodes, 3)));
         }
     }
@@ -277,6 +280,7 @@ fn row<'c>(
             .map(|it| identifying_value(cluster, it))
             .unwrap_or_default(),
         state: state.join(", "),
+        condition,
         is_down: is_down || lacks_promotion || !doubtful.is_empty(),
     }
 }

@@ -3,6 +3,7 @@
 use cib_model::text::suggest;
 use serde::de::DeserializeOwned;
 
+use super::complaint::{Complaint, Type};
 use super::{File, HypervisorTable, Table};
 use crate::spec::hypervisor::second_level;
 use crate::spec::sbd;
@@ -28,17 +29,25 @@ const SYNONYMS: [(&str, &[&str]); 5] = [
 
 /// Returns what is wrong, and how to correct it.
 pub(super) fn describe(error: &toml::de::Error, text: &str) -> String {
-    let message = reword_serde_error(error.message());
+    let original = error.message().trim().replace('\n', "; ");
+    let complaint = Complaint::parse(&original);
+    let message = complaint.reword().unwrap_or_else(|| original.clone());
     let position = Position::new(text, error.span().map_or(0, |span| span.start));
-    let slip = match message
-        .strip_prefix("unknown key `")
-        .and_then(|rest| rest.split_once('`'))
-    {
-        Some((key, expected)) => unknown_key(key, expected),
-        None if message == "missing key `uri`" => Some(NO_URI.to_owned()),
-        None if message.starts_with("duplicate key") => Some(duplicate_key(&position).to_owned()),
-        None if text.parse::<toml::Table>().is_err() => syntax_slip(&position, &message),
-        None => wrong_type(&position, &message),
+    let slip = match complaint {
+        Complaint::UnknownKey { key, expected } => unknown_key(key, expected),
+        Complaint::MissingKey("uri") => Some(NO_URI.to_owned()),
+        Complaint::DuplicateKey => Some(duplicate_key(&position).to_owned()),
+        _ if text.parse::<toml::Table>().is_err() => syntax_slip(&position, &message),
+        _ => {
+            let is_string = matches!(
+                complaint,
+                Complaint::WrongType {
+                    found: Type::String,
+                    ..
+                }
+            );
+            wrong_type(&position, is_string, &message)
+        }
     };
     slip.unwrap_or(message)
 }
@@ -84,9 +93,12 @@ impl<'t> Position<'t> {
 /// Returns whether a table has a key. serde lists its keys only in an error.
 fn has_key<T: DeserializeOwned>(key: &str) -> bool {
     let table = toml::Table::from_iter([(key.to_owned(), toml::Value::Boolean(false))]);
-    !table
-        .try_into::<T>()
-        .is_err_and(|error| error.message().starts_with("unknown field"))
+    !table.try_into::<T>().is_err_and(|error| {
+        matches!(
+            Complaint::parse(error.message()),
+            Complaint::UnknownKey { .. }
+        )
+    })
 }
 
 /// Finds the right spelling or the right table. `expected` has the keys of the present table, in backticks.
@@ -198,7 +210,7 @@ fn syntax_slip(position: &Position<'_>, message: &str) -> Option<String> {
     })
 }
 
-fn wrong_type(position: &Position<'_>, message: &str) -> Option<String> {
+fn wrong_type(position: &Position<'_>, is_string: bool, message: &str) -> Option<String> {
     let is_in_parameters = position
         .header()
         .is_some_and(|header| header.contains(".parameters]"));
@@ -206,52 +218,11 @@ fn wrong_type(position: &Position<'_>, message: &str) -> Option<String> {
         key @ ("guests" | "migrating") if is_in_parameters => {
             format!("the key `{key}` is in the wrong table: move it directly below its `[[hypervisor]]`")
         }
-        "guests" | "migrating" if message.starts_with("a string instead") => format!("a string instead of an array: {LIST}"),
-"second-level" if message.starts_with("a string instead") => format!(r#"{message}: write `{{ agent = "AGENT", parameters = {{ ip = "ADDRESS" }} }}`"#),
-        "hypervisor" if message.starts_with("a string instead") => {
+        "guests" | "migrating" if is_string => format!("a string instead of an array: {LIST}"),
+        "second-level" if is_string => format!(r#"{message}: write `{{ agent = "AGENT", parameters = {{ ip = "ADDRESS" }} }}`"#),
+        "hypervisor" if is_string => {
             r#"a hypervisor is a table: write the line `[[hypervisor]]`, and below it `uri = "..."`"#.to_owned()
         }
         _ => return None,
     })
-}
-
-/// Rewrites a serde error in TOML terms, such as "key" instead of "field".
-fn reword_serde_error(message: &str) -> String {
-    let message = message.trim().replace('\n', "; ");
-    for (theirs, ours) in [
-        ("unknown field", "unknown key"),
-        ("missing field", "missing key"),
-        ("unknown variant", "unknown value"),
-    ] {
-        if let Some(rest) = message.strip_prefix(theirs) {
-            return format!("{ours}{rest}");
-        }
-    }
-    reword_type_error(&message).unwrap_or(message)
-}
-
-/// Rewrites serde's "invalid type" error without the value, which may be a secret.
-fn reword_type_error(message: &str) -> Option<String> {
-    let rest = message.strip_prefix("invalid type: ")?;
-    let (found, expected) = rest.rsplit_once(", expected ")?;
-    let kind = found.split(['`', '"']).next()?.trim_end();
-    let ours = |kind: &str| match kind {
-        "map" | "a map" => "a table".to_owned(),
-        "sequence" | "a sequence" => "an array".to_owned(),
-        "integer" | "floating point" => "a number".to_owned(),
-        "string" | "boolean" => format!("a {kind}"),
-        other if other.starts_with("struct ") => "a table".to_owned(),
-        other => other.to_owned(),
-    };
-    let kind = ours(kind);
-    let expected = ours(expected);
-    let to_do = match (&*kind, &*expected) {
-        ("a number" | "a boolean", "a string") => ": write it in quotes",
-        ("a string", "an array") => ": write it in square brackets",
-        ("a table", "an array") => {
-            ": write `[[hypervisor]]` for a hypervisor, and write guests in square brackets"
-        }
-        _ => "",
-    };
-    Some(format!("{kind} instead of {expected}{to_do}"))
 }

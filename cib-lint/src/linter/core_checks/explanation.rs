@@ -8,7 +8,7 @@ use cib_rules::internal::FencingEffect;
 use foldhash::{HashMap, HashSet};
 
 use super::verdict::list_rules;
-use crate::report::core_outcome::{CoreOutcome, Status};
+use crate::report::core_outcome::{Basis, CoreOutcome, Status};
 use crate::report::record::{Record, State};
 use crate::text::phrases::{count, first_clause};
 
@@ -56,17 +56,28 @@ pub(super) fn explained(
             count(others.len(), "more finding")
         ));
     }
-    let outcome = CoreOutcome::new(status, format!("{} {}", shortened(&fact), reference(first)));
-    if steps.is_empty() {
-        return outcome;
+
+    let mut basis = if of_model.status == status {
+        of_model.basis
+    } else {
+        Basis::default()
+    };
+    add_causes(&mut basis, deciding, &causes);
+    CoreOutcome {
+        status,
+        reason: Some(format!("{} {}", shortened(&fact), reference(first))),
+        // "did you mean `a`?"
+        help: (!steps.is_empty()).then(|| steps.join("; ").replace("?; also", "? Also")),
+        evidence: None,
+        basis,
     }
-    // "did you mean `a`?"
-    outcome.help(steps.join("; ").replace("?; also", "? Also"))
 }
 
 /// Adds to a pass the first of its risks, and counts the others.
 pub(super) fn with_risks(mut pass: CoreOutcome, risks: &[&Record], all: &[&Record]) -> CoreOutcome {
-    if let [first, others @ ..] = &root_causes(risks, all)[..]
+    let causes = root_causes(risks, all);
+    add_causes(&mut pass.basis, risks, &causes);
+    if let [first, others @ ..] = &causes[..]
         && let Some(statement) = &first.statement
     {
         let mut parts = vec![format!(
@@ -81,6 +92,17 @@ pub(super) fn with_risks(mut pass: CoreOutcome, risks: &[&Record], all: &[&Recor
         pass.reason = Some(parts.join("; "));
     }
     pass
+}
+
+fn add_causes(basis: &mut Basis, deciding: &[&Record], causes: &[&Record]) {
+    basis.causes = causes
+        .iter()
+        .map(|cause| (cause.id, cause.rule.id))
+        .collect();
+    let records = deciding.iter().chain(causes);
+    for concerned in records.filter_map(|record| record.concerned.as_deref()) {
+        basis.concerned.add(concerned);
+    }
 }
 
 /// Replaces each finding with the one whose correction removes it, and sorts them by what to correct first.

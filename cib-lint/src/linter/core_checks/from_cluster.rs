@@ -11,22 +11,16 @@ use cib_model::input::Companions;
 use cib_model::internal::{
     Quorum, fencing_members, has_diskless_sbd, has_one_machine, with_priorities,
 };
-use cib_model::text::quote_value;
 use cib_model::value::{Scalar as _, Score};
 use cib_rules::internal::{CoreCheck, Skip, traits};
 use cib_rules::{Area, Rule};
 
 use super::evidence;
 use super::nodes::NodeSummary;
-use super::verdict::Doubt;
 use crate::linter::Linter;
 use crate::linter::document::is_placeholder;
 use crate::report::core_outcome::{CoreOutcome, CoreOutcomes, Status};
-use crate::report::not_checked::unjudged::list;
-
-const QUERY: &str = CoreOutcome::QUERY;
-const SURVIVOR_RESET: &str = "sbd resets the surviving node";
-const CORRECT_VOTES: &str = "correct the votes in corosync.conf";
+use crate::report::core_reason::Reason;
 
 /// Returns the checks of which the user has selected a rule. A check of an upgrade selects none.
 pub(in crate::linter) fn selected(linter: &Linter) -> BTreeSet<CoreCheck> {
@@ -51,15 +45,13 @@ pub(in crate::linter) fn outcomes(
     let votes = with_priorities(Quorum::new(cluster, companions));
     CoreOutcomes(CoreCheck::ALL.map(|check| {
         if linter.config.target_release().is_some() {
-            return CoreOutcome::new(Status::NotSelected, "--target checks only the upgrade")
-                .help("omit --target to check this");
+            return Reason::OnlyUpgrade.into();
         }
         if !selected.contains(&check) {
-            return CoreOutcome::new(Status::NotSelected, "other rules are selected");
+            return Reason::OtherRules.into();
         }
         if is_placeholder(cluster.parsed().source) {
-            return CoreOutcome::new(Status::NotChecked, "there is no CIB")
-                .help("also pass the CIB of the cluster");
+            return Reason::NoCib.into();
         }
 
         let outcome = match check {
@@ -67,14 +59,15 @@ pub(in crate::linter) fn outcomes(
             CoreCheck::SelfFencing => self_fencing(cluster, nodes),
             CoreCheck::Connections => connections::outcome(cluster),
             CoreCheck::Quorum => quorum(cluster, companions, &votes),
-            _ => CoreOutcome::unread(),
+            _ => Reason::Unread.into(),
         };
         match skips
             .iter()
             .find(|(rule, _)| traits(rule).core_check == Some(check))
         {
             Some((_, skip)) if outcome.status == Status::Passed => {
-                CoreOutcome::new(Status::NotChecked, &skip.reason).help(skip.help)
+                let (reason, help) = (skip.reason.clone(), skip.help);
+                Reason::RuleGaveUp { reason, help }.into()
             }
             _ => outcome,
         }
@@ -83,106 +76,81 @@ pub(in crate::linter) fn outcomes(
 
 fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -> CoreOutcome {
     if cluster.has_one_node() && votes.voting_nodes() < 2 {
-        return CoreOutcome::new(Status::NotApplicable, "the cluster has one node");
+        return Reason::OneNode.into();
     }
 
     // A certain failure counts even if much else is unknown.
     if cluster.fencing_enabled() == Some(false) {
-        return CoreOutcome::new(Status::Failed, "fencing is disabled")
-            .help("set up fence devices, then enable it");
+        return Reason::FencingDisabled.into();
     }
     if !nodes.broken.is_empty() {
-        let reason = format!(
-            "{} cannot be fenced",
-            list(&(&nodes.broken | &nodes.essential))
-        );
-        return CoreOutcome::new(Status::Failed, reason)
-            .help("give each node a fence device that another node can use");
+        return CoreOutcome::about_nodes(Reason::NoWorkingDevice, &nodes.broken | &nodes.essential);
     }
     if !nodes.essential.is_empty() {
-        let names = list(&nodes.essential);
-        let cause = match votes.resets_survivor() {
-            Some(true) => SURVIVOR_RESET,
-            _ => "the other nodes lose quorum",
-        };
-        let reason = format!("{names} cannot be fenced: {cause}");
-        return CoreOutcome::new(Status::Failed, reason).help(CORRECT_VOTES);
+        let is_reset = votes.resets_survivor() == Some(true);
+        return CoreOutcome::about_nodes(Reason::NoSurvivor { is_reset }, nodes.essential.clone());
     }
 
     // Anything unknown prevents a pass. The widest gap is named: the nodes, then their devices, then one option.
     if cluster.nodes().is_none() {
         return match fencing_members(cluster) {
             Some(members) => {
-                let names = list(&members.iter().map(|node| node.name.to_string()).collect());
-                let reason = format!("{} (assumed: {names})", CoreOutcome::UNLISTED);
-                CoreOutcome::new(Status::NotChecked, reason).help(QUERY)
+                let names = members.iter().map(|node| node.name.to_string());
+                CoreOutcome::about_nodes(Reason::UnlistedNodes, names.collect())
             }
             None if cluster.knows_fence_devices() && cluster.knows_options() => {
-                CoreOutcome::new(Status::NotChecked, CoreOutcome::UNLISTED).help(QUERY)
+                Reason::UnlistedNodes.into()
             }
-            None => CoreOutcome::excerpt(),
+            None => Reason::Excerpt.into(),
         };
     }
     if !nodes.disputed.is_empty() {
-        let reason = format!("the fencing of {} may not work", list(&nodes.disputed));
-        return CoreOutcome::new(Status::NotChecked, reason).help(CoreOutcome::DISPUTE);
+        return CoreOutcome::about_nodes(Reason::Disputed, nodes.disputed.clone());
     }
     if cluster.fencing_enabled().is_none() && !cluster.knows_options() {
-        return CoreOutcome::excerpt();
+        return Reason::Excerpt.into();
     }
     if votes.resets_survivor().is_none() {
-        return Doubt::about_sbd().to_outcome();
+        return Reason::SbdDiskUnknown.into();
     }
     if let Some(doubt) = &nodes.doubt {
-        return doubt.to_outcome();
+        // The reason is that of the first node, and can name another one, on which a device has failed.
+        let mut outcome = doubt.clone();
+        outcome.basis.concerned.nodes.clone_from(&nodes.unknown);
+        return outcome;
     }
     if cluster.fencing_enabled().is_none() {
-        return CoreOutcome::new(
-            Status::NotChecked,
-            "a rule or variable decides `stonith-enabled`",
-        )
-        .help(QUERY);
+        return Reason::EnabledUnknown.into();
     }
     if nodes.is_partial {
-        return too_large();
+        return Reason::TooLarge.into();
     }
     if cluster.switched_on("maintenance-mode").is_some() {
-        let reason = "no node is fenced while `maintenance-mode` is on";
-        return CoreOutcome::new(Status::NotChecked, reason).help("check again afterwards");
+        return Reason::Maintenance.into();
     }
     evidence::fencing(cluster, votes, nodes)
 }
 
 fn self_fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> CoreOutcome {
     if !nodes.alone.is_empty() && !cluster.has_one_node() {
-        let reason = format!("no other node can fence {}", list(&nodes.alone));
-        return CoreOutcome::new(Status::Failed, reason)
-            .help("allow each fence device on a node other than its target");
+        return CoreOutcome::about_nodes(Reason::OnlyByItself, nodes.alone.clone());
     }
-    if let Some(outcome) = without_devices(cluster) {
-        return outcome;
+    if let Some(reason) = without_devices(cluster) {
+        return reason.into();
     }
     if !cluster.knows_constraints() {
-        return CoreOutcome::excerpt();
+        return Reason::Excerpt.into();
     }
     if let Some(device) = device_with_unknown_score(cluster) {
-        let reason = format!(
-            "a location constraint of {} has no valid score",
-            quote_value(device)
-        );
-        return CoreOutcome::new(Status::NotChecked, reason)
-            .help("give each location constraint a valid score");
+        return CoreOutcome::about_device(Reason::ScoreInvalid, device);
     }
 
     let mut devices = cluster.fence_devices().iter();
     if let Some(device) = devices.find(|device| may_prefer_target(cluster, device)) {
-        let id = quote_value(device.id());
-        let reason = format!("the file does not tell whether {id} prefers its own target");
-        return CoreOutcome::new(Status::NotChecked, reason)
-            .help("name the target of each device in `pcmk_host_list`, and ban it from there");
+        return CoreOutcome::about_device(Reason::PreferenceUnknown, device.id());
     }
     if nodes.is_partial {
-        return too_large();
+        return Reason::TooLarge.into();
     }
     evidence::self_fencing(cluster)
 }
@@ -227,17 +195,13 @@ fn quorum(
     votes: &Quorum<'_, '_>,
 ) -> CoreOutcome {
     if !cluster.knows_options() {
-        return CoreOutcome::excerpt();
+        return Reason::Excerpt.into();
     }
     if cluster
         .option("no-quorum-policy")
         .is_some_and(|policy| policy.is_hidden() || policy.conditional)
     {
-        return CoreOutcome::new(
-            Status::NotChecked,
-            "the value of `no-quorum-policy` is not known",
-        )
-        .help(QUERY);
+        return Reason::PolicyUnknown.into();
     }
     let nodes_with = |answer| -> BTreeSet<_> {
         let failures = votes.single_failures();
@@ -247,45 +211,33 @@ fn quorum(
     // The running corosync can show this without its file.
     let essential = nodes_with(Some(false));
     if !essential.is_empty() && !votes.is_assumed() {
-        let reason = match votes.resets_survivor() {
-            Some(true) => SURVIVOR_RESET.to_owned(),
-            _ => format!("quorum depends on {}", list(&essential)),
-        };
-        return CoreOutcome::new(Status::Failed, reason).help(CORRECT_VOTES);
+        let is_reset = votes.resets_survivor() == Some(true);
+        return CoreOutcome::about_nodes(Reason::QuorumNeedsNodes { is_reset }, essential);
     }
 
     if companions.corosync.is_empty() && !votes.is_assumed() {
-        return CoreOutcome::new(Status::NotChecked, "only the running votes were checked")
-            .help("also pass corosync.conf");
+        return Reason::OnlyRunningVotes.into();
     }
     if companions.corosync.is_empty() {
-        return CoreOutcome::new(Status::NotChecked, evidence::policy(cluster, votes))
-            .help(CoreOutcome::VOTES);
+        return Reason::OnlyPolicy(evidence::policy(cluster, votes)).into();
     }
     if companions
         .corosync
         .iter()
         .all(|conf| conf.is_excerpt() || has_unknown_value(conf))
     {
-        return CoreOutcome::new(
-            Status::NotChecked,
-            "some settings of corosync are left out or computed",
-        )
-        .help("pass the corosync.conf of a node");
+        return Reason::CorosyncIncomplete.into();
     }
     if votes.is_assumed() || votes.voting_nodes() == 0 {
-        return CoreOutcome::new(Status::NotChecked, "corosync.conf does not show the votes")
-            .help("run `corosync-quorumtool` on a node");
+        return Reason::VotesUnknown.into();
     }
 
     if !nodes_with(None).is_empty() {
         if votes.absent_nodes().next().is_none() && has_diskless_sbd(cluster).is_none() {
-            return Doubt::about_sbd().to_outcome();
+            return Reason::SbdDiskUnknown.into();
         }
-        let absent = list(&votes.absent_nodes().map(str::to_owned).collect());
-        let reason = format!("quorum after a failure depends on {absent}, which the CIB lacks");
-        return CoreOutcome::new(Status::NotChecked, reason)
-            .help("start the missing nodes, or remove them from corosync.conf");
+        let absent = votes.absent_nodes().map(str::to_owned);
+        return CoreOutcome::about_nodes(Reason::AbsentVoters, absent.collect());
     }
     evidence::quorum(cluster, votes)
 }
@@ -299,29 +251,15 @@ fn has_unknown_value(conf: &CorosyncConf<'_>) -> bool {
     })
 }
 
-/// Returns the outcome of a check of the devices if the document has none.
-fn without_devices(cluster: &Cluster<'_>) -> Option<CoreOutcome> {
+/// Returns why the devices are not checked, if the document has none.
+fn without_devices(cluster: &Cluster<'_>) -> Option<Reason> {
     if !cluster.fence_devices().is_empty() {
         None
-    } else if cluster.knows_fence_devices() && cluster.has_watchdog_fencing() {
-        Some(CoreOutcome::new(
-            Status::NotApplicable,
-            "the watchdog needs no fence device",
-        ))
-    } else if cluster.knows_fence_devices() {
-        Some(CoreOutcome::new(
-            Status::NotApplicable,
-            "there is no fence device",
-        ))
+    } else if !cluster.knows_fence_devices() {
+        Some(Reason::Excerpt)
+    } else if cluster.has_watchdog_fencing() {
+        Some(Reason::OnlyWatchdog)
     } else {
-        Some(CoreOutcome::excerpt())
+        Some(Reason::NoDevice)
     }
-}
-
-fn too_large() -> CoreOutcome {
-    CoreOutcome::new(
-        Status::NotChecked,
-        "there are too many devices for each node",
-    )
-    .help("name the targets of each device in `pcmk_host_list`")
 }

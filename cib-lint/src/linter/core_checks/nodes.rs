@@ -6,12 +6,15 @@ use cib_model::Cluster;
 use cib_model::cluster::{FencingVerdict, TargetCondition};
 use cib_model::input::Companions;
 use cib_model::internal::{depends_on_itself, fencing_nodes};
+use cib_rules::finding::Finding;
 use cib_rules::internal::Classification;
 
 use crate::linter::Config;
-use crate::linter::core_checks::verdict::{Doubt, Fenceability, Judge, NodeVerdict};
+use crate::linter::core_checks::verdict::{Fenceability, Judge, NodeVerdict};
 use crate::linter::diagnostic::Diagnostic;
 use crate::linter::running::Found;
+use crate::report::core_outcome::CoreOutcome;
+use crate::report::core_reason::Concerned;
 
 /// The number of device checks for each node, device and level. A device without a host list is checked for every node, so
 /// only this limit keeps the work linear.
@@ -36,7 +39,7 @@ pub(in crate::linter) struct NodeSummary {
     pub(super) disputed: BTreeSet<String>,
     pub(in crate::linter) unknown: BTreeSet<String>,
     /// The reason why the first of these nodes is unknown.
-    pub(in crate::linter) doubt: Option<Doubt>,
+    pub(in crate::linter) doubt: Option<CoreOutcome>,
     /// The conditions outside the files on which nodes can be fenced, each once.
     pub(super) conditions: Vec<TargetCondition>,
     /// Whether nodes were left out because of [`CHECKS_PER_OBJECT`].
@@ -51,6 +54,12 @@ impl NodeSummary {
         config: &Config,
         found: &mut Found,
     ) -> Self {
+        for Diagnostic { finding, record } in found.iter_mut() {
+            if record.classification != Classification::NOT_CORE {
+                record.concerned = Some(Box::new(concerned(cluster, finding)));
+            }
+        }
+
         let mut summary = Self::default();
         let Some(nodes) = fencing_nodes(cluster) else {
             return summary;
@@ -121,7 +130,7 @@ impl NodeSummary {
             Fenceability::Broken => &mut self.broken,
             Fenceability::Unknown => {
                 if self.doubt.is_none() {
-                    self.doubt.clone_from(&node.doubt);
+                    self.doubt = node.doubt.as_deref().cloned();
                 }
                 &mut self.unknown
             }
@@ -129,4 +138,18 @@ impl NodeSummary {
         };
         names.insert(node.node.clone());
     }
+}
+
+/// Returns the nodes and fence devices among the objects of a finding.
+fn concerned(cluster: &Cluster<'_>, finding: &Finding) -> Concerned {
+    let mut concerned = Concerned::default();
+    let affected = finding.affected.iter().map(|affected| &affected.object);
+    for object in affected.chain([&finding.subject]) {
+        if object.kind == "node" {
+            concerned.nodes.insert(object.id.clone());
+        } else if object.kind == "primitive" && cluster.fence_device(&object.id).is_some() {
+            concerned.devices.insert(object.id.clone());
+        }
+    }
+    concerned
 }

@@ -19,9 +19,10 @@ use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, truncated_list};
 use serde::{Deserialize, Serialize};
 
-pub(crate) use doubt::Doubt;
 pub(crate) use findings::FencingFindings;
 pub(in crate::linter) use judge::Judge;
+
+use crate::report::core_outcome::CoreOutcome;
 
 /// The maximum number of rules that a sentence names.
 const MAX_RULES: usize = 2;
@@ -68,7 +69,7 @@ pub struct NodeVerdict {
     pub(crate) is_decided_by_quorum: bool,
     /// The reason for the verdict `Unknown`.
     #[serde(skip)]
-    pub(crate) doubt: Option<Doubt>,
+    pub(crate) doubt: Option<Box<CoreOutcome>>,
     /// The ids of the devices that can stop the node, or may do so, as far as the model knows.
     #[serde(skip)]
     pub(crate) devices: Vec<String>,
@@ -122,7 +123,7 @@ impl NodeVerdict {
             secrets.hide_in_value(name);
         }
         if let Some(doubt) = &mut self.doubt {
-            secrets.hide_in_message(&mut doubt.reason);
+            doubt.redact(secrets);
         }
     }
 

@@ -2,13 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use cib_rules::internal::{Classification, CoreCheck, FencingEffect, Impact};
-use cib_rules::{Category, Rule};
+use cib_rules::internal::{Classification, CoreCheck, FencingEffect, Impact, traits};
+use cib_rules::{Category, Rule, Severity};
 use foldhash::{HashMap, HashSet};
 
 use super::explanation::{explained, with_risks};
 use crate::linter::review::Review;
+use crate::report::ReportedFinding;
 use crate::report::core_outcome::{CoreOutcome, Status, Words};
+use crate::report::core_reason::Reason;
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::record::{NodeHarm, Record};
 
@@ -24,6 +26,28 @@ pub struct CoreResult {
     pub outcome: CoreOutcome,
     /// The ids of the rules with a warning or error about the check, in alphabetical order. A passed check can have some.
     pub rules: Vec<&'static str>,
+}
+
+impl CoreResult {
+    /// Returns the nodes that the result is about, such as those that cannot be fenced, in alphabetical order.
+    pub fn nodes(&self) -> Vec<&str> {
+        let nodes = &self.outcome.basis.concerned.nodes;
+        nodes.iter().map(String::as_str).collect()
+    }
+
+    /// Returns the fence devices that the result is about, such as those that cannot connect, in alphabetical order.
+    pub fn devices(&self) -> Vec<&str> {
+        let devices = &self.outcome.basis.concerned.devices;
+        devices.iter().map(String::as_str).collect()
+    }
+
+    /// Returns the rules of the findings that decide the result, or put a pass at risk, in the order in which to correct
+    /// them. A finding that only follows from another is left out.
+    pub fn causes(&self) -> Vec<&'static str> {
+        let mut seen = HashSet::default();
+        let rules = self.outcome.basis.causes.iter().map(|(_, rule)| *rule);
+        rules.filter(|rule| seen.insert(*rule)).collect()
+    }
 }
 
 impl Review {
@@ -75,7 +99,7 @@ impl Review {
                 let outcome = match outcome.status {
                     Status::NotSelected => outcome.clone(),
                     Status::Passed | Status::NotApplicable if incomplete.contains(&file) => {
-                        with_findings(CoreOutcome::unread(), check, all)
+                        with_findings(Reason::Unread.into(), check, all)
                     }
                     _ => with_findings(outcome.clone(), check, all),
                 };
@@ -88,6 +112,19 @@ impl Review {
             }
         }
         results
+    }
+
+    /// Returns whether a finding has a part in a result. The warning of a general rule, such as about a repeated option,
+    /// does only if it decides the result.
+    #[doc(hidden)]
+    pub fn contributes_to(&self, result: &CoreResult, finding: &ReportedFinding) -> bool {
+        let causes = &result.outcome.basis.causes;
+        let can_fail =
+            traits(finding.rule).core_check.is_some() || finding.severity == Severity::Error;
+        self.record_of(finding).is_some_and(|record| {
+            causes.iter().any(|(id, _)| *id == record.id)
+                || (can_fail && record.classification.concerns(result.check))
+        })
     }
 
     /// Returns all that was not checked and has no finding, for the formats without closing lines.
@@ -104,10 +141,7 @@ impl Review {
 
     /// Like [`Self::undecided_checks`], for some of the results.
     pub(crate) fn undecided_among(&self, mut results: Vec<CoreResult>) -> Vec<NotChecked> {
-        // Input that was not read has its own entries.
-        results.retain(|result| {
-            result.outcome.status == Status::NotChecked && result.outcome != CoreOutcome::unread()
-        });
+        results.retain(|result| result.outcome.is_undecided());
 
         let mut entries = Vec::new();
         for of_cluster in results.chunk_by(|one, next| one.file == next.file) {
@@ -190,7 +224,7 @@ fn with_findings(outcome: CoreOutcome, check: CoreCheck, records: &[&Record]) ->
             worst.extend(responsible_for(NodeHarm::Broken));
             explained(outcome, Status::Failed, &worst, records)
         }
-        (_, Status::NotChecked) if outcome.help.as_deref() == Some(CoreOutcome::DISPUTE) => {
+        (_, Status::NotChecked) if outcome.basis.reason == Reason::Disputed => {
             let disputing: Vec<_> = responsible_for(NodeHarm::Disputed).collect();
             explained(outcome, Status::NotChecked, &disputing, records)
         }

@@ -6,7 +6,7 @@ use cib_model::text::truncated_list;
 
 use crate::linter::core_checks::CoreResult;
 use crate::linter::review::Review;
-use crate::report::core_outcome::{CoreOutcome, Status};
+use crate::report::core_reason::{DECLARE, QUERY};
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 
 /// The maximum number of files that the summary names.
@@ -44,9 +44,7 @@ impl Fragments {
 
     /// Returns whether the summary replaces the result of a core check.
     pub(crate) fn cover_result(&self, result: &CoreResult) -> bool {
-        self.0.contains(&result.file)
-            && result.outcome.status == Status::NotChecked
-            && result.outcome != CoreOutcome::unread()
+        self.0.contains(&result.file) && result.outcome.is_undecided()
     }
 
     /// Returns the one entry for all fragments, located in the first.
@@ -62,12 +60,11 @@ impl Fragments {
             names.len(),
             truncated_list(names.iter().copied(), MAX_FILES)
         );
-        let is_crm_file =
-            |result: &CoreResult| result.outcome.help.as_deref() == Some(CoreOutcome::DECLARE);
+        let is_crm_file = |result: &CoreResult| result.outcome.basis.needs_whole_cluster;
         let help = if review.core_checks().iter().any(is_crm_file) {
-            CoreOutcome::DECLARE
+            DECLARE
         } else {
-            CoreOutcome::QUERY
+            QUERY
         };
         Some(NotChecked {
             help: Some(help.to_owned()),

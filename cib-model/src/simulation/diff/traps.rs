@@ -53,6 +53,8 @@ pub struct Trap {
     pub message: String,
     /// The safe way to reach the same goal.
     pub help: String,
+    /// The node that is fenced, for [`TrapKind::NodeFenced`].
+    pub node: Option<String>,
 }
 
 pub(super) fn find(
@@ -85,6 +87,7 @@ pub(super) fn find(
                     change: index,
                     message,
                     help,
+                    node: None,
                 }),
         );
     }
@@ -106,6 +109,7 @@ fn of_fenced_node(node: &str, reason: &str, new: &Cluster<'_>, changes: &[Change
                 "Pacemaker fences `{node}`: it has never seen this remote node, and the connection cannot start"
             ),
             help: "let the connection start once before you stop it".to_owned(),
+            node: Some(node.to_owned()),
         });
     }
 
@@ -133,6 +137,7 @@ fn of_fenced_node(node: &str, reason: &str, new: &Cluster<'_>, changes: &[Change
         change,
         message: format!("Pacemaker fences `{node}`: {reason}"),
         help,
+        node: Some(node.to_owned()),
     })
 }
 

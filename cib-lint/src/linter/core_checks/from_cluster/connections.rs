@@ -6,16 +6,15 @@ use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
 use cib_model::facts::{self, Through};
 use cib_model::internal::{is_connection_parameter, is_stand_in};
-use cib_model::text::quote_value;
 
-use super::{QUERY, without_devices};
+use super::without_devices;
 use crate::linter::core_checks::evidence;
-use crate::report::core_outcome::{CoreOutcome, Status};
-use crate::report::not_checked::unjudged::list;
+use crate::report::core_outcome::CoreOutcome;
+use crate::report::core_reason::Reason;
 
 pub(super) fn outcome(cluster: &Cluster<'_>) -> CoreOutcome {
-    if let Some(outcome) = without_devices(cluster) {
-        return outcome;
+    if let Some(reason) = without_devices(cluster) {
+        return reason.into();
     }
 
     let devices: Vec<_> = cluster
@@ -24,15 +23,15 @@ pub(super) fn outcome(cluster: &Cluster<'_>) -> CoreOutcome {
         .filter(|device| may_connect(device))
         .collect();
     if devices.is_empty() {
-        return CoreOutcome::new(Status::NotApplicable, "no fence device connects to a host");
+        return Reason::NoConnection.into();
     }
 
-    let mut unknown_agents = BTreeSet::new();
-    let mut placeholders = BTreeSet::new();
-    let mut unknown_values = BTreeSet::new();
+    let mut unknown_agents = Gaps::default();
+    let mut placeholders = Gaps::default();
+    let mut unknown_values = Gaps::default();
     for device in &devices {
         if device.resource.known_agent().is_none() {
-            unknown_agents.insert(device.agent().to_owned());
+            unknown_agents.add(device, device.agent());
         }
 
         for setting in &cluster.parameters_given_to(&device.resource) {
@@ -42,35 +41,49 @@ pub(super) fn outcome(cluster: &Cluster<'_>) -> CoreOutcome {
                 continue;
             }
             if setting.is_hidden() {
-                unknown_values.insert(setting.name.to_owned());
+                unknown_values.add(device, setting.name);
             } else if is_stand_in(setting.value.as_str())
                 && is_connection_parameter(device, setting.name)
             {
-                placeholders.insert(setting.name.to_owned());
+                placeholders.add(device, setting.name);
             }
         }
     }
 
-    if !unknown_agents.is_empty() {
-        let reason = format!("the parameters of {} are not known", list(&unknown_agents));
-        return CoreOutcome::new(Status::NotChecked, reason).help(CoreOutcome::INSTALLED_AGENTS);
+    let empty_login = || {
+        devices.iter().find_map(|device| {
+            let name = empty_login(cluster, device)?.to_owned();
+            Some(CoreOutcome::about_device(
+                Reason::EmptyLogin(name),
+                device.id(),
+            ))
+        })
+    };
+    unknown_agents
+        .into_outcome(Reason::ParametersUnknown)
+        .or_else(|| unknown_values.into_outcome(Reason::ValuesHidden))
+        .or_else(|| placeholders.into_outcome(Reason::Placeholders))
+        .or_else(empty_login)
+        .unwrap_or_else(|| evidence::connections(cluster, &devices))
+}
+
+/// The agents or parameters that the files do not show, and the devices that have them.
+#[derive(Default)]
+struct Gaps {
+    names: BTreeSet<String>,
+    devices: BTreeSet<String>,
+}
+
+impl Gaps {
+    fn add(&mut self, device: &FenceDevice<'_>, name: &str) {
+        self.names.insert(name.to_owned());
+        self.devices.insert(device.id().to_owned());
     }
-    if !unknown_values.is_empty() {
-        let reason = format!("the value of {} is not known", list(&unknown_values));
-        return CoreOutcome::new(Status::NotChecked, reason).help(QUERY);
+
+    fn into_outcome(self, reason: fn(BTreeSet<String>) -> Reason) -> Option<CoreOutcome> {
+        (!self.names.is_empty())
+            .then(|| CoreOutcome::about_devices(reason(self.names), self.devices))
     }
-    if !placeholders.is_empty() {
-        let reason = format!("there is a placeholder in {}", list(&placeholders));
-        return CoreOutcome::new(Status::NotChecked, reason).help("write the real value");
-    }
-    if let Some((device, name)) = devices
-        .iter()
-        .find_map(|device| Some((device, empty_login(cluster, device)?)))
-    {
-        let reason = format!("the `{name}` of {} is empty", quote_value(device.id()));
-        return CoreOutcome::new(Status::NotChecked, reason).help("give it a value, or remove it");
-    }
-    evidence::connections(cluster, &devices)
 }
 
 /// Returns the name of an empty user or password. IPMI allows both, but more often a variable was undefined.

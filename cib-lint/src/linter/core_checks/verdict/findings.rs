@@ -37,6 +37,8 @@ pub(crate) struct FencingFindings {
     pub(crate) risk: Option<String>,
     /// Each message ends with the id of its rule.
     messages: BTreeMap<Scope, Vec<String>>,
+    /// The first of the messages about an expired ban, by the id of the device.
+    lingering_bans: BTreeMap<String, String>,
 }
 
 impl FencingFindings {
@@ -90,12 +92,17 @@ impl FencingFindings {
         let mut failures = Vec::new();
         let mut risk = None;
         let mut messages: BTreeMap<_, Vec<String>> = BTreeMap::new();
+        let mut lingering_bans = BTreeMap::new();
         // `rule-expired` is about constraints, so its findings name no device.
         for device in cluster.fence_devices() {
             for mut message in describe_lingering_bans(cluster, device) {
                 secrets.hide_in_message(&mut message);
                 let known = messages.entry(Scope::device(device.id())).or_default();
-                known.push(format!("{message} ({})", ids::RULE_EXPIRED));
+                let message = format!("{message} ({})", ids::RULE_EXPIRED);
+                known.push(message.clone());
+                lingering_bans
+                    .entry(device.id().to_owned())
+                    .or_insert(message);
             }
         }
         for (rule, mut finding, classification) in found {
@@ -140,7 +147,14 @@ impl FencingFindings {
             failures,
             risk,
             messages,
+            lingering_bans,
         }
+    }
+
+    /// Returns the message about an expired ban that still applies to a device of a node.
+    pub(crate) fn lingering_ban(&self, fencing: &NodeFencing<'_, '_>) -> Option<&String> {
+        let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
+        devices.find_map(|device| self.lingering_bans.get(device.name))
     }
 
     /// Returns the messages about a node and about what its fencing depends on.

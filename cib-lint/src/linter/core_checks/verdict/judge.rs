@@ -11,8 +11,9 @@ use foldhash::HashMap;
 
 use super::faults::Faults;
 use super::scopes::Scope;
-use super::{Doubt, Fenceability, NodeVerdict};
+use super::{Fenceability, NodeVerdict, doubt};
 use crate::linter::Config;
+use crate::report::core_outcome::CoreOutcome;
 use crate::report::record::NodeHarm;
 
 /// The votes and the findings of a cluster, from which the verdict on each node follows.
@@ -141,12 +142,12 @@ impl<'v, 'c> Judge<'v, 'c> {
     fn decide(&self, fencing: &NodeFencing<'_, '_>) -> NodeVerdict {
         let mut result = self.faults.verdict(fencing);
         if result.verdict == Fenceability::Unknown {
-            result.doubt = Some(Doubt::about_devices(self.cluster, fencing));
+            result.doubt = Some(doubt::about_devices(self.cluster, fencing).into());
         } else if result.verdict == Fenceability::Fenceable
             && let Some(doubt) = self.doubt_from_status(fencing)
         {
             result.verdict = Fenceability::Unknown;
-            result.doubt = Some(doubt);
+            result.doubt = Some(doubt.into());
         }
         if !self.has_vote(fencing) || result.verdict == Fenceability::Broken {
             return result;
@@ -165,7 +166,7 @@ impl<'v, 'c> Judge<'v, 'c> {
             // A variable or a rule decides `no-quorum-policy`, or sbd may lack a disk.
             None => {
                 result.verdict = Fenceability::Unknown;
-                result.doubt = Some(Doubt::about_votes(&self.quorum));
+                result.doubt = Some(doubt::about_votes(&self.quorum).into());
                 return result;
             }
         };
@@ -177,7 +178,7 @@ impl<'v, 'c> Judge<'v, 'c> {
     }
 
     /// Returns a doubt if every way to fence the node needs a device that has failed to start.
-    fn doubt_from_status(&self, fencing: &NodeFencing<'_, '_>) -> Option<Doubt> {
+    fn doubt_from_status(&self, fencing: &NodeFencing<'_, '_>) -> Option<CoreOutcome> {
         let devices = fencing.steps.iter().flat_map(|step| &step.devices);
         let failed: Vec<_> = devices
             .map(|device| device.name)
@@ -187,7 +188,7 @@ impl<'v, 'c> Judge<'v, 'c> {
         if self.faults.has_fallback(fencing, &failed) {
             return None;
         }
-        Some(Doubt::about_failed_start(first, self.failed_starts[first]))
+        Some(doubt::about_failed_start(first, self.failed_starts[first]))
     }
 
     /// Returns whether these verdicts on all nodes show that the cluster makes up for its broken devices.

@@ -58,15 +58,19 @@ fn check(cx: &mut Context<'_>) {
     for (at, domain) in domains.iter().enumerate() {
         let mut before = domains.iter().take(at);
         let found = before.find_map(|first| find_conflict(first, domain));
-        let Some((what, first, place)) = found else {
+        let Some((shared, first, place)) = found else {
             continue;
         };
 
         // Two hypervisors can have domains of the same name.
-        let severity = if what == "UUID" || one_host {
+        let severity = if shared == Shared::Uuid || one_host {
             Severity::Warning
         } else {
             Severity::Info
+        };
+        let what = match shared {
+            Shared::Name => "name",
+            Shared::Uuid => "UUID",
         };
         let message = format!(
             "the {what} {} belongs to two domains: a hypervisor accepts only one of them",
@@ -82,12 +86,18 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Finds a name or UUID that `domain` shares with `first`. Returns `"name"` or `"UUID"`, and the element in each
-/// domain.
+/// What two domains have in common.
+#[derive(Clone, Copy, PartialEq)]
+enum Shared {
+    Name,
+    Uuid,
+}
+
+/// Finds a name or UUID that `domain` shares with `first`, and returns its element in each domain.
 fn find_conflict<'d>(
     first: &'d InFile<Domain<'_>>,
     domain: &'d InFile<Domain<'_>>,
-) -> Option<(&'static str, InFile<&'d DomainText<'d>>, &'d DomainText<'d>)> {
+) -> Option<(Shared, InFile<&'d DomainText<'d>>, &'d DomainText<'d>)> {
     let in_first = |text| InFile::new(first.file, text);
     let same_uuid = first.same_uuid(domain) == Some(true);
     let name = domain.name.as_ref()?;
@@ -97,9 +107,9 @@ fn find_conflict<'d>(
             (Some(one), Some(other)) => !one.iter().any(|driver| other.contains(driver)),
             _ => false,
         };
-        return (!same_uuid && !apart).then(|| ("name", in_first(earlier), name));
+        return (!same_uuid && !apart).then(|| (Shared::Name, in_first(earlier), name));
     }
     let uuid = domain.uuid.as_ref()?;
     let earlier = first.uuid.as_ref()?;
-    same_uuid.then(|| ("UUID", in_first(earlier), uuid))
+    same_uuid.then(|| (Shared::Uuid, in_first(earlier), uuid))
 }

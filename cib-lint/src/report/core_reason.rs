@@ -1,0 +1,274 @@
+//! Why a core check has its status, and the sentences that follow from that.
+
+use std::collections::BTreeSet;
+
+use cib_model::secrets::Secrets;
+use cib_model::text::quote_value;
+use cib_rules::internal::PROBE_ADVICE;
+
+use super::core_outcome::Status;
+use super::not_checked::unjudged::list;
+
+/// The help if the input lacks a part or a value.
+pub(crate) const QUERY: &str = "pass the whole CIB, from `cibadmin --query`";
+
+/// The help if a hand-written crm file may lack a part.
+pub(crate) const DECLARE: &str = "set `whole-cluster = true` in cib-lint.toml if the crm files of the folder are complete, \
+    or pass `cibadmin --query`";
+
+const INSTALLED_AGENTS: &str = "run `cib-lint --installed-agents` on a node";
+const CORRECT_VOTES: &str = "correct the votes in corosync.conf";
+const SURVIVOR_RESET: &str = "sbd resets the surviving node";
+
+/// The nodes and fence devices that a result or a finding is about.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Concerned {
+    pub(crate) nodes: BTreeSet<String>,
+    pub(crate) devices: BTreeSet<String>,
+}
+
+impl Concerned {
+    pub(crate) fn add(&mut self, other: &Self) {
+        self.nodes.extend(other.nodes.iter().cloned());
+        self.devices.extend(other.devices.iter().cloned());
+    }
+
+    pub(crate) fn redact(&mut self, secrets: &Secrets<'_>) {
+        for names in [&mut self.nodes, &mut self.devices] {
+            for mut name in std::mem::take(names) {
+                secrets.hide_in_value(&mut name);
+                names.insert(name);
+            }
+        }
+    }
+}
+
+/// The reason for the status of a core check. "The nodes" and "the device" are those that are [`Concerned`].
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) enum Reason {
+    /// The evidence of a pass, or the findings that cause the result, say why.
+    #[default]
+    Explained,
+
+    // Not selected.
+    OnlyUpgrade,
+    OtherRules,
+
+    // Not applicable.
+    OneNode,
+    NoDevice,
+    OnlyWatchdog,
+    NoConnection,
+
+    // Failed.
+    FencingDisabled,
+    NoWorkingDevice,
+    /// The nodes cannot be fenced, because the others lose quorum, or are reset by sbd.
+    NoSurvivor {
+        is_reset: bool,
+    },
+    OnlyByItself,
+    /// The cluster does not survive the failure of one of the nodes.
+    QuorumNeedsNodes {
+        is_reset: bool,
+    },
+
+    // Not checked: the input as a whole.
+    Unread,
+    NoCib,
+    /// The file is a script, or a section of a CIB.
+    Excerpt,
+    /// The file only names the nodes, or none.
+    UnlistedNodes,
+    TooLarge,
+    RuleGaveUp {
+        reason: String,
+        help: &'static str,
+    },
+
+    // Not checked: fencing.
+    /// An uncertain finding says that the fencing of the nodes may not work.
+    Disputed,
+    EnabledUnknown,
+    Maintenance,
+    LevelUnknown,
+    CommandMayNotRun,
+    AgentUnknown(String),
+    RunnerUnknown,
+    FailedStart,
+    /// The device lacks a host list, which would be this parameter.
+    NoHostList(&'static str),
+    /// This parameter of the device is masked or computed.
+    TargetsHidden(String),
+    TargetsFromRule(String),
+    TargetsFromAgent,
+    ActionWithoutQuorumUnknown,
+    SbdDiskUnknown,
+
+    // Not checked: self-fencing.
+    ScoreInvalid,
+    PreferenceUnknown,
+
+    // Not checked: connections. The sets have the names of agents or parameters.
+    ParametersUnknown(BTreeSet<String>),
+    ValuesHidden(BTreeSet<String>),
+    Placeholders(BTreeSet<String>),
+    EmptyLogin(String),
+
+    // Not checked: quorum.
+    PolicyUnknown,
+    /// Only the CIB's part of quorum was checked, with this result.
+    OnlyPolicy(String),
+    OnlyRunningVotes,
+    CorosyncIncomplete,
+    VotesUnknown,
+    AbsentVoters,
+}
+
+impl Reason {
+    pub(super) fn status(&self) -> Status {
+        match self {
+            Self::OnlyUpgrade | Self::OtherRules => Status::NotSelected,
+            Self::OneNode | Self::NoDevice | Self::OnlyWatchdog | Self::NoConnection => {
+                Status::NotApplicable
+            }
+            Self::FencingDisabled
+            | Self::NoWorkingDevice
+            | Self::NoSurvivor { .. }
+            | Self::OnlyByItself
+            | Self::QuorumNeedsNodes { .. } => Status::Failed,
+            _ => Status::NotChecked,
+        }
+    }
+
+    /// Returns the clause that explains the status.
+    pub(super) fn describe(&self, concerned: &Concerned) -> Option<String> {
+        let nodes = list(&concerned.nodes);
+        let device = list(&concerned.devices);
+        let text = match self {
+            Self::Explained => return None,
+            Self::OnlyUpgrade => "--target checks only the upgrade",
+            Self::OtherRules => "other rules are selected",
+            Self::OneNode => "the cluster has one node",
+            Self::NoDevice => "there is no fence device",
+            Self::OnlyWatchdog => "the watchdog needs no fence device",
+            Self::NoConnection => "no fence device connects to a host",
+            Self::FencingDisabled => "fencing is disabled",
+            Self::NoWorkingDevice => &format!("{nodes} cannot be fenced"),
+            Self::NoSurvivor { is_reset: true } => {
+                &format!("{nodes} cannot be fenced: {SURVIVOR_RESET}")
+            }
+            Self::NoSurvivor { .. } => {
+                &format!("{nodes} cannot be fenced: the other nodes lose quorum")
+            }
+            Self::OnlyByItself => &format!("no other node can fence {nodes}"),
+            Self::QuorumNeedsNodes { is_reset: true } => SURVIVOR_RESET,
+            Self::QuorumNeedsNodes { .. } => &format!("quorum depends on {nodes}"),
+            Self::Unread => "part of the input was not read",
+            Self::NoCib => "there is no CIB",
+            Self::Excerpt => "the file may be only a part of the configuration",
+            Self::UnlistedNodes if concerned.nodes.is_empty() => "the nodes are not listed",
+            Self::UnlistedNodes => &format!("the nodes are not listed (assumed: {nodes})"),
+            Self::TooLarge => "there are too many devices for each node",
+            Self::RuleGaveUp { reason, .. } => reason,
+            Self::Disputed => &format!("the fencing of {nodes} may not work"),
+            Self::EnabledUnknown => "a rule or variable decides `stonith-enabled`",
+            Self::Maintenance => "no node is fenced while `maintenance-mode` is on",
+            Self::LevelUnknown => {
+                &format!("the file does not show which fencing level stops {nodes}")
+            }
+            Self::CommandMayNotRun => "a command about the fence devices may not run",
+            Self::AgentUnknown(agent) => {
+                &format!("the agent {} of {device} is not known", quote_value(agent))
+            }
+            Self::RunnerUnknown => {
+                &format!("the file does not show whether another node can use {device}")
+            }
+            Self::FailedStart => &format!("{device} has failed to start on {nodes}"),
+            Self::NoHostList(_) => &format!("{device} has no host list"),
+            Self::TargetsHidden(name) => {
+                &format!("the {} of {device} is not known", quote_value(name))
+            }
+            Self::TargetsFromRule(name) => {
+                &format!("a rule decides the {} of {device}", quote_value(name))
+            }
+            Self::TargetsFromAgent => {
+                &format!("with its `pcmk_host_check`, only the agent of {device} knows the targets")
+            }
+            Self::ActionWithoutQuorumUnknown => {
+                "the files do not show whether the other nodes may act without quorum"
+            }
+            Self::SbdDiskUnknown => "if it has no disk, sbd resets the surviving node",
+            Self::ScoreInvalid => &format!("a location constraint of {device} has no valid score"),
+            Self::PreferenceUnknown => {
+                &format!("the file does not tell whether {device} prefers its own target")
+            }
+            Self::ParametersUnknown(agents) => {
+                &format!("the parameters of {} are not known", list(agents))
+            }
+            Self::ValuesHidden(names) => &format!("the value of {} is not known", list(names)),
+            Self::Placeholders(names) => &format!("there is a placeholder in {}", list(names)),
+            Self::EmptyLogin(name) => &format!("the `{name}` of {device} is empty"),
+            Self::PolicyUnknown => "the value of `no-quorum-policy` is not known",
+            Self::OnlyPolicy(result) => result,
+            Self::OnlyRunningVotes => "only the running votes were checked",
+            Self::CorosyncIncomplete => "some settings of corosync are left out or computed",
+            Self::VotesUnknown => "corosync.conf does not show the votes",
+            Self::AbsentVoters => {
+                &format!("quorum after a failure depends on {nodes}, which the CIB lacks")
+            }
+        };
+        Some(text.to_owned())
+    }
+
+    /// Returns the one thing to do about it.
+    pub(super) fn help(&self) -> Option<String> {
+        let text = match self {
+            Self::Explained
+            | Self::OtherRules
+            | Self::OneNode
+            | Self::NoDevice
+            | Self::OnlyWatchdog
+            | Self::NoConnection => return None,
+            Self::Excerpt
+            | Self::UnlistedNodes
+            | Self::EnabledUnknown
+            | Self::CommandMayNotRun
+            | Self::TargetsHidden(_)
+            | Self::ActionWithoutQuorumUnknown
+            | Self::ValuesHidden(_)
+            | Self::PolicyUnknown => QUERY,
+            Self::LevelUnknown
+            | Self::RunnerUnknown
+            | Self::TargetsFromRule(_)
+            | Self::TargetsFromAgent => PROBE_ADVICE,
+            Self::NoSurvivor { .. } | Self::QuorumNeedsNodes { .. } => CORRECT_VOTES,
+            Self::AgentUnknown(_) | Self::ParametersUnknown(_) => INSTALLED_AGENTS,
+            Self::OnlyUpgrade => "omit --target to check this",
+            Self::FencingDisabled => "set up fence devices, then enable it",
+            Self::NoWorkingDevice => "give each node a fence device that another node can use",
+            Self::OnlyByItself => "allow each fence device on a node other than its target",
+            Self::Unread => "correct the input, or check the output of `cibadmin --query`",
+            Self::NoCib => "also pass the CIB of the cluster",
+            Self::TooLarge => "name the targets of each device in `pcmk_host_list`",
+            Self::RuleGaveUp { help, .. } => help,
+            Self::Disputed => "check that the CIB and corosync.conf have the same nodes",
+            Self::Maintenance => "check again afterwards",
+            Self::FailedStart => &format!("{PROBE_ADVICE} there"),
+            Self::NoHostList(name) => &format!("add `{name}`, or {PROBE_ADVICE}"),
+            Self::SbdDiskUnknown => "also pass /etc/sysconfig/sbd",
+            Self::ScoreInvalid => "give each location constraint a valid score",
+            Self::PreferenceUnknown => {
+                "name the target of each device in `pcmk_host_list`, and ban it from there"
+            }
+            Self::Placeholders(_) => "write the real value",
+            Self::EmptyLogin(_) => "give it a value, or remove it",
+            Self::OnlyPolicy(_) => "for the votes, also pass corosync.conf",
+            Self::OnlyRunningVotes => "also pass corosync.conf",
+            Self::CorosyncIncomplete => "pass the corosync.conf of a node",
+            Self::VotesUnknown => "run `corosync-quorumtool` on a node",
+            Self::AbsentVoters => "start the missing nodes, or remove them from corosync.conf",
+        };
+        Some(text.to_owned())
+    }
+}
