@@ -54,7 +54,7 @@ pub struct Checklist {
 ///
 /// # Errors
 ///
-/// As for [`generate`](crate::review::generate).
+/// As for [`generate_reviewed`](crate::generate_reviewed).
 pub fn checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist, Error> {
     Inputs::prepare(spec, context)?.with_pruned_base(plan_checklist)
 }

@@ -10,11 +10,14 @@ use std::str::FromStr;
 use cib_model::internal::{
     Element, ElementPair, Inexpressible, crm_script, known_release, pcs_script, render_patch,
 };
+use cib_model::secrets::Secrets;
 use cib_model::{Parsed, SourceFile};
 
 use crate::agent::UnknownName;
 use crate::base::read_base;
 use crate::diagnostic::error::{Error, Input, Problem};
+use crate::diagnostic::message::Message;
+use crate::diagnostic::safety::Safety;
 use crate::generate::output::Generated;
 
 /// The output of `cibadmin --empty`, used for comparison when there is no base.
@@ -81,28 +84,32 @@ impl FromStr for Format {
     }
 }
 
-/// Renders the result of [`generate`](crate::review::generate) in the given format.
-///
-/// Prefer [`Reviewed::emit`](crate::review::Reviewed::emit). Here, the caller must pass the base and the format of the review, and
-/// write a whole CIB in the encoding that it declares.
-///
-/// ```
-/// use cib_gen::{Encryption, Format, Spec, ClusterContext, emit, generate};
-///
-/// let spec = Spec::new("lxc+ssh://root@192.168.122.1/", ["a", "b"], Encryption::Required)?;
-/// let generated = generate(&spec, &ClusterContext::default())?;
-/// let script = emit(&generated, None, Format::Crmsh)?;
-/// assert!(script.contains("\nlocation fence-a-ban fence-a -inf: a\n"));
-/// # Ok::<(), cib_gen::Error>(())
-/// ```
-///
-/// # Errors
-///
-/// [`Problem::NoWords`] if the format cannot express all changes, and [`Problem::BaseMissing`].
+/// Renders a result without its review. The caller must pass the base, and write a whole CIB in the encoding that it declares.
+#[doc(hidden)]
+#[deprecated(note = "use `Reviewed::emit`, which knows the base, the format and the warnings")]
 pub fn emit(
     generated: &Generated,
     base: Option<&SourceFile>,
     format: Format,
+) -> Result<String, Error> {
+    render(generated, base, format, || {
+        let document = SourceFile::new("", generated.document.as_str());
+        let secrets = Secrets::of(base.into_iter().chain([&document]));
+        let notes = generated.plan.notes.iter().map(|note| {
+            let mut message = Message::of_note(note, None);
+            secrets.hide_in_message(&mut message.text);
+            message
+        });
+        (None, notes.collect())
+    })
+}
+
+/// Renders a result. Only JSON asks for the `review`: the safety, and the messages without secrets.
+pub(crate) fn render(
+    generated: &Generated,
+    base: Option<&SourceFile>,
+    format: Format,
+    review: impl FnOnce() -> (Option<Safety>, Vec<Message>),
 ) -> Result<String, Error> {
     if format == Format::Xml {
         return Ok(generated.document.clone());
@@ -135,10 +142,13 @@ pub fn emit(
         Format::Pcs => pcs_script(root),
         Format::Xml | Format::Configuration | Format::Json => {
             let base = base.map(|_| &before);
+            let (safety, messages) = review();
             Ok(json::render_report(
                 generated,
                 base,
                 &root.changed_objects(),
+                safety,
+                &messages,
             ))
         }
     }

@@ -26,7 +26,7 @@
 //! | [`generate_reviewed`], [`Reviewed`] | the command's answer: the result, and its [`Safety`] |
 //! | [`Reviewed::warnings`], [`Reviewed::changes`] | what the user should read before applying it |
 //! | [`Reviewed::emit`], [`Format`] | its bytes as XML, as a patch, or as crm or pcs commands |
-//! | [`generate()`], [`Generated`] | only the new configuration, with its edits and [`Note`]s |
+//! | [`Generated`] | the new configuration, with its edits and [`Note`]s |
 //! | [`plan()`], [`Plan`] | the devices, levels and options that must exist, as data |
 //! | [`recover()`] | derives a specification from a configuration |
 //! | [`Error`] | an invalid specification or configuration, with its location |
@@ -56,19 +56,20 @@ pub use checklist::{
 pub use cli::main;
 pub use compat::*;
 pub use diagnostic::error::{Error, Input, InventoryProblem, Place, Problem};
+pub use diagnostic::message::Message;
 pub use diagnostic::note::Note;
-pub use emit::{Format, emit};
+pub use diagnostic::safety::{Safety, Safety as MergeSafety};
+pub use emit::Format;
 pub use generate::output::Generated;
 pub use generate::plan;
 pub use inventory::{CalledBy, FoundDomain, HypervisorDomains, Inventory, Naming};
 pub use plan::{ClusterOption, Device, Level, Parameter, Plan, Target};
 pub use probe::command::Call;
 pub use recover::{Recovered, recover};
-pub use review::{
-    LintMessage, Message, ReviewOptions, Reviewed, Safety, Safety as MergeSafety, generate,
-    generate_reviewed,
-};
+pub use review::{LintMessage, ReviewOptions, Reviewed, generate_reviewed};
 pub use spec::{
     DELAY, Encryption, Guest, GuestBuilder, Hypervisor, Monitor, Sbd, SecondLevel, Spec,
     SpecBuilder,
 };
+#[expect(deprecated, reason = "earlier versions exported them")]
+pub use {emit::emit, review::generate};

@@ -10,7 +10,7 @@ use crate::base::membership::Membership;
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
 use crate::plan::existing::targets::{libvirt_devices, targets_of};
-use crate::review::generate;
+use crate::review::generate_without_warnings;
 use crate::spec::{Encryption, Hypervisor, Spec};
 
 /// A specification derived from an existing configuration.
@@ -26,12 +26,12 @@ pub struct Recovered {
 /// note reports otherwise.
 ///
 /// ```
-/// use cib_gen::{Encryption, Spec, ClusterContext, generate, recover};
+/// use cib_gen::{Encryption, Spec, ClusterContext, ReviewOptions, generate_reviewed, recover};
 /// use cib_model::SourceFile;
 ///
 /// let spec = Spec::new("lxc+ssh://root@h/", ["a", "b:vm-b"], Encryption::Required)?;
-/// let made = generate(&spec, &ClusterContext::default())?;
-/// let base = SourceFile::new("cib.xml", made.document);
+/// let made = generate_reviewed(&spec, &ClusterContext::default(), ReviewOptions::default())?;
+/// let base = SourceFile::new("cib.xml", made.generated.document);
 /// let recovered = recover(&base, None)?;
 /// assert_eq!(recovered.spec, spec);
 /// assert_eq!(recovered.to_toml(), "[[hypervisor]]\nuri = \"lxc+ssh://root@h/\"\nguests = [\n  \"a\",\n  \"b:vm-b\",\n]\n");
@@ -40,8 +40,8 @@ pub struct Recovered {
 ///
 /// # Errors
 ///
-/// [`Problem::NoDevices`] or [`Problem::NotSaid`] if no device can be expressed, and the errors of [`generate`] for an
-/// unusable base.
+/// [`Problem::NoDevices`] or [`Problem::NotSaid`] if no device can be expressed, and the errors of
+/// [`generate_reviewed`](crate::generate_reviewed) for an unusable base.
 pub fn recover(source: &SourceFile, pacemaker: Option<Version>) -> Result<Recovered, Error> {
     let context = ClusterContext {
         pacemaker,
@@ -51,7 +51,7 @@ pub fn recover(source: &SourceFile, pacemaker: Option<Version>) -> Result<Recove
         Some(base) => Spec::from_cluster(&base.cluster),
         None => Err(Problem::NoDevices.in_spec(None)),
     })?;
-    match generate(&spec, &context) {
+    match generate_without_warnings(&spec, &context) {
         Ok(again) if again.edits.is_empty() => {}
         Ok(again) => notes.push(Note::WouldChange {
             places: again.edits.len(),

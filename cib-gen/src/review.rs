@@ -15,11 +15,11 @@ use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 pub use findings::LintMessage;
 use output::Inputs;
-pub use warnings::Message;
 
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
+use crate::diagnostic::safety::Safety;
 use crate::diagnostic::serialize::JsonNote;
 use crate::emit::Format;
 use crate::generate::draft;
@@ -72,35 +72,19 @@ pub struct Reviewed {
     inputs: Inputs,
 }
 
-/// The effect of applying a configuration.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-#[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
-pub enum Safety {
-    /// No node is fenced, no service is disturbed, and each node keeps its fencing.
-    Harmless,
-    /// A warning in the notes needs a decision: for example, a lost node is fenced, or a harm was forced.
-    NeedsAttention,
-    /// There is no base, or the actions of the cluster cannot be predicted.
-    Unknown,
-}
-
-impl std::fmt::Display for Safety {
-    /// Writes the name that it is serialized with.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        serde::Serialize::serialize(self, f)
-    }
-}
-
-/// Generates a new configuration from a specification, or merges the specification into the base.
-///
-/// [`generate_reviewed`] is the complete call. This one returns only the configuration, and knows no time. Unless the
-/// base has the status of a running cluster, its review is limited to existing devices that would fake success.
-///
-/// # Errors
-///
-/// As for [`generate_reviewed`], but an action in progress only gives [`Note::ActionPending`], because the format is unknown.
+/// Returns only the configuration, and knows no time. An action in progress only gives [`Note::ActionPending`].
+#[doc(hidden)]
+#[deprecated(note = "use `generate_reviewed`, which also has the warnings of the command")]
 pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
+    generate_without_warnings(spec, context)
+}
+
+/// Generates or merges a configuration. Unless the base has the status of a running cluster, the review is limited to
+/// existing devices that would fake success.
+pub(crate) fn generate_without_warnings(
+    spec: &Spec,
+    context: &ClusterContext<'_>,
+) -> Result<Generated, Error> {
     let is_running = context
         .read(|base, _| Ok(base.is_some_and(|base| !base.cluster.node_statuses().is_empty())))?;
     let generated = draft(spec, context, None)?;
@@ -113,7 +97,7 @@ pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, 
     Ok(generated)
 }
 
-/// Generates or merges a configuration, and reviews it, exactly as the command does.
+/// Generates a new configuration from a specification, or merges it into the base, and reviews the result, exactly as the command does.
 ///
 /// # Errors
 ///
@@ -234,6 +218,7 @@ fn review(
         inputs: Inputs {
             base: context.base.cloned(),
             format,
+            warning: None,
         },
     })
 }

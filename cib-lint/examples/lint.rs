@@ -6,14 +6,12 @@
 //! ```toml
 //! [dependencies]
 //! cib-lint = { path = "CHECKOUT/cib-lint", default-features = false }
-//! cib-model = { path = "CHECKOUT/cib-model" }
 //! ```
 
 use std::error::Error;
 use std::io::{self, Write as _};
 
-use cib_lint::{Config, Linter, Severity, render};
-use cib_model::SourceFile;
+use cib_lint::{Config, Gate, Linter, SourceFile, render};
 
 const EXAMPLE: &str = r#"<crm_config>
   <cluster_property_set id="cib-bootstrap-options">
@@ -32,12 +30,14 @@ fn main() -> Result<(), Box<dyn Error>> {
         sources.push(SourceFile::new("example.xml", EXAMPLE));
     }
     // The files of one cluster are checked together.
-    let report = Linter::new(Config::default()).lint_cluster(&sources);
+    let review = Linter::new(Config::standard()).review(&sources);
     let mut out = io::stdout().lock();
-    render::concise(&report, &mut out)?;
-    let errors = report
-        .findings()
-        .filter(|finding| finding.severity == Severity::Error);
-    writeln!(out, "{} errors", errors.count())?;
+    render::concise_review(&review, &mut out)?;
+    let outcome = review.outcome(Gate::default());
+    writeln!(
+        out,
+        "{outcome}: {} errors",
+        review.effective_counts().errors
+    )?;
     Ok(())
 }

@@ -68,7 +68,8 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         ));
     }
     let has = |word: &str| arguments.iter().any(|argument| argument == word);
-    let is_plugin = has("nagios") || has("--format=nagios");
+    let mut pairs = arguments.windows(2);
+    let is_plugin = has("--format=nagios") || pairs.any(|pair| pair == ["--format", "nagios"]);
     let code = match parse(&arguments) {
         Ok(args) => dispatch(args),
         Err(error) => {

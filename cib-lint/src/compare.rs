@@ -37,9 +37,12 @@ mod rows;
 mod script;
 mod terminal;
 
+use cib_model::secrets::Secrets;
 pub use error::CompareError;
 pub use gate::{DiffGate, DiffResult};
 pub use json::json;
+#[cfg(feature = "cli")]
+pub(crate) use json::json_with_gate;
 pub use markdown::markdown;
 pub use plan::plan;
 use serde::Serialize;
@@ -266,6 +269,23 @@ pub struct Consequence {
     pub rule: Option<&'static str>,
     /// The severity of a finding.
     pub severity: Option<&'static str>,
+    /// The nodes whose fencing changes, that are fenced, or that a finding is about.
+    pub nodes: Vec<String>,
+    /// For nodes whose fencing is worse, the [rules](crate::NodeVerdict::rules) of their new verdicts.
+    pub rules: Vec<&'static str>,
+}
+
+impl Consequence {
+    fn about(self, nodes: Vec<String>) -> Self {
+        Self { nodes, ..self }
+    }
+
+    fn redact(&mut self, secrets: &Secrets<'_>) {
+        secrets.hide_in_message(&mut self.message);
+        for node in &mut self.nodes {
+            secrets.hide_in_value(node);
+        }
+    }
 }
 
 impl DiffReport {

@@ -3,7 +3,8 @@
 //! [`DrillReport`] is plain data. Each output format has its own file, which only renders that data.
 //!
 //! ```
-//! use cib_lint::drill::{self, DrillReport};
+//! use cib_lint::Outcome;
+//! use cib_lint::drill::{self, DrillGate, DrillReport};
 //! use cib_model::{Cluster, SourceFile, parse};
 //!
 //! let source = SourceFile::new(
@@ -12,15 +13,16 @@
 //! );
 //! let parsed = parse(&source)?;
 //! let report = DrillReport::new(&Cluster::new(&parsed, None)).ok_or("no nodes")?;
+//! assert_ne!(report.outcome(DrillGate::default()), Outcome::Failed);
 //! let mut out = Vec::new();
-//! drill::json(&report, &mut out)?;
+//! drill::json_with_record(&report, &[], &mut out)?;
 //! assert!(out.starts_with(b"{\n  \"schema\": 1,"));
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
 mod build;
 mod effect;
-#[cfg(feature = "cli")]
+pub(crate) mod failures;
 pub(crate) mod gate;
 #[cfg(feature = "html")]
 mod html;
@@ -43,11 +45,17 @@ pub use build::of_files;
 pub use build::scores::{NodeScores, Scores};
 use cib_model::Span;
 use cib_model::drill::HarmKind;
+pub use effect::Severity;
+pub use gate::DrillGate;
 #[cfg(feature = "html")]
 pub use html::html;
 #[cfg(feature = "html")]
 pub(crate) use html::{outage_causes, predicts_outage, verdict_and_table};
-pub use json::{json, json_with_record};
+#[expect(deprecated, reason = "earlier versions exported it")]
+pub use json::json;
+#[cfg(feature = "cli")]
+pub(crate) use json::json_with_outcome;
+pub use json::json_with_record;
 pub use query::unknown::UnknownEvent;
 use serde::Serialize;
 pub use table::scores::scores_table;

@@ -243,36 +243,32 @@ impl Export<'_, '_> {
 
     /// Lists, for each node, the devices that fence it and the nodes that can run them.
     fn fencing(&self, check: &FencingCheck) -> Json {
-        let nodes = check
-            .report
-            .nodes
-            .iter()
-            .zip(&check.nodes)
-            .map(|(node, judged)| {
-                let devices = node.ways.iter().flat_map(|way| {
-                    way.devices.iter().map(|device| {
-                        let host = device
-                            .endpoint
-                            .as_ref()
-                            .and_then(|endpoint| endpoint.host.as_ref());
-                        json!({
-                            "id": self.text(&device.name),
-                            "level": way.level,
-                            "usable": device.usable,
-                            "runs_on": device.runs_on,
-                            "endpoint": host.map(|host| self.text(host)),
-                            "plug": device.plug.as_ref().map(|plug| self.text(plug)),
-                        })
+        let report = check.report.for_json();
+        let nodes = report.nodes.iter().zip(&check.nodes).map(|(node, judged)| {
+            let devices = node.ways.iter().flat_map(|way| {
+                way.devices.iter().map(|device| {
+                    let host = device
+                        .endpoint
+                        .as_ref()
+                        .and_then(|endpoint| endpoint.host.as_ref());
+                    json!({
+                        "id": self.text(&device.name),
+                        "level": way.level,
+                        "usable": device.usable,
+                        "runs_on": device.runs_on,
+                        "endpoint": host.map(|host| self.text(host)),
+                        "plug": device.plug.as_ref().map(|plug| self.text(plug)),
                     })
-                });
-                json!({
-                    "node": self.text(&node.name),
-                    "coverage": node.coverage,
-                    "verdict": judged.verdict,
-                    "rules": judged.rules,
-                    "devices": devices.collect::<Json>(),
                 })
             });
+            json!({
+                "node": self.text(&node.name),
+                "coverage": node.coverage,
+                "verdict": judged.verdict,
+                "rules": judged.rules,
+                "devices": devices.collect::<Json>(),
+            })
+        });
         nodes.collect()
     }
 }

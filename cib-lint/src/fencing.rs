@@ -33,6 +33,8 @@ mod svg;
 mod table;
 mod timeouts;
 
+use std::borrow::Cow;
+
 use serde::Serialize;
 
 pub(crate) use build::ListDetail;
@@ -41,12 +43,17 @@ pub use check::{FencingCheck, FencingError};
 pub use dot::dot;
 #[cfg(feature = "html")]
 pub(crate) use html::verdict_and_picture;
-pub use json::{json, json_with_record, json_with_timeouts};
+pub use json::json_with_timeouts;
 pub(crate) use labels::summary;
 pub use mermaid::mermaid;
 pub use svg::svg;
-pub use table::{table, table_with_timeouts};
+pub use table::table_with_timeouts;
 pub use timeouts::{Failover, Requirement, Timeout, Timeouts};
+#[expect(deprecated, reason = "earlier versions exported them")]
+pub use {
+    json::{json, json_with_record},
+    table::table,
+};
 
 /// A report on how each node of a cluster is fenced.
 ///
@@ -129,7 +136,8 @@ impl Coverage {
 pub struct Way {
     /// The index of the level, whose devices must all succeed. `None` without a topology, where one device is enough.
     pub level: Option<u8>,
-    /// Whether this way can fence the node. `None` if unknown.
+    /// Whether the devices of this way can run, and have the node as their target. `None` if unknown. The node can be
+    /// broken for another reason: only [`FencedNode::coverage`] tells whether it can be fenced.
     pub works: Option<bool>,
     /// The fence devices of this way.
     pub devices: Vec<Device>,
@@ -144,7 +152,8 @@ pub struct Device {
     pub agent: Option<String>,
     /// The reason why the device cannot fence the node, if any.
     pub fault: Option<Fault>,
-    /// Whether the device can fence the node. `None` if unknown.
+    /// Whether another node can run the device, and it has the node as its target. `None` if unknown. As with
+    /// [`Way::works`], that does not mean that the node can be fenced.
     pub usable: Option<bool>,
     /// The name under which the agent knows the node, if it differs from the node name.
     pub plug: Option<String>,
@@ -332,6 +341,23 @@ pub struct Tally {
 }
 
 impl FencingReport {
+    /// Returns the report as JSON states it: nothing works or is usable for a node that cannot be fenced.
+    pub(crate) fn for_json(&self) -> Cow<'_, Self> {
+        let mut report = Cow::Borrowed(self);
+        for (index, node) in self.nodes.iter().enumerate() {
+            if !node.coverage.is_gap() {
+                continue;
+            }
+            for way in &mut report.to_mut().nodes[index].ways {
+                way.works = Some(false);
+                for device in &mut way.devices {
+                    device.usable = Some(false);
+                }
+            }
+        }
+        report
+    }
+
     /// Returns the result in one line: "3 of 4 nodes can be fenced, 1 CANNOT BE FENCED (node4)".
     pub fn summary(&self) -> String {
         summary(self)

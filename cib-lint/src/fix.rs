@@ -46,6 +46,8 @@ pub struct Fixed {
     pub effect: FixEffect,
     /// The effect in words, such as "this restarts `db`". `None` if nothing has changed, or the text is no cluster.
     pub effect_description: Option<String>,
+    /// The values behind [`effect_description`](Self::effect_description).
+    pub predicted_effect: Option<Effect>,
 }
 
 /// The effect of fixes on the running cluster.
@@ -77,6 +79,9 @@ impl FixError {
 }
 
 impl Linter {
+    /// Fixes one file as `--fix` does. `files` has all files of the cluster, with or without `source`: a CIB is judged
+    /// together with `corosync.conf` and the other related files.
+    ///
     /// Applies all fixes with a safety of `least` or higher. [`Safety::Manual`] fixes are never applied.
     ///
     /// All fixes that do not overlap are applied at once. The result is then linted and fixed again, up to ten times.
@@ -87,10 +92,7 @@ impl Linter {
     /// With [`Safety::Safe`], the fixes together must also leave every service alone, and so must the fix of
     /// an info whose rule is not in [`Config::selected`](crate::Config::selected).
     ///
-    /// In crm and pcs text, only literal names and values are replaced. Never fails: a text that cannot be parsed or
-    /// edited is returned unchanged.
-    ///
-    /// [`fix_in_cluster`](Self::fix_in_cluster) is the complete call, which also takes the related files.
+    /// In crm and pcs text, only literal names and values are replaced. A text that cannot be parsed is returned unchanged.
     ///
     /// ```
     /// use cib_lint::{Config, Linter, Safety};
@@ -106,7 +108,7 @@ impl Linter {
     ///   </primitive>
     /// </resources>"#,
     /// );
-    /// let fixed = Linter::new(Config::default()).fix(&source, Safety::Safe);
+    /// let fixed = Linter::new(Config::standard()).fix_in_cluster(&source, [], Safety::Safe)?;
     /// assert_eq!(
     ///     fixed.source.text(),
     ///     source.text().replace("node1:vm1, node1:vm1", "node1:vm1")
@@ -114,13 +116,8 @@ impl Linter {
     /// assert_eq!(fixed.applied[0].rule.id, "hostlist-duplicate");
     /// assert_eq!(fixed.applied[0].line, 4);
     /// assert!(fixed.refused.is_empty());
+    /// # Ok::<(), cib_lint::FixError>(())
     /// ```
-    pub fn fix(&self, source: &SourceFile, least: Safety) -> Fixed {
-        self.fix_beside(source, &[], least)
-    }
-
-    /// Fixes one file as `--fix` does: like [`fix`](Self::fix), but a CIB is judged together with `corosync.conf` and the
-    /// other related files. `files` has all files of the cluster, with or without `source`.
     pub fn fix_in_cluster<'f>(
         &self,
         source: &SourceFile,
@@ -131,6 +128,13 @@ impl Linter {
             return Err(FixError::new(source));
         }
         Ok(self.fix_beside(source, &related_files(source, files), least))
+    }
+
+    /// Fixes a file without its related files. One that cannot be edited is returned unchanged.
+    #[doc(hidden)]
+    #[deprecated(note = "use `fix_in_cluster`, which also judges a fix by `corosync.conf`")]
+    pub fn fix(&self, source: &SourceFile, least: Safety) -> Fixed {
+        self.fix_beside(source, &[], least)
     }
 
     fn fix_beside(&self, source: &SourceFile, related: &[SourceFile], least: Safety) -> Fixed {
@@ -159,6 +163,7 @@ impl Linter {
             refused,
             effect: FixEffect::Harmless,
             effect_description: None,
+            predicted_effect: None,
         };
         if !fixed.applied.is_empty() {
             let effect = self
@@ -167,11 +172,12 @@ impl Linter {
                 })
                 .map(|effect| effect.redacted(&Secrets::of([source, &fixed.source])));
             fixed.effect_description = effect.as_ref().map(describe_effect);
-            fixed.effect = match effect {
+            fixed.effect = match &effect {
                 Some(effect) if effect.is_disruptive => FixEffect::Disruptive,
                 Some(effect) if effect.reason.is_none() => FixEffect::Harmless,
                 _ => FixEffect::Unknown,
             };
+            fixed.predicted_effect = effect;
         }
         fixed
     }

@@ -113,6 +113,13 @@ pub enum HazardKind {
     FallbackLost,
 }
 
+impl fmt::Display for HazardKind {
+    /// Writes the name that it is serialized with.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        Serialize::serialize(self, f)
+    }
+}
+
 impl HazardKind {
     /// Returns whether a program should refuse the change unless the user insists. The other kinds get a warning.
     pub fn is_harm(self) -> bool {

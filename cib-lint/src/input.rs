@@ -189,7 +189,7 @@ fn describe_foreign_file(source: &SourceFile) -> Option<String> {
     if !source.content().starts_with('<') {
         return None;
     }
-    let report = Linter::default().lint(source);
+    let report = Linter::default().report_only(std::slice::from_ref(source));
     let id = cib_rules::reading::FOREIGN_DOCUMENT.id;
     let finding = report.findings().find(|finding| finding.rule.id == id);
     finding.map(|finding| {

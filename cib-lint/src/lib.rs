@@ -86,6 +86,7 @@ pub use linter::selector::{RuleSelector, UnknownChoice};
 pub use linter::suppress::baseline::{Baseline, BaselineError, InvalidBaseline};
 pub use linter::{Config, Linter};
 pub use report::core_outcome::{CoreOutcome, Status as CoreStatus};
+pub use report::effect::{Effect, ServiceAction};
 pub use report::not_checked::{Cause, NotChecked};
 pub use report::outcome::Outcome;
 pub use report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix};

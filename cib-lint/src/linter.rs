@@ -133,20 +133,23 @@ impl Linter {
         &self.config
     }
 
-    /// Lints one source. Never fails: a text that cannot be parsed produces a finding. Only
-    /// [`review`](Self::review) also tells what was not checked.
+    /// Returns only the open findings of one source.
+    #[doc(hidden)]
+    #[deprecated(note = "use `review`, which also tells whether the lint has passed")]
     pub fn lint(&self, source: &SourceFile) -> Report {
-        self.lint_cluster(std::slice::from_ref(source))
+        self.report_only(std::slice::from_ref(source))
     }
 
-    /// Lints the files of one cluster: its CIB and related files, in any order. They are identified by content
-    /// ([`FileKind`](cib_model::input::FileKind)).
-    ///
-    /// If there are several CIBs, each is a separate cluster. The other files cannot be assigned to one of them, and
-    /// are checked without a CIB.
-    ///
-    /// Accepted findings are left out; [`review`](Self::review) returns them too.
+    /// Returns only the open findings of one cluster.
+    #[doc(hidden)]
+    #[deprecated(note = "use `review`, which also tells whether the lint has passed")]
     pub fn lint_cluster(&self, sources: &[SourceFile]) -> Report {
+        self.report_only(sources)
+    }
+
+    /// Returns the open findings with their suggestions, and saves the search for their causes.
+    #[doc(hidden)]
+    pub fn report_only(&self, sources: &[SourceFile]) -> Report {
         let mut review = self.open_findings(sources);
         review.add_previews(self.previews(&review, 0, sources));
         review.report
@@ -158,8 +161,11 @@ impl Linter {
         self.apply_allows(all, sources)
     }
 
-    /// Lints the files of one cluster like [`lint_cluster`](Self::lint_cluster), and also returns the findings accepted
-    /// by [`Config::allows`] or by comments in the files, the causes of the findings, and the core checks.
+    /// Lints the files of one cluster: its CIB and related files, in any order. They are identified by content
+    /// ([`FileKind`](cib_model::input::FileKind)). Never fails: a text that cannot be parsed produces a finding.
+    ///
+    /// If there are several CIBs, each is a separate cluster. The other files cannot be assigned to one of them, and
+    /// are checked without a CIB.
     ///
     /// With [`Config::standard`], this is the lint of the command. [`Review::outcome`] tells whether it has passed. Before
     /// you offer its fixes, call [`verify_fixes`](Self::verify_fixes).

@@ -18,9 +18,14 @@ mod table;
 
 use cib_model::Cluster;
 use cib_model::analysis::{self, NeedOrder, NeedPlace};
-pub use json::{json, json_with_record};
+pub use json::json_with_record;
 use serde::Serialize;
-pub use table::{table, table_with_width};
+pub use table::table_with_width;
+#[expect(deprecated, reason = "earlier versions exported them")]
+pub use {json::json, table::table};
+
+use crate::report::not_checked::{Cause, NotChecked};
+use crate::report::outcome::Outcome;
 
 /// The dependencies between the resources of a cluster.
 ///
@@ -88,6 +93,21 @@ impl Need {
 }
 
 impl NeedsReport {
+    /// Returns the answer of `cib-lint needs`. `not_checked` has the [unread](crate::Project::unread) input, and the
+    /// [agents](crate::Project::unjudged) of the class `ocf` that are not known.
+    pub fn outcome(&self, not_checked: &[NotChecked]) -> Outcome {
+        let is_open =
+            |entry: &NotChecked| entry.cause == Cause::Agent || entry.leaves_cluster_open();
+        let outcome = if self.gaps().next().is_some() {
+            Outcome::Failed
+        } else if not_checked.iter().any(is_open) {
+            Outcome::Unknown
+        } else {
+            Outcome::Passed
+        };
+        outcome.with_unread(not_checked)
+    }
+
     /// Builds the report for a cluster. Returns `None` if the document may lack resources or constraints.
     pub fn new(cluster: &Cluster<'_>) -> Option<Self> {
         if !cluster.knows_resources() || !cluster.knows_constraints() {

@@ -1,16 +1,15 @@
 //! The output formats of a lint report, one file for each.
 //!
-//! The formats for programs list every finding. Those for people and pull requests show a cause once, with its consequences; they need the
-//! [`Review`](crate::Review) for that.
+//! The formats for programs list every finding. Those for people and pull requests show a cause once, with its consequences.
 //!
 //! ```
 //! use cib_lint::{Config, Linter, render};
 //! use cib_model::SourceFile;
 //!
 //! let source = SourceFile::new("cib.xml", "<resources></resource>");
-//! let report = Linter::new(Config::default()).lint(&source);
+//! let review = Linter::new(Config::standard()).review(&[source]);
 //! let mut out = Vec::new();
-//! render::concise(&report, &mut out)?;
+//! render::concise_review(&review, &mut out)?;
 //! assert!(out.starts_with(b"cib.xml:1:12: error[xml-syntax] "));
 //! # Ok::<(), std::io::Error>(())
 //! ```
@@ -44,14 +43,14 @@ mod statistics;
 pub(crate) use change::change_summary;
 pub use change::markdown_change;
 #[cfg(feature = "cli")]
-pub use checkstyle::{checkstyle, checkstyle_review};
+pub use checkstyle::checkstyle_review;
 #[cfg(feature = "cli")]
 pub(crate) use closing::{log_ending, not_checked_lines, summary_line};
 #[cfg(feature = "cli")]
 pub(crate) use common::summary::solved_note;
 #[cfg(feature = "html")]
 pub use compat::*;
-pub use concise::{concise, concise_review};
+pub use concise::concise_review;
 #[cfg(feature = "miette")]
 pub use diagnostics::diagnostics;
 #[cfg(feature = "cli")]
@@ -60,19 +59,33 @@ pub use fancy::TerminalOptions as Look;
 #[cfg(feature = "cli")]
 pub(crate) use fancy::TerminalView;
 #[cfg(feature = "cli")]
-pub use fancy::{TerminalOptions, fancy, fancy_review};
+pub use fancy::{TerminalOptions, fancy_review};
+pub use github::github_review;
 #[cfg(feature = "cli")]
 pub(crate) use github::github_review_in;
-pub use github::{github, github_review};
+pub use gitlab::gitlab_review;
 #[cfg(feature = "cli")]
 pub(crate) use gitlab::gitlab_review_in;
-pub use gitlab::{gitlab, gitlab_review};
 #[cfg(feature = "html")]
 pub use html::{HtmlOptions, html_review, html_status};
-pub use json::{json, json_review};
+pub use json::json_review;
 #[cfg(feature = "cli")]
-pub use junit::{junit, junit_review};
-pub use markdown::{markdown, markdown_review};
-pub use sarif::{sarif, sarif_review, sarif_with_sources};
+pub(crate) use json::json_with_fixes;
+#[cfg(feature = "cli")]
+pub use junit::junit_review;
+pub use markdown::markdown_review;
+pub use sarif::sarif_review;
 #[cfg(feature = "cli")]
 pub(crate) use statistics::{statistics, statistics_review};
+#[cfg(feature = "cli")]
+#[expect(deprecated, reason = "earlier versions exported them")]
+pub use {checkstyle::checkstyle, fancy::fancy, junit::junit};
+#[expect(deprecated, reason = "earlier versions exported them")]
+pub use {
+    concise::concise,
+    github::github,
+    gitlab::gitlab,
+    json::json,
+    markdown::markdown,
+    sarif::{sarif, sarif_with_sources},
+};

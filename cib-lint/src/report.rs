@@ -87,6 +87,20 @@ pub struct Counts {
     pub infos: usize,
 }
 
+impl Counts {
+    pub(crate) fn of(severities: impl Iterator<Item = Severity>) -> Self {
+        let mut counts = Self::default();
+        for severity in severities {
+            match severity {
+                Severity::Error => counts.errors += 1,
+                Severity::Warning => counts.warnings += 1,
+                Severity::Info => counts.infos += 1,
+            }
+        }
+        counts
+    }
+}
+
 impl Report {
     /// Returns the findings of all files.
     pub fn findings(&self) -> impl Iterator<Item = &ReportedFinding> {
@@ -100,16 +114,7 @@ impl Report {
 
     /// Counts the findings by severity.
     pub fn counts(&self) -> Counts {
-        let count = |severity| {
-            self.findings()
-                .filter(|finding| finding.severity == severity)
-                .count()
-        };
-        Counts {
-            errors: count(Severity::Error),
-            warnings: count(Severity::Warning),
-            infos: count(Severity::Info),
-        }
+        Counts::of(self.findings().map(|finding| finding.severity))
     }
 
     /// Adds the files of another report.

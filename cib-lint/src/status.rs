@@ -84,6 +84,7 @@ use crate::compare::Action;
 use crate::drill::PlacedInstance;
 use crate::probe::report::ProbeReport;
 use crate::report::not_checked::NotChecked;
+use crate::report::outcome::Outcome;
 
 /// The settings of a status report.
 #[derive(Debug, Clone)]
@@ -390,6 +391,19 @@ impl StatusReport {
     /// Returns whether something that should run does not, or a node must be fenced.
     pub fn has_alarm(&self) -> bool {
         self.problems.iter().any(|it| it.alarm)
+    }
+
+    /// Returns the answer of `cib-lint status`, from which its exit status follows. A risk does not fail it; for that,
+    /// use [`Verdict`].
+    pub fn outcome(&self) -> Outcome {
+        let outcome = if self.has_alarm() {
+            Outcome::Failed
+        } else if self.health.is_known {
+            Outcome::Passed
+        } else {
+            Outcome::Unknown
+        };
+        outcome.with_unread(&self.not_checked)
     }
 
     /// Returns the summary. Without an alarm, it also says if the cluster would not survive a failure, or might not.

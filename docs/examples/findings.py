@@ -1,4 +1,4 @@
-"""Print the location and rule of each finding in the given files."""
+"""Print the findings, the verdict on each node, and the outcome."""
 
 from __future__ import annotations
 
@@ -8,15 +8,29 @@ import sys
 from typing import Any
 
 
-def lint(paths: list[str]) -> list[dict[str, Any]]:
-    """Return the findings. Raise an error if any input was not read."""
-    command = ["cib-lint", "--format", "json", "--exit-zero", "--", *paths]
-    result = subprocess.run(command, stdout=subprocess.PIPE, check=True)
-    findings: list[dict[str, Any]] = json.loads(result.stdout)["findings"]
-    return findings
+def lint(paths: list[str]) -> dict[str, Any]:
+    """Return the report. Without one, cib-lint has printed the reason."""
+    command = ["cib-lint", "--format", "json", "--", *paths]
+    result = subprocess.run(command, stdout=subprocess.PIPE, check=False)
+    if not result.stdout:
+        sys.exit(result.returncode)
+    report: dict[str, Any] = json.loads(result.stdout)
+    return report
 
 
 if __name__ == "__main__":
-    for finding in lint(sys.argv[1:]):
-        line = finding["primary"]["start"]["line"]
-        print(f"{finding['file']}:{line}", finding["severity"], finding["rule"])
+    report = lint(sys.argv[1:])
+    for finding in report["findings"]:
+        place = f"{finding['file']}:{finding['primary']['start']['line']}"
+        print(place, finding["effective_severity"], finding["rule"])
+    for cluster in report.get("clusters", []):
+        for node in cluster["verdicts"]:
+            print(node["node"], node["verdict"])
+
+    # A run also passes if the settings or a baseline accept what fails a check.
+    failed = [it["check"] for it in report["core_checks"] if it["result"] == "failed"]
+    if failed and report["outcome"] != "failed":
+        print(f"{report['outcome']}, but these checks fail:", *failed)
+    else:
+        print(report["outcome"])
+    sys.exit(0 if report["outcome"] == "passed" and not failed else 1)

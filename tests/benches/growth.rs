@@ -3,6 +3,10 @@
 //! `cargo bench -p cib-tests --bench growth` prints how much longer four times as many copies take, worst first. About
 //! 4 is linear, and 16 is quadratic. Add each case that you fix to `cib-lint/tests/cli/growth.rs`.
 
+#![allow(
+    deprecated,
+    reason = "the older calls must keep working, and skip work that is not needed here"
+)]
 #![expect(
     clippy::print_stdout,
     reason = "what a benchmark prints is what it is for"

@@ -2,6 +2,11 @@
 //!
 //! Run `cargo bench -p cib-tests`. Needs the optional corpus, and reports if it is missing.
 
+#![allow(
+    deprecated,
+    reason = "the older calls must keep working, and skip work that is not needed here"
+)]
+
 use std::path::PathBuf;
 
 use cib_lint::{Config, Linter};

@@ -57,3 +57,20 @@ pub fn fault(status: i32, stdout: &str, stderr: &str) -> Option<&'static str> {
     }
     None
 }
+
+/// Returns whether the `outcome` of a JSON report agrees with the exit status and the last line, if there is one.
+pub fn agrees(outcome: &str, status: i32, last_line: Option<&str>) -> bool {
+    // A run also begins with "No errors" if it tolerates a failed check.
+    let (expected, starts): (_, &[_]) = match outcome {
+        "passed" => (0, &["Passed", "No errors ", "No new ", "At risk: "]),
+        "unknown" => (
+            0,
+            &["Not fully checked: ", "No errors ", "No new ", "At risk: "],
+        ),
+        "failed" => (1, &["Failed: "]),
+        "incomplete" => (2, &["Incomplete: "]),
+        _ => return false,
+    };
+    status == expected
+        && last_line.is_none_or(|line| starts.iter().any(|start| line.starts_with(start)))
+}

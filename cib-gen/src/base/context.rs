@@ -36,7 +36,7 @@ impl<'s> ClusterContext<'s> {
     ///
     /// # Errors
     ///
-    /// Fails like [`generate`](crate::review::generate) if either file cannot be parsed.
+    /// Fails like [`generate_reviewed`](crate::generate_reviewed) if either file cannot be parsed.
     pub fn nodes(&self) -> Result<Option<Vec<String>>, Error> {
         self.read(|base, corosync| {
             let cluster = base.map(|base| &base.cluster);

@@ -14,10 +14,10 @@ use clap::ColorChoice;
 use super::discover::DiscoveryError;
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::{Error, Input, Problem};
+use crate::diagnostic::message::{Kind, Message};
 use crate::diagnostic::note::Note;
 use crate::diagnostic::text::escape_unprintable;
 use crate::review::findings::{self, LintMessage};
-use crate::review::warnings::{Kind, Message};
 
 /// A fatal error of the command.
 #[derive(Debug, thiserror::Error)]

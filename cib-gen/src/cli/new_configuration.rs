@@ -6,16 +6,17 @@ use std::path::Path;
 use cib_lint::system::cibadmin::{self, LiveError};
 use cib_model::{Cluster, Parsed, SourceFile, parse};
 
-use super::message::{Failure, Messages};
+use super::message::Failure;
 use super::output::stdout_pipe;
+use crate::diagnostic::message::{Kind, Message};
 use crate::emit::Format;
 
 const HELP: &str = "add `--live` to add the fencing to this cluster, or `--new` to write a configuration that has only the fencing";
 
-/// Warns if a cluster with resources runs on this machine. Fails if the output is likely to replace its configuration.
-pub(super) fn check(format: Format, messages: &mut Messages) -> Result<(), Failure> {
+/// Returns a warning if a cluster with resources runs on this machine. Fails if the output is likely to replace its configuration.
+pub(super) fn check(format: Format) -> Result<Option<Message>, Failure> {
     let Some(reason) = resources_at_risk() else {
-        return Ok(());
+        return Ok(None);
     };
     if format == Format::Configuration || is_piped_to_cibadmin() {
         return Err(Failure::Refused {
@@ -27,8 +28,10 @@ pub(super) fn check(format: Format, messages: &mut Messages) -> Result<(), Failu
             reason: None,
         });
     }
-    messages.warning(&format!("{reason}, and this output ignores it: {HELP}"));
-    Ok(())
+    let text = format!("{reason}, and this output ignores it: {HELP}");
+    Ok(Some(
+        Message::new(Kind::Warning, text, None).with_rule("gen/cluster-ignored"),
+    ))
 }
 
 /// Returns a reason if a cluster answers on this machine and has resources, or if that cannot be determined in time.

@@ -12,10 +12,10 @@ use cib_model::{Cluster, SourceFile, parse};
 use super::arguments::GenerateArguments;
 use super::message::Messages;
 use crate::base::context::ClusterContext;
+use crate::diagnostic::message::Kind;
 use crate::diagnostic::note::Note;
 use crate::diagnostic::text::escape_unprintable;
 use crate::review::Reviewed;
-use crate::review::warnings::Kind;
 
 /// The maximum number of names listed in one line.
 const MAX_NAMES: usize = 4;

@@ -4,7 +4,7 @@ use std::fmt;
 
 use cib_lint::hazards::Hazard;
 use cib_model::secrets::Secrets;
-use cib_rules::internal::distribution_advice;
+use cib_rules::internal::{distribution_advice, ids};
 
 use crate::diagnostic::text::{
     abbreviated_list, escape_unprintable, quoted_alternatives, quoted_list,
@@ -432,48 +432,63 @@ impl Note {
 
     /// Whether the note is a warning.
     pub fn is_warning(&self) -> bool {
-        matches!(
-            self,
-            Self::NotEncrypted { .. }
-                | Self::ImplicitTls { .. }
-                | Self::LoginInAuthConf { .. }
-                | Self::DaemonElsewhere { .. }
-                | Self::PasswordInClear { .. }
-                | Self::TransientLeftOut { .. }
-                | Self::HypervisorMayBeNode { .. }
-                | Self::DriverNotTold { .. }
-                | Self::ParameterUnknown { .. }
-                | Self::OwnHostOnly { .. }
-                | Self::Uncovered { .. }
-                | Self::OnlyNode { .. }
-                | Self::FencedAtOnce { .. }
-                | Self::DelayNotCertain { .. }
-                | Self::LeftToChance { .. }
-                | Self::DelayNotRead { .. }
-                | Self::NoPriorities
-                | Self::Secret { .. }
-                | Self::StaysStopped { .. }
-                | Self::NeverTried { .. }
-                | Self::NoLongerTried { .. }
-                | Self::SbdRunsFirst
-                | Self::WatchdogsOfTwo
-                | Self::WatchdogsStay { .. }
-                | Self::NotSaid(_)
-                | Self::SecretNotSaid { .. }
-                | Self::WouldBeRefused { .. }
-                | Self::WouldChange { .. }
-                | Self::MayFenceOldHost { .. }
-                | Self::LanguageNotSet { .. }
-                | Self::Hazard(_)
-                | Self::StatusMissing
-                | Self::ActionPending { .. }
-                | Self::FencingBroken { .. }
-                | Self::UnlistedDeviceStays { .. }
-                | Self::NoSchema
-                | Self::Unguarded
-                | Self::NewSchema { .. }
-        )
+        matches!(self, Self::Hazard(_)) || self.warning_id().is_some()
     }
+
+    /// Returns the id of a warning other than a hazard: the rule of cib-lint that reports the same, or else `gen/NAME`.
+    pub(crate) fn warning_id(&self) -> Option<&'static str> {
+        Some(match self {
+            Self::NotEncrypted { .. } | Self::PasswordInClear { .. } => {
+                ids::HYPERVISOR_URI_UNENCRYPTED
+            }
+            Self::ImplicitTls { .. } => ids::HYPERVISOR_URI_IMPLICIT_TLS,
+            Self::LoginInAuthConf { .. } => "gen/login-in-auth-conf",
+            Self::DaemonElsewhere { .. } => "gen/daemon-elsewhere",
+            Self::TransientLeftOut { .. } => "gen/transient-domain",
+            Self::HypervisorMayBeNode { .. } => "gen/hypervisor-may-be-node",
+            Self::DriverNotTold { .. } => ids::FENCE_VIRSH_DEFAULT_DRIVER,
+            Self::ParameterUnknown { .. } => "gen/parameter-unknown",
+            Self::OwnHostOnly { .. } => "gen/own-hypervisor-only",
+            Self::Uncovered { .. } | Self::OnlyNode { .. } => ids::NODE_WITHOUT_FENCING,
+            Self::FencedAtOnce { .. } => "gen/lost-node-fenced",
+            Self::DelayNotCertain { .. } | Self::LeftToChance { .. } => "gen/random-survivor",
+            Self::DelayNotRead { .. } => "gen/delay-not-supported",
+            Self::NoPriorities => "gen/no-priorities",
+            Self::Secret { .. } => ids::PASSWORD_IN_CLEAR,
+            Self::StaysStopped { .. } => "gen/device-stays-stopped",
+            Self::NeverTried { .. } | Self::NoLongerTried { .. } => "gen/device-not-tried",
+            Self::SbdRunsFirst => "gen/start-sbd-first",
+            Self::WatchdogsOfTwo => "gen/watchdog-with-two-node",
+            Self::WatchdogsStay { .. } => "gen/watchdog-option-stays",
+            Self::NotSaid(_) | Self::SecretNotSaid { .. } => "gen/not-in-specification",
+            Self::WouldBeRefused { .. } => "gen/merge-would-fail",
+            Self::WouldChange { .. } => "gen/merge-would-change",
+            Self::MayFenceOldHost { .. } => "gen/may-fence-old-host",
+            Self::LanguageNotSet { .. } => "gen/language-not-set",
+            Self::StatusMissing => "gen/status-missing",
+            Self::ActionPending { .. } => "gen/action-pending",
+            Self::FencingBroken { .. } => "gen/fencing-broken",
+            Self::UnlistedDeviceStays { .. } => "gen/device-without-host-list",
+            Self::NoSchema | Self::NewSchema { .. } => "gen/not-validated",
+            Self::Unguarded => "gen/version-not-checked",
+            _ => return None,
+        })
+    }
+
+    /// Returns the ids by which a program can recognize a warning.
+    pub(crate) fn rules(&self) -> Vec<String> {
+        match self {
+            Self::Hazard(hazard) => vec![hazard_id(hazard)],
+            Self::FencingBroken { rules, .. } if !rules.is_empty() => {
+                rules.iter().copied().map(str::to_owned).collect()
+            }
+            _ => Vec::from_iter(self.warning_id().map(str::to_owned)),
+        }
+    }
+}
+
+pub(crate) fn hazard_id(hazard: &Hazard) -> String {
+    format!("gen/{}", hazard.kind)
 }
 
 impl fmt::Display for Note {

@@ -2,13 +2,14 @@
 //!
 //! The format is stable and may only gain fields, so these types are separate from the in-memory plan.
 
+use cib_model::Parsed;
 use cib_model::cib::Attr;
 use cib_model::internal::{Element, ElementPair};
-use cib_model::secrets::{Secrets, has_secret};
-use cib_model::{Parsed, SourceFile};
+use cib_model::secrets::has_secret;
 use serde::Serialize;
 
-use crate::diagnostic::note::Note;
+use crate::diagnostic::message::{Kind, Message};
+use crate::diagnostic::safety::Safety;
 use crate::generate::output::Generated;
 use crate::plan::{Device, Level, Parameter};
 
@@ -20,10 +21,10 @@ pub(super) fn render_report(
     generated: &Generated,
     base: Option<&Parsed<'_>>,
     changes: &[(&str, ElementPair<'_>)],
+    safety: Option<Safety>,
+    messages: &[Message],
 ) -> String {
     let plan = &generated.plan;
-    let document = SourceFile::new("", generated.document.as_str());
-    let secrets = Secrets::of(base.map(|base| base.source).into_iter().chain([&document]));
     let options = plan.options.iter().map(|option| JsonPair {
         name: option.name,
         value: Some(&option.value),
@@ -40,11 +41,8 @@ pub(super) fn render_report(
         levels: plan.levels.iter().map(JsonLevel::new).collect(),
         options: options.collect(),
         changes: changes.iter().map(JsonChange::new).collect(),
-        notes: plan
-            .notes
-            .iter()
-            .map(|note| JsonNote::new(note, &secrets))
-            .collect(),
+        safety,
+        notes: messages.iter().map(JsonNote::new).collect(),
     };
     // Serialization fails only for non-string map keys and failing `Serialize` impls; neither occurs here.
     let text = serde_json::to_string_pretty(&report).unwrap_or_default();
@@ -61,7 +59,9 @@ struct JsonReport<'a> {
     levels: Vec<JsonLevel<'a>>,
     options: Vec<JsonPair<'a>>,
     changes: Vec<JsonChange<'a>>,
-    notes: Vec<JsonNote>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    safety: Option<Safety>,
+    notes: Vec<JsonNote<'a>>,
 }
 
 #[derive(Serialize)]
@@ -126,9 +126,12 @@ struct JsonChange<'a> {
 }
 
 #[derive(Serialize)]
-struct JsonNote {
+struct JsonNote<'a> {
     severity: &'static str,
-    message: String,
+    message: &'a str,
+    help: Option<&'a str>,
+    place: Option<&'a str>,
+    rules: &'a [String],
 }
 
 impl<'a> JsonBase<'a> {
@@ -205,13 +208,18 @@ impl<'a> JsonChange<'a> {
     }
 }
 
-impl JsonNote {
-    fn new(note: &Note, secrets: &Secrets<'_>) -> Self {
-        let mut message = note.to_string();
-        secrets.hide_in_message(&mut message);
+impl<'a> JsonNote<'a> {
+    fn new(message: &'a Message) -> Self {
         Self {
-            severity: if note.is_warning() { "warning" } else { "note" },
-            message,
+            severity: if message.kind == Kind::Warning {
+                "warning"
+            } else {
+                "note"
+            },
+            message: &message.text,
+            help: message.help.as_deref(),
+            place: message.place.as_deref(),
+            rules: &message.rules,
         }
     }
 }

@@ -153,8 +153,8 @@ pub(super) fn check_no_false_success(generated: &Generated) -> Result<(), Error>
     config
         .rules
         .retain(|rule| traits(rule).effect == FencingEffect::FalseSuccess);
-    let report =
-        Linter::new(config).lint(&SourceFile::new("the result", generated.document.as_str()));
+    let report = Linter::new(config)
+        .report_only(&[SourceFile::new("the result", generated.document.as_str())]);
 
     let mut errors = report
         .findings()
@@ -187,27 +187,14 @@ fn repeats_note(finding: &ReportedFinding, notes: &[Note]) -> bool {
         });
     }
 
-    finding.severity == Severity::Warning
-        && notes.iter().any(|note| {
-            matches!(
-                (note, finding.rule.id),
-                (
-                    Note::NotEncrypted { .. } | Note::PasswordInClear { .. },
-                    ids::HYPERVISOR_URI_UNENCRYPTED
-                ) | (Note::ImplicitTls { .. }, ids::HYPERVISOR_URI_IMPLICIT_TLS)
-                    | (Note::DriverNotTold { .. }, ids::FENCE_VIRSH_DEFAULT_DRIVER)
-                    | (
-                        Note::NoMajorityWithout { .. },
-                        ids::QUORUM_DEPENDS_ON_ONE_HYPERVISOR
-                    )
-            )
-        })
+    let mut ids = notes.iter().filter_map(Note::warning_id);
+    finding.severity == Severity::Warning && ids.any(|id| id == finding.rule.id)
 }
 
 /// Returns the first schema violation of the base.
 #[cfg(feature = "cli")]
 pub(crate) fn first_schema_violation(base: &SourceFile) -> Option<LintMessage> {
-    let report = linter(None, None).lint(base);
+    let report = linter(None, None).report_only(std::slice::from_ref(base));
     let mut findings = report
         .findings()
         .filter(|finding| finding.rule.area == Area::Schema && finding.severity == Severity::Error);

@@ -6,13 +6,16 @@ use cib_model::SourceFile;
 
 use super::Reviewed;
 use crate::diagnostic::error::{Error, Problem};
-use crate::emit::{Format, emit};
+use crate::diagnostic::message::Message;
+use crate::emit::{Format, render};
 
 /// The base and the format for which a result was reviewed.
 #[derive(Debug, Clone)]
 pub(super) struct Inputs {
     pub(super) base: Option<SourceFile>,
     pub(super) format: Format,
+    /// A warning about the machine on which the command runs.
+    pub(super) warning: Option<Message>,
 }
 
 /// Compares the text of the bases, and not their names.
@@ -26,6 +29,12 @@ impl PartialEq for Inputs {
 impl Eq for Inputs {}
 
 impl Reviewed {
+    /// Adds a warning that only the command can give.
+    #[cfg(feature = "cli")]
+    pub(crate) fn add_warning(&mut self, warning: Message) {
+        self.inputs.warning = Some(warning);
+    }
+
     /// Returns the bytes that the command prints: the result in the [format](super::ReviewOptions::format) of the review.
     ///
     /// A whole CIB keeps the encoding of its base, except UTF-16, which `cibadmin` cannot read from a pipe. All else is UTF-8.
@@ -43,8 +52,9 @@ impl Reviewed {
 
     /// Like [`emit`](Self::emit), but keeps any encoding.
     pub(crate) fn emit_for_file(&self) -> Result<Vec<u8>, Error> {
-        let Inputs { base, format } = &self.inputs;
-        let text = emit(&self.generated, base.as_ref(), *format)?;
+        let Inputs { base, format, .. } = &self.inputs;
+        let review = || (Some(self.safety), self.messages());
+        let text = render(&self.generated, base.as_ref(), *format, review)?;
         let (Some(base), Format::Xml) = (base, format) else {
             return Ok(text.into_bytes());
         };

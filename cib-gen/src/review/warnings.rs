@@ -1,7 +1,5 @@
 //! Joins the notes, hazards and findings of a review into one list. Those about the same thing are one entry, with one remedy.
 
-use std::fmt;
-
 use cib_lint::Severity;
 use cib_lint::hazards::{Hazard, HazardKind};
 use cib_model::SourceFile;
@@ -12,7 +10,8 @@ use cib_rules::internal::ids;
 use super::host_risks::host_risks;
 use super::{LintMessage, Reviewed};
 use crate::diagnostic::error::{Problem, safe_way};
-use crate::diagnostic::note::Note;
+use crate::diagnostic::message::{Kind, Message};
+use crate::diagnostic::note::{Note, hazard_id};
 use crate::diagnostic::text::{abbreviated_list, escape_unprintable};
 use crate::emit::Format;
 
@@ -25,52 +24,7 @@ const STARTS_FROM_NOTHING: &str = "these are the changes to an empty configurati
 /// The kind of the side effect that a warning about a fenced node replaces.
 pub(crate) const NODE_FENCED: &str = "node-fenced";
 
-/// A warning or a note, as the command prints it. Secrets are masked.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
-#[non_exhaustive]
-pub struct Message {
-    /// The description. That of a finding of cib-lint has the id of its rule.
-    pub text: String,
-    /// The remedy, unless the text has it.
-    pub help: Option<String>,
-    /// The location as `file:line:column`, if it is in an input file.
-    pub place: Option<String>,
-    #[serde(skip)]
-    pub(crate) kind: Kind,
-}
-
-/// The importance of a message, in the order in which the command prints them.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Kind {
-    /// A note that repeats one of the [`Reviewed::changes`], for output without them.
-    Change,
-    Note,
-    /// A note that is true of most runs, and accompanies only the summary of a change.
-    Background,
-    Warning,
-}
-
 impl Message {
-    fn new(kind: Kind, text: impl Into<String>, help: Option<&str>) -> Self {
-        Self {
-            text: text.into(),
-            help: help.map(str::to_owned),
-            place: None,
-            kind,
-        }
-    }
-
-    fn of_note(note: &Note, help: Option<&str>) -> Self {
-        let kind = match note {
-            Note::FencingWasOff { .. } | Note::Pruned { .. } | Note::DelayRemoved { .. } => {
-                Kind::Change
-            }
-            _ if note.is_warning() => Kind::Warning,
-            _ => Kind::Note,
-        };
-        Self::new(kind, note.to_string(), help)
-    }
-
     fn of_finding(finding: &LintMessage) -> Self {
         let mut text = format!("{} ({})", finding.message, finding.rule);
         if !finding.other_devices.is_empty() {
@@ -83,28 +37,7 @@ impl Message {
         };
         Self {
             place: finding.place.clone(),
-            ..Self::new(kind, text, finding.help.as_deref())
-        }
-    }
-
-    /// Takes over the facts of another message about the same thing, and keeps its own remedy.
-    fn absorb(&mut self, other: Self) {
-        self.text.extend(["; ", &other.text]);
-        self.help = self.help.take().or(other.help);
-        self.place = self.place.take().or(other.place);
-    }
-}
-
-impl fmt::Display for Message {
-    /// Writes the text, and the location and the help on further lines.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.text)?;
-        if let Some(place) = &self.place {
-            write!(f, "\n --> {place}")?;
-        }
-        match &self.help {
-            Some(help) => write!(f, "\n  help: {help}"),
-            None => Ok(()),
+            ..Self::new(kind, text, finding.help.as_deref()).with_rule(finding.rule)
         }
     }
 }
@@ -146,6 +79,7 @@ impl Reviewed {
         }
         messages.extend(risks);
         messages.extend(self.describe_format());
+        messages.extend(self.inputs.warning.clone());
         messages.extend(hazards.0.into_iter().map(|(_, message)| message));
         messages.stable_sort_by_key(|message| message.kind);
 
@@ -278,9 +212,9 @@ impl Reviewed {
         };
         let describe = |(text, help)| {
             if is_warning {
-                Message::new(Kind::Warning, format!("{text} ({rule})"), Some(help))
+                Message::new(Kind::Warning, format!("{text} ({rule})"), Some(help)).with_rule(rule)
             } else {
-                Message::new(Kind::Background, text, Some(help))
+                Message::new(Kind::Background, text, Some(help)).with_rule(rule)
             }
         };
         risks.into_iter().map(describe).collect()
@@ -289,7 +223,8 @@ impl Reviewed {
     fn describe_format(&self) -> Option<Message> {
         Some(match (self.inputs.format, &self.inputs.base) {
             (Format::Configuration, Some(_)) => Message::of_note(&Note::Unguarded, None),
-            (Format::Configuration, None) => Message::new(Kind::Warning, DELETES_EVERYTHING, None),
+            (Format::Configuration, None) => Message::new(Kind::Warning, DELETES_EVERYTHING, None)
+                .with_rule("gen/deletes-configuration"),
             (Format::Xml, None) => Message::new(Kind::Background, DELETES_EVERYTHING, None),
             (_, None) => Message::new(Kind::Background, STARTS_FROM_NOTHING, None),
             (_, Some(_)) => return None,
@@ -318,7 +253,8 @@ impl<'r> Hazards<'r> {
             } else {
                 hazard.help.as_deref()
             };
-            let message = Message::new(Kind::Warning, &hazard.message, help);
+            let message =
+                Message::new(Kind::Warning, &hazard.message, help).with_rule(hazard_id(hazard));
             let is_same_risk = |earlier: &Hazard| match &hazard.help {
                 Some(_) => earlier.help == hazard.help,
                 None => earlier.kind == hazard.kind && hazard.kind == HazardKind::FallbackLost,

@@ -157,6 +157,39 @@ fn reports_quorum_findings_with_location() {
     assert!(ran.stderr.contains("(no-quorum-ignored)"), "{ran:?}");
 }
 
+#[test]
+fn warns_only_of_the_finding_that_fails_a_check() {
+    let options = pair("no-quorum-polcy", "ignore") + &pair("cluster-recheck-intervall", "5min");
+    let stderr = merge(&base(&options, "", "", "", "")).stderr;
+    assert!(stderr.contains("`no-quorum-polcy`"), "{stderr}");
+    assert!(!stderr.contains("`cluster-recheck-intervall`"), "{stderr}");
+}
+
+#[test]
+fn json_has_the_safety_and_the_ids_of_the_warnings() {
+    let ignoring = base(&pair("no-quorum-policy", "ignore"), "", "", "", "");
+    let ran = cib_gen(
+        &["--format=json", "--base", "-", "--uri", URI, "a", "b"],
+        &ignoring,
+    );
+    let plan: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
+    assert_eq!(plan["safety"], "harmless", "{plan}");
+    let mut notes = plan["notes"].as_array().unwrap().iter();
+    let warning = notes
+        .find(|note| note["rules"][0] == "no-quorum-ignored")
+        .unwrap();
+    assert_eq!(warning["severity"], "warning");
+    let mut notes = plan["notes"].as_array().unwrap().iter();
+    assert!(
+        notes.any(|note| note["rules"][0] == "fence-shared-hypervisor"),
+        "{plan}"
+    );
+    assert!(
+        ran.stderr.contains(warning["help"].as_str().unwrap()),
+        "{ran:?}"
+    );
+}
+
 prop_compose! {
     fn random_base()(
         symmetric in select(vec!["", "true", "false"]),

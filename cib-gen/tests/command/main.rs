@@ -1,5 +1,10 @@
 //! End-to-end tests of the `cib-gen` command.
 
+#![allow(
+    deprecated,
+    reason = "the older calls must keep working, and skip work that is not needed here"
+)]
+
 mod advice;
 mod bad_input;
 #[path = "../bases/mod.rs"]

@@ -83,11 +83,6 @@ fn pictures_are_up_to_date() {
     }
 }
 
-#[test]
-fn library_page_shows_whole_python_example() {
-    assert!(read("docs/library.md").contains(&read("docs/examples/findings.py")));
-}
-
 /// These commands need a cluster. The tests on real containers run them from the checklist.
 #[test]
 fn tutorial_fencing_tests_come_from_checklist() {

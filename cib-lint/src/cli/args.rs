@@ -270,7 +270,8 @@ impl LintArgs {
         Ok(())
     }
 
-    /// Fails for `--fix -o repaired.xml`, which would overwrite the original, and put the report into that file.
+    /// Fails for `--fix -o repaired.xml`, which would overwrite the original, and put the report into that file. Also
+    /// fails if the report would be mixed into the fixed text.
     pub(super) fn check_output_of_fix(&self) -> Result<(), &'static str> {
         let has_xml_report = matches!(self.format, Some(Format::Junit | Format::Checkstyle));
         let names_configuration = self.report.output.iter().any(|(format, path)| {
@@ -281,6 +282,11 @@ impl LintArgs {
             return Err(
                 "--output names the report, and --fix changes the file itself; to keep the original, run `cib-lint --fix - <cib.xml >repaired.xml`",
             );
+        }
+        let reads_stdin = self.paths.iter().any(|path| path.as_os_str() == "-");
+        let mut outputs = self.report.output.iter();
+        if self.fixes.fix && reads_stdin && outputs.any(|(_, path)| report::is_stdout(path)) {
+            return Err("`--fix -` writes the fixed text to standard output; give --output a file");
         }
         Ok(())
     }

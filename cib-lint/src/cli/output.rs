@@ -10,9 +10,11 @@ use std::path::Path;
 
 use cib_model::SourceFile;
 
+use super::args::report::is_stdout;
 use super::args::{Color, Format, LintArgs};
 pub(super) use super::stream::Stream;
 use crate::change::Predictions;
+use crate::fix::Fixed;
 use crate::linter::review::Review;
 use crate::render::{self, HtmlOptions, TerminalOptions, TerminalView};
 use crate::system::atomic_write::{self, WriteError};
@@ -48,6 +50,8 @@ pub(super) struct ReportData {
     pub(super) clusters: cluster_reports::ClusterReports,
     /// What each change does. `None` unless there is a baseline, and a format shows it.
     pub(super) predictions: Option<Predictions>,
+    /// The files for which `--fix` has applied or refused a fix. `None` without that flag.
+    pub(super) fixes: Option<Vec<Fixed>>,
     pub(super) title: Option<String>,
     pub(super) author: Option<String>,
 }
@@ -86,7 +90,7 @@ pub(super) fn write_file(
     })
 }
 
-/// Writes a file atomically. A new file is readable only by its owner, unless `is_shared`.
+/// Writes a file atomically, or standard output for `-`. A new file is readable only by its owner, unless `is_shared`.
 pub(super) fn write_atomically(
     path: &Path,
     is_shared: bool,
@@ -96,6 +100,10 @@ pub(super) fn write_atomically(
         color: false,
         width: DEFAULT_WIDTH,
     };
+    if is_stdout(path) {
+        return print(Stream::Stdout, |out| write(look, out));
+    }
+
     let mut bytes = Vec::new();
     write(look, &mut bytes).map_err(OutputError::Stream)?;
     let written = if is_shared && !path.exists() {
@@ -124,7 +132,7 @@ fn write_as(
         Format::Fancy => TerminalView::new(&review.report, &review.file_infos, look, is_verbose)
             .write(review, sources, out),
         Format::Concise => render::concise_review(review, out),
-        Format::Json => render::json_review(review, out),
+        Format::Json => render::json_with_fixes(review, reported.fixes.as_deref(), out),
         Format::Sarif => render::sarif_review(review, sources, out),
         Format::Github => render::github_review_in(root().as_deref(), review, out),
         Format::Gitlab => render::gitlab_review_in(root().as_deref(), review, out),

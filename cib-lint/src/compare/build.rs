@@ -110,7 +110,7 @@ impl Comparison {
         worse.splice(..0, harms::fenced_nodes(&diff, old, new_fencing));
 
         for consequence in worse.iter_mut().chain(&mut better) {
-            new.secrets.hide_in_message(&mut consequence.message);
+            consequence.redact(&new.secrets);
         }
 
         let report = DiffReport {

@@ -10,11 +10,12 @@ use super::Consequence;
 use super::harms::{MAX_NAMES, consequence};
 use crate::fencing::{Coverage, Device, FencedNode, FencingReport};
 use crate::linter::core_checks::changes::{Decline, VerdictChanges, WorseNode};
+use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::text::phrases::short_list;
 
 /// Describes the nodes whose fencing is worse. Those with the same fate share a line.
 pub(super) fn worse_nodes(nodes: &[WorseNode<'_>]) -> Vec<Consequence> {
-    let mut groups: BTreeMap<_, Vec<String>> = BTreeMap::new();
+    let mut groups: BTreeMap<_, Vec<&NodeVerdict>> = BTreeMap::new();
     for node in nodes {
         // `hazards` refuses a change only for the kind `fencing`.
         let (kind, predicate) = match node.decline {
@@ -22,17 +23,17 @@ pub(super) fn worse_nodes(nodes: &[WorseNode<'_>]) -> Vec<Consequence> {
             Decline::LastDeviceLost => ("fencing", node.decline.predicate()),
             Decline::Broken | Decline::Disputed => ("node-at-risk", node.decline.predicate()),
         };
-        groups
-            .entry((kind, predicate))
-            .or_default()
-            .push(node.new.node.clone());
+        groups.entry((kind, predicate)).or_default().push(node.new);
     }
 
-    let describe = |((kind, predicate), names): (_, Vec<String>)| {
-        consequence(
-            kind,
-            format!("{} {predicate}", short_list(&names, MAX_NAMES)),
-        )
+    let describe = |((kind, predicate), verdicts): (_, Vec<&NodeVerdict>)| {
+        let names: Vec<_> = verdicts.iter().map(|it| it.node.clone()).collect();
+        let rules: BTreeSet<_> = verdicts.iter().flat_map(|it| &it.rules).copied().collect();
+        let message = format!("{} {predicate}", short_list(&names, MAX_NAMES));
+        Consequence {
+            rules: rules.into_iter().collect(),
+            ..consequence(kind, message).about(names)
+        }
     };
     groups.into_iter().map(describe).collect()
 }
@@ -41,7 +42,7 @@ pub(super) fn worse_nodes(nodes: &[WorseNode<'_>]) -> Vec<Consequence> {
 pub(super) fn repaired_nodes(changes: &VerdictChanges<'_>) -> Option<Consequence> {
     let names: Vec<_> = changes.repaired().map(|node| node.node.clone()).collect();
     let message = format!("{} can now be fenced", short_list(&names, MAX_NAMES));
-    (!names.is_empty()).then(|| consequence("fencing", message))
+    (!names.is_empty()).then(|| consequence("fencing", message).about(names))
 }
 
 /// Returns a warning about the nodes whose fencing the new files no longer show.
@@ -71,8 +72,8 @@ pub(super) fn lost_fallbacks(old: &FencingReport, new: &FencingReport) -> Vec<Co
 
         let lost = &device_names(&before) - &device_names(&after);
         match groups.iter_mut().find(|(known, _)| *known == lost) {
-            Some((_, nodes)) => nodes.push(quote_value(&node.name)),
-            None => groups.push((lost, vec![quote_value(&node.name)])),
+            Some((_, nodes)) => nodes.push(node.name.clone()),
+            None => groups.push((lost, vec![node.name.clone()])),
         }
     }
 
@@ -80,7 +81,7 @@ pub(super) fn lost_fallbacks(old: &FencingReport, new: &FencingReport) -> Vec<Co
     for (lost, nodes) in groups {
         let mut message = format!(
             "the fencing of {} loses a fallback",
-            truncated_list(nodes.into_iter(), MAX_NAMES)
+            truncated_list(nodes.iter().map(|node| quote_value(node)), MAX_NAMES)
         );
         if !lost.is_empty() {
             message.push_str(": Pacemaker no longer tries ");
@@ -89,7 +90,7 @@ pub(super) fn lost_fallbacks(old: &FencingReport, new: &FencingReport) -> Vec<Co
                 MAX_NAMES,
             ));
         }
-        all.push(consequence("fallback", message));
+        all.push(consequence("fallback", message).about(nodes));
     }
     all
 }

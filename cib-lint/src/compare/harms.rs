@@ -20,28 +20,34 @@ pub(super) const MAX_NAMES: usize = 6;
 /// Returns the harms that the change has not asked for, and what it leaves unmanaged.
 pub(super) fn immediate(diff: &Diff, old: &Project<'_>, new: &Project<'_>) -> Vec<Consequence> {
     let mut all = Vec::new();
-    let mut add = |kind, lines: Vec<String>| {
-        all.extend(lines.into_iter().map(|line| consequence(kind, line)));
-    };
-    add("outage", outages(diff, false));
+    all.extend(of_kind("outage", outages(diff, false)));
     for prediction in predictions(diff) {
         let Ok(effects) = prediction.effects else {
             continue;
         };
-        add("interruption", outages_between_steps(effects, new));
-        let pending = effects.pending_fencing.iter().map(|node| {
+        all.extend(of_kind("interruption", outages_between_steps(effects, new)));
+        for node in &effects.pending_fencing {
             let pending = format!("the fencing of {} is pending, and may", name(node));
-            match prediction.phase {
+            let message = match prediction.phase {
                 Phase::Now => format!("{pending} now succeed at once"),
                 later => later.qualify(&format!("{pending} succeed")),
-            }
-        });
-        add("fenced-node", pending.collect());
-        add("unmanaged", unmanaged(effects));
-        add("replication", doubtful_promotions(effects, old.cluster));
+            };
+            all.push(consequence("fenced-node", message).about(vec![node.clone()]));
+        }
+        all.extend(of_kind("unmanaged", unmanaged(effects)));
+        all.extend(of_kind(
+            "replication",
+            doubtful_promotions(effects, old.cluster),
+        ));
     }
-    add("replication", removed_drbd_constraints(diff));
+    all.extend(of_kind("replication", removed_drbd_constraints(diff)));
     all
+}
+
+fn of_kind(kind: &'static str, messages: Vec<String>) -> impl Iterator<Item = Consequence> {
+    messages
+        .into_iter()
+        .map(move |message| consequence(kind, message))
 }
 
 /// Describes the outages that the change asks for, or the others. Services with the same outcome share a line.
@@ -101,7 +107,7 @@ pub(super) fn fenced_nodes(
             } else {
                 event("is fenced")
             };
-            all.push(consequence("fenced-node", message));
+            all.push(consequence("fenced-node", message).about(vec![shown]));
         }
     }
     all
@@ -251,5 +257,7 @@ pub(super) fn consequence(kind: &'static str, message: String) -> Consequence {
         message,
         rule: None,
         severity: None,
+        nodes: Vec::new(),
+        rules: Vec::new(),
     }
 }

@@ -4,13 +4,15 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
-use super::DiffReport;
+use super::{DiffGate, DiffReport};
+use crate::report::outcome::Outcome;
 use crate::text::sanitize::TOOL;
 
 #[derive(Serialize)]
 struct Document<'r> {
     schema: u32,
     tool: Tool,
+    outcome: Outcome,
     #[serde(flatten)]
     report: &'r DiffReport,
     disruption: bool,
@@ -23,14 +25,23 @@ struct Tool {
     version: &'static str,
 }
 
-/// Writes the report as JSON.
+/// Writes the report as JSON. Its `outcome` is that of the default [`DiffGate`].
 pub fn json(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
+    json_with_gate(report, &DiffGate::default(), out)
+}
+
+pub(crate) fn json_with_gate(
+    report: &DiffReport,
+    gate: &DiffGate,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let document = Document {
         schema: 1,
         tool: Tool {
             name: TOOL.0,
             version: TOOL.1,
         },
+        outcome: report.outcome(gate),
         report,
         disruption: report.shows_disruption(),
         regression: report.shows_regression(),

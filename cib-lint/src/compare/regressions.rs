@@ -342,10 +342,13 @@ pub(super) fn describe_finding(
         finding, message, ..
     }: Unmatched<'_>,
 ) -> Consequence {
+    let node = (finding.subject.kind == "node").then(|| finding.subject.id.clone());
     Consequence {
         kind: "finding",
         message,
         rule: Some(finding.rule.id),
         severity: Some(finding.severity.name()),
+        nodes: Vec::from_iter(node),
+        rules: Vec::new(),
     }
 }

@@ -4,16 +4,20 @@ use crate::text::phrases::{line, name};
 use crate::text::terminal::Style;
 
 /// The severity of an outcome, worst first.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Severity {
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Severity {
     /// A resource is certain to stay down.
     Outage,
     /// The cluster does not notice the failure, does not react to it, recovers without fencing, never settles, or separates
     /// resources that belong together.
     Risk,
+    /// The files do not show what happens.
     Unknown,
     /// The cluster recovers, but interrupts more than it must, or leaves the rest to an administrator.
     Harm,
+    /// The cluster recovers.
     Handled,
 }
 

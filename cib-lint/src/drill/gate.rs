@@ -1,181 +1,91 @@
-//! Decides whether a drill passes `--fail-on`.
+//! Decides whether a drill passes.
 
-use super::effect::{Effect, Kind, Place, Severity, Subject};
-use super::known_case::KnownCase;
-use super::outcome::{Outcome, harms};
-use super::sections::events::{informative, label};
-use super::{DrillReport, EventKind, PlayedEvent};
-use crate::text::phrases::{line, name};
+use super::effect::{Kind, Severity};
+use super::failures::{self, Accepts, Limit, Verdict};
+use super::outcome::Outcome as EventOutcome;
+use super::{DrillReport, EventKind};
+use crate::linter::core_checks::verdict::Fenceability;
+use crate::report::outcome::Outcome;
 
-/// The mildest result that fails a drill.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
-pub(crate) enum Limit {
-    /// An event under "Outages"
+/// The results that fail a drill. The default is that of the command.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum DrillGate {
+    /// A resource does not run, even without a failure.
+    #[default]
+    Placement,
+    /// An event leaves a service down, or a lost node that cannot be fenced, as with `--event`.
+    Events,
+    /// An event causes an outage, like `--fail-on outage`.
     Outage,
-    /// Also an event that is not handled correctly, or that has side effects
+    /// An event is not handled correctly, or has side effects, like `--fail-on harm`.
     Harm,
 }
 
-/// The results that no known case covers, one line each.
-#[derive(Debug, Default)]
-pub(crate) struct Verdict {
-    pub(crate) failures: Vec<String>,
-    /// The events that may fail the drill, depending on what it cannot know.
-    pub(crate) undecided: Vec<String>,
-}
+impl DrillReport {
+    /// Returns the answer of `cib-lint drill`, from which its exit status follows. With the default gate, an event can
+    /// cause an outage although the drill passes; [`worst`](Self::worst) tells that.
+    pub fn outcome(&self, gate: DrillGate) -> Outcome {
+        self.judge(gate, &|_, _| false).0
+    }
 
-struct Gate<'g> {
-    limit: Limit,
-    known: &'g [KnownCase],
-    verdict: Verdict,
-}
+    /// Returns the worst result of any event.
+    pub fn worst(&self) -> Severity {
+        if self.gaps().next().is_some() {
+            return Severity::Outage;
+        }
+        let severities = self.outcomes().map(|outcome| outcome.severity());
+        severities.min().unwrap_or(Severity::Unknown)
+    }
 
-/// Checks the cold start, the current placement and each event that the table lists.
-pub(crate) fn check(report: &DrillReport, limit: Limit, known: &[KnownCase]) -> Verdict {
-    let mut gate = Gate {
-        limit,
-        known,
-        verdict: Verdict::default(),
-    };
-    let settled = report
-        .events
-        .iter()
-        .filter(|it| matches!(it.event, EventKind::Start | EventKind::Now));
-
-    for event in settled {
-        let label = if event.event == EventKind::Start {
-            "start"
+    /// Returns the outcome, and for the gates of `--fail-on` the results that decide it.
+    pub(crate) fn judge(&self, gate: DrillGate, accepts: Accepts<'_>) -> (Outcome, Verdict) {
+        let verdict = match gate {
+            DrillGate::Placement | DrillGate::Events => Verdict::default(),
+            DrillGate::Outage => failures::check(self, Limit::Outage, accepts),
+            DrillGate::Harm => failures::check(self, Limit::Harm, accepts),
+        };
+        let fails = match gate {
+            DrillGate::Placement => self.gaps().next().is_some(),
+            DrillGate::Events => self.has_failed_event(),
+            DrillGate::Outage | DrillGate::Harm => !verdict.failures.is_empty(),
+        };
+        let is_unknown = |outcome: EventOutcome<'_>| outcome.severity() == Severity::Unknown;
+        let outcome = if fails {
+            Outcome::Failed
+        } else if !verdict.undecided.is_empty() {
+            Outcome::Incomplete
+        } else if self.unproven_fencing().is_some() || self.outcomes().any(is_unknown) {
+            Outcome::Unknown
         } else {
-            "now"
+            Outcome::Passed
         };
-        gate.add(label, "", &without_failure(report, event));
+        (outcome, verdict)
     }
 
-    // A resource that is down already does not change in any event.
-    let down = report
-        .running
-        .iter()
-        .filter(|it| report.is_gap(it))
-        .filter(|instance| {
-            report
-                .start()
-                .is_none_or(|start| !start.placement.contains(instance))
-        });
-    let now = Outcome {
-        certain: down
-            .map(|instance| Effect {
-                kind: Kind::Nowhere,
-                place: Place::Unnamed,
-                resource: instance.member(),
-            })
-            .collect(),
-        doubt: report.doubt.as_deref(),
-        possible: Vec::new(),
-    };
-    gate.add("now", "", &now);
-
-    for event in informative(report) {
-        let subject = event.subject.as_deref().unwrap_or_default();
-        let has_node = report.failing_service(event).is_none_or(|it| it.is_clone);
-        let node = has_node.then(|| event.affected_node());
-        gate.add(
-            &label(report, event.event, &[subject], node.as_slice()),
-            subject,
-            &Outcome::new(report, event),
-        );
+    /// Returns whether an event leaves a service down, or a lost node that cannot be fenced.
+    pub(super) fn has_failed_event(&self) -> bool {
+        self.worst() == Severity::Outage
+            || self.has(Kind::Unfenceable)
+            || self.has(Kind::FencingDisabled)
     }
-    gate.verdict
-}
 
-/// Returns the problems of the placement after a cold start or the pending actions.
-pub(super) fn without_failure<'r>(report: &'r DrillReport, event: &'r PlayedEvent) -> Outcome<'r> {
-    let effect = |kind, place, resource| Effect {
-        kind,
-        place,
-        resource,
-    };
-    let down = event
-        .placement
-        .iter()
-        .filter(|it| report.is_gap(it))
-        .map(|it| effect(Kind::Nowhere, Place::Unnamed, it.member()));
-    let apart = event.apart.iter().map(|separation| {
-        effect(
-            Kind::Apart,
-            Place::Without(&separation.needs, separation.promoted),
-            &separation.resource,
-        )
-    });
-    let endless = event
-        .never_settles
-        .then(|| effect(Kind::NeverSettles, Place::Unnamed, ""));
-    Outcome {
-        certain: down
-            .chain(apart)
-            .chain(endless)
-            .chain(harms::without_failure(report, event))
-            .collect(),
-        doubt: event.reason.as_deref(),
-        possible: Vec::new(),
+    pub(super) fn has(&self, kind: Kind) -> bool {
+        self.outcomes().any(|outcome| outcome.has(kind))
     }
-}
 
-impl Gate<'_> {
-    /// Checks one event. `subject` is the node or resource that fails, which also stands for effects without a resource.
-    fn add(&mut self, event: &str, subject: &str, outcome: &Outcome<'_>) {
-        let is_known = |subject: &str| {
-            self.known
-                .iter()
-                .any(|it| it.event.matches(event) && it.subject.matches(subject))
-        };
-        let name_of = |effect: &Effect<'_>| {
-            Some(effect.resource)
-                .filter(|it| !it.is_empty())
-                .unwrap_or(subject)
-                .to_owned()
-        };
-        let fails = |effect: &&Effect<'_>| {
-            let is_bad = match effect.kind.severity() {
-                Severity::Outage => true,
-                _ if effect.kind == Kind::Unfenceable && outcome.severity() == Severity::Outage => {
-                    true
-                }
-                Severity::Risk | Severity::Harm => self.limit == Limit::Harm,
-                Severity::Unknown | Severity::Handled => false,
-            };
-            is_bad && !is_known(&name_of(effect))
-        };
-        let mut effects: Vec<_> = outcome.certain.iter().filter(fails).collect();
-        let possible: Vec<_> = outcome
-            .possible
-            .iter()
-            .map(|it| it.effects.iter().find(fails))
-            .collect();
-        if effects.is_empty() && !possible.contains(&None) {
-            effects.extend(possible.first().copied().flatten());
-        }
-        let is_open =
-            possible.iter().any(Option::is_some) || (possible.is_empty() && !is_known(subject));
-        if let Some(doubt) = outcome.doubt.filter(|_| effects.is_empty() && is_open) {
-            self.verdict
-                .undecided
-                .push(format!("{event}: not known, because {}", line(doubt)));
-        } else if effects.is_empty() && outcome.has(Kind::FencingDisputed) && !is_known(subject) {
-            self.verdict.undecided.push(format!(
-                "{event}: not known, because the fencing may not work"
-            ));
-        }
-        self.verdict
-            .failures
-            .extend(effects.into_iter().map(|effect| {
-                let who = Subject {
-                    text: name(effect.resource),
-                    is_plural: false,
-                };
-                format!(
-                    "{event}: {}",
-                    effect.kind.describe(&who, effect.place, None, false)
-                )
-            }));
+    /// Returns a node that the simulation fences, although the files do not show that this works.
+    pub(super) fn unproven_fencing(&self) -> Option<&str> {
+        let mut verdicts = self.events.iter().flat_map(|event| &event.fencing);
+        let unproven = verdicts
+            .find(|node| matches!(node.verdict, Fenceability::Unknown | Fenceability::Disputed))?;
+        Some(&unproven.node)
+    }
+
+    fn outcomes(&self) -> impl Iterator<Item = EventOutcome<'_>> {
+        self.events.iter().map(|event| match event.event {
+            EventKind::Start | EventKind::Now => failures::without_failure(self, event),
+            _ => EventOutcome::new(self, event),
+        })
     }
 }

@@ -5,12 +5,18 @@ use std::io::{self, Write};
 use cib_model::drill::HarmKind;
 use serde::{Serialize, Serializer};
 
-use super::{DrillReport, EventHarm, PlacedInstance, PlayedEvent, RestartedInstance, Separation};
+use super::{
+    DrillGate, DrillReport, EventHarm, PlacedInstance, PlayedEvent, RestartedInstance, Separation,
+    Severity,
+};
 use crate::report::not_checked::NotChecked;
+use crate::report::outcome::Outcome;
 
 #[derive(Serialize)]
 struct Document<'r> {
     schema: u32,
+    outcome: Outcome,
+    worst: Severity,
     pacemaker: &'r str,
     events: Vec<Entry<'r>>,
     not_checked: &'r [NotChecked],
@@ -52,13 +58,26 @@ struct Choice<'r> {
 }
 
 /// Writes the report as JSON.
+#[doc(hidden)]
+#[deprecated(note = "use `json_with_record`, which also tells what was not checked")]
 pub fn json(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
     json_with_record(report, &[], out)
 }
 
-/// Writes the report as JSON, with the parts of the input that were not checked.
+/// Writes the report as JSON, with the parts of the input that were not checked. Its `outcome` is that of the default
+/// [`DrillGate`].
 pub fn json_with_record(
     report: &DrillReport,
+    not_checked: &[NotChecked],
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let outcome = report.outcome(DrillGate::default());
+    json_with_outcome(report, outcome.with_unread(not_checked), not_checked, out)
+}
+
+pub(crate) fn json_with_outcome(
+    report: &DrillReport,
+    outcome: Outcome,
     not_checked: &[NotChecked],
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -69,6 +88,8 @@ pub fn json_with_record(
     });
     let document = Document {
         schema: 1,
+        outcome,
+        worst: report.worst(),
         pacemaker: &report.pacemaker,
         events: entries.collect(),
         not_checked,

@@ -5,7 +5,8 @@ use std::io::{self, Write};
 
 use cib_model::SourceFile;
 
-use super::{FencingReport, ListDetail, Timeouts, json, labels, table};
+use super::table::{details, verdict_style};
+use super::{FencingReport, ListDetail, Timeouts, labels};
 use crate::linter::Config;
 use crate::linter::core_checks::verdict::{Fenceability, FencingFindings, NodeVerdict};
 use crate::linter::project::{LoadError, Project};
@@ -191,14 +192,14 @@ impl FencingCheck {
     /// Writes the report of the command for a terminal with `width` columns.
     pub fn write_text(&self, color: bool, width: usize, out: &mut dyn Write) -> io::Result<()> {
         let timeouts = Some(&self.timeouts);
-        table::details(&self.report, timeouts, color, width).write(out)?;
+        details(&self.report, timeouts, color, width).write(out)?;
         let mut page = Page::new(color, width);
         if let Some(probe) = &self.probe {
             probe.write_text(color, width, out)?;
         }
 
         let style = match self.outcome {
-            Outcome::Passed if self.risk.is_none() => table::verdict_style(&self.report, timeouts),
+            Outcome::Passed if self.risk.is_none() => verdict_style(&self.report, timeouts),
             Outcome::Passed | Outcome::Unknown => Style::Doubtful,
             Outcome::Failed | Outcome::Incomplete => Style::Bad,
         };
@@ -266,7 +267,7 @@ impl FencingCheck {
 
     /// Writes the report of the command as JSON.
     pub fn write_json(&self, out: &mut dyn Write) -> io::Result<()> {
-        json::write(
+        super::json::write(
             &self.report,
             Some(&self.timeouts),
             Some(self),

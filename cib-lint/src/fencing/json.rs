@@ -38,11 +38,15 @@ struct Tool {
 }
 
 /// Writes the report as JSON.
+#[doc(hidden)]
+#[deprecated(note = "use `FencingCheck::write_json`, which has the verdicts and the outcome")]
 pub fn json(report: &FencingReport, out: &mut dyn Write) -> io::Result<()> {
-    json_with_record(report, &[], out)
+    write(report, None, None, &[], out)
 }
 
 /// Writes the report as JSON, with the parts of the input that were not checked.
+#[doc(hidden)]
+#[deprecated(note = "use `FencingCheck::write_json`, which has the verdicts and the outcome")]
 pub fn json_with_record(
     report: &FencingReport,
     not_checked: &[NotChecked],
@@ -51,7 +55,7 @@ pub fn json_with_record(
     json_with_timeouts(report, None, not_checked, out)
 }
 
-/// Like [`json_with_record`], and adds the chain of timeouts.
+/// Writes a report as JSON, without the verdicts and the outcome that [`FencingCheck::write_json`] has.
 pub fn json_with_timeouts(
     report: &FencingReport,
     timeouts: Option<&Timeouts>,
@@ -75,7 +79,7 @@ pub(super) fn write(
             name: TOOL.0,
             version: TOOL.1,
         },
-        report,
+        report: &report.for_json(),
         timeouts,
         probe: check.and_then(|check| check.probe.as_ref()),
         verdicts: check.map(|check| &check.nodes[..]),

@@ -32,6 +32,8 @@ const LEVEL: usize = 1;
 /// Writes the report as a table for a terminal with `width` columns.
 ///
 /// Colours only repeat information that is in the text.
+#[doc(hidden)]
+#[deprecated(note = "use `FencingCheck::write_text`, which ends with the outcome")]
 pub fn table(
     report: &FencingReport,
     color: bool,
@@ -41,7 +43,8 @@ pub fn table(
     table_with_timeouts(report, None, color, width, out)
 }
 
-/// Like [`table`], and adds the chain of timeouts below the nodes.
+/// Writes a report as a table for `width` columns, without the outcome that
+/// [`FencingCheck::write_text`](super::FencingCheck::write_text) has.
 pub fn table_with_timeouts(
     report: &FencingReport,
     timeouts: Option<&Timeouts>,

@@ -23,6 +23,7 @@ pub use gate::Gate;
 pub(crate) use plays::SplitPlay;
 
 use super::core_checks::verdict::NodeVerdict;
+use crate::report::effect::Effect;
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::report::record::Record;
 use crate::report::suggestion::Suggestion;
@@ -49,6 +50,8 @@ pub struct Review {
     pub(crate) file_infos: Vec<FileInfo>,
     /// The gate of each file, once the command has set them.
     pub(crate) gates: Vec<Gate>,
+    /// Whether no finding fails the run, as with `--exit-zero`.
+    pub(crate) is_tolerated: bool,
     /// The upgrades that were checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
     pub(crate) upgrades: BTreeSet<String>,
     /// Whether the clusters can be upgraded node by node, the worst answer first.
@@ -121,6 +124,11 @@ impl Review {
     /// effect is known.
     pub fn effect_of(&self, finding: &ReportedFinding) -> Option<&str> {
         self.suggestion_of(finding)?.effect_summary()
+    }
+
+    /// Returns the values behind [`effect_of`](Self::effect_of). `None` if the suggestion was not tried.
+    pub fn predicted_effect(&self, finding: &ReportedFinding) -> Option<&Effect> {
+        self.suggestion_of(finding)?.effect.as_ref()
     }
 
     /// Returns whether [`Linter::verify_fixes`](crate::Linter::verify_fixes) has left out the fix of a finding, because its budget was used up.

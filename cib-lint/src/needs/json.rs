@@ -6,12 +6,14 @@ use serde::Serialize;
 
 use super::{Need, NeedsReport};
 use crate::report::not_checked::NotChecked;
+use crate::report::outcome::Outcome;
 use crate::text::sanitize::TOOL;
 
 #[derive(Serialize)]
 struct Document<'r> {
     schema: u32,
     tool: Tool,
+    outcome: Outcome,
     #[serde(flatten)]
     report: &'r NeedsReport,
     summary: Summary,
@@ -31,6 +33,8 @@ struct Summary {
 }
 
 /// Writes the report as JSON.
+#[doc(hidden)]
+#[deprecated(note = "use `json_with_record`, which also tells what was not checked")]
 pub fn json(report: &NeedsReport, out: &mut dyn Write) -> io::Result<()> {
     json_with_record(report, &[], out)
 }
@@ -47,6 +51,7 @@ pub fn json_with_record(
             name: TOOL.0,
             version: TOOL.1,
         },
+        outcome: report.outcome(not_checked),
         report,
         summary: Summary {
             needs: report.needs.len(),

@@ -10,6 +10,8 @@ use crate::text::terminal::{Page, Style};
 const STATUS_WIDTH: usize = 14;
 
 /// Writes the report as a table for 80 columns. Colours only repeat information that is in the text.
+#[doc(hidden)]
+#[deprecated(note = "use `table_with_width`")]
 pub fn table(report: &NeedsReport, color: bool, out: &mut dyn Write) -> io::Result<()> {
     table_with_width(report, color, 80, out)
 }

@@ -11,12 +11,15 @@ use crate::report::record::State;
 use crate::text::sanitize::plain;
 
 /// Writes `path:line:column: severity[rule] message` for every finding, and nothing else.
+#[doc(hidden)]
+#[deprecated(note = "use `concise_review`, which also shows causes and regressions")]
 pub fn concise(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     concise_with_causes(report, &[], out)
 }
 
-/// Like [`concise`], and adds `(follows from RULE)` to a consequence of another finding. A cause has the severity of its
-/// worst consequence. Each of the [`Review::regressions`] follows as `warning[regression]`.
+/// Writes `path:line:column: severity[rule] message` for every finding, with `(follows from RULE)` for a consequence.
+/// A cause has the severity of its worst consequence.
+/// Each of the [`Review::regressions`] follows as `warning[regression]`.
 pub fn concise_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     concise_with_causes(&review.report, &review.file_infos, out)?;
     for entry in review.regressions() {

@@ -38,6 +38,8 @@ pub struct TerminalOptions {
 }
 
 /// Writes the findings, the worst first, and a summary. `sources` must be in the order of the report's files.
+#[doc(hidden)]
+#[deprecated(note = "use `fancy_review`, which also tells what was not checked")]
 pub fn fancy(
     report: &Report,
     sources: &[SourceFile],
@@ -52,8 +54,8 @@ pub fn fancy(
     view.write_result(&view.totals.in_report(report), out)
 }
 
-/// Writes the open findings like [`fancy`], each cause with its consequences, the number of accepted findings, the
-/// results of the core checks, and what else was not checked.
+/// Writes the report for a terminal, the worst first: each cause with its consequences, the number of accepted findings, the
+/// results of the core checks, and what else was not checked. `sources` must be in the order of the report's files.
 pub fn fancy_review(
     review: &Review,
     sources: &[SourceFile],

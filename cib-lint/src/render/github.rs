@@ -16,6 +16,8 @@ use crate::report::Report;
 use crate::text::sanitize::plain;
 
 /// Writes one workflow command for every finding. One setting that affects several objects gets one command.
+#[doc(hidden)]
+#[deprecated(note = "use `github_review`, which also tells what was not checked")]
 pub fn github(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     write(report, &[], None, out)
 }
@@ -33,8 +35,8 @@ fn write(
         .try_for_each(|it| writeln!(out, "{}", command(it, root)))
 }
 
-/// Writes the open findings like [`github`], each cause with its consequences, an error for input that could not be read, a warning for each of the [`Review::regressions`], and a notice for anything else
-/// that was not checked.
+/// Writes a workflow command for each cause with its consequences, an error for input that could not be read, a warning
+/// for each of the [`Review::regressions`], and a notice for anything else that was not checked.
 pub fn github_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     github_review_in(None, review, out)
 }

@@ -3,15 +3,19 @@
 //! The types here define a stable format that changes only by additions, so they are separate from the in-memory report
 //! types.
 
+mod fixed;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, BufWriter, Write};
 use std::num::NonZero;
 
 use cib_model::text::Position;
 use cib_rules::Subject;
+use fixed::JsonFixed;
 use serde::{Serialize, Serializer};
 
 use super::common::problems::entries;
+use crate::fix::Fixed;
 use crate::linter::core_checks::CoreResult;
 use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::linter::review::{FileInfo, Review};
@@ -19,18 +23,33 @@ use crate::report::core_outcome::Words;
 use crate::report::effect::Effect;
 use crate::report::identity::Identity;
 use crate::report::not_checked::NotChecked;
+use crate::report::outcome::Outcome;
 use crate::report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix, objects};
 use crate::text::sanitize::TOOL;
 
 /// Writes the report as indented JSON.
+#[doc(hidden)]
+#[deprecated(note = "use `json_review`, which also tells what was not checked")]
 pub fn json(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     write_pretty(report, out)
 }
 
-/// Writes the open findings like [`json`], with `allowed`, `not_checked`, `core_checks`, and the clusters and fingerprints that a
-/// baseline needs.
+/// Writes the report of the command as indented JSON. Its `outcome` is that of the default [`Gate`](crate::Gate).
 pub fn json_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    write_pretty(review, out)
+    json_with_fixes(review, None, out)
+}
+
+/// Like [`json_review`], and adds what `--fix` has done.
+pub(crate) fn json_with_fixes(
+    review: &Review,
+    fixes: Option<&[Fixed]>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let report = JsonReport {
+        fixes: fixes.map(|all| all.iter().map(JsonFixed::new).collect()),
+        ..JsonReport::of_review(review)
+    };
+    write_pretty(&report, out)
 }
 
 /// Writes a value as indented JSON, followed by a newline.
@@ -45,28 +64,7 @@ fn write_pretty(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
 impl Serialize for Review {
     /// Serializes version 1 of the report, with `allowed`, `not_checked` and `clusters`.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let allowed = self.allowed.iter().filter_map(|allowed| {
-            let file = self.report.files.get(allowed.file)?;
-            Some(JsonAllowed {
-                reason: &allowed.reason,
-                finding: JsonFinding::new(
-                    &file.name,
-                    &allowed.finding,
-                    self.file_infos.get(allowed.file),
-                ),
-            })
-        });
-        let mut report = JsonReport::new(&self.report, &self.file_infos);
-        report.not_checked = Some(&self.not_checked);
-        let results = self.core_checks().into_iter();
-        report.core_checks = Some(
-            results
-                .map(|result| JsonCoreCheck::new(result, self))
-                .collect(),
-        );
-        report.allowed = Some(allowed.collect());
-        report.solved = (self.solved > 0).then_some(self.solved);
-        report.serialize(serializer)
+        JsonReport::of_review(self).serialize(serializer)
     }
 }
 
@@ -92,12 +90,16 @@ impl Serialize for ReportedFinding {
 struct JsonReport<'a> {
     schema: u32,
     tool: JsonTool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    outcome: Option<Outcome>,
     files: Vec<JsonFile<'a>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     clusters: Vec<JsonCluster<'a>>,
     #[serde(serialize_with = "findings")]
     findings: (&'a Report, &'a [FileInfo]),
     summary: JsonCounts,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    effective_summary: Option<JsonCounts>,
     #[serde(skip_serializing_if = "Option::is_none")]
     solved: Option<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -106,6 +108,8 @@ struct JsonReport<'a> {
     not_checked: Option<&'a [NotChecked]>,
     #[serde(skip_serializing_if = "Option::is_none")]
     core_checks: Option<Vec<JsonCoreCheck<'a>>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fixes: Option<Vec<JsonFixed<'a>>>,
 }
 
 #[derive(Serialize)]
@@ -118,6 +122,9 @@ struct JsonCoreCheck<'a> {
     reason: Option<String>,
     help: Option<String>,
     evidence: Option<String>,
+    nodes: BTreeSet<String>,
+    devices: BTreeSet<String>,
+    causes: Vec<&'static str>,
 }
 
 impl<'a> JsonCoreCheck<'a> {
@@ -127,9 +134,12 @@ impl<'a> JsonCoreCheck<'a> {
             inventory: review.file_infos[result.file].identity.inventory.as_deref(),
             check: Words::of(result.check).id,
             result: result.outcome.status.name(),
+            causes: result.causes(),
             reason: result.outcome.reason,
             help: result.outcome.help,
             evidence: result.outcome.evidence,
+            nodes: result.outcome.basis.concerned.nodes,
+            devices: result.outcome.basis.concerned.devices,
         }
     }
 }
@@ -338,6 +348,34 @@ fn locations<S: Serializer>(locations: &[Location], serializer: S) -> Result<S::
 }
 
 impl<'a> JsonReport<'a> {
+    fn of_review(review: &'a Review) -> Self {
+        let allowed = review.allowed.iter().filter_map(|allowed| {
+            let file = review.report.files.get(allowed.file)?;
+            Some(JsonAllowed {
+                reason: &allowed.reason,
+                finding: JsonFinding::new(
+                    &file.name,
+                    &allowed.finding,
+                    review.file_infos.get(allowed.file),
+                ),
+            })
+        });
+        let results = review.core_checks().into_iter();
+        Self {
+            outcome: Some(review.enforced_outcome()),
+            effective_summary: Some(JsonCounts::new(review.effective_counts())),
+            solved: (review.solved > 0).then_some(review.solved),
+            allowed: Some(allowed.collect()),
+            not_checked: Some(&review.not_checked),
+            core_checks: Some(
+                results
+                    .map(|result| JsonCoreCheck::new(result, review))
+                    .collect(),
+            ),
+            ..Self::new(&review.report, &review.file_infos)
+        }
+    }
+
     fn new(report: &'a Report, file_infos: &'a [FileInfo]) -> Self {
         Self {
             schema: 1,
@@ -349,6 +387,9 @@ impl<'a> JsonReport<'a> {
             clusters: clusters(report, file_infos),
             findings: (report, file_infos),
             summary: JsonCounts::new(report.counts()),
+            outcome: None,
+            effective_summary: None,
+            fixes: None,
             solved: None,
             allowed: None,
             not_checked: None,

@@ -12,12 +12,14 @@ use crate::report::Report;
 use crate::text::markdown::inline;
 
 /// Writes a heading with the numbers, and a table with the findings, the worst first.
+#[doc(hidden)]
+#[deprecated(note = "use `markdown_review`, which also tells what was not checked")]
 pub fn markdown(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let problems = problems(report, &[]);
     write(&Totals::of(&problems).in_report(report), &[], problems, out)
 }
 
-/// Writes the open findings like [`markdown`], each cause with its consequences, and a list of the core checks and
+/// Writes the outcome as a heading, a table with each cause and its consequences, and a list of the core checks and
 /// of what was not checked.
 pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     let problems = problems(&review.report, &review.file_infos);

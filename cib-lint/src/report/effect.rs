@@ -16,7 +16,7 @@ const MAX_NAMED: usize = 5;
 
 /// What the cluster does when a command or a fix is applied. Fence devices do not count as services.
 #[derive(Debug, Clone, Default, Serialize)]
-pub(crate) struct Effect {
+pub struct Effect {
     /// A phrase that can follow "this", such as "restarts `vip` and `db`". `None` if nothing happens.
     pub(crate) summary: Option<String>,
     /// Why the effect was not simulated, as a clause that can follow "because".
@@ -38,15 +38,41 @@ pub(crate) struct Effect {
     pub(crate) is_limited_to_operations: bool,
 }
 
-#[derive(Debug, Clone, Serialize)]
-struct ServiceAction {
-    action: &'static str,
-    resource: String,
-    from: Option<String>,
-    to: Option<String>,
+/// An action on a service, as a part of an [`Effect`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct ServiceAction {
+    /// One of `start`, `stop`, `restart`, `reload`, `move`, `migrate`, `promote` and `demote`.
+    pub action: &'static str,
+    /// The id of the primitive.
+    pub resource: String,
+    /// The node on which the resource runs before.
+    pub from: Option<String>,
+    /// The node on which the resource runs afterwards.
+    pub to: Option<String>,
 }
 
 impl Effect {
+    /// Returns whether the effect was simulated. If not, the lists are empty.
+    pub fn is_simulated(&self) -> bool {
+        self.reason.is_none()
+    }
+
+    /// Returns the actions on services.
+    pub fn actions(&self) -> &[ServiceAction] {
+        &self.actions
+    }
+
+    /// Returns the nodes that are fenced.
+    pub fn fenced(&self) -> &[String] {
+        &self.fenced
+    }
+
+    /// Returns the nodes that are unfenced.
+    pub fn unfenced(&self) -> &[String] {
+        &self.unfenced
+    }
+
     /// Returns the effect that a comparison predicts or, if it predicts none, that its differences imply.
     pub(crate) fn of(diff: &Diff, [old, new]: [&Cluster<'_>; 2]) -> Self {
         let is_service =

@@ -29,6 +29,10 @@ pub struct NotChecked {
     pub message: String,
     /// Advice on how to get the part checked, unless the message includes it.
     pub help: Option<String>,
+    /// For a regression, the nodes that have become worse or unknown.
+    pub nodes: Vec<String>,
+    /// For a regression, the rule that would report it, if it were not accepted or ignored.
+    pub rule: Option<&'static str>,
     /// Entries with the same cause and topic differ only in names, so a terminal shows one of them.
     pub(crate) topic: Topic,
     /// The index of the CIB in the report, if the entry is about one.
@@ -161,6 +165,8 @@ impl NotChecked {
             position: None,
             message: message.to_string(),
             help: None,
+            nodes: Vec::new(),
+            rule: None,
             topic: Topic::General,
             main_file: None,
             skip_reason: None,
@@ -241,6 +247,10 @@ impl Serialize for NotChecked {
             column: Option<u32>,
             message: &'a str,
             help: Option<&'a str>,
+            #[serde(skip_serializing_if = "<[String]>::is_empty")]
+            nodes: &'a [String],
+            #[serde(skip_serializing_if = "Option::is_none")]
+            rule: Option<&'static str>,
         }
         let is_unread = self.cause.is_unread();
         let item = Item {
@@ -251,6 +261,8 @@ impl Serialize for NotChecked {
             column: self.position.map(|it| it.column),
             message: &self.message,
             help: self.help.as_deref(),
+            nodes: &self.nodes,
+            rule: self.rule,
         };
         item.serialize(serializer)
     }

@@ -85,11 +85,12 @@ fn create(path: &Path, content: &[u8], builder: &mut Builder<'_, '_>) -> Result<
 }
 
 fn replace_existing(name: &Path, old: Option<&[u8]>, new: &[u8]) -> Result<(), WriteError> {
-    let path = name.canonicalize()?;
-    if !fs::metadata(&path)?.is_file() {
+    // A pipe behind `/dev/stdout` has no path, so this comes first.
+    if !fs::metadata(name)?.is_file() {
         return Err(WriteError::Irregular);
     }
 
+    let path = name.canonicalize()?;
     check_unsigned(name)?;
     check_unsigned(&path)?;
     // A rename needs only write access to the folder, so check write access to the file explicitly.

@@ -129,7 +129,8 @@ fn json_matches_schema() {
     }
     let output = run(&["--format", "json", "--event", "web2 fails", EXAMPLE]);
     let report: Value = serde_json::from_slice(&output.stdout).unwrap();
-    let wanted = serde_json::json!({"schema": 1, "pacemaker": "2.1.5", "not_checked": [], "events": [{
+    let wanted = serde_json::json!({"schema": 1, "pacemaker": "2.1.5", "not_checked": [],
+    "outcome": "failed", "worst": "outage", "events": [{
     "event": "node-fails", "subject": "web2", "known": true, "placement": [
         {"resource": "db", "node": "web1", "role": "promoted"},
         {"resource": "fence-web1", "node": null, "role": "stopped"},

@@ -4,6 +4,7 @@ mod causes;
 mod endings;
 mod exit_codes;
 mod formats;
+mod json;
 mod masks;
 mod quiet;
 

@@ -1,9 +1,12 @@
-//! The last lines of a log agree with the exit status, with each `--fail-on`.
+//! The last lines of a log agree with the exit status and with the outcome in JSON, with each `--fail-on`.
 
-use cib_tests::ending::{fault, stated_status};
+use std::fs;
+
+use cib_tests::ending::{agrees, fault, stated_status};
 use cib_tests::sample_size::{cluster_numbers, sample_or_full};
+use serde_json::Value;
 
-use crate::command::{cib_lint, write_files};
+use crate::command::{cib_lint, text, write_files};
 use crate::generator::generate;
 use crate::parallel;
 
@@ -11,14 +14,33 @@ fn faults(number: u64) -> Vec<String> {
     let folder = tempfile::tempdir().unwrap();
     write_files(&generate(number).0, folder.path());
 
+    let run = |arguments: &[&str]| {
+        let ran = cib_lint(
+            folder.path(),
+            &[arguments, &["--output=json:report"]].concat(),
+        );
+        let json = fs::read(folder.path().join("report")).unwrap();
+        let report: Value = serde_json::from_slice(&json).unwrap();
+        (ran, text(&report["outcome"]).to_owned())
+    };
+
     let mut faults = Vec::new();
     for severity in ["error", "warning", "info"] {
-        let ran = cib_lint(folder.path(), &["--fail-on", severity]);
-        let problem = fault(ran.code, &ran.stdout, &ran.stderr);
+        let (ran, outcome) = run(&["--fail-on", severity]);
+        let differs = !agrees(&outcome, ran.code, ran.stderr.lines().last());
+        let problem = fault(ran.code, &ran.stdout, &ran.stderr).or(differs.then_some(&outcome));
         faults.extend(problem.map(|problem| format!("cluster {number}: {problem}: {ran:?}")));
     }
     for command in [&["fencing"][..], &["drill", "--event=node1 fails"]] {
-        let ran = cib_lint(folder.path(), command);
+        let (ran, outcome) = run(command);
+        // The last paragraph, which may be wrapped.
+        if !agrees(
+            &outcome,
+            ran.code,
+            ran.stdout.trim_end().rsplit("\n\n").next(),
+        ) {
+            faults.push(format!("cluster {number}: {outcome}: {ran:?}"));
+        }
         let says_failed = ran
             .stdout
             .lines()

@@ -22,6 +22,7 @@ pub const NO_FENCE_DEVICE: &str = fencing::missing::no_fence_device::RULE.id;
 pub const NODE_NOT_IN_COROSYNC: &str = corosync::node_not_in_corosync::RULE.id;
 pub const NODE_WITHOUT_FENCING: &str = fencing::missing::node_without_fencing::RULE.id;
 pub const PARAMETER_UNKNOWN: &str = primitives::parameter_unknown::RULE.id;
+pub const PASSWORD_IN_CLEAR: &str = primitives::password_in_clear::RULE.id;
 pub const QUORUM_DEPENDS_ON_ONE_HYPERVISOR: &str =
     quorum::quorum_depends_on_one_hypervisor::RULE.id;
 pub const RESOURCE_FAILED: &str = status::resource_failed::RULE.id;

@@ -1,5 +1,10 @@
 //! Compares cib-lint with crmsh, pcs and other tools.
 
+#![allow(
+    deprecated,
+    reason = "the older calls must keep working, and skip work that is not needed here"
+)]
+
 mod coverage;
 mod crm_text;
 mod crmsh;

@@ -38,7 +38,7 @@ pub(in crate::cli) fn run(
         format: arguments.output.format,
         ..ReviewOptions::default()
     };
-    let reviewed =
+    let mut reviewed =
         generate_for_running_votes(&spec, &context, files.running_votes.as_ref(), options)
             .map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
     // In a terminal, the configuration would push the messages off the screen.
@@ -46,8 +46,11 @@ pub(in crate::cli) fn run(
     if prints_text && io::stdout().is_terminal() {
         messages.defer();
     }
-    if context.base.is_none() && !arguments.new {
-        new_configuration::check(arguments.output.format, messages)?;
+    if context.base.is_none()
+        && !arguments.new
+        && let Some(warning) = new_configuration::check(arguments.output.format)?
+    {
+        reviewed.add_warning(warning);
     }
 
     if let Some(path) = &arguments.output.output

@@ -7,7 +7,7 @@ use cib_model::internal::Phase;
 use cib_model::text::truncated_list;
 
 use super::{Line, MAX_NAMES};
-use crate::review::Safety;
+use crate::diagnostic::safety::Safety;
 use crate::review::warnings::NODE_FENCED;
 
 /// Returns the predicted actions and the traps.

@@ -1,4 +1,4 @@
-//! The library returns the warnings and the bytes that the command prints.
+//! The library returns the warnings and the bytes that the command prints, and JSON has the same warnings.
 
 use std::cell::Cell;
 use std::fs;
@@ -9,6 +9,7 @@ use cib_model::SourceFile;
 use cib_tests::sample_size::{seed, sweep_size};
 use proptest::sample::select;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
+use serde_json::Value;
 
 use super::specs::RandomSpec;
 use super::{bases, specs};
@@ -51,7 +52,43 @@ fn compare(wanted: &RandomSpec, base: Option<&SourceFile>, format: Format) -> Op
         printed,
         warnings.iter().map(ToString::to_string).collect::<Vec<_>>()
     );
+
+    assert!(
+        warnings.iter().all(|warning| !warning.rules.is_empty()),
+        "{warnings:?}"
+    );
+    if format == Format::Json {
+        assert_eq!(printed, warnings_in_json(&bytes));
+    }
     Some(warnings.len())
+}
+
+/// Returns the warnings of a plan in the layout of stderr. Each rule that a message names must be among its ids.
+fn warnings_in_json(plan: &[u8]) -> Vec<String> {
+    let plan: Value = serde_json::from_slice(plan).unwrap();
+    let notes = plan["notes"].as_array().unwrap().iter();
+    let warnings = notes.filter(|note| note["severity"] == "warning");
+    let printed = |note: &Value| {
+        let message = note["message"].as_str().unwrap();
+        let ids = note["rules"].as_array().unwrap();
+        for rule in cib_rules::ALL {
+            let is_named = message.contains(&format!("({})", rule.id));
+            assert!(!is_named || ids.contains(&rule.id.into()), "{note}");
+        }
+        let line = |start, key: &str| {
+            note[key]
+                .as_str()
+                .map(|text| format!("\n{start} {text}"))
+                .unwrap_or_default()
+        };
+        [
+            message.to_owned(),
+            line(" -->", "place"),
+            line("  help:", "help"),
+        ]
+        .concat()
+    };
+    warnings.map(printed).collect()
 }
 
 #[test]
@@ -67,16 +104,16 @@ fn library_agrees_with_the_command() {
         ..Config::default()
     };
     let (results, warnings) = (Cell::new(0), Cell::new(0));
-    let inputs = (
-        specs::random_spec(),
-        bases::base(),
-        select(Format::ALL.to_vec()),
-    );
+    let mut other_formats = Format::ALL.to_vec();
+    other_formats.retain(|format| *format != Format::Json);
+    let inputs = (specs::random_spec(), bases::base(), select(other_formats));
     let outcome = TestRunner::new(config).run(&inputs, |(wanted, recipe, format)| {
         let base = recipe.map(|recipe| SourceFile::new("cib.xml", recipe.document(&wanted.spec)));
-        if let Some(number) = compare(&wanted, base.as_ref(), format) {
-            results.set(results.get() + 1);
-            warnings.set(warnings.get() + number);
+        for format in [format, Format::Json] {
+            if let Some(number) = compare(&wanted, base.as_ref(), format) {
+                results.set(results.get() + 1);
+                warnings.set(warnings.get() + number);
+            }
         }
         Ok(())
     });

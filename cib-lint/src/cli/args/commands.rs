@@ -268,7 +268,7 @@ pub(in crate::cli) struct DrillArgs {
     pub(in crate::cli) why: Option<String>,
     /// Exit with status 1 if any event has this result or a worse one, unless cib-lint.toml accepts it
     #[arg(long, value_name = "RESULT")]
-    pub(in crate::cli) fail_on: Option<crate::drill::gate::Limit>,
+    pub(in crate::cli) fail_on: Option<crate::drill::failures::Limit>,
     /// Output format
     #[arg(long, default_value = "text")]
     pub(in crate::cli) format: TableFormat,

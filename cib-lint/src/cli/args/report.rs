@@ -9,7 +9,7 @@ use crate::text::sanitize::plain;
 
 #[derive(Debug, Clone, clap::Args)]
 pub(in crate::cli) struct ReportArgs<F: ValueEnum + Send + Sync + 'static> {
-    /// Write the report to FILE instead of printing it; with FORMAT, as in `json:report.json`, in addition. Can be repeated
+    /// Write the report to FILE instead of printing it; with FORMAT, as in `json:report.json`, in addition. `-` is standard output. Can be repeated
     #[arg(long, short, value_name = "[FORMAT:]FILE", value_parser = destination::<F>)]
     pub(in crate::cli) output: Vec<(Option<F>, PathBuf)>,
     /// Exit with 0 instead of 1; input that cannot be read still fails
@@ -61,9 +61,15 @@ impl<F: ValueEnum + Copy + Send + Sync> ReportArgs<F> {
         notes
     }
 
+    /// Returns whether the main report is printed. It is not if an output takes its place.
     pub(in crate::cli) fn prints(&self) -> bool {
-        self.output.iter().all(|(format, _)| format.is_some())
+        let mut outputs = self.output.iter();
+        outputs.all(|(format, path)| format.is_some() && !is_stdout(path))
     }
+}
+
+pub(in crate::cli) fn is_stdout(path: &Path) -> bool {
+    path == Path::new("-") || path == Path::new("/dev/stdout")
 }
 
 /// Returns the name of the format that the extension of a file selects.

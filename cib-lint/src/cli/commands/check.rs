@@ -46,9 +46,10 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
 
     // `--fix` comes first, so that the report has what remains.
     let stream = report_stream(&args, &jobs);
+    let mut fixes = Vec::new();
     let jobs: Vec<_> = jobs
         .into_iter()
-        .map(|job| prepare_sources(job, &scopes, stream, &mut not_checked))
+        .map(|job| prepare_sources(job, &scopes, stream, &mut fixes, &mut not_checked))
         .collect();
     if !args.quiet {
         for job in &jobs {
@@ -82,6 +83,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
         .iter()
         .map(|scope| gate(&scopes[*scope].args));
     results.review.gates = gates.collect();
+    results.review.is_tolerated = args.report.exit_zero;
     let status = results.review.stated_outcome().exit_status();
     results.merge_repeated_findings();
 
@@ -99,6 +101,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
         sources: results.sources,
         clusters,
         predictions,
+        fixes: args.fixes.fix.then_some(fixes),
         title: args.title.clone(),
         author: args.author.clone(),
     };
@@ -164,9 +167,8 @@ fn report_stream(args: &LintArgs, jobs: &[ClusterJob<InputFile>]) -> Stream {
 }
 
 fn gate(args: &LintArgs) -> Gate {
-    let fail_on = args.fail_on.map(Into::into).or(Gate::default().fail_on);
     Gate {
-        fail_on: if args.report.exit_zero { None } else { fail_on },
+        fail_on: args.fail_on.map(Into::into).or(Gate::default().fail_on),
         strict: args.strict,
     }
 }

@@ -91,23 +91,29 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         color,
         |format, terminal, out| match format {
             DiffFormat::Markdown => compare::markdown(&report, out),
-            DiffFormat::Json => compare::json(&report, out),
+            DiffFormat::Json => compare::json_with_gate(&report, &gate(args, is_strict), out),
             _ => compare::text(&report, terminal.color, terminal.width, out),
         },
     )?;
-    let gate = DiffGate {
-        strict: is_strict,
-        ..DiffGate::default()
-    };
-    Ok(exit_status(&report, args, gate))
+    Ok(exit_status(&report, args, gate(args, is_strict)))
 }
 
-/// Returns the exit status for a gate that the flags can override, and prints why a report is incomplete.
+/// Returns the gate of `--fail-on` and `--strict`.
+fn gate(args: &DiffArgs, strict: bool) -> DiffGate {
+    let mut gate = DiffGate {
+        strict,
+        ..DiffGate::default()
+    };
+    if !args.fail_on.is_empty() {
+        gate.fail_on.clone_from(&args.fail_on);
+    }
+    gate
+}
+
+/// Returns the exit status, and prints why a report is incomplete.
 fn exit_status(report: &DiffReport, args: &DiffArgs, mut gate: DiffGate) -> u8 {
     if args.report.exit_zero {
         gate.fail_on.clear();
-    } else if !args.fail_on.is_empty() {
-        gate.fail_on.clone_from(&args.fail_on);
     }
 
     output::print_messages(&lines::unread_lines(&report.not_checked));
@@ -149,8 +155,9 @@ fn print_plan(args: &DiffArgs, plan: &Plan, report: &DiffReport) -> CommandResul
         Color::Never,
         |_, _, out| out.write_all(plan.text.as_bytes()),
     )?;
+    // A plan fails only for what `--fail-on` names.
     let gate = DiffGate {
-        fail_on: Vec::new(),
+        fail_on: args.fail_on.clone(),
         strict: false,
     };
     Ok(exit_status(report, args, gate))

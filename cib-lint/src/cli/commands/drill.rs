@@ -8,9 +8,9 @@ use crate::cli::CommandResult;
 use crate::cli::args::{Color, DrillArgs, TableFormat};
 use crate::cli::output;
 use crate::cli::parallel;
-use crate::drill::gate::{self, Verdict};
-use crate::drill::result_line::{has_failed, result_line};
-use crate::drill::{self, DrillReport, Placements};
+use crate::drill::failures::{Limit, Verdict};
+use crate::drill::result_line::result_line;
+use crate::drill::{self, DrillGate, DrillReport, Placements};
 use crate::report::outcome::Outcome;
 use crate::system::terminal::wrap;
 use crate::text::phrases::list;
@@ -91,20 +91,12 @@ fn print_verdict(verdict: &Verdict) -> CommandResult<()> {
     Ok(())
 }
 
-/// Returns the outcome of the run. `verdict` is that of `--fail-on`.
-fn outcome(args: &DrillArgs, report: &DrillReport, verdict: Option<&Verdict>) -> Outcome {
-    let fails = match verdict {
-        Some(verdict) if verdict.failures.is_empty() && !verdict.undecided.is_empty() => {
-            return Outcome::Incomplete;
-        }
-        Some(verdict) => !verdict.failures.is_empty(),
-        None if args.event.is_some() => has_failed(report),
-        None => report.gaps().next().is_some(),
-    };
-    if fails && !args.report.exit_zero {
-        Outcome::Failed
-    } else {
-        Outcome::Passed
+fn gate(args: &DrillArgs) -> DrillGate {
+    match args.fail_on {
+        Some(Limit::Outage) => DrillGate::Outage,
+        Some(Limit::Harm) => DrillGate::Harm,
+        None if args.event.is_some() => DrillGate::Events,
+        None => DrillGate::Placement,
     }
 }
 
@@ -148,16 +140,21 @@ pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
         })?;
         let report = report.ok_or_else(|| IncompleteCib::new(project.source.name(), cluster))?;
         let report = report.with_lines(project);
-        let verdict = args
-            .fail_on
-            .map(|limit| gate::check(&report, limit, &scope.known_cases));
-        let outcome = outcome(args, &report, verdict.as_ref()).with_unread(&project.unread);
+        let (enforced, verdict) = report.judge(gate(args), &|event, subject| {
+            let mut cases = scope.known_cases.iter();
+            cases.any(|case| case.event.matches(event) && case.subject.matches(subject))
+        });
+        let outcome = match enforced {
+            Outcome::Failed if args.report.exit_zero => Outcome::Passed,
+            outcome => outcome,
+        };
+        let [enforced, outcome] = [enforced, outcome].map(|it| it.with_unread(&project.unread));
         report::write(
             (&args.report, args.format),
             args.cluster.inputs(),
             color,
             |format, look, out| match format {
-                TableFormat::Json => drill::json_with_record(&report, &not_checked, out),
+                TableFormat::Json => drill::json_with_outcome(&report, enforced, &not_checked, out),
                 TableFormat::Text if args.event.is_none() && args.why.is_none() => {
                     drill::table(&report, look.color, look.width, out)
                 }
@@ -180,9 +177,7 @@ pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
                 }
             },
         )?;
-        if let Some(verdict) = &verdict {
-            print_verdict(verdict)?;
-        }
+        print_verdict(&verdict)?;
         // Skip the destructors: the process is about to exit.
         std::mem::forget(report);
         Ok(outcome == Outcome::Failed)

@@ -6,6 +6,7 @@ use crate::cli::args::{Color, NeedsArgs, TableFormat};
 use crate::cli::output;
 use crate::needs::{self, NeedsReport};
 use crate::report::not_checked::lines;
+use crate::report::outcome::Outcome;
 
 /// Runs `cib-lint needs`. A dependency that no constraint ensures gives exit status 1.
 pub(in crate::cli) fn run(args: &NeedsArgs, color: Color) -> CommandResult {
@@ -25,6 +26,6 @@ pub(in crate::cli) fn run(args: &NeedsArgs, color: Color) -> CommandResult {
         if args.format != TableFormat::Json {
             output::print_messages(&lines::unchecked_lines(&not_checked));
         }
-        Ok(report.gaps().next().is_some() && !args.report.exit_zero)
+        Ok(report.outcome(&not_checked) == Outcome::Failed && !args.report.exit_zero)
     })
 }

@@ -81,7 +81,7 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
 
     // A certain failure counts even if much else is unknown.
     if cluster.fencing_enabled() == Some(false) {
-        return Reason::FencingDisabled.into();
+        return CoreOutcome::about_nodes(Reason::FencingDisabled, &nodes.broken | &nodes.essential);
     }
     if !nodes.broken.is_empty() {
         return CoreOutcome::about_nodes(Reason::NoWorkingDevice, &nodes.broken | &nodes.essential);

@@ -33,9 +33,18 @@ impl Review {
         self.outcome_by_file(|_| gate)
     }
 
-    /// Returns the outcome that the reports state: that for the [gate of each file](Self::gate_of).
-    pub(crate) fn stated_outcome(&self) -> Outcome {
+    /// Returns the outcome for the [gate of each file](Self::gate_of), whether or not the run tolerates a failure.
+    pub(crate) fn enforced_outcome(&self) -> Outcome {
         self.outcome_by_file(|file| self.gate_of(file))
+    }
+
+    /// Returns the outcome from which the exit status follows.
+    pub(crate) fn stated_outcome(&self) -> Outcome {
+        self.outcome_by_file(|file| {
+            let gate = self.gate_of(file);
+            let fail_on = gate.fail_on.filter(|_| !self.is_tolerated);
+            Gate { fail_on, ..gate }
+        })
     }
 
     /// Returns the gate that the settings give a file, or else the default.

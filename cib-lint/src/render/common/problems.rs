@@ -12,10 +12,10 @@ use foldhash::HashMap;
 
 use super::consequence::Consequence;
 use super::group::{merge_by_key, names, wording};
-use crate::linter::review::FileInfo;
+use crate::linter::review::{FileInfo, Review};
 use crate::report::record::{Record, SharedBy};
 use crate::report::suggestion::Suggestion;
-use crate::report::{Report, ReportedFinding};
+use crate::report::{Counts, Report, ReportedFinding};
 use crate::text::phrases::{count, first_clause};
 
 /// The maximum number of objects that a problem lists.
@@ -45,6 +45,26 @@ pub(crate) struct Entry<'r> {
     breaks_fencing: bool,
     pub(crate) suggestion: Option<&'r Suggestion>,
     shared: Option<&'r SharedBy>,
+}
+
+impl Review {
+    /// Returns each open finding with the severity that the reports show. A warning counts as an error if it leaves a
+    /// node broken, and a cause has the severity of its worst consequence.
+    pub fn effective_severities(&self) -> Vec<(&ReportedFinding, Severity)> {
+        let entries = entries(&self.report, &self.file_infos).into_iter();
+        entries
+            .map(|entry| (entry.finding, entry.severity))
+            .collect()
+    }
+
+    /// Counts the open findings by their [effective severity](Self::effective_severities).
+    pub fn effective_counts(&self) -> Counts {
+        Counts::of(
+            self.effective_severities()
+                .into_iter()
+                .map(|(_, severity)| severity),
+        )
+    }
 }
 
 /// Returns the findings of a report in order. A finding has no cause if that is not in the report, because it is accepted.

@@ -46,11 +46,15 @@ pub(crate) fn result_line(review: &Review, totals: &Totals) -> String {
                 status,
             ]
         }
-        _ if totals.worst() == Some(Severity::Error) => [
-            Some(format!("Not enforced (`--exit-zero`): {found}")),
-            failing_checks(review, &rows),
-            status,
-        ],
+        _ if totals.worst() == Some(Severity::Error)
+            || (review.is_tolerated && review.enforced_outcome() == Outcome::Failed) =>
+        {
+            [
+                Some(format!("Not enforced (`--exit-zero`): {found}")),
+                failing_checks(review, &rows),
+                status,
+            ]
+        }
         _ => return describe_success(review, totals, &rows, outcome, status),
     };
     plain(&clauses.into_iter().flatten().collect::<Vec<_>>().join("; ")).into_owned()

@@ -44,7 +44,7 @@ pub(super) fn of(group: &Group, series: &Series<'_>) -> Vec<String> {
     };
     let linter = Linter::new(series.config.clone()).with_previews(Previews::None);
     let report = series.with_cluster(setting.map_or(group.file, |(_, file)| file), |cluster| {
-        linter.lint(cluster.parsed().source)
+        linter.report_only(std::slice::from_ref(cluster.parsed().source))
     });
     let findings = report
         .iter()

@@ -3,7 +3,8 @@
 use cib_lint::fencing::FencingCheck;
 use cib_lint::{Config, Gate, Linter, Outcome, Severity, SourceFile};
 use cib_tests::cases::{self, completed};
-use cib_tests::ending::{check_line, fault};
+use cib_tests::ending::{agrees, check_line, fault};
+use serde_json::Value;
 
 use crate::support::sandbox::{RunResult, Sandbox};
 use crate::support::small_cluster::{files, nodes, with_bmcs};
@@ -29,10 +30,13 @@ fn last_line_agrees_with_exit_status_in_all_examples() {
             sandbox.write(source.name(), source.text());
         }
         for severity in [Severity::Error, Severity::Warning, Severity::Info] {
-            let mut args = vec!["--fail-on", severity.name()];
+            let mut args = vec!["--output=json:report", "--fail-on", severity.name()];
             args.extend(sources.iter().map(SourceFile::name));
             let ran = sandbox.run(&args);
-            let problem = fault(ran.code, &ran.stdout, &ran.stderr);
+            let report: Value = serde_json::from_str(&sandbox.read("report")).unwrap();
+            let outcome = report["outcome"].as_str().unwrap();
+            let differs = !agrees(outcome, ran.code, ran.stderr.lines().last());
+            let problem = fault(ran.code, &ran.stdout, &ran.stderr).or(differs.then_some(outcome));
             wrong.extend(problem.map(|problem| format!("{}: {problem}: {ran:?}", example.title)));
         }
     }
@@ -68,6 +72,12 @@ fn each_outcome_has_its_line() {
             "--fail-on=error",
             0,
             format!("No errors in {both} (1 warning), but the check of quorum fails."),
+        ),
+        (
+            "no-quorum-policy=stpo",
+            "--exit-zero",
+            0,
+            format!("Not enforced (`--exit-zero`): 1 warning in {both}; the check of"),
         ),
         (
             "stonith-enabled=false",

@@ -221,3 +221,10 @@ fn unreadable_file_does_not_stop_other_files() {
     let report: serde_json::Value = serde_json::from_str(&result.stdout).unwrap();
     assert_eq!(report["files"][1]["name"], "c.xml");
 }
+
+#[test]
+fn usage_error_is_unknown_only_for_the_nagios_format() {
+    let status = |arguments: &[&str]| Sandbox::new(&[]).run(arguments).code;
+    assert_eq!(status(&["--exclude", "nagios", "--stict", "."]), 2);
+    assert_eq!(status(&["status", "--format", "nagios", "--stict", "."]), 3);
+}

@@ -14,11 +14,12 @@ use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
-/// Returns the source files of a cluster, with fixes applied if `--fix` is given.
+/// Returns the source files of a cluster, with fixes applied if `--fix` is given. These are added to `attempted`.
 pub(super) fn prepare_sources(
     job: ClusterJob<InputFile>,
     scopes: &[SettingsScope],
     stream: Stream,
+    attempted: &mut Vec<Fixed>,
     not_checked: &mut Vec<NotChecked>,
 ) -> ClusterJob<SourceFile> {
     let scope = &scopes[job.scope];
@@ -35,7 +36,12 @@ pub(super) fn prepare_sources(
     for (read, result) in job.files.into_iter().zip(results) {
         match result {
             None => files.push(read.source),
-            Some(Ok(fixed)) => files.push(fixed.source),
+            Some(Ok(fixed)) => {
+                files.push(fixed.source.clone());
+                if !fixed.applied.is_empty() || !fixed.refused.is_empty() {
+                    attempted.push(fixed);
+                }
+            }
             Some(Err(error)) => {
                 output::print_message(&error);
                 not_checked.push(

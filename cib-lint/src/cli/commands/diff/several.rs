@@ -7,13 +7,13 @@ use cib_model::input::FileKind;
 use cib_model::internal::Play;
 
 use super::clusters::{Clusters, describe_accessory, is_accessory};
-use super::{exit_status, report};
+use super::{exit_status, gate, report};
 use crate::cli::args::Color;
 use crate::cli::args::diff::{DiffArgs, DiffFormat};
 use crate::cli::input::{self, InputFile};
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR, output};
-use crate::compare::{self, DiffGate, DiffReport};
+use crate::compare::{self, DiffReport};
 use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
 use crate::linter::project::have_same_texts;
 use crate::render::TerminalOptions;
@@ -99,16 +99,8 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
         color,
         |format, terminal, out| write(&reports, format, terminal, out),
     )?;
-    let status = |(report, strict): &(DiffReport, bool)| {
-        exit_status(
-            report,
-            args,
-            DiffGate {
-                strict: *strict,
-                ..DiffGate::default()
-            },
-        )
-    };
+    let status =
+        |(report, strict): &(DiffReport, bool)| exit_status(report, args, gate(args, *strict));
     Ok(reports.iter().map(status).max().unwrap_or_default())
 }
 

@@ -133,7 +133,7 @@ impl Comparison<'_> {
                 quoted_names(&names),
                 decline.predicate()
             );
-            self.warn(message, Some(cover), None);
+            self.warn(message, names, Some(cover), None);
         }
 
         let lists_nodes = self.review.file_infos[self.main_file]
@@ -149,7 +149,7 @@ impl Comparison<'_> {
                 .iter()
                 .find(|result| result.outcome.is_excerpt())
                 .unwrap_or(&results[0]);
-            self.warn(message, None, cause.outcome.help.clone());
+            self.warn(message, unknown.clone(), None, cause.outcome.help.clone());
         }
         !worse.is_empty() || !unknown.is_empty()
     }
@@ -248,7 +248,7 @@ impl Comparison<'_> {
                 .candidates
                 .about(alike[0].check, Impact::LeavesOpen)
                 .find_map(Candidate::cover);
-            self.warn(message, cover, alike[0].outcome.help.clone());
+            self.warn(message, Vec::new(), cover, alike[0].outcome.help.clone());
         }
         is_worse
     }
@@ -279,12 +279,19 @@ impl Comparison<'_> {
                 "after this change, the check of {} fails",
                 Words::of(check).id
             );
-            self.warn(message, cover, None);
+            self.warn(message, Vec::new(), cover, None);
         }
     }
 
-    fn warn(&mut self, mut message: String, cover: Option<Cover>, help: Option<String>) {
+    fn warn(
+        &mut self,
+        mut message: String,
+        nodes: Vec<String>,
+        cover: Option<Cover>,
+        help: Option<String>,
+    ) {
         let place = cover.as_ref().and_then(|cover| cover.place);
+        let rule = cover.as_ref().map(|cover| cover.rule);
         if let Some(Cover { rule, excuse, .. }) = cover {
             self.additions.covering_rules.push(rule);
             let entry = match excuse {
@@ -303,6 +310,8 @@ impl Comparison<'_> {
             position: place.map(|(_, position)| position),
             main_file: Some(self.main_file),
             help,
+            nodes,
+            rule,
             ..NotChecked::new(Cause::Regression, &file.name, message)
         });
     }
