@@ -95,6 +95,8 @@ pub struct DiffReport {
     pub worse: Vec<Consequence>,
     /// The solved findings, the nodes that gain fencing, and the failures with a better outcome.
     pub better: Vec<Consequence>,
+    /// The nodes whose fencing the new files no longer show. They make the outcome unknown, and fail no gate.
+    pub unknown_fencing: Vec<String>,
     /// The assumptions behind the prediction, and the values that could not be compared.
     pub notes: Vec<String>,
     /// The parts of the input that were skipped, and the commands of a script that are not followed.

@@ -9,7 +9,9 @@ from typing import Any
 
 
 def fencers(node: dict[str, Any]) -> list[str]:
-    """Return the other nodes that can run a device for this node."""
+    """Return the other nodes that can run a device for this node, if it needs one."""
+    if node["coverage"] in ("by-watchdog", "with-its-host"):
+        return [node["coverage"]]
     ways = [way for way in node["ways"] if way["works"]]
     devices = [device for way in ways for device in way["devices"] if device["usable"]]
     return sorted({name for device in devices for name in device["runs_on"]})

@@ -11,6 +11,7 @@ use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
 
 use super::CompareError;
+use super::fencing::describe_unknown;
 use super::files::changed_files;
 use super::machines::changed_machines;
 use super::quorum::QuorumChange;
@@ -84,7 +85,7 @@ impl Comparison {
         );
         let files = changed_files(old, new);
         let mut notes = notes(&diff);
-        notes.splice(..0, unknown_nodes);
+        notes.splice(..0, describe_unknown(&unknown_nodes));
         if let Some((before, after)) = &fencing {
             notes.extend(changed_machines(before, after));
         }
@@ -94,8 +95,7 @@ impl Comparison {
         notes.extend((!files.is_empty()).then(|| {
             "the actions do not include the effects of other files than the CIB".to_owned()
         }));
-        let old = old.project;
-        let new = new.project;
+        let (old, new) = (old.project, new.project);
         let (changes, state) = diff
             .changes
             .split_at(diff.changes.partition_point(|it| !it.is_state));
@@ -155,6 +155,7 @@ impl Comparison {
             traps: builder.traps(&diff),
             worse,
             better,
+            unknown_fencing: unknown_nodes,
             notes: notes.iter().map(|it| builder.redact_message(it)).collect(),
             requested_outages: harms::outages(&diff, true)
                 .iter()

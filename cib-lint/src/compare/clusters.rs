@@ -159,6 +159,7 @@ impl DiffReport {
             notes: Vec::new(),
             not_checked: Vec::new(),
             unfollowed: Vec::new(),
+            unknown_fencing: Vec::new(),
             has_unknown_failures: false,
             has_assumptions: false,
             is_script: false,

@@ -46,7 +46,7 @@ pub(super) fn repaired_nodes(changes: &VerdictChanges<'_>) -> Option<Consequence
 }
 
 /// Returns a warning about the nodes whose fencing the new files no longer show.
-pub(super) fn unknown_nodes(names: &[String]) -> Option<String> {
+pub(super) fn describe_unknown(names: &[String]) -> Option<String> {
     let list = short_list(names, MAX_NAMES);
     (!names.is_empty())
         .then(|| format!("warning: after this change, the files do not show the fencing of {list}"))

@@ -52,9 +52,11 @@ impl DiffReport {
             return Outcome::Incomplete;
         }
 
+        let has_unknown_effect =
+            self.has_unknown_failures || !self.is_predicted() || !self.unknown_fencing.is_empty();
         let outcome = if gate.fail_on.iter().any(|result| self.may_have(*result)) {
             Outcome::Failed
-        } else if has_open_commands || self.has_unknown_failures || !self.is_predicted() {
+        } else if has_open_commands || has_unknown_effect {
             Outcome::Unknown
         } else {
             Outcome::Passed

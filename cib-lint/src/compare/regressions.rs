@@ -16,7 +16,7 @@ use foldhash::{HashMap, HashSet};
 use super::Consequence;
 use super::build::NewSide;
 use super::failures::failures;
-use super::fencing::{lost_fallbacks, repaired_nodes, unknown_nodes, worse_nodes};
+use super::fencing::{lost_fallbacks, repaired_nodes, worse_nodes};
 use super::findings::{Unmatched, only_in};
 use super::harms::{self, consequence};
 use super::quorum::QuorumChange;
@@ -185,8 +185,8 @@ struct SideState {
 pub(super) struct Regressions {
     pub(super) worse: Vec<Consequence>,
     pub(super) better: Vec<Consequence>,
-    /// A warning about the nodes whose fencing is no longer known.
-    pub(super) unknown_nodes: Option<String>,
+    /// The nodes whose fencing is no longer known.
+    pub(super) unknown_nodes: Vec<String>,
     /// The old and the new fencing, if both are known.
     pub(super) fencing: Option<(FencingReport, FencingReport)>,
     pub(super) quorum: Option<QuorumChange>,
@@ -282,7 +282,7 @@ pub(super) fn find(
     Regressions {
         worse,
         better,
-        unknown_nodes: unknown_nodes(&unknown),
+        unknown_nodes: unknown,
         fencing: old_state.fencing.zip(new_state.fencing),
         quorum,
         advice_for_votes: advice_for_votes(&new_state.review),

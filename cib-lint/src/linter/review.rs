@@ -126,7 +126,8 @@ impl Review {
         self.suggestion_of(finding)?.effect_summary()
     }
 
-    /// Returns the values behind [`effect_of`](Self::effect_of). `None` if the suggestion was not tried.
+    /// Returns the values behind [`effect_of`](Self::effect_of). `None` if the suggestion was not tried, as for
+    /// XML without [`Config::commands`](crate::linter::Config::commands) or [`Linter::verify_fixes`](crate::Linter::verify_fixes).
     pub fn predicted_effect(&self, finding: &ReportedFinding) -> Option<&Effect> {
         self.suggestion_of(finding)?.effect.as_ref()
     }

@@ -214,3 +214,42 @@ fn diagnostics_point_at_findings_and_mask_secrets() {
     assert!(text.contains("****") && !text.contains("horse"), "{text}");
     assert!(marked.contains(&b"usernme".to_vec()), "{text}");
 }
+
+#[test]
+fn results_have_their_values() {
+    let vip = r#"<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="v">
+<nvpair id="v1" name="ip" value="192.0.2.9"/><nvpair id="v2" name="cidr_netmsk" value="24"/></instance_attributes></primitive></resources>"#;
+    let mut config = Config::standard();
+    config.commands = Some(Language::Pcs);
+    let linter = Linter::new(config);
+    let review = linter.review(&[SourceFile::new(
+        "cib.xml",
+        HEALTHY.replace("</resources>", vip),
+    )]);
+    let mut findings = review.report.findings();
+    let typo = findings
+        .find(|finding| finding.rule.id == "parameter-unknown")
+        .unwrap();
+    let effect = review.predicted_effect(typo).unwrap();
+    assert!(effect.is_simulated() && effect.fenced().is_empty());
+    let action = &effect.actions()[0];
+    assert_eq!((action.action, &*action.resource), ("restart", "vip"));
+
+    let review = linter.review(&[SourceFile::new(
+        "cib.xml",
+        HEALTHY.replace("b:2", "b.example.com:2"),
+    )]);
+    let fencing = &review.core_checks()[0];
+    assert_eq!(
+        (fencing.nodes(), fencing.devices()),
+        (vec!["b"], vec!["pdu"])
+    );
+    assert_eq!(fencing.causes(), ["fence-target-unknown"]);
+    assert_eq!(
+        (
+            review.report.counts().errors,
+            review.effective_counts().errors
+        ),
+        (1, 2)
+    );
+}

@@ -206,6 +206,21 @@ fn regression_names_its_node_and_rule() {
 }
 
 #[test]
+fn change_that_hides_the_fencing_does_not_pass() {
+    let device = "primitive st stonith:fence_xvm op monitor interval=60s";
+    let listed = device.replace(" op ", " params pcmk_host_list=\"n1 n2 n3\" op ");
+    let sandbox = files(&(nodes(3, "") + device), 3, "");
+    sandbox.write("old.crm", nodes(3, "") + &listed);
+    let (status, diff) = report_on(
+        &sandbox,
+        &["diff", "--fail-on=regression"],
+        &["old.crm", "cib.crm"],
+    );
+    assert_eq!((status, &diff["outcome"]), (0, &json!("unknown")), "{diff}");
+    assert_eq!(diff["unknown_fencing"], json!(["n1", "n2", "n3"]));
+}
+
+#[test]
 fn report_can_go_to_standard_output() {
     let sandbox = files(&with_bmcs(3, ""), 3, "");
     let expected = report(&sandbox, &["check"]);

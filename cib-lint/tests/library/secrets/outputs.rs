@@ -13,16 +13,15 @@ pub(super) fn render_all(linter: &Linter, sources: &[SourceFile]) -> Vec<(&'stat
     // SARIF describes every rule that ran, which would take most of the time.
     let fired: Vec<_> = review.report.findings().map(|it| it.rule.id).collect();
     review.report.rules.retain(|rule| fired.contains(&rule.id));
-    let report = &review.report;
     let mut texts = Vec::new();
     let mut add = |format, write: &dyn Fn(&mut Vec<u8>) -> std::io::Result<()>| {
         let mut out = Vec::new();
         write(&mut out).unwrap();
         texts.push((format, String::from_utf8(out).unwrap()));
     };
-    add("concise", &|out| render::concise(report, out));
-    add("json", &|out| render::json(report, out));
-    add("sarif", &|out| render::sarif(report, out));
+    add("concise", &|out| render::concise_review(&review, out));
+    add("json", &|out| render::json_review(&review, out));
+    add("sarif", &|out| render::sarif_review(&review, sources, out));
     let fencing = fencing::of_files(sources, None);
     let mut options = render::HtmlOptions::default();
     options.fencing = &fencing;
@@ -34,7 +33,9 @@ pub(super) fn render_all(linter: &Linter, sources: &[SourceFile]) -> Vec<(&'stat
             color: false,
             width,
         };
-        add("fancy", &|out| render::fancy(report, sources, look, out));
+        add("fancy", &|out| {
+            render::fancy_review(&review, sources, look, out)
+        });
     }
     if let Ok(parsed) = parse(&sources[0]) {
         let cluster = Cluster::new(&parsed, None);
@@ -51,12 +52,14 @@ pub(super) fn render_all(linter: &Linter, sources: &[SourceFile]) -> Vec<(&'stat
     texts
 }
 
-/// Applies all fixes, and returns their titles and the diff.
-pub(super) fn render_fixes(linter: &Linter, source: &SourceFile) -> [(&'static str, String); 2] {
+/// Applies all fixes, and returns their titles, their effect and the diff.
+pub(super) fn render_fixes(linter: &Linter, source: &SourceFile) -> [(&'static str, String); 3] {
     let fixed = linter.fix(source, Safety::Unsafe);
     let titles = fixed.applied.iter().map(|fix| fix.title.as_str());
+    let effect = serde_json::to_string(&fixed.predicted_effect).unwrap();
     [
         ("titles", titles.collect()),
+        ("effect", effect),
         ("diff", diff::unified(source, &fixed.source, false)),
     ]
 }
