@@ -5,7 +5,7 @@ mod fencing;
 pub(crate) mod findings;
 mod host_risks;
 mod output;
-pub(crate) mod warnings;
+mod warnings;
 
 use cib_lint::compare::{CompareError, DiffReport};
 use cib_lint::fencing::FencingReport;

@@ -21,9 +21,6 @@ const DELETES_EVERYTHING: &str = "this is a new configuration: with `--scope con
 
 const STARTS_FROM_NOTHING: &str = "these are the changes to an empty configuration: to add the fencing to an existing one, use `--live`, `--base FILE`, or `--base -` for stdin";
 
-/// The kind of the side effect that a warning about a fenced node replaces.
-pub(crate) const NODE_FENCED: &str = "node-fenced";
-
 impl Message {
     fn of_finding(finding: &LintMessage) -> Self {
         let mut text = format!("{} ({})", finding.message, finding.rule);

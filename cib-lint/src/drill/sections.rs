@@ -30,6 +30,10 @@ const FAILED_FOR_GOOD: &str = "a failed resource cannot start again on its node"
 /// The overview of all events.
 pub(super) struct Overview {
     pub(super) title: String,
+    #[cfg_attr(
+        not(feature = "html"),
+        expect(dead_code, reason = "only the HTML report ranks drills")
+    )]
     pub(super) worst: Severity,
     /// The worst result, such as "an outage in 3 of 9 events".
     pub(super) verdict: Line,

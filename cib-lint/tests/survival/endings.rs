@@ -33,12 +33,10 @@ fn faults(number: u64) -> Vec<String> {
     }
     for command in [&["fencing"][..], &["drill", "--event=node1 fails"]] {
         let (ran, outcome) = run(command);
-        // The last paragraph, which may be wrapped.
-        if !agrees(
-            &outcome,
-            ran.code,
-            ran.stdout.trim_end().rsplit("\n\n").next(),
-        ) {
+        // A long result is wrapped, and only its first line begins with a capital.
+        let is_start = |line: &&str| line.starts_with(char::is_uppercase) && line.contains(": ");
+        let result = ran.stdout.lines().rfind(is_start).unwrap_or_default();
+        if !agrees(&outcome, ran.code, Some(result)) {
             faults.push(format!("cluster {number}: {outcome}: {ran:?}"));
         }
         let says_failed = ran

@@ -8,7 +8,9 @@ use cib_model::text::truncated_list;
 
 use super::{Line, MAX_NAMES};
 use crate::diagnostic::safety::Safety;
-use crate::review::warnings::NODE_FENCED;
+
+/// The kind of the side effect that a warning about a fenced node replaces.
+const NODE_FENCED: &str = "node-fenced";
 
 /// Returns the predicted actions and the traps.
 pub(super) fn lines(comparison: &DiffReport, safety: Safety) -> Vec<Line> {
