@@ -8,7 +8,7 @@ spec:
       description: More arguments for cib-lint, such as `--fail-on error`
       default: ""
     baseline:
-      description: The branch that the change is for, such as `origin/main`. Only findings that are new since the merge base then fail the job
+      description: The branch that the change is for, such as `origin/main`. Only what has become worse since the merge base then fails the job
       default: ""
     repository:
       description: URL of the repository of cib-lint. A runner that has cib-lint does not need it
@@ -42,7 +42,13 @@ cib-lint:
         git fetch --quiet origin "${baseline#origin/}"
         base=$(git merge-base FETCH_HEAD HEAD)
       fi
-    - cib-lint --output gitlab:cib-lint.json ${base:+--baseline "$base"} $[[ inputs.arguments ]] $[[ inputs.files ]]
+    - status=0
+    - cib-lint --output gitlab:cib-lint.json --output markdown:cib-lint.md ${base:+--baseline "$base"} $[[ inputs.arguments ]] $[[ inputs.files ]] || status=$?
+    - if [ -f cib-lint.md ]; then cat cib-lint.md; fi
+    - exit "$status"
   artifacts:
+    when: always
+    expose_as: cib-lint summary
+    paths: [cib-lint.md]
     reports:
       codequality: cib-lint.json

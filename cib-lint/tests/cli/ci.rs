@@ -146,6 +146,14 @@ fn run_gitlab_job(job: &Yaml<'_>, cib: &str) -> (bool, Option<usize>, String) {
     let lines: Vec<_> = lines.iter().map(|line| line.as_str().unwrap()).collect();
     let (succeeds, log) = runner.run(&["-eo", "pipefail"], &lines.join("\n"));
     assert_eq!(runner.0.read("asked"), expected_cargo_arguments());
+    if let Some(paths) = job["artifacts"].as_mapping_get("paths") {
+        assert_eq!(job["artifacts"]["when"].as_str(), Some("always"));
+        let summary = runner.0.read(paths[0].as_str().unwrap());
+        assert!(
+            summary.starts_with("### cib-lint") && log.ends_with(&summary),
+            "{log}"
+        );
+    }
     let reports = job["artifacts"]["reports"].as_mapping().unwrap();
     assert_eq!(reports.len(), 1);
     let (kind, report) = reports.iter().next().unwrap();
@@ -184,12 +192,11 @@ fn clean_configuration_passes_with_only_a_notice() {
         succeeds && log.starts_with("::notice ") && log.lines().count() == 1,
         "{log}"
     );
-    for ((succeeds, uploaded, log), notices) in [
-        (run_gitlab_job(&gitlab["cib-lint"], CLEAN), 1),
-        (run_gitlab_job(&security["cib-lint-security"], CLEAN), 0),
-    ] {
-        assert_eq!((succeeds, uploaded, &*log), (true, Some(notices), ""));
-    }
+    let (succeeds, uploaded, log) = run_gitlab_job(&gitlab["cib-lint"], CLEAN);
+    assert_eq!((succeeds, uploaded), (true, Some(1)));
+    assert!(log.starts_with("### cib-lint: No errors"), "{log}");
+    let result = run_gitlab_job(&security["cib-lint-security"], CLEAN);
+    assert_eq!(result, (true, Some(0), String::new()));
 }
 
 #[test]
