@@ -99,7 +99,7 @@ runs:
         status=0
         cib-lint --format github --output "markdown:$summary" "${arguments[@]}" "${files[@]}" || status=$?
         if [[ ! -s $summary ]]; then
-          echo "### cib-lint: incomplete. The log of the job has the reason" >"$summary"
+          echo "### cib-lint is incomplete: the log of the job has the reason" >"$summary"
           echo "::error::cib-lint could not check the files; the log has the reason."
         fi
         cat -- "$summary" >>"$GITHUB_STEP_SUMMARY"

@@ -1,5 +1,7 @@
 //! The review of a change: what it adds to the findings, and what applying it does.
 
+pub(crate) mod harms;
+
 use std::collections::BTreeMap;
 
 use cib_model::SourceFile;
@@ -27,13 +29,13 @@ pub(crate) type Predictions = BTreeMap<usize, DiffReport>;
 ///
 /// let mut summary = Vec::new();
 /// render::markdown_change(&change, Gate::default(), &mut summary)?;
-/// assert!(summary.starts_with(b"### cib-lint: failed."));
+/// assert!(summary.starts_with(b"### cib-lint failed: `b` "));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct ReviewedChange {
-    /// The lint of the new files, without the findings that the old ones have too.
+    /// The lint of the new files, without the findings that the old ones have too, and with the predicted outages.
     pub review: Review,
     pub(crate) predictions: Predictions,
 }
@@ -73,7 +75,10 @@ impl ReviewedChange {
         let mut predictions = Predictions::new();
         for (main_file, old) in old_files {
             let new = &sources(main_file);
-            predictions.extend(predict(&old, new, linter).map(|report| (main_file, report)));
+            if let Some(prediction) = predict(&old, new, linter) {
+                review.add_harms(main_file, harms::review(&prediction, new, linter));
+                predictions.insert(main_file, prediction);
+            }
         }
         Ok(Self {
             review,

@@ -16,6 +16,7 @@
 //! # Ok::<(), cib_lint::compare::CompareError>(())
 //! ```
 
+pub(crate) mod brief;
 pub(crate) mod build;
 pub(crate) mod clusters;
 mod damage;
@@ -35,6 +36,7 @@ pub(crate) mod quorum;
 mod regressions;
 mod rows;
 mod script;
+pub(crate) mod services;
 mod terminal;
 
 use cib_model::secrets::Secrets;
@@ -116,6 +118,11 @@ pub struct DiffReport {
     /// The descriptions of the outages that the change asks for. The others are in `worse`.
     #[serde(skip)]
     requested_outages: Vec<String>,
+    /// The new warnings about a temporary state, such as a standby. They fail the lint, but no comparison.
+    #[serde(skip)]
+    state_warnings: Vec<Consequence>,
+    #[serde(skip)]
+    pub(crate) services: services::Services,
 }
 
 /// The actions that a change causes once Pacemaker manages all nodes and resources again.
@@ -271,10 +278,16 @@ pub struct Consequence {
     pub rule: Option<&'static str>,
     /// The severity of a finding.
     pub severity: Option<&'static str>,
+    /// The id of the subject of a finding.
+    #[serde(skip)]
+    pub subject: Option<String>,
     /// The nodes whose fencing changes, that are fenced, or that a finding is about.
     pub nodes: Vec<String>,
     /// For nodes whose fencing is worse, the [rules](crate::NodeVerdict::rules) of their new verdicts.
     pub rules: Vec<&'static str>,
+    /// Whether a failure shows a lost failover or colocation.
+    #[serde(skip)]
+    is_loss: bool,
 }
 
 impl Consequence {
@@ -284,8 +297,8 @@ impl Consequence {
 
     fn redact(&mut self, secrets: &Secrets<'_>) {
         secrets.hide_in_message(&mut self.message);
-        for node in &mut self.nodes {
-            secrets.hide_in_value(node);
+        for name in self.nodes.iter_mut().chain(&mut self.subject) {
+            secrets.hide_in_value(name);
         }
     }
 }
@@ -334,6 +347,11 @@ impl DiffReport {
             })
             || !self.traps.is_empty()
             || self.has_manual_stops()
+    }
+
+    /// Returns the nodes that lose a fencing level, a second device or SBD.
+    pub(crate) fn lost_fallbacks(&self) -> impl Iterator<Item = &Consequence> {
+        self.worse.iter().filter(|it| it.kind == "fallback")
     }
 
     fn has_manual_stops(&self) -> bool {

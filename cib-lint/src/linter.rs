@@ -11,7 +11,7 @@
 //! | `causes`, `revealed` | the findings that follow from others, and those that a broken device hides |
 //! | `core_checks` | gives each node its verdict, and answers the four core checks |
 //! | `review` | the result, and whether it passes |
-//! | `pairing` | finds the earlier state of each cluster |
+//! | `pairing`, `known` | find the earlier state of each cluster, and the findings that it had |
 //! | `preview` | judges each suggestion |
 //! | `allow`, `suppress` | define allows; apply them and baselines |
 
@@ -30,6 +30,7 @@ mod continuation;
 pub(crate) mod core_checks;
 pub(crate) mod diagnostic;
 mod document;
+pub(crate) mod known;
 mod loading;
 pub(crate) mod pairing;
 mod periods;

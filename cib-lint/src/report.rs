@@ -7,9 +7,11 @@ mod fix;
 #[cfg(feature = "html")]
 pub(crate) mod hints;
 pub(crate) mod identity;
+pub(crate) mod mistake;
 pub(crate) mod not_checked;
 pub(crate) mod objects;
 pub(crate) mod outcome;
+pub(crate) mod period;
 pub(crate) mod profile_hint;
 pub(crate) mod record;
 pub(crate) mod suggestion;

@@ -85,7 +85,7 @@ pub use crate::facts::synonyms::parameter_synonyms;
 pub use crate::host::disk_name::DiskName;
 pub use crate::host::sbd::environment_file;
 pub use crate::input::companions::GENERATED_COROSYNC;
-pub use crate::input::host_files::running_votes;
+pub use crate::input::host_files::{host_folder, running_votes};
 pub use crate::libvirt::daemon::syntax::expected_syntax;
 pub use crate::libvirt::uri::{parse_hypervisor_uri, simulating_driver};
 #[cfg(feature = "readers")]
@@ -128,12 +128,14 @@ pub use crate::simulation::change::{
 };
 #[cfg(feature = "simulation")]
 pub use crate::simulation::diff::{
+    changes::referenced_resources,
     failover::{FailoverCheck, lost_failover},
     interruptions::{Interruption, interruptions},
     manual_stops::{ManualStop, manual_stops},
     normal_operation::{has_maintenance, without_maintenance},
     objects::placement_summaries,
     phases::{Phase, Prediction, predictions, unknown_failures},
+    sites::{Site, has_arbitrary_id, sites},
     unmanaged::{Unmanaged, left_unmanaged},
 };
 #[cfg(feature = "simulation")]

@@ -363,6 +363,7 @@ mod groups {
 }
 
 mod location {
+    pub(super) mod change_causes_outage;
     pub(super) mod constraint_about_nothing;
     pub(super) mod constraint_inside_clone;
     pub(super) mod constraint_on_group_member;
@@ -679,6 +680,9 @@ pub mod ids;
 
 /// The rule for a `cib-lint` allow comment that suppresses no finding.
 pub static ALLOW_WITHOUT_EFFECT: &Rule = &schema::allow_without_effect::RULE;
+
+/// The rule for an outage that a comparison with a baseline predicts.
+pub static CHANGE_CAUSES_OUTAGE: &Rule = &location::change_causes_outage::RULE;
 
 /// The rule for a document that is not well-formed XML.
 pub static XML_SYNTAX: &Rule = &schema::xml_syntax::RULE;

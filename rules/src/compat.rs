@@ -107,6 +107,7 @@ impl From<Finding> for finding::Finding {
             is_uncertain: None,
             safety_of_changes: None,
             edited_votes: None,
+            faults: finding::faults::Faults::default(),
             plural: None,
             message: finding.message,
             primary: finding.primary,

@@ -11,6 +11,7 @@
 
 mod activation;
 mod affected;
+pub(crate) mod faults;
 mod remedy;
 
 pub(crate) use activation::with_activation;
@@ -75,6 +76,7 @@ pub struct Finding {
     pub(crate) safety_of_changes: Option<Safety>,
     /// The settings of `corosync.conf` that the help changes. `None` stands for the subject.
     pub(crate) edited_votes: Option<Vec<String>>,
+    pub(crate) faults: faults::Faults,
 }
 
 /// A source location with an optional annotation.
@@ -120,6 +122,7 @@ impl Finding {
             is_uncertain: None,
             safety_of_changes: None,
             edited_votes: None,
+            faults: faults::Faults::default(),
         }
     }
 

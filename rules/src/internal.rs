@@ -5,9 +5,10 @@ mod classify;
 pub use classify::{classify, may_concern_core_check};
 
 pub use crate::assumptions::lower_in_guide;
-pub use crate::catalogue::{declared_traits, ids};
+pub use crate::catalogue::{CHANGE_CAUSES_OUTAGE, declared_traits, ids};
 use crate::context::Context;
 pub use crate::context::Skip;
+pub use crate::finding::faults::{Faults, take_faults};
 use crate::rule::Rule;
 pub use crate::shared::absent_nodes::{
     absent_node_advice, confirmation_advice, wait_for_all_advice,

@@ -73,10 +73,10 @@ pub(super) fn relevant_findings(
             .iter()
             .any(|device| finding_concerns_device(finding, device))
     };
-    let new_messages: HashSet<_> = comparison
+    let new_findings: HashSet<_> = comparison
         .iter()
         .flat_map(|report| &report.worse)
-        .map(|it| &it.message)
+        .filter_map(|it| it.rule.zip(it.subject.as_ref()))
         .collect();
     let concerned = |finding: &&ReportedFinding| {
         let traits = traits(finding.rule);
@@ -88,7 +88,7 @@ pub(super) fn relevant_findings(
             return false;
         }
 
-        let is_new = new_messages.contains(&finding.message);
+        let is_new = new_findings.contains(&(finding.rule.id, &finding.subject.id));
         if matches!(finding.rule.id, ids::FENCE_RACE | ids::FENCE_DELAYS_EQUAL) {
             // A new race is a hazard, unless a broken device still hides it.
             return !is_new

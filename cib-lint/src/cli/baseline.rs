@@ -13,7 +13,7 @@ use super::results::LintResults;
 use super::settings::scope::SettingsScope;
 use super::sides::{OtherSide, RevisionFiles, SideError, Source, ensure_apart, replace_start};
 use super::{output, parallel};
-use crate::change::{Predictions, predict};
+use crate::change::{Predictions, harms, predict};
 use crate::linter::pairing::OldSide;
 use crate::linter::review::Review;
 use crate::linter::suppress::baseline::{Baseline, InvalidBaseline, OldFiles, Run};
@@ -54,11 +54,11 @@ pub(super) fn apply_all(
     Ok((!done.is_empty()).then_some(old_files))
 }
 
-/// Predicts what the change does to each cluster whose files differ.
+/// Predicts what the change does to each cluster whose files differ, and adds its harms to the review.
 pub(super) fn predict_all(
     old_files: OldFiles,
     scopes: &[SettingsScope],
-    checked: &LintResults,
+    checked: &mut LintResults,
 ) -> Predictions {
     let reports = parallel::map(
         &Vec::from_iter(old_files),
@@ -69,7 +69,19 @@ pub(super) fn predict_all(
             Some((*main_file, predict(old, new, linter)?))
         },
     );
-    reports.into_iter().flatten().collect()
+    let predictions: Predictions = reports.into_iter().flatten().collect();
+
+    for (&main_file, prediction) in &predictions {
+        let scope = checked.scope_of_file[main_file];
+        let mut sources = checked.cluster(main_file);
+        let mut harms = harms::review(prediction, &sources, &scopes[scope].linter);
+        harms.split_plays(&mut sources);
+        for (file, index) in checked.review.add_harms(main_file, harms) {
+            checked.sources.insert(index, sources[file].clone());
+            checked.scope_of_file.insert(index, scope);
+        }
+    }
+    predictions
 }
 
 fn canonical_path(path: &Path) -> PathBuf {

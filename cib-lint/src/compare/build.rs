@@ -16,6 +16,7 @@ use super::files::changed_files;
 use super::machines::changed_machines;
 use super::quorum::QuorumChange;
 use super::regressions::{Regressions, Side};
+use super::services::Services;
 use super::{
     Action, Cause, Change, ChangeKind, DeferredActions, DiffReport, NodeAction, Property, Trap,
     damage, harms, outdated, regressions, script,
@@ -53,7 +54,10 @@ impl DiffReport {
                 new.project.cluster.parsed(),
                 &options,
             );
-            Ok(Comparison::new(old, new, diff, linter).report)
+            Ok(Self {
+                services: Services::new(&diff, old.project.cluster, new.project),
+                ..Comparison::new(old, new, diff, linter).report
+            })
         })
     }
 }
@@ -74,6 +78,7 @@ impl Comparison {
         let Regressions {
             mut worse,
             mut better,
+            mut state_warnings,
             unknown_nodes,
             fencing,
             quorum,
@@ -84,17 +89,9 @@ impl Comparison {
             harms::stops_by_hand(old.project, new.project, &options(linter)),
         );
         let files = changed_files(old, new);
-        let mut notes = notes(&diff);
-        notes.splice(..0, describe_unknown(&unknown_nodes));
-        if let Some((before, after)) = &fencing {
-            notes.extend(changed_machines(before, after));
-        }
-        if let Some(assumption @ QuorumChange::Unknown) = &quorum {
-            notes.push(assumption.to_string());
-        }
-        notes.extend((!files.is_empty()).then(|| {
-            "the actions do not include the effects of other files than the CIB".to_owned()
-        }));
+        let mut notes = Vec::from_iter(describe_unknown(&unknown_nodes));
+        notes.extend(notes_on_prediction(&diff));
+        notes.extend(further_notes(fencing.as_ref(), quorum.as_ref(), &files));
         let (old, new) = (old.project, new.project);
         let (changes, state) = diff
             .changes
@@ -109,7 +106,11 @@ impl Comparison {
         let new_fencing = fencing.as_ref().map(|(_, after)| after);
         worse.splice(..0, harms::fenced_nodes(&diff, old, new_fencing));
 
-        for consequence in worse.iter_mut().chain(&mut better) {
+        for consequence in worse
+            .iter_mut()
+            .chain(&mut better)
+            .chain(&mut state_warnings)
+        {
             consequence.redact(&new.secrets);
         }
 
@@ -155,6 +156,7 @@ impl Comparison {
             traps: builder.traps(&diff),
             worse,
             better,
+            state_warnings,
             unknown_fencing: unknown_nodes,
             notes: notes.iter().map(|it| builder.redact_message(it)).collect(),
             requested_outages: harms::outages(&diff, true)
@@ -165,6 +167,7 @@ impl Comparison {
             has_assumptions: !diff.assumptions.is_empty(),
             not_checked: [&old.unread[..], &new.unread, &skipped].concat(),
             unfollowed,
+            services: Services::default(),
         };
         Self {
             report,
@@ -250,7 +253,29 @@ fn is_other_version(source: &SourceFile, old: &Project<'_>) -> bool {
     is_play || (old.translation.is_some() && new_name == old_name)
 }
 
-fn notes(diff: &Diff) -> Vec<String> {
+fn further_notes(
+    fencing: Option<&(FencingReport, FencingReport)>,
+    quorum: Option<&QuorumChange>,
+    files: &[Change],
+) -> Vec<String> {
+    let mut notes = Vec::new();
+    if let Some((before, after)) = fencing {
+        notes.extend(changed_machines(before, after));
+    }
+    if let Some(assumption @ QuorumChange::Unknown) = quorum {
+        notes.push(assumption.to_string());
+    }
+    if !files.is_empty() {
+        let names: Vec<_> = files.iter().map(|file| file.id.clone()).collect();
+        notes.push(format!(
+            "the effects of changing {} are not predicted",
+            short_list(&names, 3)
+        ));
+    }
+    notes
+}
+
+fn notes_on_prediction(diff: &Diff) -> Vec<String> {
     let mut notes: Vec<_> = diff.assumptions.iter().map(|it| (*it).to_owned()).collect();
     if let Ok(effects) = &diff.effects {
         if let Some(number) = effects

@@ -5,8 +5,9 @@ use cib_model::SourceFile;
 use cib_model::internal::{Budget, Play};
 
 use super::build::NewSide;
+use super::services::Services;
 #[cfg(feature = "cli")]
-use super::{Change, ChangeKind, findings::Unmatched, regressions::describe_finding};
+use super::{Change, ChangeKind, findings::describe_finding};
 use super::{CompareError, DiffReport};
 use crate::linter::Linter;
 use crate::linter::project::{Project, cibs, unreadable_parts};
@@ -94,13 +95,7 @@ impl DiffReport {
     #[cfg(feature = "cli")]
     pub(crate) fn of_added(new: &[SourceFile], linter: &Linter) -> Self {
         let review = linter.without_previews().review_before_previews(new);
-        let findings = review.report.findings().map(|finding| {
-            describe_finding(Unmatched {
-                finding,
-                message: finding.message.clone(),
-                objects: None,
-            })
-        });
+        let findings = review.report.findings().map(describe_finding);
         let mut report = Self::of_whole_cluster(main_name(new), ChangeKind::Added);
         report.worse = findings.collect();
         report.not_checked.clone_from(&review.not_checked);
@@ -164,6 +159,8 @@ impl DiffReport {
             has_assumptions: false,
             is_script: false,
             requested_outages: Vec::new(),
+            state_warnings: Vec::new(),
+            services: Services::default(),
         }
     }
 }

@@ -8,6 +8,7 @@ use foldhash::{HashMap, HashSet};
 
 use super::Consequence;
 use super::harms::{MAX_NAMES, consequence, predicates};
+use super::services::is_loss;
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 use crate::text::phrases::short_list;
 
@@ -92,7 +93,7 @@ fn failures_in<'e>(
     }
 
     // Failures of single resources with the same outcome share a line too.
-    let mut lines: Vec<(Vec<&Scenario>, String)> = Vec::new();
+    let mut lines: Vec<(Vec<&Scenario>, String, bool)> = Vec::new();
     let mut by_outcome = HashMap::default();
     for (event, resources) in &groups {
         let outcome = describe_outcome(event, resources);
@@ -103,8 +104,8 @@ fn failures_in<'e>(
             _ => lines.len(),
         };
         match lines.get_mut(index) {
-            Some((scenarios, _)) => scenarios.push(&event.scenario),
-            None => lines.push((vec![&event.scenario], outcome)),
+            Some((scenarios, ..)) => scenarios.push(&event.scenario),
+            None => lines.push((vec![&event.scenario], outcome, is_loss(event))),
         }
     }
 
@@ -113,14 +114,18 @@ fn failures_in<'e>(
         Phase::AfterMaintenance => "after the maintenance: ",
         Phase::WithAllNodes => "with all nodes back: ",
     };
-    let lines = lines.iter().map(|(scenarios, outcome)| {
-        format!("{period}{}, {outcome}", describe_scenarios(scenarios))
-    });
-    lines.map(|line| consequence("failure", line)).collect()
+    let describe = |(scenarios, outcome, is_loss): (Vec<_>, _, _)| {
+        let message = format!("{period}{}, {outcome}", describe_scenarios(&scenarios));
+        Consequence {
+            is_loss,
+            ..consequence("failure", message)
+        }
+    };
+    lines.into_iter().map(describe).collect()
 }
 
 /// Describes one event, or the failures of several resources.
-fn describe_scenarios(scenarios: &[&Scenario]) -> String {
+pub(super) fn describe_scenarios(scenarios: &[&Scenario]) -> String {
     match scenarios {
         [Scenario::NodeFails(node)] => format!("if {node} fails"),
         [Scenario::NodeReturns(node)] => format!("when {node} returns after a failure"),

@@ -19,12 +19,23 @@ pub(super) fn changed_files(old: &Side<'_, '_>, new: &Side<'_, '_>) -> Vec<Chang
 
     let is_generated = new.has_generated_file();
     let is_mixed = old.has_generated_file() != is_generated;
-    let old = old.related_files();
-    let new = new.related_files();
+    let mut old = old.related_files();
+    let mut new = new.related_files();
     // A file and the commands that write one have nothing but the votes in common.
     if is_mixed && !old.is_empty() && !new.is_empty() {
         return changes;
     }
+
+    // Both sides can use the very same file, whose path from their CIBs differs.
+    let [in_old, in_new] = [&old, &new].map(|files| {
+        files
+            .values()
+            .map(|file| (file.name(), file.text()))
+            .collect::<BTreeSet<_>>()
+    });
+    old.retain(|_, file| !in_new.contains(&(file.name(), file.text())));
+    new.retain(|_, file| !in_old.contains(&(file.name(), file.text())));
+
     for name in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
         let mut properties = Vec::new();
         if let (Some(old), Some(new)) = (old.get(name), new.get(name)) {

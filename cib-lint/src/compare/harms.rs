@@ -257,6 +257,8 @@ pub(super) fn consequence(kind: &'static str, message: String) -> Consequence {
         message,
         rule: None,
         severity: None,
+        subject: None,
+        is_loss: false,
         nodes: Vec::new(),
         rules: Vec::new(),
     }

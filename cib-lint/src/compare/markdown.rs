@@ -30,53 +30,12 @@ pub(crate) fn with_title(title: &str, report: &DiffReport, out: &mut dyn Write) 
             actions(&section, out)?;
         }
     }
-    let traps = report
-        .traps
-        .iter()
-        .map(|it| format!("{}. Safe way: {}", it.message, it.help));
-    list("Hidden side effects", traps, out)?;
+    list("Hidden side effects", rows::traps(report).into_iter(), out)?;
     rows::lists(report).try_for_each(|(heading, _, items)| list(heading, items.into_iter(), out))
 }
 
-/// Writes what applying the change does in a few lines, for the summary of a pull request. The findings and the verdicts on
-/// the nodes are left to that summary.
-pub(crate) fn in_brief(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
-    for (at, section) in rows::action_sections(report).enumerate() {
-        let mut lines = Vec::new();
-        for row in section.groups.iter().flat_map(|group| &group.rows) {
-            let reason = if row.reason.is_empty() {
-                String::new()
-            } else {
-                format!(": {}", row.reason)
-            };
-            lines.push(format!("{} {}{reason}", row.verb, row.subject));
-        }
-        if lines.is_empty() {
-            lines.push(section.if_empty.replacen("not known", "not predicted", 1));
-        }
-        let label = if at == 0 {
-            "When you apply this"
-        } else {
-            &section.heading
-        };
-        labelled(label, &lines, out)?;
-    }
-
-    labelled("Afterwards", &rows::outages(report), out)?;
-    let traps: Vec<_> = report
-        .traps
-        .iter()
-        .map(|trap| format!("{}. Safe way: {}", trap.message, trap.help))
-        .collect();
-    labelled("Hidden side effects", &traps, out)?;
-    let mut worse = report.worse.clone();
-    worse.retain(|consequence| !matches!(consequence.kind, "finding" | "fencing" | "node-at-risk"));
-    labelled(
-        "Worse, but no reason to fail this check",
-        &rows::describe_consequences(&worse, "new"),
-        out,
-    )?;
-
+/// Writes the changes in a block that is closed at first.
+pub(crate) fn folded_changes(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
     if report.changes.is_empty() {
         return Ok(());
     }

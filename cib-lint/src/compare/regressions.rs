@@ -10,7 +10,7 @@ use cib_model::input::FileKind;
 use cib_model::internal::{Quorum, changed_cluster, with_votes};
 use cib_model::{Cluster, SourceFile};
 use cib_rules::internal::traits;
-use cib_rules::{Area, Severity};
+use cib_rules::{Area, Category, Severity};
 use foldhash::{HashMap, HashSet};
 
 use super::Consequence;
@@ -24,6 +24,7 @@ use crate::fencing::{FencingReport, ListDetail};
 use crate::linter::Linter;
 use crate::linter::core_checks::changes::VerdictChanges;
 use crate::linter::core_checks::verdict::{FencingFindings, NodeVerdict};
+use crate::linter::known::Novelty;
 use crate::linter::project::Project;
 use crate::linter::review::Review;
 use crate::report::ReportedFinding;
@@ -185,6 +186,7 @@ struct SideState {
 pub(super) struct Regressions {
     pub(super) worse: Vec<Consequence>,
     pub(super) better: Vec<Consequence>,
+    pub(super) state_warnings: Vec<Consequence>,
     /// The nodes whose fencing is no longer known.
     pub(super) unknown_nodes: Vec<String>,
     /// The old and the new fencing, if both are known.
@@ -217,7 +219,7 @@ pub(super) fn find(
     let id_pairs = diff
         .changes
         .iter()
-        .filter_map(|it| Some((it.old_id.as_deref()?, it.id.as_str())));
+        .filter_map(|it| Some((it.old_id.clone()?, it.id.clone())));
     let new_ids: HashMap<_, _> = id_pairs.clone().collect();
     let old_ids: HashMap<_, _> = id_pairs.map(|(old, new)| (new, old)).collect();
     let changed: HashSet<_> = diff
@@ -226,18 +228,17 @@ pub(super) fn find(
         .flat_map(|it| it.properties.iter().map(|it| &it.name).chain([&it.id]))
         .collect();
     // Rules see less in crm and pcs text than in XML. Between these forms, a finding on an unchanged object comes from the form.
-    let is_comparable = |Unmatched {
-                             finding, objects, ..
-                         }: &Unmatched<'_>| {
+    let is_comparable = |unmatched: &Unmatched<'_>| {
+        let finding = unmatched.finding;
         old.is_text == new.is_text
-            || objects.iter().flatten().any(|id| changed.contains(id))
+            || unmatched.objects().iter().any(|id| changed.contains(id))
             || changed.contains(&finding.subject.id)
             || is_core(finding)
     };
 
     let nodes = VerdictChanges::new(&old_state.verdicts, &new_state.verdicts);
     let gaps_afterwards = VerdictChanges::new(&new_state.verdicts, &old_state.verdicts).gaps();
-    let [appeared, mut solved] = [
+    let [mut appeared, mut solved] = [
         only_in(&new_state.review, &old_state.review, &new_ids, nodes.gaps()),
         only_in(
             &old_state.review,
@@ -250,17 +251,24 @@ pub(super) fn find(
         only.retain(is_comparable);
         only
     });
+    let state_warnings = take_state_warnings(&mut appeared);
     let declining = nodes.worse();
     let unknown = nodes.unknown(new_state.fencing.is_some());
     let lacks_file = new.has_own_files && new.related_files().len() < old.related_files().len();
     // A finding is not solved if a file is missing, if its resource is gone or down, or if another finding or a worse node
     // takes its place.
-    solved.retain(|Unmatched { finding, .. }| {
-        !lacks_file
-            && !removed.contains(finding.subject.id.as_str())
-            && ((declining.is_empty() && unknown.is_empty()) || !is_core(finding))
-            && !appeared.iter().any(|new| may_hide(new.finding, finding))
-    });
+    solved.retain(
+        |Unmatched {
+             finding, novelty, ..
+         }| {
+            !lacks_file
+                && *novelty != Novelty::Changed
+                && finding.rule.category != Category::State
+                && !removed.contains(finding.subject.id.as_str())
+                && ((declining.is_empty() && unknown.is_empty()) || !is_core(finding))
+                && !appeared.iter().any(|new| may_hide(new.finding, finding))
+        },
+    );
 
     let mut worse = harms::immediate(diff, old.project, new.project);
     worse.extend(worse_nodes(&declining));
@@ -273,20 +281,33 @@ pub(super) fn find(
     }
     let clusters = [old.project.cluster, new.project.cluster];
     worse.extend(failures(diff, clusters, true, &old_state.verdicts));
-    worse.extend(appeared.into_iter().map(describe_finding));
+    worse.extend(appeared.iter().map(Unmatched::describe));
 
     let mut better = Vec::from_iter(repaired_nodes(&nodes));
     better.extend(failures(diff, clusters, false, &new_state.verdicts));
-    better.extend(solved.into_iter().map(describe_finding));
+    better.extend(solved.iter().map(Unmatched::describe));
 
     Regressions {
         worse,
         better,
+        state_warnings,
         unknown_nodes: unknown,
         fencing: old_state.fencing.zip(new_state.fencing),
         quorum,
         advice_for_votes: advice_for_votes(&new_state.review),
     }
+}
+
+/// Removes the findings about a state, such as a standby: the prediction judges what that does. Returns those for which
+/// the lint fails, except in the status section, which a change does not replace.
+fn take_state_warnings(findings: &mut Vec<Unmatched<'_>>) -> Vec<Consequence> {
+    findings
+        .extract_if(.., |new| new.finding.rule.category == Category::State)
+        .filter(|new| {
+            new.finding.severity > Severity::Info && new.finding.rule.area != Area::Status
+        })
+        .map(|new| new.describe())
+        .collect()
 }
 
 /// Joins the help of the findings that can explain why the survivors of a failure lack quorum.
@@ -334,21 +355,5 @@ fn may_hide(new: &ReportedFinding, gone: &ReportedFinding) -> bool {
         Severity::Error => is_same_object || is_same_area,
         Severity::Warning => is_same_object && gone.severity <= Severity::Warning,
         Severity::Info => new.rule.area == gone.rule.area && gone.severity == Severity::Info,
-    }
-}
-
-pub(super) fn describe_finding(
-    Unmatched {
-        finding, message, ..
-    }: Unmatched<'_>,
-) -> Consequence {
-    let node = (finding.subject.kind == "node").then(|| finding.subject.id.clone());
-    Consequence {
-        kind: "finding",
-        message,
-        rule: Some(finding.rule.id),
-        severity: Some(finding.severity.name()),
-        nodes: Vec::from_iter(node),
-        rules: Vec::new(),
     }
 }

@@ -278,7 +278,7 @@ fn action_rows(report: &DiffReport, actions: &[Action]) -> Vec<ActionRow> {
 }
 
 /// Names the changed lines, as in `options of fs-data (line 31)`.
-fn describe_causes(report: &DiffReport, causes: &[Cause]) -> String {
+pub(super) fn describe_causes(report: &DiffReport, causes: &[Cause]) -> String {
     let described = causes.iter().take(2).map(|cause| {
         let change = &report.changes[cause.change];
         let (text, kind, line) = match cause.property.map(|it| &change.properties[it]) {
@@ -327,6 +327,14 @@ pub(super) fn outages(report: &DiffReport) -> Vec<String> {
         .collect()
 }
 
+pub(super) fn traps(report: &DiffReport) -> Vec<String> {
+    report
+        .traps
+        .iter()
+        .map(|trap| format!("{}. Safe way: {}", trap.message, trap.help))
+        .collect()
+}
+
 /// Returns the heading of the actions, which names the state that the prediction starts from.
 fn actions_heading(report: &DiffReport) -> String {
     match report.start {
@@ -361,6 +369,11 @@ pub(super) fn lists(
     let better = describe_consequences(&report.better, "solved");
     let lists = [
         ("Worse than before", Style::Bad, worse),
+        (
+            "Temporary states, which fail the lint but not this comparison",
+            Style::Doubtful,
+            describe_consequences(&report.state_warnings, "new"),
+        ),
         ("Better than before", Style::Good, better),
         (
             "Ignored, because agents write it or `diff.ignore` names it",
@@ -513,9 +526,14 @@ fn describe_result(report: &DiffReport) -> String {
         1 => sentences.push("1 failure is worse".to_owned()),
         failures => sentences.push(format!("{failures} failures are worse")),
     }
-    sentences.push(match worse("finding") {
-        0 => "No new findings".to_owned(),
-        findings => count(findings, "new finding"),
-    });
+    let states = report.state_warnings.len();
+    match worse("finding") {
+        0 if states > 0 => {}
+        0 => sentences.push("No new findings".to_owned()),
+        findings => sentences.push(count(findings, "new finding")),
+    }
+    if states > 0 {
+        sentences.push(count(states, "new warning") + " about a temporary state");
+    }
     sentences.join(". ") + "."
 }

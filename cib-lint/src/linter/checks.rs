@@ -132,7 +132,13 @@ impl Check {
                 Verdict::Fail(value) => {
                     let problem = reading.describe(&condition.describe_failure(&reading, value));
                     let subject = object.map_or_else(|| setting.subject(), subject_of);
-                    let finding = self.finding(subject, Span::new(0, 0), &problem);
+                    let finding =
+                        self.finding(subject, Span::new(0, 0), &problem)
+                            .involves([format!(
+                                "{} {}",
+                                setting.name,
+                                setting.field.as_deref().unwrap_or_default()
+                            )]);
                     outcome
                         .findings
                         .push(locate(finding, &reading, value, object, input));

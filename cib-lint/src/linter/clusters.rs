@@ -4,7 +4,10 @@ use std::collections::BTreeMap;
 
 use cib_model::SourceFile;
 use cib_model::input::{FileId, FileKind};
+use cib_model::internal::StableSort as _;
 use cib_model::secrets::Secrets;
+use cib_rules::Rule;
+use cib_rules::finding::Finding;
 use cib_rules::internal::Classification;
 use foldhash::HashSet;
 
@@ -81,6 +84,43 @@ impl Linter {
         review
     }
 
+    /// Returns a review with only these findings about one cluster, to which the settings and comments are applied.
+    pub(crate) fn review_of(
+        &self,
+        rule: &'static Rule,
+        mut findings: Vec<Finding>,
+        sources: &[SourceFile],
+    ) -> Review {
+        let cib = sources.iter().position(FileKind::is_read_as_cib);
+        let mut review = self.empty_review(sources, cib.unwrap_or_default());
+        if findings.is_empty() || !self.reports_all_of(rule) {
+            return review;
+        }
+
+        findings.stable_sort_by_key(|finding| finding.primary.span);
+        let found: Vec<_> = findings
+            .into_iter()
+            .map(|finding| Diagnostic::new(rule, finding))
+            .collect();
+        add_findings(
+            found.into(),
+            cib,
+            sources,
+            &Secrets::of(sources),
+            &mut review,
+        );
+
+        // The comments for all other rules seem to have no effect here.
+        let mut review = self.apply_allows(review, sources);
+        review
+            .allowed
+            .retain(|allowed| allowed.finding.rule == rule);
+        for file in &mut review.report.files {
+            file.findings.retain(|finding| finding.rule == rule);
+        }
+        review
+    }
+
     fn empty_review(&self, sources: &[SourceFile], main_file: usize) -> Review {
         let mut review = Review::default();
         review.report.rules.clone_from(&self.config.rules);
@@ -139,6 +179,7 @@ fn add_findings(
         // The finding of an ignored rule leaves only its record, for the core checks.
         if record.state == State::Open {
             record.take_affected(&mut finding, &sources[file], secrets);
+            record.mistake.redact(secrets);
             record.plural = finding.plural.take();
             if let Some(plural) = &mut record.plural
                 && !secrets.is_empty()

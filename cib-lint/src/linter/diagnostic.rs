@@ -1,11 +1,15 @@
 //! A finding on its way from a rule to the report.
 
-use cib_model::Cluster;
+use cib_model::input::FileId;
+use cib_model::internal::{has_arbitrary_id, sites};
 use cib_model::text::Edit;
+use cib_model::{Cluster, Parsed};
 use cib_rules::finding::Finding;
+use cib_rules::internal::take_faults;
 use cib_rules::{Rule, Severity};
 use foldhash::HashMap;
 
+use crate::report::mistake::Mistake;
 use crate::report::record::Record;
 
 /// A finding with its record. The linter moves its spans to the user's files, and drops it or makes it public.
@@ -15,8 +19,9 @@ pub(crate) struct Diagnostic {
 }
 
 impl Diagnostic {
-    pub(crate) fn new(rule: &'static Rule, finding: Finding) -> Self {
-        let record = Record::new(rule, finding.severity.unwrap_or(rule.severity));
+    pub(crate) fn new(rule: &'static Rule, mut finding: Finding) -> Self {
+        let mut record = Record::new(rule, finding.severity.unwrap_or(rule.severity));
+        record.mistake = Mistake::new(take_faults(&mut finding));
         Self { finding, record }
     }
 
@@ -64,6 +69,31 @@ pub(super) fn add_owners<'d>(
             && let Some(owner) = owners.get(finding.subject.id.as_str())
         {
             record.owner = owner.map(Box::from);
+        }
+    }
+}
+
+/// Records the value that each finding in the CIB points at, before its span is mapped to the syntax of the user's file.
+pub(super) fn add_values<'d>(parsed: &Parsed<'_>, found: impl Iterator<Item = &'d mut Diagnostic>) {
+    let in_cib: Vec<_> = found
+        .filter(|found| found.finding.primary.file == FileId::Cib)
+        .collect();
+    if in_cib.is_empty() {
+        return;
+    }
+
+    let sites = sites(
+        parsed,
+        in_cib
+            .iter()
+            .map(|found| found.finding.primary.span)
+            .collect(),
+    );
+    for Diagnostic { finding, record } in in_cib {
+        if let Some(site) = sites.get(&finding.primary.span) {
+            record.mistake.add_value(site);
+            record.mistake.element =
+                has_arbitrary_id(finding.subject.kind).then(|| site.element.clone());
         }
     }
 }

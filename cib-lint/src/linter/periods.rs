@@ -13,6 +13,7 @@ use super::Diagnostics;
 use super::causes::link_causes;
 use super::diagnostic::Diagnostic;
 use super::trial::Original;
+use crate::report::period::Period;
 use crate::report::record::FindingId;
 
 /// The number of a variant of the configuration. Periods in which the same date rules hold, such as all weekends, share one.
@@ -49,10 +50,17 @@ impl Original<'_, '_> {
         if !starts.is_empty() {
             let variants = self.add_later_findings(&starts, found, budget);
             for finding in found.iter_mut().flatten().filter(|found| is_alarm(found)) {
-                let own = variants.get(&key(finding));
-                if let Some(period) = own.and_then(|own| describe_period(&starts, own)) {
+                let Some(own) = variants.get(&key(finding)) else {
+                    continue;
+                };
+                let changes = starts
+                    .iter()
+                    .map(|(time, variant)| (*time, own.contains(variant)));
+                let period = Period::from_changes(changes);
+                if !period.is_always() {
                     let message = &mut finding.finding.message;
                     *message = format!("{message} ({period})");
+                    finding.record.mistake.period = period;
                 }
             }
         }
@@ -181,44 +189,4 @@ fn postponed(mut found: Diagnostic, reported: &HashSet<FindingId>) -> Diagnostic
         ..record.classification
     };
     found
-}
-
-/// Describes the first period in which a finding applies. `None` if it always does.
-fn describe_period(starts: &[(DateTime, Variant)], variants: &HashSet<Variant>) -> Option<String> {
-    let applies = |(_, variant): &&(DateTime, Variant)| variants.contains(variant);
-    let mut remaining = starts.iter();
-    let (from, variant) = remaining.find(applies)?;
-    let until = remaining.find(|start| !applies(start));
-    let again = remaining.find(applies);
-
-    let period = match (*variant, until) {
-        (PRESENT, None) => return None,
-        (PRESENT, Some((until, _))) => format!("until {until}"),
-        (_, None) => format!("from {from}"),
-        (_, Some((until, _))) => format!("from {from} until {until}"),
-    };
-    Some(match again {
-        Some((again, _)) => format!("{period}, and again from {again}"),
-        None => period,
-    })
-}
-
-/// Splits a message from the period at its end.
-pub(super) fn split_period(message: &str) -> (&str, Option<&str>) {
-    let parts = message
-        .strip_suffix(')')
-        .and_then(|rest| rest.rsplit_once(" ("));
-    let is_period = |text: &str| {
-        let date = text.strip_prefix("from ").or(text.strip_prefix("until "));
-        date.is_some_and(|date| date.starts_with(|c: char| c.is_ascii_digit()))
-    };
-    match parts {
-        Some((rest, period)) if is_period(period) => (rest, Some(period)),
-        _ => (message, None),
-    }
-}
-
-/// Returns whether a period includes the present.
-pub(super) fn applies_now(period: &str) -> bool {
-    period.starts_with("until ")
 }

@@ -98,13 +98,19 @@ impl Project<'_> {
 
     /// Returns the line of [`source`](Self::source) for a span of the cluster. `None` if the file only implies that part.
     pub fn line(&self, span: Span) -> Option<u32> {
-        let span = self
-            .translation
-            .map_or(Some(span), |it| it.original(span))?;
+        let span = self.written_span(span)?;
         // Of a joined text, only the first file has the name of the source.
         let is_own =
             Play::of(self.source).is_none_or(|play| !play.is_crm && play.files[0].1.contains(span));
-        (!span.is_none() && is_own).then(|| self.source.position(span.start()).line)
+        is_own.then(|| self.source.position(span.start()).line)
+    }
+
+    /// Maps a span of the cluster to [`source`](Self::source). `None` if the file only implies that part.
+    pub(crate) fn written_span(&self, span: Span) -> Option<Span> {
+        let span = self
+            .translation
+            .map_or(Some(span), |it| it.original(span))?;
+        (!span.is_none()).then_some(span)
     }
 }
 

@@ -13,7 +13,7 @@ use cib_rules::{Category, Context, Rule, Severity, reading};
 
 use super::causes::link_causes;
 use super::core_checks::NodeSummary;
-use super::diagnostic::{Diagnostic, add_owners};
+use super::diagnostic::{Diagnostic, add_owners, add_values};
 use super::preview::{Previews, add_proposals};
 use super::read_errors::malformed_libvirt_xml_finding;
 use super::related::RelatedFiles;
@@ -144,6 +144,10 @@ impl Linter {
         found
             .other
             .extend(self.run_own_checks(rules, &cluster, related, is_written, info));
+
+        if !self.is_brief {
+            add_values(parsed, found.iter_mut());
+        }
 
         // An allow for a resource also accepts the findings about its operations.
         if !self.config.allows.is_empty() {

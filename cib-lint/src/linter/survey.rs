@@ -95,7 +95,7 @@ impl CibInfo {
         companions: &Companions<'_>,
         linter: &Linter,
     ) {
-        self.identity = Identity::from_cib(cluster.cib);
+        self.identity = Identity::from_cib(cluster.cib).with_name_from(companions);
         self.release = Some((cluster.version, linter.config.release_origin(cluster)));
         let profiles = linter
             .config

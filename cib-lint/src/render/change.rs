@@ -1,8 +1,11 @@
 //! The summary of a change in Markdown, for a pull request: one section for each cluster that it touches.
 
-use std::collections::{BTreeMap, BTreeSet};
+mod headline;
+
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
+use cib_model::text::prose_list;
 use cib_rules::Severity;
 
 use super::common::core_rows::Row;
@@ -10,17 +13,14 @@ use super::common::problems::{Problem, by_urgency, problems};
 use super::common::repository_path;
 use crate::change::{Predictions, ReviewedChange};
 use crate::compare::DiffReport;
-use crate::compare::markdown::{in_brief, labelled};
+use crate::compare::markdown::{folded_changes, labelled};
 use crate::linter::core_checks::CoreResult;
 use crate::linter::review::{FileInfo, Gate, Past, Review};
 use crate::report::core_outcome::Status;
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::outcome::Outcome;
-use crate::text::markdown::inline;
+use crate::text::markdown::{MAX_COMMENT_BYTES, inline, shorten};
 use crate::text::phrases::count;
-
-/// The maximum number of clusters that the heading describes.
-const MAX_IN_HEADING: usize = 4;
 
 /// Writes whether a change passes the gate, and for its cluster the core checks before and after, the new findings, and what
 /// applying it does.
@@ -79,61 +79,57 @@ pub(crate) fn change_summary(
 
     let problems: Vec<_> = findings.into_values().flatten().collect();
     let entries: Vec<_> = entries.into_values().flatten().collect();
-    let has_others = !problems.is_empty() || !entries.is_empty();
-    writeln!(
-        out,
-        "### cib-lint: {}",
-        inline(&heading(review, outcome, &sections, has_others))
-    )?;
-    for section in &sections {
-        section.write(out)?;
+    sections.sort_by_cached_key(|section| section.news().0);
+    let title = headline::headline(review, outcome, &sections, &problems, &entries);
+    writeln!(out, "### cib-lint {}", inline(&title))?;
+
+    let mut others = Vec::new();
+    if !problems.is_empty() || !entries.is_empty() {
+        writeln!(others, "\n#### Other files")?;
+        write_findings(&problems, &entries, None, &mut others)?;
+        shorten(&mut others, MAX_COMMENT_BYTES / 4);
     }
-    if has_others {
-        writeln!(out, "\n#### Other files")?;
-        write_findings(&problems, &entries, None, out)?;
-    }
-    Ok(())
+    write_sections(&sections, MAX_COMMENT_BYTES - others.len(), out)?;
+    out.write_all(&others)
 }
 
-/// Returns a text such as "failed. `db` gets worse; `web` restarts 1 service".
-fn heading(
-    review: &Review,
-    outcome: Outcome,
+/// Writes as many sections as fit into `room` bytes, and counts the others. Changed settings get the room that is left.
+fn write_sections(
     sections: &[Section<'_>],
-    has_others: bool,
-) -> String {
-    let has_failing_check = sections
-        .iter()
-        .flat_map(|section| section.results)
-        .any(|result| result.outcome.status == Status::Failed);
-    let result = match outcome {
-        Outcome::Failed => "failed",
-        Outcome::Incomplete => "incomplete",
-        _ if review.regressions().next().is_some() => "does not fail, but has a warning",
-        Outcome::Passed if !has_failing_check && review.report.worst() <= Some(Severity::Info) => {
-            "passed"
+    mut room: usize,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let mut texts = Vec::new();
+    for section in sections {
+        let mut text = Vec::new();
+        section.write(&mut text)?;
+        shorten(&mut text, MAX_COMMENT_BYTES / 2);
+        if text.len() > room {
+            break;
         }
-        _ => "does not fail",
-    };
+        room -= text.len();
+        texts.push(text);
+    }
 
-    let mut clauses: Vec<_> = sections
-        .iter()
-        .take(MAX_IN_HEADING)
-        .map(Section::in_brief)
-        .collect();
-    if sections.len() > MAX_IN_HEADING {
-        clauses.push(format!(
-            "{} changed",
-            count(sections.len() - MAX_IN_HEADING, "more cluster")
-        ));
+    for (section, text) in sections.iter().zip(&texts) {
+        out.write_all(text)?;
+        let mut settings = Vec::new();
+        if let Some(report) = section.prediction {
+            folded_changes(report, &mut settings)?;
+        }
+        if settings.len() <= room {
+            room -= settings.len();
+            out.write_all(&settings)?;
+        }
     }
-    if has_others {
-        clauses.push("see \"Other files\"".to_owned());
+    if texts.len() < sections.len() {
+        let omitted = count(sections.len() - texts.len(), "more cluster");
+        writeln!(
+            out,
+            "\n{omitted} changed; the text and JSON formats have all findings."
+        )?;
     }
-    if clauses.is_empty() {
-        clauses.push("Nothing is new".to_owned());
-    }
-    format!("{result}. {}", clauses.join("; "))
+    Ok(())
 }
 
 /// One cluster.
@@ -183,50 +179,6 @@ impl Section<'_> {
             || self.results.iter().any(|result| self.has_changed(result))
     }
 
-    fn in_brief(&self) -> String {
-        let identity = &self.file_info().identity;
-        let name = identity
-            .name()
-            .map_or_else(|| identity.title(self.file()), str::to_owned);
-        let has_alarm = self
-            .problems
-            .iter()
-            .any(|problem| problem.severity > Severity::Info);
-        let has_failure = self
-            .results
-            .iter()
-            .any(|result| result.outcome.status == Status::Failed && self.has_changed(result));
-        let actions = self.prediction.iter().flat_map(|report| &report.actions);
-        let disturbed: BTreeSet<_> = actions
-            .filter(|action| action.disruptive)
-            .map(|action| &action.resource)
-            .collect();
-
-        let predicate = match self.past() {
-            None if self.file_info().past.is_none() => "has no baseline".to_owned(),
-            None if has_alarm => "is new, and has problems".to_owned(),
-            None => "is new".to_owned(),
-            Some(_) if has_alarm || has_failure => "gets worse".to_owned(),
-            Some(_) if !self.entries.is_empty() => "may get worse".to_owned(),
-            Some(_) if !disturbed.is_empty() => {
-                format!(
-                    "stops, restarts or moves {}",
-                    count(disturbed.len(), "resource")
-                )
-            }
-            Some(past) if past.solved > 0 => format!("solves {}", count(past.solved, "finding")),
-            Some(_)
-                if self
-                    .prediction
-                    .is_some_and(|report| report.known && !report.has_changes()) =>
-            {
-                "keeps its settings".to_owned()
-            }
-            Some(_) => "changes".to_owned(),
-        };
-        format!("`{name}` {predicate}")
-    }
-
     fn write(&self, out: &mut dyn Write) -> io::Result<()> {
         let identity = &self.file_info().identity;
         let mut title = identity.title(self.file());
@@ -234,8 +186,8 @@ impl Section<'_> {
             title = format!("{name} ({title})");
         }
         writeln!(out, "\n#### {}", inline(&title))?;
-        self.write_checks(out)?;
         write_findings(&self.problems, &self.entries, Some(self.file()), out)?;
+        self.write_checks(out)?;
         let Some(past) = self.past() else {
             return Ok(());
         };
@@ -244,7 +196,7 @@ impl Section<'_> {
             labelled("Solved", &[count(past.solved, "finding")], out)?;
         }
         match self.prediction {
-            Some(report) => in_brief(report, out),
+            Some(report) => report.write_brief(out),
             None if past.is_saved => {
                 let reason = "not predicted, because the baseline is a saved report".to_owned();
                 labelled("When you apply this", &[reason], out)
@@ -253,53 +205,41 @@ impl Section<'_> {
         }
     }
 
-    /// Writes the checks that have another result than before, or do not pass.
+    /// Writes the checks that have another result than before, and names the others that do not pass.
     fn write_checks(&self, out: &mut dyn Write) -> io::Result<()> {
-        let is_fine = |result: &CoreResult| {
-            matches!(
-                result.outcome.status,
-                Status::Passed | Status::NotApplicable
-            )
-        };
-        let shown = self
-            .results
-            .iter()
-            .filter(|result| self.has_changed(result) || !is_fine(result));
-        let shown: Vec<_> = shown.collect();
-        if shown.is_empty() {
-            let has_all = self
-                .results
-                .iter()
-                .all(|result| result.outcome.status == Status::Passed);
-            let checks = if has_all {
-                "The four checks"
-            } else {
-                "The checks that apply"
-            };
-            let history = if self.before(&self.results[0]).is_some() {
-                ", as before"
-            } else {
-                ""
-            };
-            return writeln!(out, "\n{checks} pass{history}.");
+        let mut changed = Vec::new();
+        let mut open = Vec::new();
+        for result in self.results {
+            let row = Row::of_result(result);
+            let (name, now) = (row.name, row.label());
+            match self.before(result) {
+                Some(before) if self.has_changed(result) => {
+                    changed.push(format!("| {name} | {} | **{now}** |", before.label()));
+                }
+                _ if matches!(
+                    result.outcome.status,
+                    Status::Passed | Status::NotApplicable
+                ) => {}
+                _ => open.push(format!("{name} {now}")),
+            }
         }
 
-        writeln!(out, "\n| check | before | after | |\n|---|---|---|---|")?;
-        for result in shown {
-            let row = Row::of_result(result);
-            let before = self.before(result).map_or("", Status::label);
-            let mut after = result.outcome.status.label().to_owned();
-            if self.has_changed(result) {
-                after = format!("**{after}**");
-            }
+        if !changed.is_empty() {
             writeln!(
                 out,
-                "| {} | {before} | {after} | {} |",
-                row.name,
-                inline(&row.text())
+                "\n| check | before | after |\n|---|---|---|\n{}",
+                changed.join("\n")
             )?;
         }
-        Ok(())
+        if open.is_empty() {
+            return Ok(());
+        }
+        let label = if self.before(&self.results[0]).is_some() {
+            "As before"
+        } else {
+            "Checks"
+        };
+        labelled(label, &[prose_list(open, "and")], out)
     }
 }
 

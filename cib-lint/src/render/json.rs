@@ -22,6 +22,7 @@ use crate::linter::review::{FileInfo, Review};
 use crate::report::core_outcome::Words;
 use crate::report::effect::Effect;
 use crate::report::identity::Identity;
+use crate::report::mistake::SavedMistake;
 use crate::report::not_checked::NotChecked;
 use crate::report::outcome::Outcome;
 use crate::report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix, objects};
@@ -204,6 +205,8 @@ struct JsonFinding<'a> {
     affected: Option<Vec<JsonSubject<'a>>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     fingerprint: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    mistake: Option<SavedMistake>,
     cause: Option<JsonCause>,
     primary: JsonLocation<'a>,
     #[serde(serialize_with = "locations")]
@@ -432,6 +435,12 @@ impl<'a> JsonFinding<'a> {
                     .collect()
             }),
             fingerprint: file_info.and_then(|it| it.fingerprint(finding)),
+            mistake: file_info.map(|file_info| {
+                let record = file_info.records.of(finding);
+                record
+                    .map(|record| record.mistake.to_saved())
+                    .unwrap_or_default()
+            }),
             cause: None,
             primary: JsonLocation::new(&finding.primary),
             related: &finding.related,

@@ -9,7 +9,7 @@ use super::common::summary::Totals;
 use super::common::{core_rows, fleet};
 use crate::linter::review::{Allowed, Review};
 use crate::report::Report;
-use crate::text::markdown::inline;
+use crate::text::markdown::{MAX_COMMENT_BYTES, inline, shorten};
 
 /// Writes a heading with the numbers, and a table with the findings, the worst first.
 #[doc(hidden)]
@@ -20,16 +20,25 @@ pub fn markdown(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Writes the outcome as a heading, a table with each cause and its consequences, and a list of the core checks and
-/// of what was not checked.
+/// of what was not checked. The text is cut to the length of a comment on GitHub.
 pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     let problems = problems(&review.report, &review.file_infos);
+    let mut findings = Vec::new();
     write(
         &result_line(review, &Totals::of(&problems)),
         &fleet::rows(review),
         problems,
-        out,
+        &mut findings,
     )?;
+    let mut ending = Vec::new();
+    write_ending(review, &mut ending)?;
 
+    shorten(&mut ending, MAX_COMMENT_BYTES / 2);
+    shorten(&mut findings, MAX_COMMENT_BYTES - ending.len());
+    out.write_all(&[findings, ending].concat())
+}
+
+fn write_ending(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     let fragments = Fragments::of(review);
     let rows = core_rows::rows(review);
     let summary = fragments.summary(review);

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use cib_model::cib::Attr;
-use cib_model::internal::Play;
+use cib_model::input::Companions;
+use cib_model::internal::{Play, is_unknown};
 use cib_model::secrets::Secrets;
 use cib_model::{Cib, SourceFile};
 use serde::{Deserialize, Serialize};
@@ -16,6 +17,9 @@ const MAX_NODES: usize = 4;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Identity {
     name: Option<String>,
+    /// The name in `corosync.conf`. Unlike that in the CIB, it never tells two clusters apart.
+    #[serde(skip)]
+    corosync_name: Option<String>,
     nodes: BTreeSet<String>,
     /// The inventory of a playbook.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -31,8 +35,20 @@ impl Identity {
         Self {
             name: name.map(|it| it.as_str().to_owned()),
             nodes: nodes.map(|it| it.as_str().to_owned()).collect(),
-            inventory: None,
+            ..Self::default()
         }
+    }
+
+    /// Adds the name from `corosync.conf`, which commands or the Ansible role may write.
+    pub(crate) fn with_name_from(mut self, companions: &Companions<'_>) -> Self {
+        let name = companions
+            .corosync
+            .iter()
+            .find_map(|conf| conf.value("totem.cluster_name"));
+        self.corosync_name = name
+            .filter(|name| !name.value.is_empty() && !is_unknown(name.value))
+            .map(|name| name.value.to_owned());
+        self
     }
 
     /// Adds the inventory, if the cluster's file is a playbook.
@@ -78,11 +94,12 @@ impl Identity {
 
     /// Returns whether the clusters have the same name, or a node in common.
     pub(crate) fn overlaps(&self, other: &Self) -> bool {
-        (self.name.is_some() && self.name == other.name) || !self.nodes.is_disjoint(&other.nodes)
+        (self.name().is_some() && self.name() == other.name())
+            || !self.nodes.is_disjoint(&other.nodes)
     }
 
     pub(crate) fn name(&self) -> Option<&str> {
-        self.name.as_deref()
+        self.name.as_deref().or(self.corosync_name.as_deref())
     }
 
     pub(crate) fn lists_nodes(&self) -> bool {
@@ -105,6 +122,7 @@ impl Identity {
         };
         Self {
             name: self.name.map(redact),
+            corosync_name: self.corosync_name.map(redact),
             nodes: self.nodes.into_iter().map(redact).collect(),
             ..self
         }

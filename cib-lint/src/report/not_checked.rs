@@ -69,7 +69,7 @@ pub enum Cause {
     Assumed,
     /// A rule gave up, for example because the cluster is too large to simulate.
     Rule,
-    /// A node or a core check has become worse or unknown since the baseline, and no open finding reports that. All
+    /// A node, a service or a core check has become worse or unknown since the baseline, and no open finding reports that. All
     /// formats show this as a warning.
     Regression,
 }

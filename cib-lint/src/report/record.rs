@@ -16,6 +16,7 @@ use cib_rules::{Rule, Severity};
 use foldhash::fast::FixedState;
 
 use super::core_reason::Concerned;
+use super::mistake::Mistake;
 use super::objects::with_open_objects;
 use super::suggestion::{Proposal, Suggestion};
 use super::{Location, ReportedFinding};
@@ -83,6 +84,8 @@ pub(crate) struct Record {
     pub(crate) statement: Option<Box<Statement>>,
     /// Whether the finding applies only in a later period.
     pub(crate) is_later: bool,
+    /// Secrets are redacted.
+    pub(crate) mistake: Mistake,
     pub(crate) state: State,
     /// The resource whose operation is the subject. An allow may name it instead.
     pub(crate) owner: Option<Box<str>>,
@@ -130,6 +133,7 @@ impl Record {
             concerned: None,
             statement: None,
             is_later: false,
+            mistake: Mistake::default(),
             state: State::Open,
             owner: None,
             affected: Vec::new(),

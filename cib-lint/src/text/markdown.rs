@@ -1,6 +1,18 @@
-//! Escapes text for Markdown, so that it stays readable where the Markdown is not rendered.
+//! Escapes text for Markdown, so that it stays readable where the Markdown is not rendered, and limits its length.
 
 use crate::text::sanitize::plain;
+
+/// GitHub limits a comment to 65,536 characters. This leaves room for a heading and a closing line.
+pub(crate) const MAX_COMMENT_BYTES: usize = 60_000;
+
+/// Replaces the lines after the first `max` bytes with a note. The text must have no code block.
+pub(crate) fn shorten(text: &mut Vec<u8>, max: usize) {
+    if text.len() > max {
+        let end = text[..max].iter().rposition(|byte| *byte == b'\n');
+        text.truncate(end.unwrap_or_default());
+        text.extend(b"\n\nThe rest is left out; the text and JSON formats have all findings.\n");
+    }
+}
 
 /// Escapes a text for a paragraph or a table cell. Text in backticks stays a code span.
 pub(crate) fn inline(text: &str) -> String {

@@ -1,6 +1,8 @@
 //! Baselines belong to one cluster, compare values, and survive reworded messages.
 
 mod hand_written;
+mod matching;
+mod outages;
 mod revisions;
 mod summary;
 mod verdicts;

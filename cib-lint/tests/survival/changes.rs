@@ -1,4 +1,5 @@
-//! If a change makes the verdict on a node worse, `--baseline` and `diff` both fail. A repair or a rename passes both.
+//! If a change makes the verdict on a node worse, `--baseline` and `diff` both fail. A repair or a rename passes both,
+//! except that `diff` fails if a repair lets a service fail back.
 
 use std::fs;
 use std::path::Path;
@@ -47,7 +48,11 @@ fn ranks(folder: &Path) -> Vec<u8> {
 }
 
 fn both_gates(root: &Path, old: &str, new: &str) -> [RunOutput; 2] {
-    [&["--baseline"][..], &["diff", "--fail-on=regression"]].map(|command| {
+    [
+        &["--baseline"][..],
+        &["diff", "--fail-on=regression", "--format=json"],
+    ]
+    .map(|command| {
         Invocation::new(optimized(Path::new(env!("CARGO_BIN_EXE_cib-lint"))))
             .args(command)
             .args([old, new, "--no-config", "--now", NOW])
@@ -55,6 +60,19 @@ fn both_gates(root: &Path, old: &str, new: &str) -> [RunOutput; 2] {
             .run()
             .unwrap()
     })
+}
+
+/// Returns whether this is a report of `diff` whose only regression is that services move back to a node that returns.
+fn has_only_failback(ran: &RunOutput) -> bool {
+    let Ok(report) = serde_json::from_str::<serde_json::Value>(&ran.stdout) else {
+        return false;
+    };
+    let mut worse = elements(&report["worse"])
+        .iter()
+        .filter(|worse| worse["severity"] != "info")
+        .peekable();
+    worse.peek().is_some()
+        && worse.all(|worse| text(&worse["message"]).contains(" back (before: stay"))
 }
 
 /// Returns the number of changes that make a node worse, and the wrong answers.
@@ -69,6 +87,7 @@ fn check(number: u64) -> (usize, Vec<String>) {
     let mut wrong = Vec::new();
     let mut expect = |old: &str, new: &str, code: i32| {
         for ran in both_gates(root, old, new) {
+            let code = code.max(i32::from(has_only_failback(&ran)));
             if ran.code != code {
                 wrong.push(format!(
                     "cluster {number}, from {old} to {new}: {}{}",

@@ -178,7 +178,12 @@ impl<'v, 'c> Quorum<'v, 'c> {
 
     /// Returns whether a cluster node is not online, and is certainly missing in each `corosync.conf`.
     pub fn cannot_join(&self, name: &str) -> bool {
-        self.tallies().all(|tally| tally.lacks(name)) && !is_in_membership(self.cluster, name)
+        self.lacks(name) && !is_in_membership(self.cluster, name)
+    }
+
+    /// Returns whether a cluster node is certainly missing in each `corosync.conf`.
+    pub(crate) fn lacks(&self, name: &str) -> bool {
+        self.tallies().all(|tally| tally.lacks(name))
     }
 
     /// Returns each voting node with whether the others may act after its failure. Empty for a single node.

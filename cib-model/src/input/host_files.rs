@@ -41,6 +41,8 @@ pub struct HostFiles<'c> {
     pub malformed: Vec<InFile<SyntaxError>>,
     /// The templates with conditions, loops or placeholders for statements, which are not read.
     pub templates: Vec<FileId>,
+    /// The host of each file.
+    hosts: Vec<(FileId, &'c str)>,
     pub(crate) guests: Vec<GuestDisks>,
     pub(crate) running_votes: Option<OnHost<'c, RunningVotes>>,
 }
@@ -48,6 +50,12 @@ pub struct HostFiles<'c> {
 /// Returns the votes of the running corosync, if it was asked.
 pub fn running_votes<'h, 'c>(hosts: &'h HostFiles<'c>) -> Option<&'h OnHost<'c, RunningVotes>> {
     hosts.running_votes.as_ref()
+}
+
+/// Returns the name of the folder or archive with the files of the host that has this file.
+pub fn host_folder<'c>(files: &HostFiles<'c>, file: FileId) -> Option<&'c str> {
+    let (_, host) = files.hosts.iter().find(|(own, _)| *own == file)?;
+    host.rsplit(['/', '\\', '!']).find(|name| !name.is_empty())
 }
 
 /// A parsed value, together with the file and the host that it came from. Dereferences to the value.
@@ -112,6 +120,7 @@ impl<'c> HostFiles<'c> {
         unit_states: Vec::new(),
         malformed: Vec::new(),
         templates: Vec::new(),
+        hosts: Vec::new(),
         guests: Vec::new(),
         running_votes: None,
     };
@@ -134,6 +143,7 @@ impl<'c> HostFiles<'c> {
                 host: host_of(source.name()),
                 it: source,
             };
+            files.hosts.push((origin.file, origin.host));
             if has_control_tags(source.content()) || has_open_statement(kind, source.content()) {
                 files.templates.push(origin.file);
             } else if let Err(error) = files.add(kind, origin, &mut units) {

@@ -4,7 +4,9 @@
 //! |---|---|
 //! | `objects` | reduces a configuration to objects with effective values, so that its form does not matter |
 //! | `changes`, `shared` | compare the objects, and detect renames; show an inherited value once |
+//! | `sites` | describes the place that a finding points at, independent of the form |
 //! | `state`, `checksum` | separate what agents write; sum up the rest |
+//! | `sections`, `retired` | give the new configuration the old state, without the nodes that leave |
 //! | `effects` | runs the [drill's](crate::drill) scheduler, and links each action to the changes that cause it |
 //! | `script` | does that for each step of a script |
 //! | `outages`, `interruptions`, `unmanaged` | find the services that no longer work afterwards or between two steps, or are no longer managed |
@@ -41,9 +43,11 @@ pub(crate) mod objects;
 mod outages;
 pub(crate) mod phases;
 mod resilience;
+mod retired;
 mod script;
 pub(crate) mod sections;
 mod shared;
+pub(crate) mod sites;
 pub(crate) mod state;
 mod status;
 mod traps;
@@ -218,7 +222,8 @@ impl Diff {
             return Ok(diff);
         }
 
-        let applied = sections::apply(old, new);
+        let mut applied = sections::apply(old, new);
+        retired::remove_nodes(&mut applied, &old_cluster, new, options);
         let mut applied = changed_cluster(&old_cluster, &applied, &options.agents);
         applied.node_files = options.node_files[1].clone();
         let at_once = Reconfiguration::start(&old_cluster, options.now)

@@ -105,7 +105,8 @@ pub(crate) fn finding(need: &Need<'_, '_>, problem: &str) -> Finding {
         need.title(quote_value),
         quote_value(provider.id())
     );
-    let finding = Finding::for_resource(dependent, dependent.span(), message);
+    let finding =
+        Finding::for_resource(dependent, dependent.span(), message).involves([provider.id()]);
     let label = format!("provides {}", need.title(quote_value));
     finding.related(provider.span(), label)
 }

@@ -3,12 +3,15 @@
 use cib_model::Span;
 use cib_model::cluster::{Manager, ResolvedPrimitive};
 use cib_model::input::{DrbdResource, FileId};
-use cib_model::text::{SyntaxError, quote_value};
+use cib_model::internal::host_folder;
+use cib_model::text::{SyntaxError, quote_value, truncated_list};
 use cib_model::{Cluster, cib::Setting};
-use foldhash::{HashMap, HashSet};
+use foldhash::HashMap;
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject};
+use crate::finding::{Finding, Label, Subject};
+
+const MAX_HOSTS: usize = 4;
 
 /// The units that must run for the cluster to work, or that Pacemaker waits for.
 pub(crate) const CLUSTER_UNITS: [&str; 5] = [
@@ -20,13 +23,41 @@ pub(crate) const CLUSTER_UNITS: [&str; 5] = [
 ];
 
 impl Context<'_> {
-    /// Records findings about host files. The copies of several nodes give the same message, which is reported once.
+    /// Records findings about host files. The copies of several nodes give one finding, which names them all.
     pub(crate) fn report_distinct(&mut self, findings: Vec<Finding>) {
-        let mut seen = HashSet::default();
+        let mut indexes = HashMap::default();
+        let mut distinct: Vec<(Finding, Vec<&str>)> = Vec::new();
         for finding in findings {
-            if seen.insert(finding.message.clone()) {
-                self.report(finding);
+            let place = finding.primary.clone();
+            let index = *indexes.entry(finding.message.clone()).or_insert_with(|| {
+                distinct.push((finding, Vec::new()));
+                distinct.len() - 1
+            });
+            let (first, hosts) = &mut distinct[index];
+            if let Some(host) = host_folder(self.hosts, place.file)
+                && !hosts.contains(&host)
+            {
+                if !hosts.is_empty() {
+                    first.related.push(Label {
+                        text: "also here".to_owned(),
+                        ..place
+                    });
+                }
+                hosts.push(host);
             }
+        }
+
+        for (mut finding, hosts) in distinct {
+            if hosts.len() > 1 {
+                let names = truncated_list(hosts.iter().map(|host| quote_value(host)), MAX_HOSTS);
+                finding.message = format!("{} (on {names})", finding.message);
+                // Only their number is compared, because the folders of support tools have the date in their name.
+                finding
+                    .faults
+                    .items
+                    .push(("hosts".to_owned(), hosts.len() as u64));
+            }
+            self.report(finding);
         }
     }
 }

@@ -298,7 +298,10 @@ impl Recommendation<Advice> {
                 format!("{action}; see {}", source_url(given)),
             ),
         };
-        Finding::new(subject, span, format!("{name} is {state}: {demand}")).help(help)
+        let field = self.row.field.map_or("", facts::OperationField::name);
+        Finding::new(subject, span, format!("{name} is {state}: {demand}"))
+            .involves([format!("{} {field}", self.row.name)])
+            .help(help)
     }
 }
 

@@ -56,6 +56,9 @@ pub(crate) fn finding(violation: &Violation<'_>, message: impl Into<String>) -> 
     let subject = Subject::new(kind, owner.id.as_ref());
 
     let mut finding = Finding::new(subject, violation.span, message);
+    if let Problem::MissingAttributes { names, .. } = &violation.problem {
+        finding = finding.involves(names.iter().copied());
+    }
     for related in &violation.related {
         let text = match related.role {
             RelatedRole::First => "first used here",

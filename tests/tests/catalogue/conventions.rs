@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
+use cib_rules::internal::CHANGE_CAUSES_OUTAGE;
 use cib_rules::{ALL, Example, Rule, find};
 use cib_tests::cases;
 
@@ -54,7 +55,14 @@ fn every_case_file_belongs_to_a_rule() {
 fn rule_has_few_bad_examples_and_one_good() {
     for rule in ALL {
         let shown = (rule.bad.len(), rule.good.len());
-        assert!(matches!(shown, (1 | 2, 1)), "{}: {shown:?}", rule.id);
+        // An example is one configuration, and this rule needs two.
+        let is_about_change = *rule == CHANGE_CAUSES_OUTAGE;
+        assert_eq!(
+            matches!(shown, (1 | 2, 1)),
+            !is_about_change,
+            "{}: {shown:?}",
+            rule.id
+        );
     }
 }
 
@@ -89,7 +97,6 @@ fn every_rule_is_documented() {
                 .all(|page| page.starts_with("https://")),
             "{id}"
         );
-        assert!(!rule.bad.is_empty() && !rule.good.is_empty(), "{id}");
         assert!(rule.since.split('.').count() == 3, "{id}");
     }
 }

@@ -27,6 +27,7 @@ mod parameters;
 mod planted;
 mod public_paths;
 mod repairs;
+mod second_mistake;
 mod second_object;
 mod shortcuts;
 mod siblings;

@@ -19,18 +19,11 @@ use crate::examples::linter;
 /// The rules whose finding names an object only as an example of a mistake of the whole cluster.
 const ABOUT_THE_CLUSTER: &[&str] = &["acls-not-enforced", "no-quorum-not-frozen-with-dlm"];
 
-/// The rules that pair two objects by a value, such as an address. The copies share it, so a repair changes the partner in the
-/// message, which a baseline takes for another mistake. The second mistake must still fail.
+/// The rules that pair two objects by a value, such as an address. The copies share it, so a repair changes the partner,
+/// which makes it another mistake. The second mistake must still fail.
 const PARTNER_CHANGES: &[&str] = &[
-    "accessory-moves-service",
-    "bundle-control-port-shared",
-    "fence-device-depends-on-resource",
-    "fence-file-on-cluster-storage",
-    "fence-plugs-differ",
-    "fencing-level-replaced",
     "needed-resource-elsewhere",
     "node-releases-mixed",
-    "score-attribute-without-score",
     "shared-disk-not-fenced",
     "start-before-needed-resource",
 ];
@@ -73,9 +66,9 @@ const EXEMPTIONS: [&[&str]; 4] = [
 ];
 
 /// The files of an example with some of its copies, and their findings.
-struct Version {
-    files: Vec<SourceFile>,
-    review: Review,
+pub(crate) struct Version {
+    pub(crate) files: Vec<SourceFile>,
+    pub(crate) review: Review,
 }
 
 impl Version {
@@ -86,11 +79,15 @@ impl Version {
         for (name, text) in example.files {
             files.push(SourceFile::new(*name, unmark(text).0));
         }
+        Self::of_files(files, linter)
+    }
+
+    pub(crate) fn of_files(files: Vec<SourceFile>, linter: &Linter) -> Option<Self> {
         let review = linter.review(&files);
         (review.report.worst()? > Severity::Info).then_some(Self { files, review })
     }
 
-    fn problems(&self) -> Vec<(&str, &str)> {
+    pub(crate) fn problems(&self) -> Vec<(&str, &str)> {
         self.review
             .report
             .findings()
@@ -100,7 +97,7 @@ impl Version {
 }
 
 /// Returns the new warnings and errors according to each gate. `diff` leaves out the state, and refuses malformed files.
-fn new_findings(
+pub(crate) fn new_findings(
     old: &Version,
     new: &Version,
     rule: &Rule,

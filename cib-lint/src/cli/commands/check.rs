@@ -77,6 +77,9 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     results.add_previews(&scopes);
     results.verify_fixes(&scopes);
 
+    // Add the outages that applying the change would cause.
+    let predictions = old_files.map(|old| baseline::predict_all(old, &scopes, &mut results));
+
     // Each file is judged by the gate of its own settings.
     let gates = results
         .scope_of_file
@@ -86,14 +89,6 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     results.review.is_tolerated = args.report.exit_zero;
     let status = results.review.stated_outcome().exit_status();
     results.merge_repeated_findings();
-
-    // Only the summary of a change says what applying it does.
-    let has_summary = args
-        .formats(stream)
-        .any(|format| format == Format::Markdown);
-    let predictions = old_files
-        .filter(|_| has_summary)
-        .map(|old| baseline::predict_all(old, &scopes, &results));
 
     // Write the reports, and on stderr what they leave out.
     let data = ReportData {

@@ -1,13 +1,14 @@
 //! What a review knows about a file besides its public findings: its cluster, the records, and the offending values.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use cib_model::internal::ReleaseOrigin;
 use cib_model::secrets::{Secrets, masked_text};
-use cib_model::text::Language;
+use cib_model::text::{Language, quote_value};
 use cib_model::{SourceFile, Span, Version};
 use cib_rules::{Area, CoreCheck};
 
+use crate::linter::core_checks::changes::Decline;
 use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::report::ReportedFinding;
 use crate::report::core_outcome::{CoreOutcomes, Status};
@@ -66,6 +67,20 @@ pub(crate) enum Excuse {
     Severity,
 }
 
+impl Excuse {
+    /// Returns a clause that names the entry.
+    pub(crate) fn describe(&self, rule: &str) -> String {
+        match self {
+            Self::Allow(reason) => format!(
+                "an allow accepts `{rule}`, with the reason {}",
+                quote_value(reason)
+            ),
+            Self::Ignore => format!("`ignore` or `select` leaves out `{rule}`"),
+            Self::Severity => format!("`severity` lowers `{rule}` to an info"),
+        }
+    }
+}
+
 /// The state of a cluster in a baseline.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Past {
@@ -77,6 +92,8 @@ pub(crate) struct Past {
     pub(crate) checks: Option<[Status; 4]>,
     /// The number of its findings that no longer occur.
     pub(crate) solved: usize,
+    /// The nodes whose fencing is now worse.
+    pub(crate) worse_nodes: BTreeMap<Decline, Vec<String>>,
 }
 
 impl Past {

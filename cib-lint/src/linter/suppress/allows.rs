@@ -9,7 +9,7 @@ use cib_model::internal::StableSort as _;
 use cib_model::secrets::Secrets;
 use cib_model::text::quote_value;
 use cib_rules::finding::{Affected, Finding};
-use cib_rules::internal::ids;
+use cib_rules::internal::{CHANGE_CAUSES_OUTAGE, ids};
 use cib_rules::{Rule, Severity, Subject, reading};
 use foldhash::HashMap;
 use index::{CommentSweep, SettingsIndex};
@@ -87,7 +87,7 @@ impl Linter {
         }
         review.not_checked.append(&mut filter.notes);
 
-        let runs = |allow: &Allow| self.reports_all_of(allow.rule);
+        let runs = |allow: &Allow| self.can_tell_unused(allow.rule);
         let unused = self
             .config()
             .allows
@@ -99,6 +99,11 @@ impl Linter {
         review.allowed = filter.allowed;
         review.accept_unread_commands();
         review
+    }
+
+    /// Returns whether an allow of a rule is unused if it matches nothing. An outage is found only while its change is reviewed.
+    fn can_tell_unused(&self, rule: &Rule) -> bool {
+        self.reports_all_of(rule) && rule != CHANGE_CAUSES_OUTAGE
     }
 
     /// Applies the configured severity override to a finding.
@@ -175,7 +180,7 @@ impl<'c> AllowFilter<'c> {
         let unused = comment_allows
             .iter()
             .zip(used_comments)
-            .filter(|(allow, used)| !used && linter.reports_all_of(allow.rule));
+            .filter(|(allow, used)| !used && linter.can_tell_unused(allow.rule));
         let mut mistakes: Vec<Finding> = mistakes
             .into_iter()
             .chain(unused.map(|(allow, _)| allow.unused_finding()))

@@ -1,51 +1,49 @@
 //! Findings that are known from an earlier report or configuration, so that only new ones are reported.
+//! [`KnownFindings`] decides which ones match.
 //!
 //! | module | step |
 //! |---|---|
 //! | `reading`, `saved` | create it from a configuration, or from a JSON report |
 //! | `renames` | gives the objects of the baseline the ids that they have now |
-//! | `known`, `wording` | decide whether two findings are the same |
 //! | `worse` | reports the nodes and checks that are worse, even if all findings are known |
 //! | `solved` | counts the findings that are gone |
 
-mod known;
 mod reading;
 mod renames;
 mod saved;
 mod solved;
-mod wording;
 mod worse;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 
 use cib_model::SourceFile;
 use cib_model::internal::StableSort as _;
 use cib_rules::internal::ids;
 use foldhash::{HashMap, HashSet};
-use known::KnownFinding;
 
 use crate::linter::core_checks::changes::VerdictChanges;
 use crate::linter::core_checks::verdict::NodeVerdict;
+use crate::linter::known::{KnownFinding, KnownFindings, Novelty};
 use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
-use crate::linter::review::{FileInfo, Past, Review};
-use crate::report::ReportedFinding;
+use crate::linter::review::{Past, Review};
 use crate::report::core_outcome::Status;
 use crate::report::identity::Identity;
 use crate::report::not_checked::{Cause, NotChecked};
-use crate::report::objects::{FencingGaps, KnownObjects, has_arbitrary_id};
 use crate::report::record::State;
+use crate::report::{FileReport, ReportedFinding, objects};
 
 /// The findings of an earlier run. They are recognized even if they have moved in the file.
 #[derive(Debug, Clone, Default)]
 pub struct Baseline {
     clusters: Vec<SavedCluster>,
-    known: HashMap<FindingKey, VecDeque<KnownFinding>>,
+    /// The findings about `cib-lint.toml`, which several clusters can share.
+    of_settings: KnownFindings,
     side: OldSide,
     /// Whether a version wrote the findings that left out those of [`ONCE_IMPLIED`] if it reported their cause.
     lacks_consequences: bool,
-    /// The findings of a saved report that do not list their clusters, by file and with their rule. Earlier versions saved a
+    /// The findings of a saved report that do not list their clusters, by file and with their presumed cluster. Earlier versions saved a
     /// finding once, however many plays had it.
-    unassigned: HashMap<String, Vec<(String, FindingKey, KnownFinding)>>,
+    unassigned: HashMap<String, Vec<(usize, KnownFinding)>>,
 }
 
 /// The rules whose findings an older baseline accepts together with their cause.
@@ -57,12 +55,8 @@ struct SavedCluster {
     #[serde(flatten)]
     identity: Identity,
     files: Vec<String>,
-    /// `None` if its findings do not list their objects.
     #[serde(skip)]
-    objects: Option<KnownObjects>,
-    /// Where its fencing did not work. This is computed when the cluster is paired.
-    #[serde(skip)]
-    gaps: FencingGaps,
+    findings: KnownFindings,
     /// `None` in a report of a version that did not save them, which matches as it did then.
     #[serde(default, deserialize_with = "saved::verdicts")]
     verdicts: Option<Vec<NodeVerdict>>,
@@ -89,35 +83,8 @@ pub(crate) struct Run<'r> {
 /// The old files of each cluster that a baseline has, by the index of its main file. Empty for a saved report.
 pub(crate) type OldFiles = BTreeMap<usize, Vec<SourceFile>>;
 
-/// The lookup key of a finding: its cluster, rule and object.
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
-struct FindingKey {
-    /// None for a finding about `cib-lint.toml`, which several clusters can share.
-    cluster: Option<usize>,
-    rule: String,
-    kind: String,
-    id: String,
-}
-
-impl FindingKey {
-    fn new(cluster: Option<usize>, rule: &str, kind: &str, id: &str) -> Self {
-        let is_of_settings =
-            rule == cib_rules::reading::ALLOW_WITHOUT_EFFECT.id && kind == "setting";
-        Self {
-            cluster: cluster.filter(|_| !is_of_settings),
-            rule: cib_rules::find(rule)
-                .filter(|it| it.id == rule)
-                .map_or(rule, |it| it.original_id())
-                .to_owned(),
-            kind: kind.to_owned(),
-            id: id.to_owned(),
-        }
-    }
-
-    fn from_finding(cluster: Option<usize>, finding: &ReportedFinding) -> Self {
-        let subject = &finding.subject;
-        Self::new(cluster, finding.rule.id, subject.kind, &subject.id)
-    }
+fn is_about_settings(rule: &str, kind: &str) -> bool {
+    rule == cib_rules::reading::ALLOW_WITHOUT_EFFECT.id && kind == "setting"
 }
 
 /// The reason why a text cannot be used as a baseline.
@@ -151,33 +118,17 @@ pub enum InvalidBaseline {
 }
 
 impl Baseline {
-    /// Returns whether this run produced the findings, so that no message can have been reworded since.
-    fn is_fresh(&self) -> bool {
-        self.side != OldSide::Report
-    }
-
-    fn add(&mut self, rule: &str, mut key: FindingKey, finding: KnownFinding) {
-        if let (Some(cluster), Some(extent)) = (key.cluster, &finding.extent) {
-            let objects = self.clusters[cluster].objects.get_or_insert_default();
-            objects.add(
-                rule,
-                &key.id,
-                extent.severity,
-                extent
-                    .objects
-                    .iter()
-                    .map(|(id, degree)| (id.as_str(), *degree)),
-            );
+    /// Returns the known findings that those of one file belong to. `None` if the baseline lacks its cluster.
+    fn findings_for(
+        &mut self,
+        file: &FileReport,
+        cluster: Option<usize>,
+    ) -> Option<&mut KnownFindings> {
+        let first = file.findings.first()?;
+        if is_about_settings(first.rule.id, first.subject.kind) {
+            return Some(&mut self.of_settings);
         }
-        self.generalize(&mut key, &finding);
-        self.known.entry(key).or_default().push_back(finding);
-    }
-
-    /// Identifies a finding by its message instead of an id that another tool would write differently.
-    fn generalize(&self, key: &mut FindingKey, finding: &KnownFinding) {
-        if self.is_fresh() && has_arbitrary_id(&key.kind) {
-            key.id = finding.wording.values().collect();
-        }
+        Some(&mut self.clusters[cluster?].findings)
     }
 
     /// Removes the known findings from a review. Each baseline entry removes only one: a second mistake of the same
@@ -187,7 +138,7 @@ impl Baseline {
     /// One that stands for several objects is known if it affects no further one. A known finding stays if it now breaks a
     /// further node. What becomes worse or unknown without a finding is among the [`Review::regressions`].
     ///
-    /// [`ReviewedChange`](crate::ReviewedChange) also recognizes the findings about renamed objects.
+    /// [`ReviewedChange`](crate::ReviewedChange) also recognizes the findings about renamed objects, and predicts outages.
     pub fn apply(self, review: &mut Review) {
         let run = Run {
             names: &|_, name| vec![name.to_owned()],
@@ -210,7 +161,7 @@ impl Baseline {
             .collect();
         for &(main_file, index) in &pairs {
             if !self.clusters[index].sources.is_empty() {
-                renames::follow(&mut self, index, &(run.sources)(main_file));
+                renames::follow(&mut self.clusters[index], &(run.sources)(main_file));
             }
         }
         let mut solved = solved::count(&self, review, &clusters);
@@ -242,9 +193,19 @@ impl Baseline {
         solved.retain(|index, _| !declined.contains(index));
         review.solved += solved.values().sum::<usize>();
         for file in main_files {
+            let old = clusters[file].and_then(|index| self.clusters[index].verdicts.as_deref());
+            let mut worse_nodes: BTreeMap<_, Vec<_>> = BTreeMap::new();
+            for node in VerdictChanges::new(old.unwrap_or_default(), review.verdicts(file)).worse()
+            {
+                worse_nodes
+                    .entry(node.decline)
+                    .or_default()
+                    .push(node.new.node.clone());
+            }
             review.file_infos[file].past = Some(Past {
+                worse_nodes,
                 is_paired: clusters[file].is_some(),
-                is_saved: !self.is_fresh(),
+                is_saved: self.side == OldSide::Report,
                 checks: clusters[file].and_then(|index| self.clusters[index].checks),
                 solved: clusters[file]
                     .and_then(|index| solved.remove(&index))
@@ -300,17 +261,11 @@ impl Baseline {
                 .iter()
                 .find_map(|name| unassigned.get(name.trim_start_matches("./")));
             ambiguous = ambiguous.or(saved.map(|_| &file.name));
-            for (rule, key, finding) in saved.into_iter().flatten() {
-                let cluster = clusters[at];
-                if cluster.is_some() && cluster != key.cluster {
-                    self.add(
-                        rule,
-                        FindingKey {
-                            cluster,
-                            ..key.clone()
-                        },
-                        finding.clone(),
-                    );
+            for (presumed, finding) in saved.into_iter().flatten() {
+                if let Some(index) = clusters[at]
+                    && index != *presumed
+                {
+                    self.clusters[index].findings.add(finding.clone());
                 }
             }
         }
@@ -333,15 +288,13 @@ impl Baseline {
     /// Records where the fencing of each cluster did not work. Each pair has a main file and the index of its cluster.
     fn find_gaps(&mut self, review: &Review, pairs: &[(usize, usize)]) {
         for cluster in &mut self.clusters {
-            let estimate = cluster.objects.as_ref().map(KnownObjects::estimate_gaps);
-            cluster.gaps = estimate.unwrap_or_default();
+            cluster.findings.set_gaps(None);
         }
         for &(main_file, index) in pairs {
             let cluster = &mut self.clusters[index];
             let old = cluster.verdicts.as_deref().unwrap_or_default();
-            if let Some(gaps) = VerdictChanges::new(old, review.verdicts(main_file)).gaps() {
-                cluster.gaps = gaps;
-            }
+            let gaps = VerdictChanges::new(old, review.verdicts(main_file)).gaps();
+            cluster.findings.set_gaps(gaps);
         }
     }
 
@@ -353,20 +306,31 @@ impl Baseline {
         cluster: Option<usize>,
     ) -> Vec<ReportedFinding> {
         let file = &mut review.report.files[at];
-        let file_info = review.file_infos.get(at);
-        let mut known = Vec::new();
-        // Identical findings first: a similar one must not use up their entry.
-        for is_exact in [true, false] {
-            let matches = |finding: &mut ReportedFinding| {
-                self.remove_match(cluster, finding, file_info, is_exact)
-            };
-            known.extend(file.findings.extract_if(.., matches));
-        }
-        let Some(file_info) = review.file_infos.get_mut(at) else {
-            return known;
+        let Some(findings) = self.findings_for(file, cluster) else {
+            return Vec::new();
         };
+        let results = findings.compare(&file.findings, review.file_infos.get(at));
+        let mut file_info = review.file_infos.get_mut(at);
 
-        if self.lacks_consequences {
+        let mut known = Vec::new();
+        for (mut finding, result) in std::mem::take(&mut file.findings).into_iter().zip(results) {
+            if let (Novelty::NewFor(new), Some(file_info)) = (&result, &mut file_info)
+                && new.len() < objects::affected(&finding, file_info.records.of(&finding)).len()
+            {
+                file_info
+                    .records
+                    .name_open_objects(&mut finding, "new for", new);
+            }
+            if result == Novelty::Known {
+                known.push(finding);
+            } else {
+                file.findings.push(finding);
+            }
+        }
+
+        if self.lacks_consequences
+            && let Some(file_info) = file_info
+        {
             let records = known
                 .iter()
                 .filter_map(|finding| file_info.records.of(finding));
@@ -380,64 +344,6 @@ impl Baseline {
                     && cause.is_some_and(|id| causes.contains(&id))
             }));
         }
-        for finding in &mut file.findings {
-            let all = file_info
-                .records
-                .of(finding)
-                .map_or(0, |record| record.affected.len());
-            if let Some(new) = self.new_objects(cluster, finding, Some(file_info))
-                && new.len() < all
-            {
-                file_info
-                    .records
-                    .name_open_objects(finding, "new for", &new);
-            }
-        }
         known
-    }
-
-    /// Returns the objects for which a finding is new. `None` unless both it and the baseline list their objects.
-    fn new_objects(
-        &self,
-        cluster: Option<usize>,
-        finding: &ReportedFinding,
-        file_info: Option<&FileInfo>,
-    ) -> Option<Vec<String>> {
-        let cluster = &self.clusters[cluster?];
-        let known = cluster.objects.as_ref()?;
-        known.new_objects(finding, file_info?.records.of(finding)?, &cluster.gaps)
-    }
-
-    fn remove_match(
-        &mut self,
-        cluster: Option<usize>,
-        finding: &ReportedFinding,
-        file_info: Option<&FileInfo>,
-        is_exact: bool,
-    ) -> bool {
-        match self.new_objects(cluster, finding, file_info) {
-            Some(new) if new.is_empty() => return true,
-            Some(_) if !has_arbitrary_id(finding.subject.kind) => return false,
-            _ => {}
-        }
-
-        let current = KnownFinding::new(finding, file_info);
-        let mut key = FindingKey::from_finding(cluster, finding);
-        self.generalize(&mut key, &current);
-        let is_fresh = self.is_fresh();
-        let Some(known) = self.known.get_mut(&key) else {
-            return false;
-        };
-
-        let same = known.iter().position(|known| {
-            if known.is_milder_than(&current) {
-                false
-            } else if is_exact {
-                known.is_identical(&current)
-            } else {
-                known.matches(&current, is_fresh)
-            }
-        });
-        same.and_then(|at| known.remove(at)).is_some()
     }
 }

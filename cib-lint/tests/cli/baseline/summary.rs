@@ -2,6 +2,7 @@
 
 use cib_lint::{Config, Gate, Linter, ReviewedChange, SourceFile, render};
 
+use super::outages::{shop, stop};
 use super::verdicts::{CLUSTER, COROSYNC, change, review, without};
 use crate::support::sandbox::Sandbox;
 
@@ -33,16 +34,15 @@ fn summary_has_only_the_touched_clusters() {
     let ran = review(&sandbox, "markdown");
     let mut rest = ran.stdout.as_str();
     for part in [
-        "### cib-lint: failed. `db` gets worse; `web` stops, restarts or moves 1 resource\n",
+        "### cib-lint failed: `b` cannot be fenced in `db`; restarts `vip` in `web`\n",
         "#### db (new/db/cib.crm)",
-        "| fencing | passed | **FAILED** | no fence device can fence the node `b`",
         "**New:** error, line 2: no fence device can fence the node `b`",
         "(the node loses `fence-b`)",
-        "stop fence-b on ",
+        "| fencing | passed | **FAILED** |\n",
+        "stop `fence-b`: ",
         "#### web (new/web/cib.crm)",
-        "The four checks pass, as before.",
         "**Solved:** 1 finding",
-        "restart vip on ",
+        "restart `vip`: ",
         "<details>",
     ] {
         rest = rest
@@ -54,19 +54,97 @@ fn summary_has_only_the_touched_clusters() {
 }
 
 #[test]
-fn restart_is_only_information() {
-    let ran = review(
-        &change(CLUSTER, &CLUSTER.replace("2.10", "2.11")),
-        "markdown",
+fn headline_has_a_verb_and_a_name() {
+    let old = shop();
+    for (new, expected) in [
+        (
+            old.replace("fence-a", "power-a"),
+            "passed: no services are affected",
+        ),
+        (
+            old.replace("2.10", "2.11"),
+            "passed: restarts `vip` in `demo`",
+        ),
+        (stop(&old, &["cache"]), "passed: stops `cache` in `demo`"),
+        (
+            CLUSTER.to_owned(),
+            "passed: deletes `cache` and `shop` (2 resources) in `demo`",
+        ),
+        (
+            shop() + "location away vip -inf: c\n",
+            "passed: may move `vip` and `job` in `demo`",
+        ),
+        (
+            without(&old, "colocation"),
+            "passed with a warning: lets `cache` run apart from `db` in `demo`",
+        ),
+        (
+            stop(&old, &["shop"]),
+            "failed: takes down `cache` in `demo`",
+        ),
+        (
+            shop() + "property stonith-enabled=false\n",
+            "failed: disables fencing in `demo`",
+        ),
+        (
+            shop() + "property no-quorum-policy=ignore\n",
+            "failed: breaks quorum in `demo`",
+        ),
+    ] {
+        assert_eq!(headline(&change(&old, &new)), expected);
+    }
+}
+
+fn headline(sandbox: &Sandbox) -> String {
+    let summary = review(sandbox, "markdown").stdout;
+    summary.lines().next().unwrap().replace("### cib-lint ", "")
+}
+
+#[test]
+fn change_to_corosync_is_not_predicted() {
+    let unnamed = CLUSTER.replace("cluster-name=demo", "");
+    let sandbox = change(&unnamed, &unnamed);
+    sandbox.write(
+        "new/corosync.conf",
+        COROSYNC.replace("totem {", "totem {\n token: 5000"),
     );
+    assert_eq!(
+        headline(&sandbox),
+        "passed: effects not predicted for `demo`"
+    );
+}
+
+#[test]
+fn lent_corosync_conf_is_no_change() {
+    let sandbox = change(CLUSTER, &CLUSTER.replace("2.10", "2.11"));
+    let ran = sandbox.run(&["--format=markdown", "--baseline=old/cib.crm", "new"]);
     assert!(
-        ran.code == 0 && ran.stdout.starts_with("### cib-lint: passed."),
+        ran.stdout.contains("! primitive vip") && !ran.stdout.contains(" file "),
         "{ran:?}"
     );
-    assert!(
-        ran.stdout.contains("**When you apply this:** restart vip"),
-        "{ran:?}"
-    );
+}
+
+#[test]
+fn summary_fits_in_a_comment() {
+    let sandbox = Sandbox::new(&[]);
+    let name = "x".repeat(50);
+    let mistakes: Vec<_> = (0..40)
+        .map(|number| format!("location {name}{number} vip 1: {name}{number}\n"))
+        .collect();
+    for number in 0..10 {
+        sandbox.write(&format!("old/{number}/cib.crm"), CLUSTER);
+        sandbox.write(
+            &format!("new/{number}/cib.crm"),
+            CLUSTER.to_owned() + &mistakes.concat(),
+        );
+    }
+    for ran in [
+        review(&sandbox, "markdown"),
+        sandbox.run(&["--format=markdown", "new"]),
+    ] {
+        assert!(ran.stdout.len() < 65_536, "{}", ran.stdout.len());
+        assert!(ran.stdout.contains("formats have all findings"), "{ran:?}");
+    }
 }
 
 #[test]
@@ -111,6 +189,7 @@ fn library_gives_the_review_of_the_command() {
             CLUSTER,
             &CLUSTER.replace("primitive job", "primitive nightly"),
         ),
+        (&shop(), &stop(&shop(), &["db"])),
         // The finding about the node that corosync lacks needs both files.
         (&with_fourth_node, &with_fourth_node),
     ] {
@@ -143,4 +222,29 @@ fn library_gives_the_review_of_the_command() {
             );
         }
     }
+}
+
+#[test]
+fn guessed_placement_gives_no_all_clear() {
+    let sticky = |score| CLUSTER.replace("2.10", &format!("2.10 meta resource-stickiness={score}"));
+    assert_eq!(
+        headline(&change(&sticky(100), &sticky(10))),
+        "passed: may move `vip` in `demo`"
+    );
+    assert_eq!(
+        headline(&change(&sticky(10), &sticky(100))),
+        "passed: no services are affected"
+    );
+}
+
+#[test]
+fn failed_headline_also_names_what_stops() {
+    let text = headline(&change(
+        CLUSTER,
+        &format!("{CLUSTER}property stop-all-resources=true\n"),
+    ));
+    assert!(
+        text.starts_with("failed: ") && text.contains("stops `vip`"),
+        "{text}"
+    );
 }

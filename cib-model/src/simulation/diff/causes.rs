@@ -235,7 +235,13 @@ impl<'d, 'c> Explainer<'d, 'c> {
     fn placement_cause(&self, resource: &str) -> Option<Explanation> {
         let own = || self.relations.changes_of(resource);
         let is_switch = |change: &Change, property: &PropertyChange| {
+            // A maintenance that begins only postpones what other changes do.
+            let begins_maintenance = matches!(
+                (&*property.name, property.new.as_deref()),
+                ("maintenance-mode" | "maintenance", Some("true")) | ("is-managed", Some("false"))
+            );
             (property.property == PropertyKind::Meta || change.object.is_options())
+                && !begins_maintenance
                 && SWITCHES.contains(&property.name.as_str())
         };
         let options = self.option_changes.iter().copied();

@@ -53,6 +53,11 @@ pub struct Change {
     pub is_state: bool,
 }
 
+/// Returns the resources that a changed object names, before or after the change.
+pub fn referenced_resources(change: &Change) -> &[String] {
+    &change.references
+}
+
 /// A property of an object that differs.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]

@@ -84,6 +84,7 @@ fn check(cx: &mut Context<'_>) {
         let subject = Subject::new("rsc_colocation", id);
         cx.report(
             Finding::new(subject, score.span(), message)
+                .involves([one.as_str(), other.as_str()])
                 .related(one.span(), "this resource")
                 .related(other.span(), "can run with this one")
                 .help(

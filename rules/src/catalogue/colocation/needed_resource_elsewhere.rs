@@ -271,6 +271,7 @@ fn finding<'v, 'c>(cluster: &'v Cluster<'c>, need: &Need<'v, 'c>) -> Finding {
     let help =
         format!("{colocate}; and an order constraint: {action} {provider}, then start {dependent}");
     dependencies::finding(need, "neither runs with it nor starts after it")
+        .involves(["no order"])
         .help(help)
         .fix_by_all(colocation)
         .fix_by_all(dependency.into_iter().flat_map(Dependency::order))

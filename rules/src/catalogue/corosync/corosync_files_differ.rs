@@ -190,6 +190,7 @@ fn difference_finding(conf: &ConfFile<'_>, entry: &Entry<'_>, message: String) -
         entry.value_span
     };
     Finding::new(Subject::new("file", ""), span, message)
+        .involves([entry_path(conf, entry)])
         .in_file(conf.file)
         .help("decide which file is right for all nodes")
 }

@@ -96,7 +96,9 @@ fn check(cx: &mut Context<'_>) {
                 );
                 let help = "give every node an address for every link";
                 cx.report(
-                    Finding::for_corosync_node(conf, member, member.span(), message).help(help),
+                    Finding::for_corosync_node(conf, member, member.span(), message)
+                        .involves(all.difference(&own).map(|link| format!("ring{link}_addr")))
+                        .help(help),
                 );
             }
         }

@@ -224,6 +224,7 @@ fn finding(
     let message =
         format!("the node {name} counts as fenced after {used}, without {unused}: {consequence}");
     Finding::new(Subject::new("node", &*node.name), device.span, message)
+        .involves([other.name])
         .related(other.span, "not needed for success")
         .help(help)
 }

@@ -107,6 +107,7 @@ fn check(cx: &mut Context<'_>) {
                 ),
             };
             let mut finding = Finding::new(Subject::new("fencing-level", id), span, message)
+                .involves([&*node.name])
                 .related(device.span(), "the fence device")
                 .plural("fencing levels always fail: a device of each cannot fence its target")
                 .corrected_by(level.place.whole, "")

@@ -162,6 +162,9 @@ fn finding(all: &[ShortTimeout<'_, '_>]) -> Option<Finding> {
     let alike = all
         .iter()
         .filter(|short| short.is_far_below() == first.is_far_below());
+    finding = finding
+        .consists_of(alike.clone().map(|short| short.operation.action()))
+        .falls_short(first.given, first.advised);
     finding = finding.affects(alike.map(|short| {
         Affected::short_timeout(
             Subject::new("op", short.operation.id()),

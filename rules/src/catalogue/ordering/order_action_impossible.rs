@@ -112,7 +112,7 @@ fn finding(
         "the order constraint {} {what} {name} {verb}, but {name} is not promotable: {effect}",
         quote_value(id)
     );
-    Finding::new(Subject::new("rsc_order", id), never.said, message)
+    Finding::new(Subject::new("rsc_order", id), never.said, message).involves(blocked.map(|then| then.resource.id()))
         .related(never.resource.span(), "not promotable")
         .help(if never.said == never.named {
             format!(

@@ -82,6 +82,7 @@ fn finding(found: &OrderingLoop<'_, '_>) -> Finding {
     let place = id.map_or(order.place.tag, Attr::span);
 
     let mut finding = Finding::new(Subject::new("rsc_order", name), place, message)
+        .involves(found.steps.iter().map(|step| step.first.0.id()))
         .help("remove or reverse the order constraint that is wrong");
     for step in &found.steps {
         let text = describe_step(step);

@@ -222,6 +222,7 @@ fn finding_by_kind<'c>(cluster: &Cluster<'c>, gap: &Unordered<'_, 'c>) -> Findin
             .map_or(colocation.place.tag, Attr::span)
     });
     Finding::for_resource(gap.dependent, span, message)
+        .involves([gap.provider.id()])
         .related(gap.provider.span(), format!("the {noun}"))
         .severity(dependencies::severity_by_kind(gap.is_likely))
         .help(help)

@@ -92,6 +92,7 @@ fn finding<'c>(cluster: &Cluster<'c>, unmet: &UnmetRequirement<'_, 'c>) -> Optio
     };
     let span = unmet.setting.map_or(resource.span(), |it| it.value.span());
     let finding = Finding::for_resource(resource, span, message)
+        .involves([name_of(requirement.demand)])
         .severity(severity)
         .help(help);
     Some(lower_for_copy(
@@ -181,4 +182,17 @@ fn describe(unmet: &UnmetRequirement<'_, '_>) -> Option<(String, String)> {
         ),
         _ => return None,
     })
+}
+
+/// Returns the setting or property that a demand is about.
+fn name_of(demand: Demand) -> &'static str {
+    match demand {
+        Demand::AtMost(name, _) | Demand::Parameter(name) | Demand::TimeForRetries(name, _) => name,
+        Demand::Promotable => "promotable",
+        Demand::Clone => "clone",
+        Demand::GloballyUnique => "globally-unique",
+        Demand::Notify => "notify",
+        // The others point at their wrong value.
+        _ => "",
+    }
 }

@@ -153,8 +153,8 @@ fn required_clone_feature(meta: &ScopedMeta<'_>) -> Option<&'static str> {
 /// Creates one finding for the meta-attributes of a set that are ignored for the same reason, located at the first.
 fn finding(cause: &Cause<'_>, first: &ScopedMeta<'_>, others: &[ScopedMeta<'_>]) -> Finding {
     let metas = std::iter::once(first).chain(others);
-    let names: Vec<_> = metas.map(|meta| meta.setting.name).collect();
-    let names = quote_list(&names, "and");
+    let all: Vec<_> = metas.map(|meta| meta.setting.name).collect();
+    let names = quote_list(&all, "and");
     let holder = describe_scope(first.held.holder);
     let message = match (others, &cause.belongs_to) {
         ([_, ..], Some(to)) => format!(
@@ -164,8 +164,9 @@ fn finding(cause: &Cause<'_>, first: &ScopedMeta<'_>, others: &[ScopedMeta<'_>])
         ),
         _ => format!("{names} of {holder} has no effect: {}", cause.why),
     };
-    let mut finding =
-        Finding::for_pair_name(first.held, first.setting.pair, message).help(&cause.help);
+    let mut finding = Finding::for_pair_name(first.held, first.setting.pair, message)
+        .consists_of(all)
+        .help(&cause.help);
     if let Some(effective_span) = cause.effective_span {
         finding = finding.related(effective_span, "this value applies");
     }

@@ -66,12 +66,13 @@ fn check(cx: &mut Context<'_>) {
         }
 
         let sets = resource.primitive.instance_attributes.iter();
-        let mut names = sets
+        let names: Vec<_> = sets
             .flat_map(|set| &set.pairs)
             .filter_map(|pair| pair.name.as_ref())
-            .filter(|name| facts::meta_attribute(name.as_str()).is_none());
-        let Some(first) = names.next() else { continue };
-        let more = names.count();
+            .filter(|name| facts::meta_attribute(name.as_str()).is_none())
+            .collect();
+        let Some(first) = names.first() else { continue };
+        let more = names.len() - 1;
         let asked = asked.get_or_insert_with(|| cluster.parameters_in_rules());
         if asked.contains(first.as_str()) {
             continue;
@@ -90,6 +91,7 @@ fn check(cx: &mut Context<'_>) {
         let subject = Subject::new("primitive", resource.id());
         cx.report(
             Finding::new(subject, first.span(), message)
+                .consists_of(names.iter().map(|name| name.as_str()))
                 .help("configure the service itself, or use an OCF agent"),
         );
     }

@@ -102,6 +102,7 @@ fn check(cx: &mut Context<'_>) {
 
         cx.report(
             Finding::for_corosync_setting(conf.file, "quorum", span, message)
+                .consists_of(differences.iter().map(name))
                 .related_in(running.file, running.span, "the running votes")
                 .help(help(cx, conf, running, &differences)),
         );
@@ -117,6 +118,15 @@ fn setting(difference: &Unloaded<'_>) -> &'static str {
         | Unloaded::Node(_)
         | Unloaded::NodeCount(_)
         | Unloaded::NodeVotes { .. } => "quorum",
+    }
+}
+
+/// Returns the setting or node that differs.
+fn name<'r>(difference: &Unloaded<'r>) -> &'r str {
+    match difference {
+        Unloaded::Device => "quorum.device",
+        Unloaded::Node(node) | Unloaded::NodeVotes { node, .. } => node,
+        _ => setting(difference),
     }
 }
 

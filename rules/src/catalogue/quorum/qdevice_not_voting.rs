@@ -94,6 +94,7 @@ fn check(cx: &mut Context<'_>) {
     );
     cx.report(
         Finding::for_corosync_setting(running.file, "quorum.device", running.span, message)
+            .consists_of(running.without_device().map(|member| &member.name))
             .help(steps.join(", and ")),
     );
 }

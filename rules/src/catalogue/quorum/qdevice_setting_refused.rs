@@ -115,7 +115,16 @@ fn finding(conf: &ConfFile<'_>, fault: DeviceFault, entry: &Entry<'_>) -> Option
         _ => "refuses to start",
     };
     let message = format!("{problem}: `corosync-qdevice` {consequence}");
-    Some(Finding::for_corosync_value(conf, entry, message).help(help))
+    let missing = match fault {
+        DeviceFault::NoHost => Some("net.host"),
+        DeviceFault::NoClusterName => Some("totem.cluster_name"),
+        _ => None,
+    };
+    Some(
+        Finding::for_corosync_value(conf, entry, message)
+            .involves(missing)
+            .help(help),
+    )
 }
 
 /// Reports a number that the daemon accepts, but that breaks no tie.

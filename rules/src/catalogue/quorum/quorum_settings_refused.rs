@@ -75,6 +75,7 @@ fn check(cx: &mut Context<'_>) {
                 );
                 cx.report(
                     Finding::for_corosync_value(conf, entry, message)
+                        .involves(["quorum.device"])
                         .related(device.model.value_span, "the quorum device")
                         .help(format!("remove `{key}`"))
                         .edits_votes(&[&path, "quorum.device"]),
@@ -92,7 +93,11 @@ fn check(cx: &mut Context<'_>) {
             let message = "`auto_tie_breaker` and `last_man_standing` exclude each other with an \
                            odd number of votes: corosync refuses to start";
             let help = "set `wait_for_all: 1`, or remove `last_man_standing`";
-            cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
+            cx.report(
+                Finding::for_corosync_value(conf, entry, message)
+                    .involves(["last_man_standing"])
+                    .help(help),
+            );
         }
     }
 }

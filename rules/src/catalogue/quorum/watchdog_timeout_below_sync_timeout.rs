@@ -89,6 +89,7 @@ fn check(cx: &mut Context<'_>) {
         (seconds * 12).div_ceil(5)
     );
     let mut finding = Finding::for_option(&setting, message)
+        .falls_short(given, waits)
         .help(help)
         .classified_as(CoreCheck::Quorum, effect_of_early_watchdog(cx.cluster));
     if let Some(entry) = entry {

@@ -97,6 +97,8 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             };
             let mut finding = Finding::new(Subject::new("date_spec", id), spec.place.tag, message)
+                .involves((interval == Duration::ZERO).then_some("cluster-recheck-interval"))
+                .falls_short(length, interval)
                 .help(format!(
                     "set `cluster-recheck-interval` to a time shorter than {length}"
                 ));

@@ -85,6 +85,11 @@ fn check(cx: &mut Context<'_>) {
             oldest.1.value.span(),
             message,
         )
+        .consists_of(
+            sets.iter()
+                .filter(|set| set.2 < newest.2)
+                .map(|set| set.0.name),
+        )
         .related(newest.1.value.span(), "the newest feature set")
         .help(format!(
             "upgrade Pacemaker on {}",

@@ -124,6 +124,7 @@ fn report(cx: &mut Context<'_>, active: &[&History<'_, '_>]) {
         id.map_or(history.resource.place.tag, cib_model::cib::Attr::span)
     };
     let finding = Finding::new(Subject::new("primitive", last.id), place(last), message)
+        .consists_of(active.iter().map(|history| history.node.name))
         .help("make sure that only the cluster starts the service");
     let finding = others.iter().fold(finding, |finding, history| {
         finding.related(

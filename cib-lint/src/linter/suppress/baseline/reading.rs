@@ -5,9 +5,9 @@ use cib_model::input::{FileKind, Translation};
 use cib_model::internal::Play;
 use foldhash::{HashMap, HashSet};
 
-use super::known::KnownFinding;
-use super::{Baseline, BaselineError, FindingKey, InvalidBaseline, SavedCluster, saved};
+use super::{Baseline, BaselineError, InvalidBaseline, SavedCluster, saved};
 use crate::linter::Linter;
+use crate::linter::known::{Form, KnownFindings};
 use crate::linter::pairing::OldSide;
 use crate::linter::review::{FileInfo, Review};
 use crate::report::Report;
@@ -160,6 +160,11 @@ impl Baseline {
     }
 
     fn from_files(report: &Report, file_infos: &[FileInfo]) -> Self {
+        let form = if file_infos.is_empty() {
+            Form::Messages
+        } else {
+            Form::Values
+        };
         let mut baseline = Self {
             side: OldSide::Files,
             ..Self::default()
@@ -173,15 +178,15 @@ impl Baseline {
                 let identity = file_infos.get(main_file).map(|it| it.identity.clone());
                 baseline.clusters.push(SavedCluster {
                     identity: identity.unwrap_or_default(),
+                    findings: KnownFindings::new(form),
                     ..SavedCluster::default()
                 });
                 baseline.clusters.len() - 1
             });
             baseline.clusters[cluster].files.push(file.name.clone());
 
-            for finding in &file.findings {
-                let key = FindingKey::from_finding(Some(cluster), finding);
-                baseline.add(finding.rule.id, key, KnownFinding::new(finding, file_info));
+            if let Some(known) = baseline.findings_for(file, Some(cluster)) {
+                known.add_file(&file.findings, file_info);
             }
         }
         baseline

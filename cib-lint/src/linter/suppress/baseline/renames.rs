@@ -4,13 +4,12 @@ use cib_model::SourceFile;
 use cib_model::diff::{Change, ChangeKind, changes_between};
 use foldhash::HashMap;
 
-use super::Baseline;
+use super::SavedCluster;
 use crate::linter::Config;
 use crate::linter::project::{Project, have_same_texts};
 
 /// Compares one cluster of the baseline with its new files, and records what they rename and remove.
-pub(super) fn follow(baseline: &mut Baseline, index: usize, new: &[SourceFile]) {
-    let cluster = &mut baseline.clusters[index];
+pub(super) fn follow(cluster: &mut SavedCluster, new: &[SourceFile]) {
     let mut renames = HashMap::default();
     for change in changes(&cluster.sources, new) {
         if let Some(old_id) = change.old_id {
@@ -19,37 +18,13 @@ pub(super) fn follow(baseline: &mut Baseline, index: usize, new: &[SourceFile]) 
             cluster.removed.insert(change.id);
         }
     }
-    if renames.is_empty() {
-        return;
-    }
 
-    let rename = |id: &mut String| {
-        let new = renames.get(id);
-        new.inspect(|new| id.clone_from(new)).is_some()
-    };
-    if let Some(objects) = &mut cluster.objects {
-        objects.rename(&renames);
-    }
+    cluster.findings.rename(&renames);
     for verdict in cluster.verdicts.iter_mut().flatten() {
         for device in &mut verdict.devices {
-            rename(device);
-        }
-    }
-
-    let own: Vec<_> = baseline
-        .known
-        .extract_if(|key, _| key.cluster == Some(index))
-        .collect();
-    for (key, findings) in own {
-        for mut finding in findings {
-            let mut key = key.clone();
-            let is_named = finding.wording.rename(&renames);
-            // The offending value can be the id itself.
-            if rename(&mut key.id) || is_named {
-                finding.fingerprint = None;
+            if let Some(id) = renames.get(device) {
+                device.clone_from(id);
             }
-            baseline.generalize(&mut key, &finding);
-            baseline.known.entry(key).or_default().push_back(finding);
         }
     }
 }

@@ -5,11 +5,11 @@ use foldhash::HashMap;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer};
 
-use super::known::{Extent, KnownFinding};
-use super::wording::Wording;
-use super::{Baseline, BaselineError, FindingKey, SavedCluster};
+use super::{Baseline, BaselineError, SavedCluster, is_about_settings};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
+use crate::linter::known::{Content, Extent, Form, KnownFinding, KnownFindings, Wording};
 use crate::report::core_outcome::Status;
+use crate::report::mistake::SavedMistake;
 
 #[derive(Deserialize)]
 struct SavedReport {
@@ -72,6 +72,7 @@ struct SavedFinding {
     message: String,
     primary: Option<SavedLocation>,
     fingerprint: Option<String>,
+    mistake: Option<SavedMistake>,
     /// Whether the finding has this key, even with the value `null`.
     #[serde(default, rename = "cause", deserialize_with = "is_present")]
     has_cause_key: bool,
@@ -133,27 +134,59 @@ pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
         }
     }
 
+    let has_values = report.findings.iter().any(|it| it.mistake.is_some());
+    let form = if has_values {
+        Form::Hashes
+    } else {
+        Form::OldMessages
+    };
+    for cluster in &mut clusters {
+        cluster.findings = KnownFindings::new(form);
+    }
+
     let only = (clusters.len() == 1).then_some(0);
     let mut baseline = Baseline {
         clusters,
+        of_settings: KnownFindings::new(form),
         lacks_consequences: report.findings.iter().all(|it| !it.has_cause_key),
         ..Baseline::default()
     };
 
-    for finding in report.findings {
-        // The rule may have been renamed since.
-        let rule = cib_rules::find(&finding.rule).map_or(&*finding.rule, |rule| rule.id);
-        let cluster = by_file.get(&finding.file).copied().or(only);
-        let key = FindingKey::new(cluster, rule, &finding.subject.kind, &finding.subject.id);
-        // Only findings about the settings belong to no cluster.
-        if cluster.is_none() && key.kind != "setting" {
+    for mut finding in report.findings {
+        let file = std::mem::take(&mut finding.file);
+        let mut indexes = std::mem::take(&mut finding.clusters);
+        let known = finding.into_known(form);
+        if is_about_settings(&known.rule, &known.kind) {
+            baseline.of_settings.add(known);
             continue;
         }
 
+        if indexes.is_empty()
+            && let Some(index) = by_file.get(&file).copied().or(only)
+        {
+            let file = file.trim_start_matches("./").to_owned();
+            baseline
+                .unassigned
+                .entry(file)
+                .or_default()
+                .push((index, known.clone()));
+            indexes.push(index);
+        }
+        for index in indexes {
+            if let Some(cluster) = baseline.clusters.get_mut(index) {
+                cluster.findings.add(known.clone());
+            }
+        }
+    }
+    Ok(baseline)
+}
+
+impl SavedFinding {
+    fn into_known(self, form: Form) -> KnownFinding {
         let length = |it: SavedLocation| it.end.offset.saturating_sub(it.start.offset);
-        let extent = finding
+        let extent = self
             .affected
-            .zip(finding.severity)
+            .zip(self.severity)
             .map(|(objects, severity)| Extent {
                 severity,
                 objects: objects
@@ -161,36 +194,19 @@ pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
                     .map(|object| (object.id, object.degree))
                     .collect(),
             });
-        let known = KnownFinding {
-            fingerprint: finding.fingerprint,
-            length: finding.primary.map(length),
-            wording: Wording::parse(&finding.message),
+        KnownFinding {
+            // The rule may have been renamed since.
+            rule: cib_rules::find(&self.rule).map_or(self.rule, |rule| rule.id.to_owned()),
+            kind: self.subject.kind,
+            id: self.subject.id,
+            fingerprint: self.fingerprint,
             extent,
-        };
-        for &index in &finding.clusters {
-            if index < baseline.clusters.len() {
-                let cluster = Some(index);
-                baseline.add(
-                    rule,
-                    FindingKey {
-                        cluster,
-                        ..key.clone()
-                    },
-                    known.clone(),
-                );
-            }
-        }
-        if finding.clusters.is_empty() {
-            let file = finding.file.trim_start_matches("./").to_owned();
-            baseline.unassigned.entry(file).or_default().push((
-                rule.to_owned(),
-                key.clone(),
-                known.clone(),
-            ));
-            baseline.add(rule, key, known);
+            content: match form {
+                Form::Hashes => Content::Values(self.mistake.unwrap_or_default().into()),
+                _ => Content::Message(Wording::parse(&self.message, self.primary.map(length))),
+            },
         }
     }
-    Ok(baseline)
 }
 
 /// Groups the files of a report that does not list its clusters. If several of them can be a CIB, each file is its own

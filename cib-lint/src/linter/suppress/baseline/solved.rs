@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use cib_rules::Severity;
 use foldhash::HashMap;
 
-use super::{Baseline, FindingKey};
+use super::Baseline;
 use crate::linter::review::Review;
 use crate::report::record::State;
 
@@ -22,29 +22,23 @@ pub(super) fn count(
     if !review.is_complete() {
         return solved;
     }
-    let is_removed = |key: &FindingKey| {
-        key.cluster
-            .is_some_and(|index| baseline.clusters[index].removed.contains(&key.id))
-    };
 
     // For each cluster and rule: the number of findings, and their lowest severity.
-    let mut surplus = baseline
-        .known
-        .iter()
-        .filter(|(key, _)| !is_removed(key))
-        .fold(BTreeMap::new(), |mut counts, (key, findings)| {
-            let (count, mildest) = counts
-                .entry((key.cluster, &*key.rule))
+    let mut surplus = BTreeMap::new();
+    for (index, cluster) in baseline.clusters.iter().enumerate() {
+        for finding in cluster.findings.unmatched() {
+            if cluster.removed.contains(&finding.id) {
+                continue;
+            }
+            let (count, mildest) = surplus
+                .entry((Some(index), finding.original_rule()))
                 .or_insert((0_usize, Severity::Error));
-            *count += findings.len();
-            for extent in findings
-                .iter()
-                .filter_map(|finding| finding.extent.as_ref())
-            {
+            *count += 1;
+            if let Some(extent) = &finding.extent {
                 *mildest = extent.severity.min(*mildest);
             }
-            counts
-        });
+        }
+    }
 
     let files = review.report.files.iter().enumerate();
     let open =

@@ -294,15 +294,7 @@ impl Comparison<'_> {
         let rule = cover.as_ref().map(|cover| cover.rule);
         if let Some(Cover { rule, excuse, .. }) = cover {
             self.additions.covering_rules.push(rule);
-            let entry = match excuse {
-                Excuse::Allow(reason) => format!(
-                    "an allow accepts `{rule}`, with the reason {}",
-                    quote_value(&reason)
-                ),
-                Excuse::Ignore => format!("`ignore` or `select` leaves out `{rule}`"),
-                Excuse::Severity => format!("`severity` lowers `{rule}` to an info"),
-            };
-            message = format!("{message}; {entry}");
+            message = format!("{message}; {}", excuse.describe(rule));
         }
 
         let file = &self.review.report.files[place.map_or(self.main_file, |(file, _)| file)];

@@ -76,7 +76,7 @@ pub(crate) fn current_name(name: &str) -> &str {
 }
 
 /// Returns the usual spelling of an option or meta-attribute: `true` for `yes`, `60s` for `1min`.
-pub(super) fn normalize(object: ObjectKind, name: &str, value: &str) -> String {
+pub(crate) fn normalize(object: ObjectKind, name: &str, value: &str) -> String {
     let kind = match name {
         "target-role" | "role" => return normalize_role(value),
         "interval" => Some(OptionKind::Duration),
@@ -95,7 +95,7 @@ pub(super) fn normalize(object: ObjectKind, name: &str, value: &str) -> String {
     normalized.unwrap_or_else(|| value.to_owned())
 }
 
-pub(super) fn normalize_score(value: &str) -> String {
+pub(crate) fn normalize_score(value: &str) -> String {
     Score::read(value).map_or_else(|_| value.to_owned(), |score| score.to_string())
 }
 

@@ -97,6 +97,7 @@ fn check(cx: &mut Context<'_>) {
             format!("remove {name}")
         };
         let mut finding = Finding::for_device(device, setting.value.span(), message)
+            .involves(replaced.iter().map(|asked| asked.name()))
             .help(help)
             .fix_by_removing(cluster, setting.pair, Safety::Unsafe);
         // Clusters usually request `reboot`. If this one requests `off`, the verdict of the model says so.

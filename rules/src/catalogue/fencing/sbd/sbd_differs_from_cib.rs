@@ -93,7 +93,8 @@ fn other_disks<'c>(
         let message = format!(
             "the fence device {id} writes to a disk, but `SBD_DEVICE` is not set: a node with this file does not read the message"
         );
-        let finding = Finding::on_host("SBD_DEVICE", (config.file, config.start), message);
+        let finding = Finding::on_host("SBD_DEVICE", (config.file, config.start), message)
+            .involves([device.id()]);
         return Some(
             finding
                 .related_in(FileId::Cib, device.span(), "needs a disk")
@@ -170,5 +171,12 @@ fn without_fence_device(cluster: &Cluster<'_>, config: &Config<'_>) -> Option<Fi
         ),
         (None, _) => return None,
     };
-    Some(Finding::on_host("SBD_DEVICE", (config.file, span), message).help(help))
+    let option = cluster
+        .sets_watchdog_timeout()
+        .then_some("stonith-watchdog-timeout");
+    Some(
+        Finding::on_host("SBD_DEVICE", (config.file, span), message)
+            .involves(option)
+            .help(help),
+    )
 }

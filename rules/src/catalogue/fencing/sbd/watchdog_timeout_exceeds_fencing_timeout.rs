@@ -85,7 +85,9 @@ fn check(cx: &mut Context<'_>) {
     let message =
         format!("a watchdog has {wait} to stop its node, but Pacemaker {then} after {limit}");
     let option = cluster.option("fencing-timeout");
-    let finding = Finding::for_option(&setting, message).severity(severity);
+    let finding = Finding::for_option(&setting, message)
+        .falls_short(limit, wait)
+        .severity(severity);
     let mut finding = TimeoutAdvice::new(cx).raise_limit(finding, None, option, wait);
     if let Some(option) = option {
         finding = finding.related(option.value.span(), "the shorter timeout");

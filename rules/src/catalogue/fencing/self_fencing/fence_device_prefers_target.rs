@@ -164,6 +164,7 @@ fn finding(
     };
 
     let finding = Finding::for_device(device, span, format!("the fence device {id} {problem}"))
+        .involves([target.name])
         .related(target.span, "its only target");
     match &location.node {
         // The ban is on the wrong node.

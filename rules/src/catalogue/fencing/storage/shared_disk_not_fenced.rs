@@ -81,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
         );
 
         let mut finding = Finding::for_device(device, list.value.span(), message)
+            .consists_of([&*disk.path])
             .related(disk.span, "the disk")
             .help(format!("add the whole disk of {path} to `devices` of {id}"));
         for (_, list) in others {
@@ -96,7 +97,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(mount.id())
         );
         cx.report(
-            Finding::for_device(device, device.span(), message)
+            Finding::for_device(device, device.span(), message).involves([mount.id()])
                 .severity(Severity::Warning)
                 .related(mount.span(), "the file system")
                 .help("fence with a device that stops the node, or let a watchdog reset a node that has lost its key"),

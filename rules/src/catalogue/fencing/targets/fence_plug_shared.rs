@@ -113,6 +113,7 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(plug.name)
                 );
                 let finding = Finding::for_device(device, plug.span, message)
+                    .involves([plug.node, taken.node])
                     .related(taken.span, format!("the {noun} of {other}"));
                 cx.report(if is_guess {
                     finding.severity(Severity::Warning).help(format!(
@@ -165,6 +166,7 @@ fn check_keys(cx: &mut Context<'_>) {
                 );
                 cx.report(
                     Finding::for_device(device, plug.span, message)
+                        .involves([plug.node, taken.node])
                         .related(taken.span, format!("the key of {other}"))
                         .help("give each node its own key"),
                 );

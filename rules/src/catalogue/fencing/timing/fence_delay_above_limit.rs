@@ -63,6 +63,7 @@ fn check(cx: &mut Context<'_>) {
         );
         cx.report(
             Finding::for_device(device, cut.base.value.span(), message)
+                .falls_short(limit, longest)
                 .related(cut.max.value.span(), "the limit")
                 .help(format!(
                     "set `pcmk_delay_max` to more than {longest}, or remove `pcmk_delay_max`"

@@ -106,7 +106,8 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {} has no time left to fence: its delay of {up_to}{most} {verb} the fencing timeout of {timeout}",
             quote_value(device.id()),
         );
-        let finding = Finding::for_device(device, setting.value.span(), message);
+        let finding =
+            Finding::for_device(device, setting.value.span(), message).falls_short(timeout, most);
         let advice = advice.get_or_insert_with(|| TimeoutAdvice::new(cx));
         cx.report(advice.raise_limit(finding, Some(device), limit, advice.usual_limit));
     }

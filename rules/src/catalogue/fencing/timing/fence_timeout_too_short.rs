@@ -181,6 +181,7 @@ fn check_agent_delays<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Op
     let name = format!("pcmk_{}_timeout", timeout_action(&requested));
     let needed = Duration::from_seconds(most).plus(USUAL_FENCING_TIME);
     let mut finding = Finding::for_device(device, place.value.span(), message)
+        .falls_short(limit, Duration::from_seconds(takes))
         .severity(severity)
         .help(format!(
             "set `{name}` to {needed}, which leaves time to fence"
@@ -229,6 +230,8 @@ fn check_login_timeout<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> O
     );
     Some(
         Finding::for_device(device, monitor.value.span(), message)
+            .involves(["login_timeout"])
+            .falls_short(limit, Duration::from_seconds(login))
             .not_core()
             .related(place.value.span(), "the longest wait")
             .help(format!("set `pcmk_monitor_timeout` to more than {login}s"))

@@ -146,7 +146,8 @@ fn finding(cx: &Context<'_>, link: &TimeoutLink<'_>, location: (FileId, Span)) -
         link.formula(),
         link.inequality.consequence
     );
-    let mut finding = Finding::on_host(link.inequality.id, location, message);
+    let mut finding = Finding::on_host(link.inequality.id, location, message)
+        .falls_short(longer.value, link.needed);
     // `msgwait` should be twice the watchdog timeout. With less, but more than once, only the safety margin is too small.
     let lacks_only_margin = link.terms.iter().all(|term| longer.value > term.value);
     let waits_for_sbd = match longer.timer {

@@ -1,0 +1,270 @@
+//! What applying a change does, in a few words and in a few lines, for the summary of a pull request.
+
+use std::collections::BTreeSet;
+use std::io::{self, Write};
+
+use cib_model::internal::{Phase, StableSort as _};
+use cib_model::text::quote_value;
+
+use super::markdown::labelled;
+use super::{Action, Cause, ChangeKind, DiffReport, NodeAction, rows, script};
+use crate::report::objects::quoted_names;
+use crate::text::phrases::line;
+
+/// The verbs of a headline, the most serious first. Other actions, such as starts, disturb nothing.
+const DISRUPTIONS: [&str; 9] = [
+    "deletes",
+    "stops",
+    "renames",
+    "restarts",
+    "moves",
+    "demotes",
+    MAY_MOVE,
+    "migrates",
+    "stops instances of",
+];
+const MAY_MOVE: &str = "may move";
+const MAX_VERBS: usize = 2;
+
+impl DiffReport {
+    /// Returns whether the actions are all that the change does.
+    pub(crate) fn is_fully_predicted(&self) -> bool {
+        self.is_predicted()
+            && self.warnings.is_empty()
+            && self.unfollowed.is_empty()
+            && self.changes.iter().all(|change| change.object != "file")
+    }
+
+    /// Returns whether the nodes on which the resources run are only a guess.
+    fn lacks_status(&self) -> bool {
+        self.start == Some("cold-start")
+    }
+
+    /// Returns the primitives that may move if they run elsewhere than the prediction assumes.
+    fn possible_moves(&self) -> &[String] {
+        if self.lacks_status() {
+            &self.services.may_move
+        } else {
+            &[]
+        }
+    }
+
+    /// Returns the most serious effects, such as "stops `db` and restarts `vip`". `None` if no service is affected.
+    pub(crate) fn main_effects(&self) -> Option<String> {
+        let mut clauses = self.clauses(&self.actions, &self.fencing, self.possible_moves());
+        if let Some(later) = &self.after_maintenance {
+            let deferred = self.clauses(&later.actions, &later.fencing, &[]);
+            clauses.extend(
+                deferred
+                    .iter()
+                    .map(|clause| Phase::AfterMaintenance.qualify(clause)),
+            );
+        }
+        let services = &self.services;
+        if !services.unmanaged.is_empty() {
+            clauses.push(format!(
+                "leaves {} unmanaged",
+                services.list(&services.unmanaged)
+            ));
+        }
+        clauses.truncate(MAX_VERBS);
+        (!clauses.is_empty()).then(|| clauses.join(", and "))
+    }
+
+    /// Returns one clause for each verb, the most serious first. Each resource has only one.
+    fn clauses(
+        &self,
+        actions: &[Action],
+        fencing: &[NodeAction],
+        may_move: &[String],
+    ) -> Vec<String> {
+        let mut verbs: Vec<_> = actions
+            .iter()
+            .filter_map(|action| Some((self.verb(action)?, &action.resource)))
+            .collect();
+        verbs.extend(may_move.iter().map(|id| (MAY_MOVE.to_owned(), id)));
+        verbs.stable_sort_by_key(|(verb, _)| {
+            let rank = DISRUPTIONS.iter().position(|known| known == verb);
+            (rank.unwrap_or(usize::MAX), verb.clone())
+        });
+        let mut seen = BTreeSet::new();
+        verbs.retain(|(_, id)| seen.insert(*id));
+
+        let mut clauses = Vec::new();
+        let fenced = fencing.iter().filter(|action| action.action == "fence");
+        let fenced: Vec<_> = fenced.map(|action| action.node.clone()).collect();
+        if !fenced.is_empty() {
+            clauses.push(format!("fences {}", quoted_names(&fenced)));
+        }
+        for alike in verbs.chunk_by(|(verb, _), (next, _)| verb == next) {
+            let names = self.services.list(alike.iter().map(|(_, id)| *id));
+            clauses.push(format!("{} {names}", alike[0].0));
+        }
+        clauses
+    }
+
+    /// Returns the verb for a headline. `None` for an action that is not worth one.
+    fn verb(&self, action: &Action) -> Option<String> {
+        let id = &action.resource;
+        let mut changes = action
+            .causes
+            .iter()
+            .map(|cause| &self.changes[cause.change]);
+        let own = changes.find(|change| change.id == *id || change.old_id.as_ref() == Some(id));
+        let is_device = self.services.is_fence_device(id);
+
+        let verb = match (action.action, own.map(|change| change.change)) {
+            ("stop", Some(ChangeKind::Renamed)) if !is_device => "renames",
+            (_, Some(ChangeKind::Renamed)) => return None,
+            ("stop", Some(ChangeKind::Removed)) => "deletes",
+            ("stop", _) if self.services.stopped.contains(id) => "stops",
+            _ if is_device => return None,
+            ("stop", _) => "stops instances of",
+            ("move" | "migrate", _) if self.lacks_status() => MAY_MOVE,
+            (verb, _) => &format!("{verb}s"),
+        };
+        Some(if is_device {
+            format!("{verb} fence device")
+        } else {
+            verb.to_owned()
+        })
+    }
+
+    /// Names the changed lines that stop or demote one of these primitives, if they are known.
+    pub(crate) fn cause_of_outage(&self, primitives: &[String]) -> Option<String> {
+        let later = self
+            .after_maintenance
+            .iter()
+            .flat_map(|later| &later.actions);
+        let mut actions = self.actions.iter().chain(later);
+        let causes = match actions
+            .find(|action| primitives.contains(&action.resource) && !action.causes.is_empty())
+        {
+            Some(action) => action.causes.clone(),
+            // A small change is itself the cause.
+            None if matches!(self.changes.len(), 1 | 2) => (0..self.changes.len())
+                .map(|change| Cause {
+                    change,
+                    property: None,
+                })
+                .collect(),
+            None => return None,
+        };
+        Some(rows::describe_causes(self, &causes))
+    }
+
+    /// Returns one line for each action. The members of a group share one.
+    fn action_lines(&self, actions: &[Action], fencing: &[NodeAction]) -> Vec<String> {
+        let mut actions: Vec<_> = actions.iter().collect();
+        let service = |action: &Action| {
+            (
+                self.services.service_of(&action.resource).to_owned(),
+                action.action,
+            )
+        };
+        actions.stable_sort_by_key(|action| service(action));
+        let mut groups: Vec<_> = actions
+            .chunk_by(|one, next| service(one) == service(next))
+            .collect();
+        groups.stable_sort_by_key(|group| group[0].sequence);
+
+        let of_nodes = fencing
+            .iter()
+            .map(|action| format!("{} node {}", action.action, quote_value(&action.node)));
+        let mut lines: Vec<_> = of_nodes.collect();
+        for group in groups {
+            let first = group[0];
+            let names = self
+                .services
+                .list(group.iter().map(|action| &action.resource));
+            let place = if !self.lacks_status() {
+                describe_nodes(group)
+            } else if first.action == "stop" && !self.services.stopped.contains(&first.resource) {
+                " on some nodes".to_owned()
+            } else {
+                String::new()
+            };
+            let reason = if first.direct {
+                rows::describe_causes(self, &first.causes)
+            } else {
+                line(&first.reason)
+            };
+            let colon = if reason.is_empty() { "" } else { ": " };
+            lines.push(format!("{} {names}{place}{colon}{reason}", first.action));
+        }
+        lines
+    }
+
+    /// Writes the actions, and the limits of the prediction. What a finding or a warning reports is left out.
+    pub(crate) fn write_brief(&self, out: &mut dyn Write) -> io::Result<()> {
+        let not_predicted = |reason: &String| format!("not predicted, because {}", line(reason));
+        let mut lines = self.action_lines(&self.actions, &self.fencing);
+        lines.extend(self.reason.as_ref().map(not_predicted));
+        let acting: BTreeSet<_> = self.actions.iter().map(|action| &action.resource).collect();
+        let mut others = self
+            .possible_moves()
+            .iter()
+            .filter(|id| !acting.contains(id))
+            .peekable();
+        if others.peek().is_some() {
+            lines.push(format!("{} {MAY_MOVE}", self.services.list(others)));
+        }
+
+        let mut notes = [&self.warnings[..], &self.notes].concat();
+        if !self.unfollowed.is_empty() {
+            notes.push(format!("not followed: {}", script::names(&self.unfollowed)));
+        }
+        let has_moves = self.actions.iter().any(|action| action.action == "move");
+        if !self.possible_moves().is_empty() || (self.lacks_status() && has_moves) {
+            notes.push("the files have no status section, so what moves depends on where the resources run".to_owned());
+        }
+        // Otherwise a note says what is not predicted.
+        if lines.is_empty() && self.is_fully_predicted() {
+            lines.push("no resource starts, stops or moves".to_owned());
+        }
+        labelled("When you apply this", &lines, out)?;
+
+        if let Some(later) = &self.after_maintenance {
+            let mut lines = self.action_lines(&later.actions, &later.fencing);
+            lines.extend(later.reason.as_ref().map(not_predicted));
+            labelled("When the maintenance ends", &lines, out)?;
+        }
+        labelled("Hidden side effects", &rows::traps(self), out)?;
+
+        let mut worse = self.worse.clone();
+        worse.retain(|other| {
+            !other.is_loss
+                && !matches!(
+                    other.kind,
+                    "finding" | "fencing" | "node-at-risk" | "fallback" | "quorum"
+                )
+        });
+        let label = if self.lacks_status() {
+            "Worse, if the resources run where a cold start puts them"
+        } else {
+            "Worse"
+        };
+        labelled(label, &rows::describe_consequences(&worse, "new"), out)?;
+        labelled("Note", &notes, out)
+    }
+}
+
+/// Returns " from `a` to `b`", or " on `a` and `b`".
+fn describe_nodes(actions: &[&Action]) -> String {
+    let nodes = |side: fn(&Action) -> &Option<String>| {
+        let names: BTreeSet<_> = actions
+            .iter()
+            .flat_map(|action| side(action))
+            .cloned()
+            .collect();
+        Vec::from_iter(names)
+    };
+    let (from, to) = (nodes(|action| &action.from), nodes(|action| &action.to));
+    if from.is_empty() {
+        format!(" on {}", quoted_names(&to))
+    } else if to.is_empty() || from == to {
+        format!(" on {}", quoted_names(&from))
+    } else {
+        format!(" from {} to {}", quoted_names(&from), quoted_names(&to))
+    }
+}

@@ -1,0 +1,292 @@
+//! What a change does to whole services. A service is a top-level resource: a group, clone or bundle counts as one.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cib_model::diff::{
+    ChangeKind, Diff, EventChange, Harm, ObjectKind, PropertyChange, PropertyKind, Scenario,
+};
+use cib_model::internal::{Phase, left_unmanaged, predictions, referenced_resources};
+use cib_model::text::{prose_list, quote_value, truncated_list};
+use cib_model::value::{Scalar as _, Score};
+use cib_model::{Cluster, Span};
+
+use super::failures::describe_scenarios;
+use crate::linter::project::Project;
+use crate::text::phrases::count;
+
+const MAX_NAMES: usize = 3;
+
+/// The services that a change affects. Secrets are redacted.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Services {
+    /// The service of each primitive, old or new.
+    owners: BTreeMap<String, Owner>,
+    /// The outages that the change has not asked for.
+    pub(crate) outages: Vec<Outage>,
+    pub(crate) losses: Vec<Loss>,
+    /// The primitives that stop, and then run nowhere.
+    pub(crate) stopped: BTreeSet<String>,
+    pub(crate) unmanaged: Vec<String>,
+    /// The existing primitives whose constraints, stickiness or nodes change. Whether they move depends on where they run.
+    pub(crate) may_move: Vec<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct Owner {
+    id: String,
+    /// The number of its primitives.
+    size: usize,
+    is_fence_device: bool,
+}
+
+/// The part of one service that runs nowhere afterwards, or is no longer promoted.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Outage {
+    pub(crate) service: String,
+    /// The kind of the service, such as `group`.
+    pub(crate) kind: &'static str,
+    /// The place of the service in the user's new file.
+    pub(crate) span: Span,
+    pub(crate) primitives: Vec<String>,
+    pub(crate) harm: Harm,
+    pub(crate) phase: Phase,
+}
+
+/// A failover or a colocation that some primitives lose.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Loss {
+    pub(crate) primitives: Vec<String>,
+    pub(crate) harm: Harm,
+    /// The first event that shows it, such as "if n2 fails". `None` if it needs none.
+    pub(crate) event: Option<String>,
+}
+
+impl Services {
+    pub(super) fn new(diff: &Diff, old: &Cluster<'_>, new: &Project<'_>) -> Self {
+        let mut services = Self::default();
+        services.add_owners(old, new);
+        services.add_owners(new.cluster, new);
+        services.add_movable(diff, old, new);
+
+        let mut losses = BTreeMap::new();
+        for prediction in predictions(diff) {
+            let Ok(effects) = prediction.effects else {
+                continue;
+            };
+            let stops = effects.actions.iter().filter(|action| action.is_outage);
+            services
+                .stopped
+                .extend(stops.map(|action| redact(&action.resource, new)));
+            services.unmanaged.extend(
+                left_unmanaged(effects)
+                    .services
+                    .iter()
+                    .map(|id| redact(id, new)),
+            );
+
+            for outage in effects.outages.iter().filter(|outage| !outage.is_requested) {
+                if matches!(outage.harm, Harm::Separated(_)) {
+                    losses
+                        .entry((&outage.resource, &outage.harm))
+                        .or_insert(None);
+                } else {
+                    services.add_outage(&outage.resource, &outage.harm, prediction.phase, new);
+                }
+            }
+            for event in prediction.events.iter().filter(|event| is_loss(event)) {
+                losses
+                    .entry((&event.resource, &event.harm))
+                    .or_insert(Some(&event.scenario));
+            }
+        }
+
+        let mut by_event: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for ((id, harm), scenario) in losses {
+            by_event
+                .entry((scenario, harm))
+                .or_default()
+                .push(redact(id, new));
+        }
+        for ((scenario, harm), primitives) in by_event {
+            services.losses.push(Loss {
+                primitives,
+                harm: match harm {
+                    Harm::Separated(other) => Harm::Separated(redact(other, new)),
+                    harm => harm.clone(),
+                },
+                event: scenario.map(|scenario| redact(&describe_scenarios(&[scenario]), new)),
+            });
+        }
+        services
+    }
+
+    fn add_owners(&mut self, cluster: &Cluster<'_>, new: &Project<'_>) {
+        let mut members: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for primitive in cluster.primitives() {
+            if let Some(resource) = cluster.resource(primitive.id()) {
+                members
+                    .entry(cluster.outermost(resource).id())
+                    .or_default()
+                    .push(primitive);
+            }
+        }
+        for (service, primitives) in members {
+            for primitive in &primitives {
+                let owner = Owner {
+                    id: redact(service, new),
+                    size: primitives.len(),
+                    is_fence_device: primitive.class() == "stonith",
+                };
+                self.owners.insert(redact(primitive.id(), new), owner);
+            }
+        }
+    }
+
+    fn add_movable(&mut self, diff: &Diff, old: &Cluster<'_>, new: &Project<'_>) {
+        let service = |id: &String| Some(old.outermost(old.resource(id)?).id());
+        let stays = |id: &String| old.resource(id).is_some() && new.cluster.resource(id).is_some();
+        let mut named = BTreeSet::new();
+        let mut concerns_all = false;
+        for change in &diff.changes {
+            let resources = referenced_resources(change);
+            match change.object {
+                _ if change.kind == ChangeKind::Renamed && change.properties.is_empty() => {}
+                ObjectKind::Location | ObjectKind::Colocation if resources.iter().all(stays) => {
+                    named.extend(resources.iter().filter_map(service));
+                }
+                ObjectKind::Node => concerns_all |= change.kind != ChangeKind::Added,
+                _ if !change.properties.iter().any(may_cause_move) => {}
+                ObjectKind::Options | ObjectKind::ResourceDefaults => concerns_all = true,
+                _ => named.extend(service(&change.id)),
+            }
+        }
+
+        // A group can join resources that ran on different nodes.
+        let mut parts: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        for (id, owner) in &self.owners {
+            parts.entry(&owner.id).or_default().extend(service(id));
+        }
+
+        for (id, owner) in &self.owners {
+            let is_named =
+                service(id).is_some_and(|top| named.contains(top)) || parts[&owner.id].len() > 1;
+            let is_single = old.resource(&owner.id).is_some_and(|top| !top.is_clone());
+            if !owner.is_fence_device && stays(id) && (is_named || (concerns_all && is_single)) {
+                self.may_move.push(id.clone());
+            }
+        }
+    }
+
+    /// Adds a primitive to the outage of its service. The primitives of a service come one after another.
+    fn add_outage(&mut self, id: &str, harm: &Harm, phase: Phase, new: &Project<'_>) {
+        let top = new
+            .cluster
+            .resource(id)
+            .map(|own| new.cluster.outermost(own));
+        let service = redact(top.as_ref().map_or(id, |top| top.id()), new);
+        if let Some(last) = self.outages.last_mut()
+            && (&last.service, &last.harm, last.phase) == (&service, harm, phase)
+        {
+            last.primitives.push(redact(id, new));
+            return;
+        }
+
+        self.outages.push(Outage {
+            service,
+            kind: top.as_ref().map_or("primitive", |top| top.tag()),
+            span: top
+                .and_then(|top| new.written_span(top.span()))
+                .unwrap_or(Span::new(0, 0)),
+            primitives: vec![redact(id, new)],
+            harm: harm.clone(),
+            phase,
+        });
+    }
+
+    pub(crate) fn is_fence_device(&self, id: &str) -> bool {
+        self.owners
+            .get(id)
+            .is_some_and(|owner| owner.is_fence_device)
+    }
+
+    pub(crate) fn service_of<'s>(&'s self, id: &'s str) -> &'s str {
+        self.owners.get(id).map_or(id, |owner| &owner.id)
+    }
+
+    /// Lists primitives, and names a service instead if they are all of it: "`share` (5 resources) and `vip`".
+    pub(crate) fn list<'i>(&self, primitives: impl IntoIterator<Item = &'i String>) -> String {
+        let mut members: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        let mut ids: Vec<_> = primitives.into_iter().collect();
+        ids.retain(|id| members.entry(self.service_of(id)).or_default().insert(*id));
+
+        let mut names = Vec::new();
+        for id in ids {
+            let listed = &members[self.service_of(id)];
+            match self.owners.get(id) {
+                Some(owner) if owner.size > 1 && owner.size == listed.len() => {
+                    if listed.first() == Some(&id) {
+                        names.push(format!(
+                            "{} ({})",
+                            quote_value(&owner.id),
+                            count(owner.size, "resource")
+                        ));
+                    }
+                }
+                _ => names.push(quote_value(id)),
+            }
+        }
+        if names.len() <= MAX_NAMES + 1 {
+            return prose_list(names, "and");
+        }
+        truncated_list(names.into_iter(), MAX_NAMES)
+    }
+
+    /// Returns a clause such as "takes down `share` (5 resources)", for outages with the harm and phase of the first.
+    pub(crate) fn describe_outages(&self, outages: &[Outage]) -> Option<String> {
+        let first = outages.first()?;
+        let alike = outages
+            .iter()
+            .filter(|outage| (&outage.harm, outage.phase) == (&first.harm, first.phase));
+        let names = self.list(alike.flat_map(|outage| &outage.primitives));
+        Some(first.phase.qualify(&match first.harm {
+            Harm::NotPromoted => format!("leaves {names} unpromoted"),
+            _ => format!("takes down {names}"),
+        }))
+    }
+
+    /// Returns a clause such as "removes a failover of `db`".
+    pub(crate) fn describe_loss(&self, loss: &Loss) -> String {
+        let names = self.list(&loss.primitives);
+        match &loss.harm {
+            Harm::Separated(other) => format!("lets {names} run apart from {}", quote_value(other)),
+            _ => format!("removes a failover of {names}"),
+        }
+    }
+}
+
+/// Returns whether a changed setting can move a resource that runs.
+fn may_cause_move(property: &PropertyChange) -> bool {
+    let [old, new] = [&property.old, &property.new]
+        .map(|value| Score::read(value.as_deref().unwrap_or("0")).ok());
+    match &*property.name {
+        "resource-stickiness" | "default-resource-stickiness" => old.is_none() || new < old,
+        "symmetric-cluster" | "placement-strategy" | "node-health-strategy" => true,
+        _ => property.property == PropertyKind::Utilization,
+    }
+}
+
+/// Returns whether an event shows a lost failover or colocation. A failback or an interruption is none.
+pub(super) fn is_loss(event: &EventChange) -> bool {
+    event.is_worse
+        && !matches!(event.scenario, Scenario::StartFailsOnce(_))
+        && matches!(
+            event.harm,
+            Harm::RunsNowhere | Harm::NotPromoted | Harm::Separated(_) | Harm::NeverMoves
+        )
+}
+
+fn redact(text: &str, project: &Project<'_>) -> String {
+    let mut text = text.to_owned();
+    project.secrets.hide_in_value(&mut text);
+    text
+}

@@ -1,0 +1,131 @@
+//! Matches findings by their messages, for reports that have no [`Mistake`]. No other comparison reads a message.
+
+use std::collections::BTreeSet;
+
+use crate::report::ReportedFinding;
+use crate::report::mistake::Mistake;
+
+/// Words that change with the length of a list, while the sentence stays the same.
+const VARIABLE_WORDS: [&str; 14] = [
+    "a", "an", "and", "are", "do", "does", "has", "have", "is", "it", "more", "or", "them", "they",
+];
+
+/// A message, split into its sentence and its values.
+#[derive(Debug, Clone)]
+pub(crate) struct Wording {
+    /// The words outside of backticks, without numbers and plural endings.
+    sentence: String,
+    /// The names in backticks, and the numbers with a unit. A bare number counts other objects, and changes with them.
+    values: BTreeSet<String>,
+    /// The times at which the finding applies, such as `until 2027-01-03 01:00:00Z`. `None` if it always does.
+    period: Option<String>,
+    /// The length of the wrong value in bytes.
+    length: Option<u32>,
+    /// The values that are faults, such as missing parameters. `None` for a saved message.
+    faults: Option<BTreeSet<String>>,
+}
+
+impl Wording {
+    pub(crate) fn parse(message: &str, length: Option<u32>) -> Self {
+        let (message, period) = split_period(message);
+        let quoted = message.split('`').skip(1).step_by(2);
+        let mut values: BTreeSet<_> = quoted.map(str::to_owned).collect();
+        let mut sentence = String::new();
+        let prose = message.split('`').step_by(2);
+        for word in prose.flat_map(|part| part.split(|c: char| !c.is_alphanumeric())) {
+            if word.starts_with(|c: char| c.is_ascii_digit()) {
+                if word.ends_with(char::is_alphabetic) {
+                    values.insert(word.to_owned());
+                }
+            } else if !VARIABLE_WORDS.contains(&word) {
+                sentence.push_str(word.trim_end_matches('s'));
+            }
+        }
+        Self {
+            sentence,
+            values,
+            period: period.map(str::to_owned),
+            length,
+            faults: None,
+        }
+    }
+
+    pub(super) fn of_current(finding: &ReportedFinding, mistake: &Mistake) -> Self {
+        let mut wording = Self::parse(&finding.message, Some(finding.primary.span.len()));
+        let faults = mistake.faults.iter().map(|(name, _)| name);
+        wording.faults = Some(
+            faults
+                .filter(|name| wording.values.contains(*name))
+                .cloned()
+                .collect(),
+        );
+        wording
+    }
+
+    pub(super) fn values(&self) -> impl Iterator<Item = &str> {
+        self.values.iter().map(String::as_str)
+    }
+
+    pub(super) fn is_same(&self, other: &Self) -> bool {
+        self.sentence == other.sentence && self.values == other.values
+    }
+
+    /// Returns whether a current finding is the same mistake. `same_text` tells whether the fingerprints are equal.
+    pub(super) fn covers(&self, current: &Self, same_text: Option<bool>) -> bool {
+        // The periods of a saved report have passed, and are not compared.
+        let is_saved = self.faults.is_none();
+        if !is_saved && self.period.is_some() && self.period != current.period {
+            return false;
+        }
+
+        let has_same_values = self.values == current.values;
+        if !is_saved || self.sentence == current.sentence {
+            return same_text != Some(false) && has_same_values;
+        }
+
+        // The message was reworded. If the old one names one of the faults, it would have named the others too.
+        let has_further_fault = current.faults.as_ref().is_some_and(|faults| {
+            !faults.is_disjoint(&self.values) && !faults.is_subset(&self.values)
+        });
+        let has_same_length = self.length.is_none() || self.length == current.length;
+        match same_text {
+            Some(is_same) => is_same && !has_further_fault,
+            // The oldest reports have no fingerprints, and some had one finding for each fault.
+            None => has_same_length || has_same_values,
+        }
+    }
+}
+
+/// Splits a message from the period at its end.
+fn split_period(message: &str) -> (&str, Option<&str>) {
+    let parts = message
+        .strip_suffix(')')
+        .and_then(|rest| rest.rsplit_once(" ("));
+    let is_period = |text: &str| {
+        let date = text.strip_prefix("from ").or(text.strip_prefix("until "));
+        date.is_some_and(|date| date.starts_with(|c: char| c.is_ascii_digit()))
+    };
+    match parts {
+        Some((rest, period)) if is_period(period) => (rest, Some(period)),
+        _ => (message, None),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn longer_list_keeps_the_sentence() {
+        let one = Wording::parse("the parameter `ip` of `vip` is missing", None);
+        let two = Wording::parse("the parameters `ip` and `nic` of `vip` are missing", None);
+        assert!(one.sentence == two.sentence && !one.covers(&two, Some(true)));
+    }
+
+    #[test]
+    fn durations_are_values_and_counts_are_not() {
+        let wording = |text| Wording::parse(&format!("`db` waits {text}"), None);
+        assert!(!wording("100s").is_same(&wording("100ms")));
+        assert!(wording("for `a` and 2 more").is_same(&wording("for `a` and 3 more")));
+    }
+}

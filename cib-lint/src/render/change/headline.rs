@@ -1,0 +1,237 @@
+//! The first line of the summary of a change. It alone must tell a harmless change from a serious one.
+
+use cib_model::text::quote_value;
+use cib_rules::internal::{Words, ids};
+use cib_rules::{CoreCheck, Severity};
+
+use super::Section;
+use crate::compare::DiffReport;
+use crate::linter::review::Review;
+use crate::render::common::problems::Problem;
+use crate::report::core_outcome::Status;
+use crate::report::not_checked::{Cause, NotChecked};
+use crate::report::objects::quoted_names;
+use crate::report::outcome::Outcome;
+use crate::text::phrases::count;
+
+const MAX_CLAUSES: usize = 3;
+
+/// The importance of what happens to a cluster, the highest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rank {
+    Unread,
+    Error,
+    Warning,
+    /// A warning that cannot fail the run.
+    Regression,
+    Effect,
+    NotPredicted,
+    Harmless,
+}
+
+/// Returns a text such as "failed: takes down `share` (5 resources) in `files`". The `problems` and `entries` are those that
+/// belong to no cluster.
+pub(super) fn headline(
+    review: &Review,
+    outcome: Outcome,
+    sections: &[Section<'_>],
+    problems: &[Problem<'_>],
+    entries: &[&NotChecked],
+) -> String {
+    let mut news: Vec<_> = sections.iter().map(Section::news).collect();
+    news.extend(worst(problems).map(|(rank, problem)| (rank, Some(describe_problem(problem)))));
+    for entry in entries {
+        let file = quote_value(&entry.file);
+        news.push(match entry.cause {
+            Cause::Regression => (
+                Rank::Regression,
+                Some(format!("cannot compare {file} with the baseline")),
+            ),
+            _ => (Rank::Unread, Some(format!("cannot read {file}"))),
+        });
+    }
+    news.sort_by_cached_key(|(rank, _)| *rank);
+    news.dedup();
+
+    let is_harmless = news.iter().all(|(rank, _)| *rank == Rank::Harmless);
+    let mut clauses: Vec<_> = news.into_iter().filter_map(|(_, text)| text).collect();
+    if clauses.len() > MAX_CLAUSES {
+        let others = clauses.drain(MAX_CLAUSES..).count();
+        clauses.push(format!("and {others} more"));
+    }
+    if is_harmless {
+        // Without its old files, a cluster may have changed although it has no section.
+        let mut clusters = review
+            .file_infos
+            .iter()
+            .filter(|file_info| file_info.core.is_some());
+        let has_old_files =
+            clusters.all(|cluster| cluster.past.as_ref().is_some_and(|past| !past.is_saved));
+        let effect = if has_old_files {
+            "no services are affected"
+        } else {
+            "effects not predicted"
+        };
+        clauses.push(effect.to_owned());
+    }
+    format!(
+        "{}: {}",
+        result(review, outcome, sections),
+        clauses.join("; ")
+    )
+}
+
+/// Returns "passed" only if all checks were decided, and none fails in a changed cluster.
+fn result(review: &Review, outcome: Outcome, sections: &[Section<'_>]) -> &'static str {
+    let mut checks = sections.iter().flat_map(|section| section.results);
+    let worst = review.report.worst();
+    let has_passed = outcome == Outcome::Passed
+        && worst < Some(Severity::Error)
+        && checks.all(|check| check.outcome.status != Status::Failed);
+    let has_warning = worst == Some(Severity::Warning) || review.regressions().next().is_some();
+    match outcome {
+        Outcome::Failed => "failed",
+        Outcome::Incomplete => "is incomplete",
+        _ if has_passed && has_warning => "passed with a warning",
+        _ if has_passed => "passed",
+        _ if has_warning => "did not fail, but has a warning",
+        _ => "did not fail",
+    }
+}
+
+/// Returns the first error, or else the first warning.
+fn worst<'p, 'r>(problems: &'p [Problem<'r>]) -> Option<(Rank, &'p Problem<'r>)> {
+    let ranks = [
+        (Severity::Error, Rank::Error),
+        (Severity::Warning, Rank::Warning),
+    ];
+    ranks.into_iter().find_map(|(severity, rank)| {
+        let problem = problems
+            .iter()
+            .find(|problem| problem.severity == severity)?;
+        Some((rank, problem))
+    })
+}
+
+fn describe_problem(problem: &Problem<'_>) -> String {
+    let finding = problem.first.finding;
+    let added = format!("adds the {} {}", problem.severity, finding.rule.id);
+    match &*finding.subject.id {
+        "" => added,
+        id => format!("{added} for {}", quote_value(id)),
+    }
+}
+
+impl Section<'_> {
+    /// Returns the most important thing that the change does to the cluster. There is no text if it does nothing.
+    pub(super) fn news(&self) -> (Rank, Option<String>) {
+        let identity = &self.file_info().identity;
+        let name = quote_value(identity.name().unwrap_or(&identity.title(self.file())));
+        let in_cluster = |rank, text: String| (rank, Some(format!("{text} in {name}")));
+
+        if self.entries.iter().any(|entry| entry.cause.is_unread()) {
+            return (Rank::Unread, Some(format!("cannot read all of {name}")));
+        }
+        if let Some((rank, problem)) = worst(&self.problems) {
+            // Harm that the user has accepted is not the reason for the failure.
+            let harm = self
+                .harm()
+                .filter(|_| self.entries.iter().all(|entry| entry.rule.is_none()));
+            let text = match (harm, self.prediction.and_then(DiffReport::main_effects)) {
+                (Some(harm), _) => harm,
+                (None, Some(effects)) => format!("{}, and {effects}", describe_problem(problem)),
+                (None, None) => describe_problem(problem),
+            };
+            return in_cluster(rank, text);
+        }
+        if let Some(warning) = self.entries.first() {
+            let text =
+                self.harm()
+                    .or_else(|| self.loss())
+                    .unwrap_or_else(|| match &warning.nodes[..] {
+                        [] => "prevents a check".to_owned(),
+                        nodes => format!("leaves the fencing of {} unknown", quoted_names(nodes)),
+                    });
+            return in_cluster(Rank::Regression, text);
+        }
+
+        let not_predicted = (
+            Rank::NotPredicted,
+            Some(format!("effects not predicted for {name}")),
+        );
+        let past = match &self.file_info().past {
+            Some(past) if !past.is_paired => {
+                return (Rank::Effect, Some(format!("adds the cluster {name}")));
+            }
+            Some(past) if !past.is_saved => past,
+            _ => return not_predicted,
+        };
+        if let Some(report) = self.prediction {
+            match (report.main_effects(), report.is_fully_predicted()) {
+                (Some(effects), true) => return in_cluster(Rank::Effect, effects),
+                (Some(effects), false) => {
+                    return (
+                        Rank::Effect,
+                        Some(format!("{effects} in {name} (other effects not predicted)")),
+                    );
+                }
+                (None, false) => return not_predicted,
+                (None, true) => {}
+            }
+        }
+        match past.solved {
+            0 => (Rank::Harmless, None),
+            solved => in_cluster(
+                Rank::Harmless,
+                format!("solves {}", count(solved, "finding")),
+            ),
+        }
+    }
+
+    /// Describes an outage, or else the nodes or the check that the change breaks.
+    fn harm(&self) -> Option<String> {
+        if let Some(report) = self.prediction
+            && !report.services.outages.is_empty()
+        {
+            return report.services.describe_outages(&report.services.outages);
+        }
+
+        let failed = self
+            .results
+            .iter()
+            .filter(|result| result.outcome.status == Status::Failed && self.has_changed(result));
+        let failed: Vec<_> = failed.map(|result| result.check).collect();
+        let mut rules = self
+            .problems
+            .iter()
+            .map(|problem| problem.first.finding.rule.id);
+        if failed.contains(&CoreCheck::Fencing) && rules.any(|rule| rule == ids::FENCING_DISABLED) {
+            return Some("disables fencing".to_owned());
+        }
+        // Without quorum, no node can be fenced either.
+        if failed.contains(&CoreCheck::Quorum) {
+            return Some("breaks quorum".to_owned());
+        }
+        if let Some((decline, nodes)) = self.past()?.worse_nodes.first_key_value() {
+            return Some(format!("{} {}", quoted_names(nodes), decline.predicate()));
+        }
+        Some(format!(
+            "fails the {} check",
+            Words::of(*failed.first()?).id
+        ))
+    }
+
+    /// Describes a lost failover, colocation or fencing level.
+    fn loss(&self) -> Option<String> {
+        let report = self.prediction?;
+        if let Some(loss) = report.services.losses.first() {
+            return Some(report.services.describe_loss(loss));
+        }
+        let nodes: Vec<_> = report
+            .lost_fallbacks()
+            .flat_map(|lost| lost.nodes.clone())
+            .collect();
+        (!nodes.is_empty())
+            .then(|| format!("removes a fencing fallback of {}", quoted_names(&nodes)))
+    }
+}

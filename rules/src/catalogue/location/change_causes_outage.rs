@@ -1,0 +1,23 @@
+//! `change-causes-outage`: a change takes down a service that it neither stops nor deletes
+
+use crate::prelude::*;
+
+/// The linter reports this rule when it compares two configurations. An example has only one, so the cases are in
+/// `cib-lint/tests/cli/baseline/outages.rs`.
+pub(crate) static RULE: Rule = Rule {
+    id: "change-causes-outage",
+    area: Area::Location,
+    category: Category::Availability,
+    severity: Severity::Error,
+    since: "0.1.0",
+    summary: "A change takes down a service that it neither stops nor deletes",
+    why: "The service runs with the old configuration. With the new one, it runs nowhere, or is no longer promoted. For \
+          example, stopping a file system also stops the later members of its group. The rule needs `--baseline` with a git \
+          revision or a configuration.",
+    remedy: "Correct the change; `cib-lint drill --why RESOURCE` explains what keeps a service from running. If the outage \
+             is intended, set `target-role` on the service in the same change.",
+    references: &[references::CONSTRAINTS],
+    bad: &[],
+    good: &[],
+    check: |_| {},
+};
