@@ -1,6 +1,6 @@
 //! Derives a specification from an existing configuration.
 
-mod found;
+pub(crate) mod found;
 
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Version};
@@ -51,16 +51,7 @@ pub fn recover(source: &SourceFile, pacemaker: Option<Version>) -> Result<Recove
         Some(base) => Spec::from_cluster(&base.cluster),
         None => Err(Problem::NoDevices.in_spec(None)),
     })?;
-    match generate_without_warnings(&spec, &context) {
-        Ok(again) if again.edits.is_empty() => {}
-        Ok(again) => notes.push(Note::WouldChange {
-            places: again.edits.len(),
-        }),
-        Err(error) => notes.push(Note::WouldBeRefused {
-            reason: error.to_string(),
-            help: error.problem.help(),
-        }),
-    }
+    notes.extend(note_on_merge(&spec, &context));
     notes.splice(..0, spec.notes.iter().cloned());
     let secrets = Secrets::of([source]);
 
@@ -68,6 +59,20 @@ pub fn recover(source: &SourceFile, pacemaker: Option<Version>) -> Result<Recove
         note.redact(&secrets);
     }
     Ok(Recovered { spec, notes })
+}
+
+/// Returns a note unless merging a specification back into its configuration changes nothing.
+pub(crate) fn note_on_merge(spec: &Spec, context: &ClusterContext<'_>) -> Option<Note> {
+    match generate_without_warnings(spec, context) {
+        Ok(again) if again.edits.is_empty() => None,
+        Ok(again) => Some(Note::WouldChange {
+            places: again.edits.len(),
+        }),
+        Err(error) => Some(Note::WouldBeRefused {
+            reason: error.to_string(),
+            help: error.problem.help(),
+        }),
+    }
 }
 
 impl Recovered {

@@ -3,6 +3,7 @@
 mod changes;
 mod fencing;
 pub(crate) mod findings;
+mod help;
 mod host_risks;
 mod output;
 mod warnings;

@@ -281,9 +281,14 @@ impl Spec {
         // A machine listed with two drivers has one second level, so skip duplicate notes.
         notes.retain(|note| !self.notes.contains(note));
         self.notes.extend(notes);
+        Ok(self.push_hypervisor(hypervisor))
+    }
+
+    /// Adds a hypervisor without validating it, and returns its index.
+    pub(crate) fn push_hypervisor(&mut self, hypervisor: Hypervisor) -> usize {
         self.index.add_connection(&hypervisor.uri);
         self.hypervisors.push(hypervisor);
-        Ok(self.hypervisors.len() - 1)
+        self.hypervisors.len() - 1
     }
 
     /// Whether the specification requests diskless SBD.
@@ -353,9 +358,14 @@ impl Spec {
         if guest.delay.is_some() && self.delay_max.is_some() {
             return Err(Problem::DelayAndRandom.in_spec(guest.span));
         }
+        self.push_guest(guest);
+        Ok(())
+    }
+
+    /// Adds a guest without validating it.
+    pub(crate) fn push_guest(&mut self, guest: Guest) {
         self.index.insert(self.guests.len(), &guest);
         self.guests.push(guest);
-        Ok(())
     }
 
     /// Returns the conflict of a new guest with an earlier one.

@@ -73,6 +73,7 @@ pub struct DrillReport {
     assumed: Assumed,
     /// Whether the input has a status section.
     has_status: bool,
+    is_fencing_disabled: bool,
     /// The release that is assumed.
     pacemaker: String,
     /// The name of the cluster, if the document has it.

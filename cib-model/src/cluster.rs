@@ -392,7 +392,14 @@ impl<'c> Cluster<'c> {
         has_section: impl FnOnce(&Configuration<'_>) -> bool,
     ) -> bool {
         let configuration = self.cib.configuration.as_ref();
-        !self.parsed.has_gap(gap) && configuration.is_some_and(has_section)
+        // A hand-typed `<cib>` with nodes and resources leaves out the sections that it does not need.
+        let is_whole = |all: &Configuration<'_>| {
+            self.parsed.root == crate::xml::Root::Cib
+                && all.resources.is_some()
+                && self.cib.nodes().next().is_some()
+        };
+        !self.parsed.has_gap(gap)
+            && configuration.is_some_and(|all| has_section(all) || is_whole(all))
     }
 
     /// Returns an empty set of edits to the document, as the starting point of a fix.

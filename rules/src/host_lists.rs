@@ -1,6 +1,8 @@
 //! Gives a malformed host list or host map one diagnosis, and one repair of the whole value.
 
 pub(crate) mod evidence;
+pub(crate) mod intent;
+pub(crate) mod reading;
 pub(crate) mod syntax;
 
 use std::ops::Range;
@@ -55,9 +57,7 @@ impl<'c> MalformedList<'c> {
         setting: Setting<'c>,
     ) -> Option<Self> {
         let syntax = syntax_of(device, setting.name).filter(|_| !setting.is_hidden())?;
-        let text = setting.value.as_str();
-        let error = syntax.error(text, cluster.version);
-        let (mistake, range) = error.or_else(|| entry_mistake(cluster, device, syntax, text))?;
+        let (mistake, range) = diagnose(cluster, device, syntax, setting.value.as_str())?;
         Some(Self {
             device,
             setting,
@@ -144,13 +144,17 @@ impl<'c> MalformedList<'c> {
     }
 }
 
-/// Finds a mistake in the entries of a value without syntax errors.
-fn entry_mistake(
+/// Finds the syntax error of a value, or else a mistake in its entries.
+fn diagnose(
     cluster: &Cluster<'_>,
     device: &FenceDevice<'_>,
     syntax: Syntax,
     text: &str,
 ) -> Option<(Mistake, Range<usize>)> {
+    if let Some(error) = syntax.error(text, cluster.version) {
+        return Some(error);
+    }
+
     let entries = match syntax {
         Syntax::Names => return None,
         Syntax::Map => host_map_entries(text, cluster.version),

@@ -9,6 +9,8 @@ pub use crate::catalogue::{CHANGE_CAUSES_OUTAGE, declared_traits, ids};
 use crate::context::Context;
 pub use crate::context::Skip;
 pub use crate::finding::faults::{Faults, take_faults};
+pub use crate::host_lists::intent::{node_of_copy, node_of_domain, unlisted_nodes};
+pub use crate::host_lists::reading::IntendedList;
 use crate::rule::Rule;
 pub use crate::shared::absent_nodes::{
     absent_node_advice, confirmation_advice, wait_for_all_advice,

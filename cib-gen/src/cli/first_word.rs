@@ -17,7 +17,7 @@ const GUESSES: [&str; 14] = [
 /// The shortest specification, indented for a help text.
 pub(super) const SPECIFICATION: &str = r#"  [[hypervisor]]
   uri = "qemu+ssh://root@kvm1/system"
-  guests = ["node1", "node2:its-domain"]"#;
+  guests = ["node1", "node2:vm2"]    # NODE, or NODE:NAME of its VM or container"#;
 
 /// Fails if the first argument after the program is neither a command nor a file, but looks like a command.
 pub(super) fn check(words: &[OsString]) -> Result<(), clap::Error> {

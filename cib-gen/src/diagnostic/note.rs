@@ -562,7 +562,7 @@ impl Note {
             Self::WatchdogsOfTwo => "with `two_node`, sbd resets the surviving node too: use a quorum device".to_owned(),
             Self::QuorumDeviceDecides => "no delay is set: the quorum device decides which node survives a split".to_owned(),
             Self::DelayBesidePriority => "`priority-fencing-delay` may have no effect: set it to at least twice the delay of the fence device".to_owned(),
-            Self::NoSchema => "the base has no `validate-with`: Pacemaker will not validate the configuration".to_owned(),
+            Self::NoSchema => "the base has no `validate-with`: Pacemaker 2 does not validate it, and Pacemaker 3 rejects it; cib-lint names the attributes to add".to_owned(),
             Self::NewSchema { schema } => format!("cib-gen does not know the schema `{schema}`, which is too new: the result is not validated"),
             Self::Unguarded => "`cibadmin --scope configuration` does not compare versions: changes that others make in the meantime are lost".to_owned(),
             Self::DefaultAgent { distribution } => format!("the agent is `fence_virsh`: {distribution} does not ship `external/libvirt`"),
@@ -581,7 +581,7 @@ impl Note {
             Self::UnlistedDeviceStays { device } => format!("`{device}` has no host list, so Pacemaker may use it for any guest, with its own domain and delay: give it a `pcmk_host_map`, and run cib-gen again"),
             Self::FencingBroken { node, reason, .. } => format!("`{node}` cannot be fenced, {reason}"),
             Self::ActionPending { action, resource } => pending_action_message(action, resource),
-            Self::NothingToChange => "nothing to change: the configuration already has this fencing, so do not load it again".to_owned(),
+            Self::NothingToChange => "nothing to change: the configuration already has this fencing, so there is no need to load it".to_owned(),
         }
     }
 }

@@ -63,7 +63,7 @@ pub(super) fn plan_fencing_levels(
 }
 
 /// Returns the target nodes in the order of the specification, without duplicates.
-pub(super) fn target_nodes(devices: &[Device]) -> Vec<&str> {
+pub(crate) fn target_nodes(devices: &[Device]) -> Vec<&str> {
     let mut seen = HashSet::new();
     let targets = devices.iter().flat_map(|device| &device.targets);
     let nodes = targets.map(|target| target.node.as_str());

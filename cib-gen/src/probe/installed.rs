@@ -12,7 +12,7 @@ use crate::spec::Spec;
 
 /// The start of the problem of a guest whose planned device works, but is not the one in the cluster.
 pub(crate) const DIFFERS: &str = "differs from the specification: ";
-const HELP: &str = "the specified device works: apply the specification, or correct it; `cib-lint fencing --live --probe` tests the devices as the cluster has them";
+const HELP: &str = "the specified device works, so you can apply the specification; this probe fails until then; `cib-lint fencing --live --probe` tests the devices as the cluster has them";
 
 /// The fencing that a cluster has, and the fencing that it would have with the specification.
 pub(crate) struct Installed<'i, 'c> {

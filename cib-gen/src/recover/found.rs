@@ -1,5 +1,7 @@
 //! Converts the fence devices and options of a cluster into a specification.
 
+#[cfg(feature = "cli")]
+pub(crate) mod draft;
 mod second;
 mod time;
 mod way;
@@ -9,6 +11,7 @@ use cib_model::cluster::FenceDevice;
 use cib_model::secrets::has_secret;
 use cib_model::value::{Duration, Scalar as _};
 use cib_model::{Cluster, facts};
+use cib_rules::internal::{IntendedList, node_of_copy};
 use time::{accepted_duration, recover_monitor};
 use way::ExistingDevice;
 
@@ -40,15 +43,26 @@ impl Spec {
     /// [`Problem::NoDevices`] if no device fences a libvirt guest, and [`Problem::NotSaid`] if none of these devices
     /// can be expressed.
     pub fn from_cluster(cluster: &Cluster<'_>) -> Result<(Self, Vec<Note>), Error> {
-        recover_spec(cluster)
+        let (spec, left_out, notes) = read_devices(cluster);
+        if spec.guests.is_empty() {
+            let error = left_out
+                .into_iter()
+                .next()
+                .map(|(device, problem)| problem.at(Input::Base, device.device.span()));
+            return Err(error.unwrap_or_else(|| Problem::NoDevices.in_spec(None)));
+        }
+        complete(spec, notes, cluster)
     }
 }
 
-/// Derives the specification, and notes about the settings that it cannot express.
-fn recover_spec(cluster: &Cluster<'_>) -> Result<(Spec, Vec<Note>), Error> {
+/// The devices that a specification cannot express, each with the reason.
+type LeftOut<'f, 'c> = Vec<(ExistingDevice<'f, 'c>, Problem)>;
+
+/// Derives the hypervisors and guests, and notes about the settings that they cannot express.
+fn read_devices<'f, 'c>(cluster: &'f Cluster<'c>) -> (Spec, LeftOut<'f, 'c>, Vec<Note>) {
     let mut spec = Spec::empty();
     let mut notes = Vec::new();
-    let mut left_out = None;
+    let mut left_out = Vec::new();
     for device in cluster.fence_devices() {
         let Some(agent) = Agent::named(device.agent()) else {
             continue;
@@ -65,15 +79,20 @@ fn recover_spec(cluster: &Cluster<'_>) -> Result<(Spec, Vec<Note>), Error> {
                 let id = device.id().to_owned();
                 let problem = Problem::NotSaid { id, reason };
                 notes.push(Note::NotSaid(problem.to_string()));
-                left_out.get_or_insert_with(|| problem.at(Input::Base, device.span()));
+                left_out.push((found, problem));
             }
         }
     }
 
-    if spec.guests.is_empty() {
-        return Err(left_out.unwrap_or_else(|| Problem::NoDevices.in_spec(None)));
-    }
+    (spec, left_out, notes)
+}
 
+/// Adds the second levels, delays and options.
+fn complete(
+    mut spec: Spec,
+    mut notes: Vec<Note>,
+    cluster: &Cluster<'_>,
+) -> Result<(Spec, Vec<Note>), Error> {
     spec.sort_guests();
     spec.check_migration()?;
     second::recover_second_levels(&mut spec, cluster, &mut notes);
@@ -91,11 +110,7 @@ fn recover_spec(cluster: &Cluster<'_>) -> Result<(Spec, Vec<Note>), Error> {
 impl ExistingDevice<'_, '_> {
     /// Returns a copy of the specification with this device added, or the reason why it cannot be expressed.
     fn add_to_spec(&self, spec: &Spec, notes: &mut Vec<Note>) -> Result<Spec, String> {
-        let mut settings = self.cluster.parameters_of(self.device).into_iter();
-        if settings.any(|setting| setting.conditional) {
-            return Err("a rule controls its parameters".to_owned());
-        }
-
+        self.check_readable()?;
         let mut targets = targets_of(self.device, self.cluster);
         if targets.is_empty() {
             return Err("its targets are unknown: add `pcmk_host_map` to the device".to_owned());
@@ -107,6 +122,10 @@ impl ExistingDevice<'_, '_> {
         });
         if targets.is_empty() {
             return Err("none of its targets is a node of the cluster".to_owned());
+        }
+
+        if node_of_copy(self.cluster, self.device).is_some() {
+            return Err("another device has the same target".to_owned());
         }
 
         let uri = self.uri()?;
@@ -181,6 +200,21 @@ impl ExistingDevice<'_, '_> {
         Ok(spec)
     }
 
+    /// Fails with the reason if the parameters have more than one meaning.
+    fn check_readable(&self) -> Result<(), String> {
+        let mut settings = self.cluster.parameters_of(self.device).into_iter();
+        if settings.any(|setting| setting.conditional) {
+            return Err("a rule controls its parameters".to_owned());
+        }
+        match IntendedList::of(self.cluster, self.device) {
+            Some(IntendedList {
+                parameter,
+                entries: None,
+            }) => Err(format!("its `{parameter}` is malformed")),
+            _ => Ok(()),
+        }
+    }
+
     /// Whether another `fence_virsh` device fences the node through another hypervisor, as for a guest that migrates.
     fn has_other_host(&self, node: &str) -> bool {
         let host = |device| self.cluster.endpoint(device).map(|endpoint| endpoint.host);
@@ -198,6 +232,9 @@ impl ExistingDevice<'_, '_> {
 
     fn layout(&self) -> Layout {
         match self.device.only_target() {
+            _ if !has_no_list(self.device) && targets_of(self.device, self.cluster).len() > 1 => {
+                Layout::Hypervisor
+            }
             Some(only) if ids::is_device_id(self.device.id(), only.name) => Layout::Guest,
             Some(_) if !is_named_for_host(self.device, self.cluster) => Layout::Guest,
             None if self.cluster.fixed_plug(self.device).is_some()

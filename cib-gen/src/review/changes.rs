@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use cib_model::internal::{Element, ElementPair};
 use cib_model::text::prose_list;
-use cib_model::{SourceFile, facts, parse};
+use cib_model::{Cluster, SourceFile, facts, parse};
 
 use super::Reviewed;
 use crate::diagnostic::text::{abbreviated_list, pluralize};
@@ -34,6 +34,8 @@ struct Changes<'t> {
     /// The start of a phrase, such as "sets `ip=kvm2` in", and the ids of the objects that it is true of.
     settings: BTreeMap<String, Vec<String>>,
     options: Vec<String>,
+    /// Whether the base already fences, so that writing the option changes nothing.
+    had_fencing: bool,
 }
 
 impl Reviewed {
@@ -50,7 +52,11 @@ impl Reviewed {
         let [old, new] =
             [&before, &after].map(|parsed| parsed.raw_configuration().unwrap_or_default());
 
-        let mut changes = Changes::default();
+        let base = Cluster::new(&before, Some(self.generated.plan.version));
+        let mut changes = Changes {
+            had_fencing: base.fencing_enabled() == Some(true) && !base.fence_devices().is_empty(),
+            ..Changes::default()
+        };
         changes.add(ElementPair::new(Element::root(&old), Element::root(&new)));
         let mut phrases = changes.phrases();
         if phrases.is_empty() && !self.generated.edits.is_empty() {
@@ -101,7 +107,7 @@ impl<'t> Changes<'t> {
     fn add_options(&mut self, set: ElementPair<'t>) {
         for (name, value) in changed_settings(set) {
             let phrase = match (&*name, value) {
-                ("stonith-enabled" | "fencing-enabled", Some("true")) => {
+                ("stonith-enabled" | "fencing-enabled", Some("true")) if !self.had_fencing => {
                     "enables fencing".to_owned()
                 }
                 _ => describe_setting(&name, value),

@@ -10,10 +10,12 @@ use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 use cib_rules::internal::{FencingEffect, ids, traits};
 
+use super::help::{help_of, is_race, quorum_help};
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
 use crate::generate::output::Generated;
 use crate::plan::Device;
+use crate::plan::topology::target_nodes;
 
 /// A cib-lint finding, formatted for display.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
@@ -89,7 +91,7 @@ pub(super) fn relevant_findings(
         }
 
         let is_new = new_findings.contains(&(finding.rule.id, &finding.subject.id));
-        if matches!(finding.rule.id, ids::FENCE_RACE | ids::FENCE_DELAYS_EQUAL) {
+        if is_race(finding) {
             // A new race is a hazard, unless a broken device still hides it.
             return !is_new
                 || !hazards
@@ -107,11 +109,17 @@ pub(super) fn relevant_findings(
                 && !repeats_note(finding, &generated.plan.notes))
     };
 
+    let has_both_nodes = target_nodes(devices).len() > 1;
     let mut messages: Vec<LintMessage> = Vec::new();
     let mut indexes: HashMap<String, usize> = HashMap::new();
     for (at, file) in review.report.files.iter().enumerate() {
         for finding in file.findings.iter().filter(concerned) {
             let mut message = to_message(finding, (at > 0).then_some(file));
+            if let Some(help) = quorum_help(finding, &sources) {
+                message.help = Some(help);
+            } else if is_ours(finding) || (is_race(finding) && has_both_nodes) {
+                message.help = help_of(finding);
+            }
             message.is_consequence = review
                 .cause_of(finding)
                 .is_some_and(|cause| concerned(&cause));
@@ -172,7 +180,7 @@ fn to_error(finding: &ReportedFinding) -> Error {
     Problem::LintError {
         rule: finding.rule.id,
         message: finding.message.clone(),
-        help: finding.help.clone(),
+        help: help_of(finding),
     }
     .in_spec(None)
 }

@@ -12,6 +12,7 @@ const LONGEST: usize = 255;
 
 const SEVERAL_NAMES: &str = "this is a list, not one name";
 const ONE_FOR_EACH: &str = r#"write each guest on its own: `["a", "b"]` in a specification, and `a b` on the command line"#;
+const PLACEHOLDER: &str = "it is a placeholder";
 const PADDED: &str = "the name starts or ends with a space";
 const WITHOUT_SPACES: &str = "remove the space, as in `NODE:DOMAIN`";
 
@@ -32,6 +33,20 @@ pub(super) fn check_guest(node: &str, domain: &str) -> Result<(), Problem> {
             node,
             "only a colon separates a node from its domain",
             "write `NODE:DOMAIN`",
+        )
+    } else if node == "NODE" {
+        (
+            "node",
+            node,
+            PLACEHOLDER,
+            "replace it with the name that `crm_node --list` prints",
+        )
+    } else if domain == "DOMAIN" {
+        (
+            "domain",
+            domain,
+            PLACEHOLDER,
+            "replace it with the name that `virsh list --all` prints",
         )
     } else if is_list(node) {
         ("node", node, SEVERAL_NAMES, ONE_FOR_EACH)

@@ -287,11 +287,9 @@ fn spec_from_recovers_specification() {
     assert_fails(&["spec", "--from", "-"], "", &["is empty"]);
     assert_fails(&["spec", "--from", "/nonexistent"], "", &["cannot read"]);
     let local = made.replace(URI, "lxc:///");
-    assert_fails(
-        &["spec", "--from", "-"],
-        &local,
-        &["is local", "<stdin>:10:"],
-    );
+    let draft = cib_gen(&["spec", "--from", "-"], &local);
+    assert_eq!(draft.stdout, expected.replace(URI, "lxc:///"));
+    assert!(draft.stderr.contains("is local"), "{draft:?}");
     // A subcommand's name takes precedence over a file with the same name.
     assert_fails(&["./spec"], "", &["cannot read ./spec"]);
     assert!(generated(&["spec"], "").contains("\"fence-spec\""));

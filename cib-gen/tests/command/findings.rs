@@ -122,7 +122,7 @@ fn reports_quorum_findings_with_location() {
         "{told}"
     );
     assert!(
-        told.contains("(no-quorum-ignored)\n  help: remove `no-quorum-policy`"),
+        told.contains("(no-quorum-ignored)\n  help: set `no-quorum-policy = \"stop\"`"),
         "{told}"
     );
     let other = two_node.replace("name: b", "name: elsewhere");

@@ -27,3 +27,4 @@ mod review;
 mod secrets;
 mod sources;
 mod summary;
+mod takeover;

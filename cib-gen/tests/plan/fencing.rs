@@ -43,19 +43,23 @@ fn enables_fencing_with_highest_precedence() {
     );
     let elsewhere = cib([&off("x"), "", "", ""]);
     let generated = merge_enabling_fencing(&elsewhere);
-    assert!(generated.document.contains(&off("x")));
     assert!(
         generated
             .document
-            .contains(r#"<cluster_property_set id="cib-bootstrap-options">"#)
+            .contains(&option("x", "stonith-enabled", "true"))
     );
+    assert!(!generated.document.contains("cib-bootstrap-options"));
     let beside = format!(
         "{}{}",
         off("x"),
         option("cib-bootstrap-options", "no-quorum-policy", "stop")
     );
     let generated = merge_enabling_fencing(&cib([&beside, "", "", ""]));
-    assert!(generated.document.contains(&off("x")));
+    assert!(
+        generated
+            .document
+            .contains(&option("x", "stonith-enabled", "true"))
+    );
 
     let enabled = option("x", "stonith-enabled", "Yes");
     let generated = merge_enabling_fencing(&cib([&enabled, "", "", ""]));
@@ -107,11 +111,11 @@ fn fencing_option_name_follows_release() {
     assert_eq!(written("", "3.0.2"), [0, 2]);
     assert_eq!(
         written(&option("x", "stonith-enabled", "false"), "3.0.2"),
-        [4, 0]
+        [2, 0]
     );
     assert_eq!(
         written(&option("x", "fencing-enabled", "false"), "3.0.2"),
-        [0, 4]
+        [0, 2]
     );
 }
 

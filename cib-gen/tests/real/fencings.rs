@@ -7,6 +7,7 @@
 )]
 
 mod cases;
+mod journey;
 mod known;
 mod lab;
 mod verdicts;

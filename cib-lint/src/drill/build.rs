@@ -214,6 +214,7 @@ impl DrillReport {
             services: services(cluster, &redactor),
             disabled: disabled.map(|it| redactor.name(it.id())).collect(),
             lacks_fencing: cluster.lacks_fencing(),
+            is_fencing_disabled: cluster.fencing_enabled() == Some(false),
             idle_by: blocking_option(cluster).map(str::to_owned),
             has_status: !cluster.node_statuses().is_empty(),
             pacemaker: cluster.version.to_string(),

@@ -80,8 +80,8 @@ impl<'r> Outcome<'r> {
                 outcome.possible.push(Possibility { condition, effects });
             }
         }
-        // Without quorum, a stopped device is not used for fencing either.
-        common.retain(|it| it.kind != Kind::DeviceStops || !outcome.has(Kind::NoQuorum));
+        let can_fence = !report.is_fencing_disabled && !outcome.has(Kind::NoQuorum);
+        common.retain(|it| it.kind != Kind::DeviceStops || can_fence);
         outcome.certain.extend(common);
         outcome
     }

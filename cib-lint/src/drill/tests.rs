@@ -121,6 +121,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         services: services.split_whitespace().map(service).collect(),
         disabled: Vec::new(),
         lacks_fencing: false,
+        is_fencing_disabled: false,
         events: std::iter::once(start.clone()).chain(played).collect(),
         running,
         found: Vec::new(),

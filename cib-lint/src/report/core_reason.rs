@@ -257,7 +257,9 @@ impl Reason {
             Self::FailedStart => &format!("{PROBE_ADVICE} there"),
             Self::NoHostList(name) => &format!("add `{name}`, or {PROBE_ADVICE}"),
             Self::SbdDiskUnknown => "also pass /etc/sysconfig/sbd",
-            Self::ScoreInvalid => "give each location constraint a valid score",
+            Self::ScoreInvalid => {
+                "give each location constraint a valid score, such as -INFINITY for a ban"
+            }
             Self::PreferenceUnknown => {
                 "name the target of each device in `pcmk_host_list`, and ban it from there"
             }

@@ -2,7 +2,7 @@
 
 mod attempt;
 pub(crate) mod coverage;
-pub(super) mod device;
+pub(crate) mod device;
 mod eligibility;
 mod executors;
 pub(crate) mod expired_bans;

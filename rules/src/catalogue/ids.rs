@@ -12,6 +12,7 @@ pub const FENCE_VIRSH_DEFAULT_DRIVER: &str =
     fencing::hypervisor_uris::fence_virsh_default_driver::RULE.id;
 pub const FENCE_SHARED_HYPERVISOR: &str = fencing::reliability::fence_shared_hypervisor::RULE.id;
 pub const FENCING_DISABLED: &str = fencing::missing::fencing_disabled::RULE.id;
+pub const HOST_MAP_IGNORED: &str = fencing::targets::host_map_ignored::RULE.id;
 pub const HYPERVISOR_URI_IMPLICIT_TLS: &str =
     fencing::hypervisor_uris::hypervisor_uri_implicit_tls::RULE.id;
 pub const FENCE_PLUG_FIXED: &str = fencing::targets::fence_plug_fixed::RULE.id;
@@ -25,6 +26,7 @@ pub const PARAMETER_UNKNOWN: &str = primitives::parameter_unknown::RULE.id;
 pub const PASSWORD_IN_CLEAR: &str = primitives::password_in_clear::RULE.id;
 pub const QUORUM_DEPENDS_ON_ONE_HYPERVISOR: &str =
     quorum::quorum_depends_on_one_hypervisor::RULE.id;
+pub const RESET_METHOD_REBOOT: &str = fencing::false_success::reset_method_reboot::RULE.id;
 pub const RESOURCE_FAILED: &str = status::resource_failed::RULE.id;
 pub const RULE_EXPIRED: &str = rules::rule_expired::RULE.id;
 pub const SCHEMA_MISSING: &str = schema::schema_missing::RULE.id;

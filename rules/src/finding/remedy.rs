@@ -158,7 +158,14 @@ fn describe(change: &Change) -> String {
         } => format!("ban {} from {}", quote_value(resource), quote_value(node)),
         Change::AddConstraint { id, .. } => format!("add the constraint {}", quote_value(id)),
         Change::RemoveConstraint { id } => format!("remove the constraint {}", quote_value(id)),
-        Change::Attributes { id, .. } => format!("change {}", quote_value(id)),
+        Change::Attributes { id, attributes, .. } => match &attributes[..] {
+            [(name, value)] => format!(
+                "set `{name}` of {} to {}",
+                quote_value(id),
+                quote_value(value)
+            ),
+            _ => format!("change {}", quote_value(id)),
+        },
         Change::Reorder { member, before } => {
             format!(
                 "move {} before {}",

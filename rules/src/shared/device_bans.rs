@@ -1,8 +1,12 @@
 //! Decides whether a fence device can be banned from its target without affecting other resources.
 
+use cib_model::Cluster;
+use cib_model::cib::{Attr, Location};
 use cib_model::cluster::{FenceDevice, OrderAction, OrderKind};
+use cib_model::internal::misplaced_ban;
 use foldhash::HashSet;
 
+use crate::node_names::NodeNames;
 use crate::prelude::*;
 
 /// The resources that constraints connect to others.
@@ -52,4 +56,19 @@ impl<'c> BanObstacles<'c> {
 
         steps
     }
+}
+
+/// Returns the only ban of a device and its node, if that should evidently be the `target`. Otherwise the ban may be right,
+/// and the host list wrong: the id of the device names the banned node, or that node has no device.
+pub(crate) fn ban_to_correct<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    target: &str,
+) -> Option<(&'c Location<'c>, &'c Attr<'c>)> {
+    let (location, node) = misplaced_ban(cluster, device, target)?;
+    let names = NodeNames::new([target, node.as_str()].into_iter());
+    let may_be_meant = cluster.node(node.as_str()).is_some()
+        && (names.other_in(device.id(), target).is_some()
+            || cluster.has_device_for(node.as_str()) == Some(false));
+    (!may_be_meant).then_some((location, node))
 }

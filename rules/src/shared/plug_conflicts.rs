@@ -143,7 +143,10 @@ fn move_into_map<'c>(
     device: &FenceDevice<'c>,
     conflict: &PlugConflict<'c>,
 ) -> Option<Vec<Change>> {
-    let target = device.only_target()?;
+    // A wrong name must be corrected first, or the map would repeat it.
+    let target = device
+        .only_target()
+        .filter(|target| cluster.nodes().is_none() || cluster.node(target.name).is_some())?;
     let plug = conflict.setting.value.as_str();
     let names = plug_names(device.agent());
 

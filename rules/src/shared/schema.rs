@@ -108,12 +108,25 @@ pub(crate) fn disables_validation(named: &str) -> bool {
     named.eq_ignore_ascii_case("none")
 }
 
-/// Returns the newest schema that accepts the document and that the cluster's release supports.
+/// Returns the newest schema that accepts the document and that the [`oldest_likely_release`] supports, or else
+/// the oldest one that accepts it.
 pub(crate) fn newest_accepting_schema(cx: &Context<'_>) -> Option<&'static str> {
+    let mut known: Vec<_> = cx.judgement.accepting().collect();
+    known.retain(|schema| schema.release <= cx.cluster.version);
+    let portable = known
+        .iter()
+        .rfind(|schema| schema.release <= oldest_likely_release(cx));
+    portable
+        .or(known.first())
+        .map(|schema| schema.validate_with)
+}
+
+/// Returns the release that must know an advised schema. If the file does not tell, the cluster may still run Pacemaker 2.1.
+pub(crate) fn oldest_likely_release(cx: &Context<'_>) -> Version {
     let release = cx.cluster.version;
-    let known = cx
-        .judgement
-        .accepting()
-        .filter(|schema| schema.release <= release);
-    known.last().map(|schema| schema.validate_with)
+    if cx.cluster.surely_runs(release) {
+        release
+    } else {
+        release.min(Version::new(2, 1, 0))
+    }
 }

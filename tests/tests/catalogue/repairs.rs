@@ -187,7 +187,7 @@ fn advice_for_unknown_target_keeps_domain() {
         ),
         (
             "node1,node2,vm3",
-            "remove the target if `vm3` has left the cluster, or correct the name; if `vm3` is its name in libvirt, write `NODE:vm3` in `hostlist`",
+            "if `vm3` is the domain of a node, write `NODE:vm3` in `hostlist`; if it has left the cluster, remove the target",
         ),
         (
             "node1,node2,node3.lab",
@@ -376,5 +376,96 @@ fn parameter_fix_of_unfencing_device_is_unsafe() {
             finding.help.as_ref().unwrap().contains("restarts"),
             safety == Safety::Unsafe
         );
+    }
+}
+
+#[test]
+fn advice_corrects_the_existing_device_or_ban() {
+    let device = |id: &str, list| libvirt(list, URI).replace(" st ", &format!(" {id} ")) + "\n";
+    let others = device("b", "node2")
+        + &device("c", "node3")
+        + "location lb b -inf: node2\nlocation lc c -inf: node3\n";
+    for (list, ban, rule, expected) in [
+        (
+            "node1",
+            "la a -inf: node3",
+            "fence-device-without-ban",
+            "replace `node3` with `node1` in the ban `la`",
+        ),
+        (
+            "node1",
+            "no-route-from-node3 a -inf: node3",
+            "fence-device-without-ban",
+            "add a location constraint",
+        ),
+        (
+            "alpha",
+            "la a -inf: node1",
+            "fence-target-unknown",
+            "if `alpha` is the domain of `node1`, write `node1:alpha`",
+        ),
+    ] {
+        let help = help(
+            &format!("{}{others}location {ban}", device("a", list)),
+            rule,
+        );
+        assert!(help.starts_with(expected), "{help}");
+        assert_eq!(
+            help.contains('\n'),
+            list == "node1",
+            "a guess has no command: {help}"
+        );
+    }
+}
+
+#[test]
+fn transport_without_driver_keeps_its_transport() {
+    let help = help(
+        &libvirt("node1,node2,node3", "ssh://kvm1/system"),
+        "hypervisor-uri-unknown-driver",
+    );
+    assert!(help.contains("`qemu+ssh://kvm1/system`"), "{help}");
+}
+
+#[test]
+fn advice_to_enable_fencing_mentions_a_race() {
+    for (delay, has_race) in [("", true), ("pcmk_delay_max=15", false)] {
+        let device = xvm(&format!("pcmk_host_list=a,b {delay}"));
+        let text = format!("node 1: a\nnode 2: b\n{device}\nproperty stonith-enabled=false\n");
+        let report = Linter::new(Config::default()).lint(&SourceFile::new("cib.crm", text));
+        let finding = report
+            .findings()
+            .find(|it| it.rule.id == "fencing-disabled")
+            .unwrap();
+        assert_eq!(
+            finding.help.as_ref().unwrap().contains("fence race"),
+            has_race
+        );
+    }
+}
+
+#[test]
+fn grouped_devices_keep_their_bans() {
+    let device = |node| {
+        let device = libvirt(node, URI).replace(" st ", &format!(" st-{node} "));
+        format!("{device}\nlocation ban-{node} st-{node} -inf: {node}\n")
+    };
+    let configuration =
+        ["node1", "node2", "node3"].map(device).concat() + "group all st-node1 st-node2 st-node3";
+    assert!(help(&configuration, "colocation-impossible").contains("keep their bans"));
+}
+
+#[test]
+fn unknown_target_is_not_copied_into_a_map() {
+    let mut config = Config::default();
+    config.pacemaker = "3.0.1".parse().ok();
+    let linter = Linter::new(config);
+    for (target, has_fix) in [("node1", true), ("vm1", false)] {
+        let report = linter.lint(&source(&xvm(&format!("port=vm1 pcmk_host_list={target}"))));
+        let finding = report
+            .findings()
+            .find(|it| it.rule.id == "fence-plug-fixed")
+            .unwrap();
+        assert_eq!(finding.help.as_ref().unwrap().contains(":vm1"), has_fix);
     }
 }

@@ -215,9 +215,14 @@ impl<'c> Merge<'_, 'c> {
         if ban::is_banned(cluster, device, node) {
             return;
         }
-        let mut locations = cluster.cib.locations();
-        if let Some(own) = locations.find(|location| ban::is_generated_ban(location, device, node))
-        {
+        if let Some(own) = ban::constraint_to_reuse(cluster, device, node) {
+            if let Some(other) = own
+                .node
+                .as_ref()
+                .filter(|name| !name.as_str().eq_ignore_ascii_case(node))
+            {
+                return self.edits.set(other, node);
+            }
             let ban = Score::MINUS_INFINITY.to_string();
             return self
                 .edits

@@ -1,6 +1,6 @@
 //! Collects the text edits of a merge.
 
-use cib_model::cib::{AttributeSet, Edits, ElementSpans, Status};
+use cib_model::cib::{AttributeSet, Edits, ElementSpans, Setting, Status};
 use cib_model::cluster::BOOTSTRAP_OPTIONS;
 use cib_model::text::Edit;
 
@@ -48,23 +48,49 @@ impl<'b, 'c> Merge<'b, 'c> {
     }
 
     pub(super) fn merge_options(&mut self, options: &[ClusterOption]) {
-        if options.is_empty() {
-            return;
-        }
         let cluster = &self.base.cluster;
-        let Some(set) = cluster.bootstrap_options() else {
-            let set = elements::property_set(BOOTSTRAP_OPTIONS, options, &mut self.ids);
-            let set = set.to_xml("cluster_property_set");
-            return self.sections.crm_config.push(set);
-        };
+        let mut missing = Vec::new();
         for option in options {
             match option_setting(cluster, option.name) {
-                Some(setting) if contains(set, setting.pair) => {
+                Some(setting) if self.decides_alone(&setting) => {
                     self.edits.set(setting.value, &option.value);
                 }
-                _ => self.add_pair(set, BOOTSTRAP_OPTIONS, option.name, &option.value),
+                _ => missing.push(option.clone()),
             }
         }
+
+        if let Some(set) = cluster.bootstrap_options() {
+            for option in missing {
+                self.add_pair(set, BOOTSTRAP_OPTIONS, option.name, &option.value);
+            }
+        } else if !missing.is_empty() {
+            let set = elements::property_set(BOOTSTRAP_OPTIONS, &missing, &mut self.ids);
+            self.sections
+                .crm_config
+                .push(set.to_xml("cluster_property_set"));
+        }
+    }
+
+    /// Whether an option can be changed where it is set. If a set with a rule has it too, only `cib-bootstrap-options` is sure to win.
+    fn decides_alone(&self, setting: &Setting<'_>) -> bool {
+        let cluster = &self.base.cluster;
+        if cluster
+            .bootstrap_options()
+            .is_some_and(|set| contains(set, setting.pair))
+        {
+            return true;
+        }
+        let sets = || cluster.cib.property_sets();
+        let has_option =
+            |set: &AttributeSet<'_>| set.pairs.iter().any(|pair| pair.is_named(setting.name));
+        // Through a reference, the change could reach other sets too.
+        let has_reference = sets()
+            .flat_map(|set| &set.pairs)
+            .any(|pair| pair.id_ref.is_some());
+        !setting.conditional
+            && !has_reference
+            && sets().any(|set| contains(set, setting.pair))
+            && sets().all(|set| set.rules.is_empty() || !has_option(set))
     }
 
     /// Appends an `nvpair` to an nvset.

@@ -3,6 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cib::{Attr, Location};
 use cib_model::cluster::{LocationScore, PlacementScore};
+use cib_model::internal::{is_plain_location, misplaced_ban};
 use cib_model::value::Score;
 
 use crate::base::ids;
@@ -23,13 +24,35 @@ pub(crate) fn is_generated_ban(location: &Location<'_>, device: &Device, node: &
 
 /// Whether cib-gen created this constraint as a ban for the device with this id.
 pub(crate) fn is_generated_ban_of(location: &Location<'_>, device: &str) -> bool {
-    let id = location.id();
-    ids::is_ban_id(id, device)
-        && location.rsc.as_ref().map(Attr::as_str) == Some(device)
-        && location.node.is_some()
-        && location.role.is_none()
-        && location.rules.is_empty()
-        && location.lifetime.is_none()
+    ids::is_ban_id(location.id(), device) && is_plain_location(location, device)
+}
+
+/// Returns the constraint that becomes the ban of a device from a node: cib-gen's own, or for an adopted device its
+/// preference for that node, or its only ban.
+pub(crate) fn constraint_to_reuse<'c>(
+    cluster: &Cluster<'c>,
+    device: &Device,
+    node: &str,
+) -> Option<&'c Location<'c>> {
+    let is_adopted = device.foreign.is_some();
+    let is_on_node = |location: &Location<'_>| {
+        is_plain_location(location, &device.id)
+            && location
+                .node
+                .as_ref()
+                .is_some_and(|own| own.as_str().eq_ignore_ascii_case(node))
+    };
+    let mut locations = cluster.cib.locations();
+    let own = locations.find(|location| {
+        is_generated_ban(location, device, node) || (is_adopted && is_on_node(location))
+    });
+    if own.is_some() || !is_adopted || device.bans.len() > 1 {
+        return own;
+    }
+
+    let (ban, _) = misplaced_ban(cluster, device.existing_device(cluster)?, node)?;
+    // A merge removes cib-gen's own ban from another node.
+    (!is_generated_ban_of(ban, &device.id)).then_some(ban)
 }
 
 /// Returns a note if the cluster has a single node, and a device is banned from it.
@@ -56,8 +79,9 @@ pub(in crate::plan) fn note_overruled_constraints(
             continue;
         };
 
+        let reused = constraint_to_reuse(cluster, device, node).map(Location::id);
         let draws = |reason: &&LocationScore<'_>| {
-            reason.score > Some(Score::ZERO) && !is_generated_ban(reason.location, device, node)
+            reason.score > Some(Score::ZERO) && Some(reason.location.id()) != reused
         };
         let draws = placement.reasons.iter().filter(draws);
         notes.extend(draws.map(|reason| Note::BanOverrules {

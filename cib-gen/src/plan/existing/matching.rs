@@ -1,7 +1,9 @@
 //! Finds the existing device that corresponds to a planned one, whether or not cib-gen created it.
 
 use cib_model::Cluster;
+use cib_model::cib::Resource;
 use cib_model::cluster::FenceDevice;
+use cib_rules::internal::{IntendedList, node_of_copy};
 
 use super::settings::DAEMON_SELECTORS;
 use super::targets::{has_no_list, targets_of};
@@ -84,7 +86,7 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
         if fencing.is_empty() { named } else { fencing }
     }
 
-    fn is_match(&self, device: &FenceDevice<'_>) -> bool {
+    fn is_match(&self, device: &FenceDevice<'c>) -> bool {
         let hypervisor = self.hypervisor;
         if ownership::is_named_for_migration(device, self.cluster) {
             return self.is_for_migration && connects_to(device, hypervisor, self.cluster);
@@ -99,8 +101,16 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
                     .iter()
                     .all(|target| self.spec.migrates(target.name));
         }
-        if has_no_list(device) {
-            return self.is_match_without_list(device);
+        if self.has_inferred_targets(device) {
+            return self.is_match_by_inferred_targets(device);
+        }
+        if let Some(node) = node_of_copy(self.cluster, device)
+            && self.spec.entries_of(node).next().is_some()
+        {
+            return matches!(self.targets, [target] if target.node == node);
+        }
+        if self.lists_domains(device) {
+            return true;
         }
 
         match (hypervisor.layout, self.targets) {
@@ -115,13 +125,45 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
             (Layout::Hypervisor, _) => {
                 device.fences_several()
                     && self.shares_target(device)
-                    && connects_to(device, hypervisor, self.cluster)
+                    && (connects_to(device, hypervisor, self.cluster)
+                        || self.has_no_hypervisor(device))
             }
         }
     }
 
-    /// Whether a device without a host list asks this hypervisor, and is meant for these targets.
-    fn is_match_without_list(&self, device: &FenceDevice<'_>) -> bool {
+    /// Whether the list of a device has the domains of these targets, but none of their nodes, as in `hostlist=vm1`.
+    fn lists_domains(&self, device: &FenceDevice<'_>) -> bool {
+        let is_domain = |entry: &Target| {
+            self.cluster.node(&entry.node).is_none()
+                && self
+                    .targets
+                    .iter()
+                    .any(|target| target.domain == entry.domain)
+        };
+        let listed = targets_of(device, self.cluster);
+        self.cluster.nodes().is_some()
+            && !listed.is_empty()
+            && listed.iter().all(is_domain)
+            && (connects_to(device, self.hypervisor, self.cluster)
+                || self.has_no_hypervisor(device))
+    }
+
+    /// Whether a device reaches no other host, as with `qemu:///system` or a URI in `ip`. It is then not meant for another
+    /// hypervisor.
+    fn has_no_hypervisor(&self, device: &FenceDevice<'_>) -> bool {
+        self.cluster
+            .endpoint(device)
+            .is_none_or(|endpoint| endpoint.host.contains(['/', '@']))
+    }
+
+    /// Whether a device has no host list, or a malformed one with an evident meaning.
+    fn has_inferred_targets(&self, device: &FenceDevice<'_>) -> bool {
+        has_no_list(device)
+            || IntendedList::of(self.cluster, device).is_some_and(|list| list.entries.is_some())
+    }
+
+    /// Whether such a device is meant for these targets. One without a list must also ask this hypervisor.
+    fn is_match_by_inferred_targets(&self, device: &FenceDevice<'_>) -> bool {
         let asks_same_daemon = DAEMON_SELECTORS.into_iter().all(|name| {
             let setting = self.cluster.device_parameter(device, name);
             setting.map(|setting| setting.value.as_str()) == self.hypervisor.parameter(name)
@@ -129,10 +171,10 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
         let suits_layout = self.hypervisor.layout == Layout::Hypervisor
             || targets_of(device, self.cluster).len() == 1;
 
-        suits_layout
-            && self.shares_target(device)
-            && connects_to(device, self.hypervisor, self.cluster)
-            && (asks_same_daemon || self.hypervisor.agent == Agent::Virsh)
+        let asks_hypervisor = connects_to(device, self.hypervisor, self.cluster)
+            && (asks_same_daemon || self.hypervisor.agent == Agent::Virsh);
+
+        suits_layout && self.shares_target(device) && (asks_hypervisor || !has_no_list(device))
     }
 
     /// Whether the device's id shows that cib-gen created it for the other layout.
@@ -161,7 +203,7 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
 
     fn shares_target(&self, device: &FenceDevice<'_>) -> bool {
         let mut targets = self.targets.iter();
-        if has_no_list(device) && !self.is_for_migration {
+        if self.has_inferred_targets(device) && !self.is_for_migration {
             let assumed = targets_of(device, self.cluster);
             return targets.any(|target| assumed.iter().any(|other| other.node == target.node));
         }
@@ -191,9 +233,13 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
             }
             None => return None,
         };
+        // A device for several guests gets no ban, and its clone has nothing else.
+        let is_shared_clone = self.targets.len() > 1
+            && matches!(device.resource.container, Some(Resource::Clone(_)))
+            && device.resource.inner_group.is_none();
         Some(Foreign {
             reason,
-            is_adoptable,
+            is_adoptable: is_adoptable || is_shared_clone,
             adopt_requested: self.spec.adopt,
         })
     }

@@ -175,6 +175,8 @@ fn contradicts(setting: &Setting<'_>, device: &Device, spec: &Spec) -> bool {
         "pcmk_host_argument" => !matches!(value, "plug" | "port"),
         "pcmk_host_check" => value == "none",
         "missing_as_off" => spec.adopt,
+        // A misspelling, such as `hypervisor-uri`.
+        _ if device.parameter(&name.replace('-', "_")).is_some() => spec.adopt,
         _ => {
             DAEMON_SELECTORS.contains(&name)
                 && spec

@@ -4,6 +4,7 @@ use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Targets};
 use cib_model::facts::Through;
 use cib_model::internal::switched_machines;
+use cib_rules::internal::IntendedList;
 
 use crate::agent::Agent;
 use crate::base::membership::Membership;
@@ -16,7 +17,7 @@ pub(crate) fn has_no_list(device: &FenceDevice<'_>) -> bool {
     !matches!(device.targets, Targets::Known(_))
 }
 
-/// Returns the nodes that a device fences, with their domains.
+/// Returns the nodes that a device fences, with their domains. A malformed list counts as it was meant.
 pub(crate) fn targets_of(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> Vec<Target> {
     let names = if has_no_list(device) {
         assumed_nodes(device, cluster)
@@ -41,7 +42,21 @@ pub(crate) fn targets_of(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> Vec
         let domain = cluster.plug(device, &name).unwrap_or(default).to_owned();
         Target { node, domain }
     };
-    names.into_iter().map(target).collect()
+    let mut targets: Vec<_> = names.into_iter().map(target).collect();
+    let Some(entries) = IntendedList::of(cluster, device).and_then(|list| list.entries) else {
+        return targets;
+    };
+
+    let mut meant = Vec::new();
+    for (name, domain) in entries {
+        let read = target(name);
+        targets.retain(|other| other.node != read.node && cluster.node(&other.node).is_some());
+        meant.push(Target {
+            domain: domain.unwrap_or(read.domain),
+            node: read.node,
+        });
+    }
+    [meant, targets].concat()
 }
 
 /// Returns the nodes that a libvirt device without a host list is meant for, or none if that would be a guess.

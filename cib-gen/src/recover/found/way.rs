@@ -14,7 +14,7 @@ use crate::spec::hypervisor::validate::LOCAL_TRANSPORTS;
 use crate::spec::{ADDRESS, ssh_options};
 
 /// The reserved top-level domain (RFC 2606) for the placeholder of an unknown host.
-const PLACEHOLDER_DOMAIN: &str = "invalid";
+pub(super) const PLACEHOLDER_DOMAIN: &str = "invalid";
 
 /// Whether the URI already expresses this parameter.
 pub(super) fn is_in_uri(uri: &str, agent: Agent, setting: &Setting<'_>) -> bool {
@@ -62,6 +62,9 @@ impl ExistingDevice<'_, '_> {
     fn virsh_uri(&self) -> Result<String, String> {
         let host = self.parameter("ip").or_else(|| self.parameter("ipaddr"));
         let host = host.ok_or("it has no `ip`")?;
+        // `ip=qemu+ssh://kvm1/system` means `kvm1`.
+        let in_uri = LibvirtUri::parse(host).ok().and_then(|uri| uri.host);
+        let host = in_uri.map_or(host, |host| host.text);
         let user = self
             .parameter("username")
             .or_else(|| self.parameter("login"));

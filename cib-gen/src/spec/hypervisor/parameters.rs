@@ -68,7 +68,7 @@ pub(crate) fn check_name(agent: Agent, name: &str) -> Result<Option<Note>, Probl
 }
 
 /// Checks that the agent or Pacemaker knows a parameter. A likely typo is an error; other unknown names get a note.
-pub(in crate::spec) fn check_known(agent: &str, name: &str) -> Result<Option<Note>, Problem> {
+pub(crate) fn check_known(agent: &str, name: &str) -> Result<Option<Note>, Problem> {
     let refuse = |reason, help: String| {
         Err(Problem::Parameter {
             name: name.to_owned(),

@@ -117,7 +117,9 @@ fn check_driver(uri: &LibvirtUri<'_>) -> Result<(), UriRejection> {
     let Some(driver) = uri.known_driver() else {
         return Err((
             format!("has the driver `{name}`, which libvirt does not support"),
-            known(),
+            facts::libvirt_driver_meant(name).map_or_else(known, |meant| {
+                format!("replace `{name}` with `{meant}` in the URI")
+            }),
         ));
     };
     if !driver.hypervisor {
@@ -223,6 +225,12 @@ fn check_host(uri: &LibvirtUri<'_>, agent: Agent) -> Result<(), UriRejection> {
     let Some(host) = &uri.host else {
         return Ok(());
     };
+    if host.text == "HOST" {
+        return Err((
+            "has a placeholder as its host".to_owned(),
+            "replace HOST with the name or address of the hypervisor".to_owned(),
+        ));
+    }
     if !is_host(host.text) {
         return refuse("has a host that is neither a name nor an address");
     }

@@ -1,4 +1,4 @@
-//! Repairs a live cluster with the recipe of the manual: fix a copy, write a plan, and run it.
+//! Repairs a live cluster with the recipes of the manual: with the plan for a fixed copy, and with `--adopt`.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -6,7 +6,7 @@ use std::path::Path;
 use cib_tests::cluster::{Containers, Site};
 
 use super::plans::announced;
-use super::user::{apply_spec, assert_lint_passes, crash, shell};
+use super::user::{apply_spec, assert_lint_passes, assert_unchanged, crash, shell};
 use crate::common::CIB_GEN;
 
 /// Each command makes the mistake of one rule.
@@ -78,4 +78,49 @@ fn repaired_cluster_passes_lint_and_fences() {
     assert!(done.iter().any(|it| it.starts_with("web stop")), "{plan}");
     assert_lint_passes(&cluster, "a");
     crash(&cluster, "b", "a", 2);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn devices_of_the_article_are_adopted_and_fence() {
+    let [first, second] = ["mon-conteneur", "mon-conteneur-2"];
+    let site = Site::new(&[&[first, second]]);
+    let Some(cluster) = Containers::require_site("the takeover of a live cluster", site) else {
+        return;
+    };
+    let run = |script: &str, stdin: &str| {
+        let ran = shell(&cluster, first, script, stdin);
+        assert_eq!(ran.code, 0, "{script}: {ran:?}");
+        ran
+    };
+    let article = include_str!("../../../../tests/fixtures/article/as-meant.xml")
+        .replace("192.168.122.1", "10.77.0.1");
+    for scope in ["resources", "constraints"] {
+        run(
+            &format!("cibadmin --replace --scope {scope} --xml-pipe"),
+            &article,
+        );
+    }
+    run("crm_attribute --name no-quorum-policy --update ignore", "");
+    cluster.settle().unwrap();
+
+    let spec = run(&format!("{CIB_GEN} spec --live"), "").stdout;
+    let adopt = format!("{CIB_GEN} --live --adopt --allow-insecure -");
+    let advice = run(&adopt, &spec).stderr;
+    assert!(
+        advice.contains(r#"set `no-quorum-policy = "stop"`"#),
+        "{advice}"
+    );
+    let spec = spec.replace(r#""ignore""#, r#""stop""#);
+    run(&format!("{adopt} | cibadmin --replace --xml-pipe"), &spec);
+    cluster.settle().unwrap();
+
+    assert_unchanged(&cluster, first, &spec);
+    assert_lint_passes(&cluster, first);
+    let cib = run("cibadmin --query", "").stdout;
+    assert_eq!(
+        ["<primitive", "<rsc_location"].map(|tag| cib.matches(tag).count()),
+        [2, 2]
+    );
+    crash(&cluster, second, first, 2);
 }

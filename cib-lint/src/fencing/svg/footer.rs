@@ -1,7 +1,7 @@
-//! The footer of the picture: weak points, the result of a split, and the legend.
+//! The footer of the picture: why a node cannot be fenced, weak points, the result of a split, and the legend.
 
 use crate::fencing::graph::Graph;
-use crate::fencing::{FencingReport, labels};
+use crate::fencing::{FencedNode, FencingReport, Weakness, labels};
 use crate::picture::{Canvas, TextStyle, to_i64};
 
 /// The distance between two lines of text.
@@ -35,8 +35,12 @@ impl Footer {
             .iter()
             .map(|device| (labels::name(&device.name), device.describe()));
         let sections = [
+            (
+                "WHY FENCING FAILS",
+                wrap(by_text(report, obstacle), max_width),
+            ),
             ("UNUSED FENCE DEVICES", wrap(idle.collect(), max_width)),
-            ("WEAK POINTS", wrap(weaknesses(report), max_width)),
+            ("WEAK POINTS", wrap(by_text(report, weaknesses), max_width)),
             ("SPLIT", wrap(split.collect(), max_width)),
             ("LINES", legend(graph)),
         ];
@@ -85,12 +89,26 @@ impl Footer {
     }
 }
 
-/// Returns each distinct weakness, after the nodes that have it.
-fn weaknesses(report: &FencingReport) -> Vec<(String, String)> {
+fn obstacle(node: &FencedNode) -> Vec<String> {
+    let reason = node
+        .coverage
+        .is_gap()
+        .then(|| node.describe_coverage().to_owned());
+    Vec::from_iter(reason)
+}
+
+fn weaknesses(node: &FencedNode) -> Vec<String> {
+    if node.coverage.is_gap() {
+        return Vec::new();
+    }
+    node.weaknesses.iter().map(Weakness::sentence).collect()
+}
+
+/// Returns each distinct text, after the nodes that have it.
+fn by_text(report: &FencingReport, texts: fn(&FencedNode) -> Vec<String>) -> Vec<(String, String)> {
     let mut found: Vec<(String, Vec<String>)> = Vec::new();
-    for node in report.nodes.iter().filter(|node| !node.coverage.is_gap()) {
-        for weakness in &node.weaknesses {
-            let text = weakness.sentence();
+    for node in &report.nodes {
+        for text in texts(node) {
             match found.iter_mut().find(|(known, _)| *known == text) {
                 Some((_, nodes)) => nodes.push(node.name.clone()),
                 None => found.push((text, vec![node.name.clone()])),

@@ -151,3 +151,15 @@ fn rule_on_promotion_score_is_not_known() {
         }
     }
 }
+
+#[test]
+fn stopped_device_is_not_used_if_fencing_is_disabled() {
+    for is_enabled in [true, false] {
+        let cluster = format!(
+            "node 1: n1\nnode 2: n2\nprimitive st stonith:fence_xvm params pcmk_host_list=n1 op monitor interval=60s\n\
+             location ban st -inf: n1\nproperty cib-bootstrap-options: stonith-enabled={is_enabled}\n"
+        );
+        let table = stdout(&run_drill_on(&cluster, &["--event", "st fails"]));
+        assert_eq!(table.contains("still used"), is_enabled, "{table}");
+    }
+}

@@ -63,6 +63,8 @@ fn table_fits_narrow_terminal() {
 #[test]
 fn svg_shows_each_node_once_with_gap_first() {
     let svg = fencing::svg(&report_for_32_nodes());
+    let (svg, footer) = svg.split_once("WHY FENCING FAILS").unwrap();
+    assert!(footer.contains(">node21<"), "{footer}");
     for at in 1..=32 {
         let shown = svg.matches(&format!(">node{at:02}<")).count();
         assert_eq!(shown, 1, "node{at:02}");

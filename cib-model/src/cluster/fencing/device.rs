@@ -3,6 +3,7 @@
 pub(super) mod action;
 mod argument_order;
 pub(crate) mod arguments;
+pub(crate) mod bans;
 pub(super) mod condition;
 pub(super) mod connection;
 pub(super) mod delay;

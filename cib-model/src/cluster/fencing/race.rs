@@ -54,8 +54,17 @@ impl<'v, 'c> Quorum<'v, 'c> {
 
     /// Returns the race that the delays of the devices leave.
     fn race_of_devices(&self) -> Option<FenceRace<'v, 'c>> {
+        self.race_between(self.cluster.fencing_pair()?)
+    }
+
+    /// Returns whether two nodes have a fence race as soon as fencing is enabled.
+    pub fn would_race_if_enabled(&self) -> bool {
+        let pair = voting_members(self.cluster).and_then(|members| members.try_into().ok());
+        !self.is_decided_by_priority() && pair.and_then(|pair| self.race_between(pair)).is_some()
+    }
+
+    fn race_between(&self, [one, other]: [&'v ClusterNode<'c>; 2]) -> Option<FenceRace<'v, 'c>> {
         let cluster = self.cluster;
-        let [one, other] = cluster.fencing_pair()?;
 
         // With a quorum device or a tie breaker, only one node may fence, and without `two_node` neither.
         for (own, peer) in [(one, other), (other, one)] {

@@ -88,9 +88,16 @@ fn check(cx: &mut Context<'_>) {
                     "no node may run all members of the group {}",
                     quote_value(id)
                 );
+                let help = if bans
+                    .iter()
+                    .any(|(member, _)| cx.cluster.fence_device(member).is_some())
+                {
+                    "move the fence devices out of the group, and keep their bans"
+                } else {
+                    "remove a location constraint that bans a member of the group"
+                };
                 (
-                    Finding::new(Subject::new("group", id), group.span(), message)
-                        .help("remove a location constraint that bans a member of the group"),
+                    Finding::new(Subject::new("group", id), group.span(), message).help(help),
                     bans,
                 )
             }

@@ -1,5 +1,6 @@
 //! `invalid-value`: a value that no version of the schema allows
 
+use cib_model::internal::is_unknown;
 use cib_model::schema::{Datatype, Problem};
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{Boolean, Scalar as _};
@@ -58,6 +59,9 @@ pub(crate) const TRAITS: Traits = Traits {
 };
 
 fn check(cx: &mut Context<'_>) {
+    if cx.judgement.is_open() {
+        check_scores_without_schema(cx);
+    }
     for violation in &cx.judgement.violations {
         let Problem::InvalidValue {
             name,
@@ -82,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let meant = match expected {
             Datatype::OneOf(values) => suggest(value, values.iter().copied()),
-            Datatype::Score => suggest(value, ["INFINITY", "-INFINITY"].into_iter()),
+            Datatype::Score => suggest_score(value),
             Datatype::Boolean => suggest_boolean(value),
             _ => None,
         };
@@ -96,6 +100,51 @@ fn check(cx: &mut Context<'_>) {
         let fix = Fix::new(Safety::Unsafe, describe_setting(name, meant), edits);
         let finding = schema::finding(violation, message).fix(fix);
         cx.report(finding.help(format!("did you mean `{meant}`?")));
+    }
+}
+
+/// Without a schema, nothing rejects `score="-inf"`, and the constraint has no effect.
+fn check_scores_without_schema(cx: &mut Context<'_>) {
+    let cluster = cx.cluster;
+    for location in cluster.cib.locations() {
+        let Some(score) = location
+            .score
+            .as_ref()
+            .filter(|score| score.get().is_err() && !is_unknown(score.as_str()))
+        else {
+            continue;
+        };
+        let message = format!(
+            "`score` of `rsc_location` is {}, which is not a score",
+            quote_value(score.as_str())
+        );
+        let mut finding = Finding::new(
+            Subject::new("rsc_location", location.id()),
+            score.span(),
+            message,
+        )
+        .help(help(Datatype::Score));
+        if let Some(meant) = suggest_score(score.as_str()) {
+            let mut edits = cluster.edits();
+            edits.set(score, meant);
+            finding = finding
+                .help(format!("did you mean `{meant}`?"))
+                .fix(Fix::new(
+                    Safety::Unsafe,
+                    describe_setting("score", meant),
+                    edits,
+                ));
+        }
+        cx.report(finding);
+    }
+}
+
+/// Suggests the spelling of XML for a typo, or for the `inf` of crmsh.
+fn suggest_score(value: &str) -> Option<&'static str> {
+    match &*value.to_ascii_lowercase() {
+        "inf" | "+inf" => Some("INFINITY"),
+        "-inf" => Some("-INFINITY"),
+        _ => suggest(value, ["INFINITY", "-INFINITY"].into_iter()),
     }
 }
 

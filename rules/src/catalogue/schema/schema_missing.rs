@@ -19,8 +19,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Without `validate-with`, Pacemaker before 3.0 does not enforce a schema: it accepts and ignores misspelt \
           names. Pacemaker 3.0 and later reject the configuration.",
     remedy: "Set `validate-with` to the newest schema that every node knows and that accepts the \
-          configuration. `cib-lint --fix --unsafe-fixes` sets the newest one that this release knows; older \
-          nodes may not know it.",
+          configuration. `cib-lint --fix --unsafe-fixes` sets the newest one that the release knows. If the \
+          release is unknown, it prefers one that both Pacemaker 2.1 and 3 accept.",
     references: &[references::SCHEMA],
     bad: &[
         Example::new(
@@ -136,7 +136,7 @@ fn help_without_schema(cx: &Context<'_>) -> String {
         }
     }
 
-    match facts::newest_schema(cx.cluster.version) {
+    match facts::newest_schema(schema::oldest_likely_release(cx)) {
         Some(newest) if !attributes.is_empty() => {
             format!(
                 "add `{NAME}=\"{}\" {}` to `cib`",

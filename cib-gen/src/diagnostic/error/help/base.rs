@@ -61,7 +61,7 @@ fn help_with_names(problem: &Problem) -> Option<String> {
             format!("write the node first: `{node}:{domain}`")
         }
         Problem::NotSaid { id, .. } => format!(
-            "correct `{id}` in the configuration, or write the specification by hand: docs/cib-gen/specification.md shows one"
+            "correct `{id}` in the configuration as cib-lint advises, or write the specification by hand: docs/cib-gen/specification.md shows one"
         ),
         _ => return None,
     })

@@ -131,12 +131,9 @@ fn general_finding_fails_the_check_that_it_concerns() {
 }
 
 #[test]
-fn unreadable_score_without_schema_is_not_checked() {
+fn unreadable_score_without_schema_fails() {
     let sandbox = cluster(&[(ROOT, "<cib>"), (BAN, r#"node="b" score="inf""#)]);
-    assert_eq!(
-        core_checks(&sandbox, &["cib.xml"])[1]["result"],
-        "not-checked"
-    );
+    assert_eq!(core_checks(&sandbox, &["cib.xml"])[1]["result"], "failed");
 }
 
 #[test]
@@ -262,4 +259,13 @@ property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync
         .run(&["cib.crm"])
         .stdout;
     assert!(report.contains("error[node-without-fencing]"), "{report}");
+}
+
+#[test]
+fn typed_cib_with_nodes_and_resources_is_whole() {
+    let sandbox = cluster(&[]);
+    let typed = r#"<cib><configuration><nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes>
+        <resources><primitive id="web" class="systemd" type="nginx"/></resources></configuration></cib>"#;
+    sandbox.write("typed.xml", typed);
+    assert_eq!(core_checks(&sandbox, &["typed.xml"])[0]["result"], "failed");
 }

@@ -1,6 +1,8 @@
 //! `hypervisor-uri-unknown-driver`: a `hypervisor_uri` names a driver that libvirt does not have
 
-use crate::finding::{Finding, quote_uri_part};
+use cib_model::facts;
+
+use crate::finding::{Finding, quote_uri_part, shown_uri};
 use crate::prelude::*;
 use crate::shared::hypervisor_uris::{UriMistake, intended_driver, swapped_scheme, uris_with};
 
@@ -65,6 +67,11 @@ fn check(cx: &mut Context<'_>) {
         );
         let help = match swapped_scheme(&uri).as_deref().or(intended_driver(&uri)) {
             Some(meant) => format!("did you mean `{meant}`?"),
+            // Replacing `ssh` with a driver would select TLS.
+            None if facts::libvirt_transport(uri.driver.text).is_some() => format!(
+                "add the driver before the transport: {} for KVM, or else `lxc` or `xen`",
+                shown_uri(&format!("qemu+{}", found.setting.value.as_str().trim()))
+            ),
             None => {
                 "write `lxc`, `qemu` or `xen`: `virsh uri` on the hypervisor prints the correct one"
                     .to_owned()

@@ -1,5 +1,7 @@
 //! `fence-domain-numeric`: a fence device names its libvirt domain by a number
 
+use std::net::IpAddr;
+
 use cib_model::connection::DefectKind;
 
 use crate::prelude::*;
@@ -14,7 +16,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A fence device names its libvirt domain by a number",
     why: "For `fence_virsh`, `fence_xvm` and `fence_virt`, `port` and `plug` name the domain, not a TCP port. \
           A number is at best the ID of a running domain, and libvirt assigns a new ID at every start. The \
-          device then fences nothing, or the wrong domain.",
+          device then fences nothing, or the wrong domain. No libvirt agent finds a domain by its IP address.",
     remedy: "Write the name or UUID of the domain. Set the TCP port in `ipport`.",
     references: &[references::VIRSH, references::FENCE_VIRT],
     bad: &[Example::new(
@@ -54,6 +56,7 @@ pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect
 
 fn check(cx: &mut Context<'_>) {
     report_defects(cx, DefectKind::Domain);
+    report_addresses(cx);
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
         // Skip `external/libvirt`: the rule `hostlist-numeric-domain` checks its `hostlist`.
@@ -74,6 +77,31 @@ fn check(cx: &mut Context<'_>) {
                 let finding = Finding::for_device(device, plug.span, message);
                 cx.report(finding.help("write the name or UUID of the domain"));
             }
+        }
+    }
+}
+
+/// Reports `web1:192.0.2.11`, for all libvirt agents.
+fn report_addresses(cx: &mut Context<'_>) {
+    for machine in cx.intact_domains() {
+        if machine.domain != machine.node
+            && machine.domain.parse::<IpAddr>().is_ok()
+            && cx
+                .companions
+                .domains_called(machine.domain)
+                .next()
+                .is_none()
+        {
+            let [id, node, address] =
+                [machine.device.id(), machine.node, machine.domain].map(quote_value);
+            let message = format!(
+                "{id} has the IP address {address} as the domain of {node}: libvirt finds a domain only by its name or UUID"
+            );
+            cx.report(Finding::for_device(machine.device, machine.span, message)
+.classified_as(CoreCheck::Fencing, FencingEffect::DeviceFails)
+// A domain can be named after its address.
+.uncertain()
+.help(format!("replace {address} with the name of the VM or container, as `virsh list --all` prints it")));
         }
     }
 }

@@ -1,10 +1,12 @@
 //! `fence-domain-of-another-node`: a fence device stops the machine of another node
 
+use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, FencedDomain, NodeKind, Plug, host_name};
 use cib_model::facts::TargetSyntax;
 use cib_model::internal::{PlugSource, fencing_node, switched_machines};
 
 use crate::host_lists::evidence::{WrongTarget, machine_name, may_switch_host, node_names};
+use crate::host_lists::intent::copy_help;
 use crate::node_names::NodeNames;
 use crate::prelude::*;
 
@@ -88,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
     let names = node_names(cx.cluster);
     for device in cx.cluster.fence_devices() {
         if let Some(wrong) = cx.wrong_target(device) {
-            cx.report_if(host_list_finding(device, &wrong));
+            cx.report_if(host_list_finding(cx.cluster, device, &wrong));
         } else if !cx.has_broken_list(device) {
             check_machines(cx, device, &names);
         }
@@ -96,7 +98,11 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Creates the finding for a device whose other parts agree on another node than its host list.
-fn host_list_finding(device: &FenceDevice<'_>, wrong: &WrongTarget<'_>) -> Option<Finding> {
+fn host_list_finding<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    wrong: &WrongTarget<'_>,
+) -> Option<Finding> {
     let meant = wrong.meant.filter(|_| !wrong.is_endpoint)?;
     let id = quote_value(device.id());
     let node = quote_value(wrong.target.name);
@@ -109,6 +115,7 @@ fn host_list_finding(device: &FenceDevice<'_>, wrong: &WrongTarget<'_>) -> Optio
         "check that {id} switches {other}; if so, write {other} in `{}`, and keep the constraints",
         wrong.target.parameter
     );
+    let help = copy_help(cluster, device).unwrap_or(help);
     let finding =
         Finding::for_device(device, wrong.target.span, message).severity(Severity::Warning);
     Some(finding.help(help).corrected_by(wrong.target.span, meant))
@@ -186,6 +193,10 @@ fn check_domains(cx: &mut Context<'_>) {
     // A domain may well be named after its hypervisor, so only the names of guests count as part of a name.
     let guests = NodeNames::new(machines.iter().map(|machine| machine.node));
     let guest_names: foldhash::HashSet<_> = machines.iter().map(|machine| machine.node).collect();
+    let pairs: foldhash::HashSet<_> = machines
+        .iter()
+        .map(|machine| (machine.node, machine.domain))
+        .collect();
 
     for machine in &machines {
         if machine.domain.eq_ignore_ascii_case(machine.node) {
@@ -203,7 +214,11 @@ fn check_domains(cx: &mut Context<'_>) {
                 && cluster
                     .node(machine.node)
                     .is_some_and(|node| node.kind == NodeKind::Member);
-            let is_evident = is_member && exact.is_some_and(|name| guest_names.contains(name));
+            // So does `node2.example.com:node1`, if that is also the domain of `node1.example.com`.
+            let is_taken = host_name(other) == host_name(machine.domain)
+                && pairs.contains(&(other, machine.domain));
+            let is_evident =
+                is_member && (is_taken || exact.is_some_and(|name| guest_names.contains(name)));
             let finding = finding_from_names(machine, other);
             Some(if is_evident {
                 finding.certain()

@@ -2,6 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::change::Change;
+use cib_model::internal::Quorum;
 use cib_model::internal::has_uncertain_devices;
 use cib_model::text::prose_list;
 use cib_model::value::{Boolean, Scalar as _};
@@ -88,7 +89,12 @@ fn check(cx: &mut Context<'_>) {
             node: node.to_owned(),
         });
     }
-    let preparation = preparation(cx.cluster);
+    let mut preparation = preparation(cx.cluster);
+    // `fence-race` reports this only once fencing is enabled.
+    if Quorum::new(cx.cluster, cx.companions).would_race_if_enabled() {
+        preparation =
+            format!("set `pcmk_delay_base` for one node to avoid a fence race, {preparation}");
+    }
     let finding = finding.help(format!(
         "{preparation}, and set `{}` to `true`",
         setting.name

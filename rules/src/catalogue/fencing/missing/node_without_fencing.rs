@@ -14,6 +14,7 @@ use cib_model::internal::{
 };
 use cib_model::value::{Id, Score};
 
+use crate::host_lists::intent::{copy_help, node_of_copy, unlisted_nodes};
 use crate::prelude::*;
 use crate::shared::absent_nodes::leftover_node_advice;
 use crate::shared::agents::plug_noun;
@@ -134,6 +135,7 @@ fn check(cx: &mut Context<'_>) {
             let help = format!(
                 "if {id} {verb} {name}, as its ban suggests, write {name} instead of {written} in its `{parameter}`"
             );
+            let help = copy_help(cluster, device).unwrap_or(help);
             finding = finding
                 .related(target.span, "this node has another device too")
                 .corrected_by(target.span, node.name.to_string())
@@ -277,6 +279,18 @@ fn missing_device_help(cluster: &Cluster<'_>, node: &str) -> String {
     };
 
     let id = quote_value(model.id());
+    // `hostlist=vm1` has the domain instead of the node.
+    let mut targets = cluster
+        .fence_devices()
+        .iter()
+        .flat_map(FenceDevice::known_targets);
+    if !unlisted_nodes(cluster, model).is_empty()
+        && targets.any(|target| cluster.node(target.name).is_none())
+    {
+        return format!(
+            "first correct the targets that are not cluster nodes; add a fence device for {name} only if none is meant for it"
+        );
+    }
     match model.known_targets() {
         [first, _, ..]
             if !has_one_machine(cluster, model) && cluster.fixed_plug(model).is_none() =>
@@ -466,6 +480,9 @@ fn unedited_copy<'d, 'c>(
 ) -> Option<(&'d FenceDevice<'c>, &'d Target<'c>)> {
     let devices = cluster.fence_devices();
     let copy = devices.iter().find(|device| {
+        if node_of_copy(cluster, device).is_some_and(|meant| node.is_named(meant)) {
+            return true;
+        }
         cluster
             .on_own_target(device)
             .is_some_and(|(_, relation)| !matches!(relation, OnOwnTarget::Forbidden))

@@ -6,9 +6,10 @@ use cib_model::cib::Location;
 use cib_model::cluster::{FenceDevice, OnOwnTarget, Target};
 use cib_model::facts::FenceAgent;
 
+use crate::host_lists::intent::copy_help;
 use crate::prelude::*;
 use crate::shared::device_access::Exclusions;
-use crate::shared::device_bans::BanObstacles;
+use crate::shared::device_bans::{BanObstacles, ban_to_correct};
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-prefers-target",
@@ -81,6 +82,11 @@ fn check(cx: &mut Context<'_>) {
         }
 
         let mut finding = finding(device, &target, location, relation);
+        if let Some(help) = copy_help(cx.cluster, device) {
+            cx.report(finding.help(help));
+            continue;
+        }
+
         let id = quote_value(device.id());
         let name = quote_value(target.name);
         let mut help = format!("ban {id} from {name} with the score -INFINITY");
@@ -90,7 +96,10 @@ fn check(cx: &mut Context<'_>) {
             help = format!("{help}, instead of the preference {constraint}");
         }
         let exclusions = Exclusions::find(cx.cluster, device, Some(target.name));
-        if let Some(exclusions) = &exclusions {
+        if let Some((ban, wrong)) = ban_to_correct(cx.cluster, device, target.name) {
+            let [ban, wrong] = [ban.id(), wrong.as_str()].map(quote_value);
+            help = format!("ban {id} from {name}: replace {wrong} in the ban {ban}");
+        } else if let Some(exclusions) = &exclusions {
             help = format!("{help}, and {}", exclusions.help());
         }
 
@@ -126,8 +135,10 @@ fn check(cx: &mut Context<'_>) {
         if preparations.is_empty()
             && let Some(ban) = turn_into_ban(location, target.name, relation)
         {
-            // A ban from the other node may be intended, so `--fix` changes only a preference.
-            let is_evident = matches!(relation, OnOwnTarget::Preferred(_)) && exclusions.is_none();
+            let is_evident = match relation {
+                OnOwnTarget::Preferred(_) => exclusions.is_none(),
+                _ => ban_to_correct(cx.cluster, device, target.name).is_some(),
+            };
             finding = finding.fix_if(is_evident, ban);
 
             // The ban that moves to the target is not removed.

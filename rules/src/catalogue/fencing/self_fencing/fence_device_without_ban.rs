@@ -5,8 +5,9 @@ use cib_model::change::Change;
 use cib_model::cluster::{FenceDevice, OnOwnTarget, Target};
 use cib_model::internal::{fencing_nodes, has_one_machine};
 
+use crate::host_lists::intent::copy_help;
 use crate::prelude::*;
-use crate::shared::device_bans::BanObstacles;
+use crate::shared::device_bans::{BanObstacles, ban_to_correct};
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-without-ban",
@@ -19,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           does not test the connection from those other nodes. This is a warning for `external/libvirt` \
           and `fence_virsh`: each node needs its own login to the hypervisor, and the monitor then tests the \
           wrong one. For other agents it is advice; vendors recommend a ban.",
-    remedy: "Ban the device from its target: add an `rsc_location` with this node and the score -INFINITY. `cib-lint --fix --unsafe-fixes` adds it; the device then moves to another \
+    remedy: "Ban the device from its target: add an `rsc_location` with this node and the score -INFINITY. `cib-lint --fix --unsafe-fixes` adds it, or corrects the only ban of the device; the device then moves to another \
           node. If a service is grouped or colocated with the device, or ordered after it, separate them first.",
     references: &[references::FENCING, references::CONSTRAINTS],
     bad: &[Example::new(
@@ -96,6 +97,11 @@ fn check(cx: &mut Context<'_>) {
             finding = finding.severity(Severity::Warning);
         }
 
+        if let Some(help) = copy_help(cluster, device) {
+            cx.report(finding.help(help));
+            continue;
+        }
+
         let mut ban = format!("a location constraint for {id} on {name} with the score -INFINITY");
         // The node without a device may have been forgotten in this host list. Its peer then needs the device.
         if cluster.fence_devices().len() == 1
@@ -114,6 +120,25 @@ fn check(cx: &mut Context<'_>) {
         let node = cluster
             .node(target.name)
             .map_or(target.name, |node| &node.name);
+        if let Some((location, wrong)) = ban_to_correct(cluster, device, node) {
+            let help = format!(
+                "replace {} with {name} in the ban {}; if that ban is deliberate, add another instead",
+                quote_value(wrong.as_str()),
+                quote_value(location.id())
+            );
+            let change = Change::Attributes {
+                tag: "rsc_location",
+                id: location.id().to_owned(),
+                attributes: vec![("node", node.to_owned())],
+            };
+            cx.report(
+                finding
+                    .related(wrong.span(), "its only ban names another node")
+                    .help(help)
+                    .fix_by(change),
+            );
+            continue;
+        }
         cx.report(finding.help(format!("add {ban}")).fix_by(Change::Location {
             resource: device.id().to_owned(),
             node: node.to_owned(),

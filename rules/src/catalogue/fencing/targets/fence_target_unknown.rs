@@ -9,6 +9,7 @@ use cib_model::facts::{FenceAgent, Through};
 use cib_model::internal::suggest_name;
 
 use crate::host_lists::evidence::WrongTarget;
+use crate::host_lists::intent::{node_of_domain, unlisted_nodes};
 use crate::host_lists::syntax::{Mistake, Syntax};
 use crate::host_lists::syntax_of;
 use crate::node_names::same_host;
@@ -104,6 +105,13 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(device.id())
             );
             let is_leftover = unknown.len() == device.known_targets().len();
+            if meant.is_none()
+                && let Some(finding) = suggestions
+                    .find(|| domain_finding(cluster, device, target, &message, is_leftover))
+            {
+                cx.report(finding);
+                continue;
+            }
             let help = help(cluster, device, target, meant, is_leftover);
             let finding = Finding::for_device(device, target.span, message).help(help);
             let finding = meant
@@ -112,6 +120,54 @@ fn check(cx: &mut Context<'_>) {
             cx.report(finding.fix_by_all(change.clone()));
         }
     }
+}
+
+/// Creates the finding for a list that probably has the domain of a node without a device. There is no command: the node is
+/// inferred. `names_no_node` tells that all targets of the device are unknown.
+fn domain_finding<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    target: &Target<'c>,
+    message: &str,
+    names_no_node: bool,
+) -> Option<Finding> {
+    let guess = node_of_domain(cluster, device, target.name);
+    let unlisted = unlisted_nodes(cluster, device);
+    if target.plug.is_some() || unlisted.is_empty() {
+        return None;
+    }
+
+    let node = guess.unwrap_or("NODE");
+    let list = target.parameter;
+    let [name, meant] = [target.name, node].map(quote_value);
+    let rename = format!("replace {name} with {meant} in `{list}`");
+    let edit = match syntax_of(device, list) {
+        _ if !selects_machine(cluster, device, target) => rename,
+        Some(syntax @ Syntax::Domains) => format!(
+            "write {} in `{list}`",
+            quote_value(&syntax.pair(node, target.name))
+        ),
+        _ if device.resource.is_of_cluster_glue() => rename,
+        _ => format!(
+            "{rename}, and add {} to `pcmk_host_map`",
+            quote_value(&format!("{node}:{}", target.name))
+        ),
+    };
+    let owner = if guess.is_some() { &meant } else { "a node" };
+    let object = if names_no_node {
+        "fence device"
+    } else {
+        "target"
+    };
+    let help = format!(
+        "if {name} is the domain of {owner}, {edit}; if it has left the cluster, remove the {object}"
+    );
+    let finding = Finding::for_device(device, target.span, message).help(help);
+    Some(match (guess, cluster.device_parameter(device, list)) {
+        (Some(node), _) => finding.corrected_by(target.span, node),
+        (None, Some(setting)) if names_no_node => finding.corrected_by_other_value(&setting),
+        _ => finding,
+    })
 }
 
 /// Creates the finding for a list that names the BMC or hypervisor. There is no command: the node is inferred.
@@ -267,7 +323,11 @@ fn help<'c>(
     };
 
     let pair = quote_value(&syntax.pair(meant.unwrap_or("NODE"), target.name));
-    format!("{advice}{joint} {name} is its {machine}, write {pair} in `{parameter}`")
+    let help = format!("{advice}{joint} {name} is its {machine}, write {pair} in `{parameter}`");
+    if parameter == target.parameter {
+        return help;
+    }
+    format!("{help}, and the node in `{}`", target.parameter)
 }
 
 /// Returns the change that corrects all unknown targets of a device, if they differ from nodes only in the DNS domain

@@ -1,7 +1,9 @@
 //! `host-map-ignored`: an `external/` fence agent never receives the plugs in `pcmk_host_map`
 
-use cib_model::cluster::HostEntry;
+use cib_model::cluster::{HostEntry, host_domain_entries};
+use foldhash::HashSet;
 
+use crate::host_lists::syntax::Syntax;
 use crate::host_lists::syntax_of;
 use crate::prelude::*;
 
@@ -63,7 +65,16 @@ fn check(cx: &mut Context<'_>) {
         };
 
         let entries = cib_model::cluster::host_map_entries(map.value.as_str(), cluster.version);
-        let renamed = |entry: &&HostEntry<'_>| entry.plug.is_some_and(|plug| plug != entry.host);
+        // A map that only repeats `hostlist=node1:vm1` does no harm.
+        let own = cluster
+            .device_parameter(device, "hostlist")
+            .filter(|_| syntax_of(device, "hostlist") == Some(Syntax::Domains));
+        let own = host_domain_entries(own.map_or("", |list| list.value.as_str()));
+        let own: HashSet<_> = own.iter().map(|entry| (entry.host, entry.plug)).collect();
+        let renamed = |entry: &&HostEntry<'_>| {
+            entry.plug.is_some_and(|plug| plug != entry.host)
+                && !own.contains(&(entry.host, entry.plug))
+        };
         let Some(entry) = entries
             .iter()
             .find(renamed)

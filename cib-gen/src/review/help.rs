@@ -1,0 +1,57 @@
+//! Words the help of cib-lint in the terms of a specification.
+
+use cib_lint::{Config, Project, ReportedFinding};
+use cib_model::SourceFile;
+use cib_model::cluster::NoQuorumPolicy;
+use cib_model::internal::dlm;
+use cib_rules::internal::ids;
+
+use crate::spec::NO_QUORUM_POLICY;
+
+pub(super) fn is_race(finding: &ReportedFinding) -> bool {
+    matches!(finding.rule.id, ids::FENCE_RACE | ids::FENCE_DELAYS_EQUAL)
+}
+
+/// Returns the help of a finding, in the terms of the specification if that can correct it.
+pub(super) fn help_of(finding: &ReportedFinding) -> Option<String> {
+    let help = match finding.rule.id {
+        ids::RESET_METHOD_REBOOT => {
+            "set `reset_method` to `power_cycle` in the `parameters` of the specification, and use `--adopt`"
+        }
+        ids::HOST_MAP_IGNORED => "write the pairs of this map in `guests`, and use `--adopt`",
+        _ if is_race(finding) => {
+            "set `delay = \"10s\"` in the specification; if a quorum device decides a split, pass `--corosync FILE` instead"
+        }
+        _ => return finding.help.clone(),
+    };
+    Some(help.to_owned())
+}
+
+/// Returns the help for an ignored quorum in the terms of the specification, where removing the key keeps the old value.
+pub(super) fn quorum_help(finding: &ReportedFinding, sources: &[SourceFile]) -> Option<String> {
+    if finding.subject.kind != "option" || finding.subject.id != NO_QUORUM_POLICY {
+        return None;
+    }
+    let help = |project: &Project<'_>| {
+        let cluster = project.cluster;
+        let policy = match (cluster.no_quorum_policy(), dlm(cluster)) {
+            (_, Some(_)) => "freeze",
+            (Some((NoQuorumPolicy::Ignore, _)), None) => "stop",
+            _ => return None,
+        };
+        let edit = format!("set `{NO_QUORUM_POLICY} = \"{policy}\"` in the specification");
+        // The rule has a fix if the votes allow the change.
+        Some(if finding.fix.is_some() {
+            edit
+        } else if project.companions.corosync.is_empty() {
+            format!(
+                "{edit}, but only if the votes let the other nodes keep quorum when one fails; `--corosync FILE` checks that"
+            )
+        } else {
+            format!(
+                "first correct the votes in corosync.conf, for which cib-lint has the steps; then {edit}"
+            )
+        })
+    };
+    Project::load(sources, &Config::default(), help).ok()?
+}

@@ -1,0 +1,189 @@
+//! `cib-gen spec` and `--adopt` correct hand-written devices in place.
+
+#![expect(
+    clippy::unwrap_used,
+    reason = "this file has only tests and their helpers"
+)]
+
+use std::fs;
+
+use cib_tests::run::RunOutput;
+
+use crate::bases::{ON, URI, ban, cib, device, nodes, option};
+use crate::common::{cib_gen, refused};
+
+fn libvirt(id: &str, list: &str) -> String {
+    device(id, &[("hostlist", list), ("hypervisor_uri", URI)], "")
+}
+
+fn two_nodes(resources: &str) -> String {
+    cib([ON, &nodes(&["web1", "web2"]), resources, ""])
+}
+
+fn draft(base: &str) -> RunOutput {
+    let ran = cib_gen(&["spec", "--from", "-"], base);
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran
+}
+
+fn adopt(base: &str, spec: &str) -> RunOutput {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    fs::write(&file, base).unwrap();
+    cib_gen(
+        &["--base", file.path().to_str().unwrap(), "--adopt", "-"],
+        spec,
+    )
+}
+
+/// Asserts that the existing devices fence both nodes through their own domains, and returns the configuration.
+#[track_caller]
+fn assert_repaired(base: &str, spec: &str) -> String {
+    let ran = adopt(base, spec);
+    let mut warnings = ran
+        .stderr
+        .lines()
+        .filter(|line| line.starts_with("warning"));
+    assert!(
+        ran.stderr.contains("2 of 2 nodes can be fenced")
+            && warnings.all(|line| line.contains("now switches")),
+        "{base}: {ran:?}"
+    );
+    assert!(
+        ran.stdout.contains("web1:vm1") && ran.stdout.contains("web2:vm2"),
+        "{ran:?}"
+    );
+    assert_eq!(
+        ran.stdout.matches("<primitive").count(),
+        base.matches("<primitive").count()
+    );
+    ran.stdout
+}
+
+#[test]
+fn specification_has_no_comment_and_the_next_command_is_on_stderr() {
+    let ran = draft(&two_nodes(&libvirt("st", "web1 web2")));
+    assert!(
+        !ran.stdout.contains('#') && !ran.stderr.contains("would fail"),
+        "{ran:?}"
+    );
+    assert!(
+        ran.stderr.ends_with("--adopt --diff cluster.toml\n"),
+        "{ran:?}"
+    );
+}
+
+#[test]
+fn malformed_list_is_read_as_it_was_meant() {
+    let xvm = device("st", &[("pcmk_host_map", "web1:vm1,web2:vm2")], "")
+        .replace("external/libvirt", "fence_xvm");
+    for resources in [
+        libvirt("st", "web1:vm1;web2:vm2"),
+        libvirt("st", "web1: vm1 web2=vm2"),
+        libvirt("st1", "vm1:web1") + &libvirt("st2", "vm2:web2"),
+        format!(
+            r#"<clone id="all">{}</clone>"#,
+            libvirt("st", "web1:vm1;web2:vm2")
+        ),
+        xvm,
+    ] {
+        let base = two_nodes(&resources);
+        let ran = draft(&base);
+        assert!(ran.stderr.contains("is malformed"), "{ran:?}");
+        assert_repaired(&base, &ran.stdout);
+    }
+}
+
+#[test]
+fn ambiguous_list_gives_no_guest() {
+    let base = two_nodes(&libvirt("st", "web1:vm1:web2:vm2"));
+    refused(
+        &cib_gen(&["spec", "--from", "-"], &base),
+        &["`hostlist` is malformed"],
+    );
+}
+
+#[test]
+fn placeholder_is_refused_until_it_is_replaced() {
+    let with = |name, uri| device("st2", &[("hostlist", "web2:vm2"), (name, uri)], "");
+    let template = "qemu+ssh://root@HOST/system";
+    for (second, placeholder, value) in [
+        (libvirt("st2", "vm2"), "NODE", "web2"),
+        (libvirt("st2", "web1:vm1"), "NODE:DOMAIN", "web2:vm2"),
+        (with("hypervisor-uri", URI), template, URI),
+        (
+            with("hypervisor_uri", "lxc+ssh://root:S3cret@h/"),
+            template,
+            URI,
+        ),
+    ] {
+        let base = two_nodes(&(libvirt("st1", "web1:vm1") + &second));
+        let ran = draft(&base);
+        assert!(!format!("{ran:?}").contains("S3cret"));
+        refused(&adopt(&base, &ran.stdout), &["placeholder"]);
+        assert_repaired(&base, &ran.stdout.replace(placeholder, value));
+    }
+}
+
+#[test]
+fn ban_from_another_node_is_corrected_unless_its_id_names_that_node() {
+    let devices = ["web1", "web2", "web3"]
+        .map(|node| libvirt(&format!("st-{node}"), node))
+        .concat();
+    for (id, constraints) in [("ban", 3), ("no-route-from-web3", 4)] {
+        let ban = ban("st-web1", "web3", "-INFINITY").replace("st-web1-l", id);
+        let base = cib([ON, &nodes(&["web1", "web2", "web3"]), &devices, &ban]);
+        let ran = adopt(&base, &draft(&base).stdout);
+        assert_eq!(
+            ran.stdout.matches("<rsc_location").count(),
+            constraints,
+            "{ran:?}"
+        );
+    }
+}
+
+#[test]
+fn option_in_a_set_with_a_rule_stays() {
+    let rule = r#"<rule id="r" score="0"><date_expression id="d" operation="gt" start="2020-01-01"/></rule><nvpair"#;
+    let set = option("dated", "stonith-enabled", "false").replace("<nvpair", rule);
+    let base = cib([
+        &set,
+        &nodes(&["web1", "web2"]),
+        &libvirt("st", "web1 web2"),
+        "",
+    ]);
+    let ran = adopt(&base, &draft(&base).stdout);
+    assert!(ran.stdout.contains(&set), "{ran:?}");
+}
+
+#[test]
+fn next_command_accepts_the_existing_unencrypted_uri() {
+    let ran = draft(&two_nodes(&libvirt("st", "web1 web2")).replace(URI, "lxc+tcp://h/"));
+    assert!(ran.stderr.contains("--allow-insecure --adopt"), "{ran:?}");
+}
+
+fn with_virsh(ip: &str, login: &str) -> String {
+    let parameters = [
+        ("pcmk_host_map", "web1:vm1;web2:vm2"),
+        ("ip", ip),
+        ("username", "root"),
+        (login, "S3cret"),
+    ];
+    two_nodes(&device("st", &parameters, "").replace("external/libvirt", "fence_virsh"))
+}
+
+#[test]
+fn uri_in_place_of_an_address_becomes_its_host() {
+    let base = with_virsh("qemu+ssh://kvm1/system", "password");
+    let ran = adopt(&base, &draft(&base).stdout);
+    assert!(ran.stderr.contains("sets `ip=kvm1` in `st`"), "{ran:?}");
+}
+
+#[test]
+fn misspelt_parameter_is_reported_first_without_its_value() {
+    let ran = cib_gen(&["spec", "--from", "-"], &with_virsh("kvm1", "pasword"));
+    assert!(
+        ran.stderr.lines().next().unwrap().contains("`pasword`"),
+        "{ran:?}"
+    );
+    assert!(!format!("{ran:?}").contains("S3cret"));
+}

@@ -1,0 +1,149 @@
+//! A user who does what a help says. They know their hypervisor and the domain of each node, and nothing about Pacemaker.
+
+use std::ops::Range;
+
+use serde_json::Value;
+
+use super::tutorial::{HOST, Tutorial, location, nvpair};
+
+fn quoted(text: &str) -> Vec<&str> {
+    text.split('`').skip(1).step_by(2).collect()
+}
+
+fn replaced(text: &str, range: Range<usize>, new: &str) -> String {
+    [&text[..range.start], new, &text[range.end..]].concat()
+}
+
+/// Returns the range between the two delimiters around an offset.
+fn enclosed(text: &str, offset: usize, delimiter: char) -> Option<Range<usize>> {
+    Some(text[..offset].rfind(delimiter)? + 1..offset + text[offset..].find(delimiter)?)
+}
+
+fn offset(value: &Value) -> usize {
+    usize::try_from(value.as_u64().unwrap()).unwrap()
+}
+
+impl Tutorial {
+    /// Returns the true `node:domain` for a suggested pair, which is a question, and can have a placeholder.
+    fn checked_pair(&self, pair: &str) -> Option<(&str, String)> {
+        let (named, suggested) = pair.split_once(':')?;
+        let (node, domain) = self.nodes.iter().find(|(node, domain)| {
+            *domain == suggested || (suggested == "DOMAIN" && *node == named)
+        })?;
+        Some((node, format!("{node}:{domain}")))
+    }
+
+    /// Follows the help of a finding of cib-lint. `None` if it names no edit of an existing object.
+    pub(super) fn edit_cib(&self, cib: &str, finding: &Value) -> Option<String> {
+        if let Some(edits) = finding["fix"]["edits"]
+            .as_array()
+            .filter(|edits| !edits.is_empty())
+        {
+            let apply = |text: String, edit: &Value| {
+                replaced(
+                    &text,
+                    offset(&edit["start"])..offset(&edit["end"]),
+                    edit["text"].as_str().unwrap(),
+                )
+            };
+            return Some(edits.iter().rev().fold(cib.to_owned(), apply));
+        }
+
+        let help = finding["help"].as_str()?;
+        let names = quoted(help);
+        let range =
+            |place: &Value| offset(&place["start"]["offset"])..offset(&place["end"]["offset"]);
+        let span = range(&finding["primary"]);
+        if let Some(uri) = names.iter().find(|name| name.contains("://")) {
+            return Some(replaced(
+                cib,
+                enclosed(cib, span.start, '"')?,
+                &uri.replace("HOST", HOST),
+            ));
+        }
+        if help.contains(" instead of `") {
+            let target = finding["related"].as_array()?.last().map_or(span, range);
+            let entry = self
+                .checked_pair(names[names.len() - 3])
+                .map(|(_, pair)| pair);
+            return Some(match entry {
+                Some(pair) => replaced(cib, enclosed(cib, target.start, '"')?, &pair),
+                None => replaced(cib, target, names[names.len() - 3]),
+            });
+        }
+        if let Some((node, pair)) = names.iter().find_map(|name| self.checked_pair(name)) {
+            if names.contains(&"hostlist") {
+                return Some(replaced(cib, span, &pair));
+            }
+            let renamed = if names.contains(&"pcmk_host_list") {
+                replaced(cib, span, node)
+            } else {
+                cib.to_owned()
+            };
+            return add_to_map(&renamed, finding["subject"]["id"].as_str()?, &pair);
+        }
+        if let Some((_, rest)) = help.split_once("ban `")
+            && let [device, " from ", node, ..] = rest.split('`').collect::<Vec<_>>()[..]
+        {
+            let line = enclosed(cib, cib.find(&format!("rsc=\"{device}\""))?, '\n')?;
+            return Some(replaced(cib, line, &location(device, node, "-INFINITY")));
+        }
+        if help.starts_with("write the domain in which") {
+            let (_, domain) = self.nodes.iter().find(|(node, _)| *node == names[0])?;
+            return Some(replaced(cib, span, domain));
+        }
+        None
+    }
+
+    /// Follows a help of cib-gen. `None` if it names no edit of the specification.
+    pub(super) fn edit_spec(&self, spec: &str, help: &str) -> Option<String> {
+        let names = quoted(help);
+        let set = |key: &str, line: &str| {
+            let lines = spec
+                .lines()
+                .map(|old| if old.starts_with(key) { line } else { old });
+            lines.collect::<Vec<_>>().join("\n") + "\n"
+        };
+        let edited = if let Some(line) = names
+            .iter()
+            .find(|name| name.starts_with("no-quorum-policy = "))
+        {
+            set("no-quorum-policy", line)
+        } else if help.contains("in the `parameters` of the specification") {
+            spec.replace(
+                &format!("{} = \"reboot\"", names[0]),
+                &format!("{} = {:?}", names[0], names[1]),
+            )
+        } else if let Some(uri) = names.iter().find(|name| name.contains("://")) {
+            set(
+                "uri = ",
+                &format!("uri = \"{}\"", uri.replace("HOST", HOST)),
+            )
+        } else if help.starts_with("write the path ") {
+            spec.replace(&format!("{HOST}\""), &format!("{HOST}{}\"", names[0]))
+        } else if help.ends_with(" in the URI") {
+            spec.replace(&format!("\"{}", names[0]), &format!("\"{}", names.get(1)?))
+        } else {
+            let (_, pair) = names.iter().find_map(|name| self.checked_pair(name))?;
+            spec.replacen(
+                names.iter().find(|name| name.starts_with("NODE:"))?,
+                &pair,
+                1,
+            )
+        };
+        (edited != spec).then_some(edited)
+    }
+}
+
+fn add_to_map(cib: &str, device: &str, pair: &str) -> Option<String> {
+    let empty = nvpair(device, "pcmk_host_map", "");
+    let start = empty.strip_suffix("\"/>\n")?;
+    if cib.contains(start) {
+        return Some(cib.replace(start, &format!("{start}{pair};")));
+    }
+    let set = format!("id=\"{device}-instance_attributes\">\n");
+    Some(cib.replace(
+        &set,
+        &(set.clone() + &nvpair(device, "pcmk_host_map", pair)),
+    ))
+}
