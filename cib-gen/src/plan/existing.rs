@@ -2,7 +2,7 @@
 
 pub(crate) mod delays;
 pub(super) mod foreign;
-pub(super) mod matching;
+pub(crate) mod matching;
 pub(super) mod noop_actions;
 pub(crate) mod ownership;
 pub(super) mod settings;

@@ -20,6 +20,7 @@ use crate::base::ids;
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
 use crate::plan::existing::delays::node_delays;
+use crate::plan::existing::matching::unpredictable_reason;
 use crate::plan::existing::targets::{has_no_list, targets_of};
 use crate::plan::{DELAY, DELAY_MAX, FENCING_TIMEOUT, is_named_for_host};
 use crate::spec::hypervisor::address;
@@ -110,7 +111,14 @@ fn complete(
 impl ExistingDevice<'_, '_> {
     /// Returns a copy of the specification with this device added, or the reason why it cannot be expressed.
     fn add_to_spec(&self, spec: &Spec, notes: &mut Vec<Note>) -> Result<Spec, String> {
-        self.check_readable()?;
+        if let Some(reason) = unpredictable_reason(self.device, self.cluster) {
+            return Err(reason.to_owned());
+        }
+        // Only a draft has the evident meaning, because the user must confirm it.
+        if let Some(list) = IntendedList::of(self.cluster, self.device) {
+            return Err(format!("its `{}` is malformed", list.parameter));
+        }
+
         let mut targets = targets_of(self.device, self.cluster);
         if targets.is_empty() {
             return Err("its targets are unknown: add `pcmk_host_map` to the device".to_owned());
@@ -198,21 +206,6 @@ impl ExistingDevice<'_, '_> {
             parameter,
         }));
         Ok(spec)
-    }
-
-    /// Fails with the reason if the parameters have more than one meaning.
-    fn check_readable(&self) -> Result<(), String> {
-        let mut settings = self.cluster.parameters_of(self.device).into_iter();
-        if settings.any(|setting| setting.conditional) {
-            return Err("a rule controls its parameters".to_owned());
-        }
-        match IntendedList::of(self.cluster, self.device) {
-            Some(IntendedList {
-                parameter,
-                entries: None,
-            }) => Err(format!("its `{parameter}` is malformed")),
-            _ => Ok(()),
-        }
     }
 
     /// Whether another `fence_virsh` device fences the node through another hypervisor, as for a guest that migrates.

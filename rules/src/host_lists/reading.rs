@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
 
-use super::syntax::Mistake;
+use super::syntax::{Entry, Mistake};
 use super::{are_plausible, diagnose, is_reversed, syntax_of};
 
 /// What a malformed host list or host map means.
@@ -34,7 +34,16 @@ impl IntendedList {
                 }
             }
             let entries = entries.filter(|entries| are_plausible(cluster, entries));
-            Some(Self { parameter, entries })
+            // The agent reads `node1::vm1` as it was meant.
+            let works = |(host, plug): &Entry| {
+                device
+                    .target(host)
+                    .is_some_and(|target| target.plug == plug.as_deref())
+            };
+            let is_harmless = entries
+                .as_ref()
+                .is_some_and(|entries| entries.iter().all(works));
+            (!is_harmless).then_some(Self { parameter, entries })
         };
         ["hostlist", "pcmk_host_map", "pcmk_host_list"]
             .into_iter()

@@ -313,7 +313,7 @@ fn connects_to(device: &FenceDevice<'_>, hypervisor: &Hypervisor, cluster: &Clus
 }
 
 /// Returns a reason if a rule controls the device's parameters, which makes its behaviour unpredictable.
-pub(in crate::plan) fn unpredictable_reason(
+pub(crate) fn unpredictable_reason(
     device: &FenceDevice<'_>,
     cluster: &Cluster<'_>,
 ) -> Option<&'static str> {

@@ -15,6 +15,7 @@ use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::message::{Kind, Message};
 use crate::diagnostic::note::Note;
 use crate::plan::Target;
+use crate::plan::existing::matching::unpredictable_reason;
 use crate::plan::existing::targets::{libvirt_devices, targets_of};
 use crate::spec::hypervisor::parameters::check_known;
 use crate::spec::{Encryption, Guest, Hypervisor, Spec};
@@ -37,7 +38,7 @@ impl Draft {
         let (mut spec, left_out, notes) = read_devices(cluster);
         let mut edits = Vec::new();
         let mut replaced = Vec::new();
-        let mut warnings = reinterpreted_lists(cluster);
+        let mut warnings = Vec::new();
         for (device, problem) in left_out {
             match device.add_unchecked(&mut spec) {
                 Some(own) => edits.extend(own),
@@ -81,21 +82,25 @@ Some(Message::new(Kind::Warning, text, Some("first correct it in the configurati
     warnings.collect()
 }
 
-/// Returns a warning for each malformed list whose meaning the specification has.
-fn reinterpreted_lists(cluster: &Cluster<'_>) -> Vec<Message> {
-    let warnings = libvirt_devices(cluster).filter_map(|device| {
-let list = IntendedList::of(cluster, device).filter(|list| list.entries.is_some())?;
-let text = format!("the `{}` of `{}` is malformed: the specification has what it seems to mean", list.parameter, device.id());
-Some(Message::new(Kind::Warning, text, Some("check that each entry of `guests` has the node first, and then its VM or container")))
-});
-    warnings.collect()
-}
-
 impl ExistingDevice<'_, '_> {
     /// Adds the device as it is, and returns what the user must correct. `None` if no edit of the specification would help.
     fn add_unchecked(&self, spec: &mut Spec) -> Option<Vec<Message>> {
-        self.check_readable().ok()?;
+        if unpredictable_reason(self.device, self.cluster).is_some() {
+            return None;
+        }
+
         let mut edits = Vec::new();
+        if let Some(list) = IntendedList::of(self.cluster, self.device) {
+            list.entries?;
+            let text = format!(
+                "the `{}` of `{}` is malformed: the specification has what it seems to mean",
+                list.parameter,
+                self.device.id()
+            );
+            let help = "check that each entry of `guests` has the node first, and then its VM or container";
+            edits.push(Message::new(Kind::Warning, text, Some(help)));
+        }
+
         let written = self
             .uri()
             .ok()

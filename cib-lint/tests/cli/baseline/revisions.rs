@@ -241,7 +241,7 @@ fn action_shows_a_restart_and_only_diff_from_fails() {
     assert!(runner.run(&["-eo", "pipefail"], &action_script(&inputs)).0);
     let summary = runner.0.read("bin/summary");
     assert!(
-        summary.contains("**When you apply this:** restart vip"),
+        summary.contains("**When you apply this:** restart `vip`"),
         "{summary}"
     );
     let output = runner.0.read("bin/output");

@@ -69,6 +69,9 @@ fn check(cx: &mut Context<'_>) {
         let own = cluster
             .device_parameter(device, "hostlist")
             .filter(|_| syntax_of(device, "hostlist") == Some(Syntax::Domains));
+        if own.is_some_and(|list| list.is_hidden()) {
+            continue;
+        }
         let own = host_domain_entries(own.map_or("", |list| list.value.as_str()));
         let own: HashSet<_> = own.iter().map(|entry| (entry.host, entry.plug)).collect();
         let renamed = |entry: &&HostEntry<'_>| {
