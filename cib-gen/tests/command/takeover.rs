@@ -157,8 +157,10 @@ fn option_in_a_set_with_a_rule_stays() {
 
 #[test]
 fn next_command_accepts_the_existing_unencrypted_uri() {
-    let ran = draft(&two_nodes(&libvirt("st", "web1 web2")).replace(URI, "lxc+tcp://h/"));
-    assert!(ran.stderr.contains("--allow-insecure --adopt"), "{ran:?}");
+    for list in ["web1 web2", "vm1 vm2"] {
+        let ran = draft(&two_nodes(&libvirt("st", list)).replace(URI, "lxc+tcp://h/"));
+        assert!(ran.stderr.contains("--allow-insecure --adopt"), "{ran:?}");
+    }
 }
 
 fn with_virsh(ip: &str, login: &str) -> String {

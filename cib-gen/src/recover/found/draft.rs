@@ -146,7 +146,8 @@ impl ExistingDevice<'_, '_> {
             return None;
         }
 
-        let error = Spec::empty()
+        let mut checked = Spec::empty();
+        let error = checked
             .add_hypervisor(hypervisor.clone(), Encryption::Optional, None)
             .err();
         let error =
@@ -162,7 +163,10 @@ impl ExistingDevice<'_, '_> {
             ));
         }
 
-        let index = known.unwrap_or_else(|| spec.push_hypervisor(hypervisor.clone()));
+        let index = known.unwrap_or_else(|| {
+            spec.notes.extend(checked.notes);
+            spec.push_hypervisor(hypervisor.clone())
+        });
         for (node, domain) in guests {
             spec.push_guest(Guest {
                 domain_is_default: domain == node,
