@@ -226,7 +226,7 @@ fn add_commands(refused: &mut [(Attempt, FixRejection)], review: &Review) {
 fn describe_effect(effect: &Effect) -> String {
     match (&effect.summary, &effect.reason) {
         (Some(summary), None) => format!("this {summary}"),
-        (None, None) => "this starts, stops and moves no service".to_owned(),
+        (None, None) => "no services are affected".to_owned(),
         (Some(summary), Some(reason)) => {
             format!("this {summary} (not simulated, because {reason})")
         }

@@ -17,7 +17,7 @@ pub use crate::shared::absent_nodes::{
 };
 pub use crate::shared::failures::PROBE_ADVICE;
 pub use crate::shared::quorum_advice::distribution_advice;
-pub use crate::traits::{Classification, CoreCheck, FencingEffect, Impact, Traits, Words};
+pub use crate::traits::{Classification, CoreCheck, Fact, FencingEffect, Impact, Traits, Words};
 
 /// Returns the traits of a rule. A rule that declares none, such as a team's own check, has [`Traits::NOT_CORE`].
 pub fn traits(rule: &Rule) -> &'static Traits {

@@ -8,4 +8,4 @@ pub(crate) use crate::fix::{Fix, Safety};
 pub(crate) use crate::references;
 pub(crate) use crate::rule::{Area, Category, Example, Rule};
 pub(crate) use crate::severity::Severity;
-pub(crate) use crate::traits::{CoreCheck, FencingEffect, Traits};
+pub(crate) use crate::traits::{CoreCheck, Fact, FencingEffect, Traits};

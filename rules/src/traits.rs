@@ -100,6 +100,20 @@ impl FencingEffect {
     }
 }
 
+/// How the line of a core check states a finding.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Fact {
+    /// A whole clause.
+    Clause(&'static str),
+    /// What follows the name of one fence device, and what follows the names of several.
+    OfDevices(&'static str, &'static str),
+}
+
+impl Fact {
+    pub(crate) const CONNECTS_TO_TARGET: Self =
+        Self::OfDevices("connects to its own target", "connect to their own targets");
+}
+
 /// The properties of a rule that the reports need. [`Rule`](crate::Rule) is released, and can get no field for them.
 ///
 /// Most rules need only `Traits::core`. The flags are for special cases, so that the linter rarely has to name a rule.
@@ -114,6 +128,8 @@ pub struct Traits {
     /// The effect of a warning or error. A rule with several conditions declares the main one here, and marks the
     /// findings of the others.
     pub effect: FencingEffect,
+    /// The words for the line of its core check, if neither the summary nor the effect says it well.
+    pub fact: Option<Fact>,
     /// Whether the rule checks all resources, so that the check and the effect apply only to fence devices.
     pub checks_any_resource: bool,
     /// Whether a cluster with a warning of this rule may still work, depending on what its files do not show.
@@ -147,6 +163,7 @@ impl Traits {
     pub const NOT_CORE: Self = Self {
         core_check: None,
         effect: FencingEffect::None,
+        fact: None,
         checks_any_resource: false,
         has_uncertain_warnings: false,
         concerns_whole_list: false,

@@ -135,6 +135,11 @@ pub(super) struct LintArgs {
     /// Show every finding in full, including infos, repetitions and consequences
     #[arg(long = hints::VERBOSE, short, help_heading = REPORT)]
     pub(super) verbose: bool,
+    /// Report only warnings and errors
+    ///
+    /// The exit status does not change: infos are still reported with --fail-on info.
+    #[arg(long, help_heading = REPORT)]
+    pub(super) hide_infos: bool,
     /// Title of the HTML report
     #[arg(long, value_name = "TEXT", help_heading = REPORT)]
     pub(super) title: Option<String>,

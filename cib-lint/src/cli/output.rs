@@ -70,9 +70,15 @@ pub(super) fn write_report(
     print(stream, |out| match args.stream_format(stream) {
         _ if args.statistics && args.quiet => render::statistics(review, out),
         _ if args.statistics => render::statistics_review(review, out),
-        Format::Fancy if args.quiet => {
-            TerminalView::new(&review.report, &review.file_infos, look, args.verbose)
-                .write_findings(sources, out)
+        Format::Fancy => {
+            let mut view =
+                TerminalView::new(&review.report, &review.file_infos, look, args.verbose);
+            view.omits_read_errors = true;
+            if args.quiet {
+                view.write_findings(sources, out)
+            } else {
+                view.write(review, sources, out)
+            }
         }
         format => write_as(format, reported, look, args.verbose, out),
     })

@@ -57,7 +57,10 @@ pub(crate) fn list(rules: &[&'static Rule], color: bool, width: usize) -> String
     {
         0 => {}
         fixable => {
-            let _ = write!(text, ", {fixable} with a fix for --{FIX} ({FIX_MARK})");
+            let _ = write!(
+                text,
+                ", {fixable} that --{FIX} can often correct ({FIX_MARK})"
+            );
         }
     }
     text + "\nrun `cib-lint explain RULE` to learn more about a rule\n"

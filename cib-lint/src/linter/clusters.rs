@@ -21,7 +21,7 @@ use super::running::Found;
 use super::survey::CibInfo;
 use crate::report::core_outcome::CoreOutcomes;
 use crate::report::not_checked::{syntax, unjudged};
-use crate::report::record::{State, Statement};
+use crate::report::record::State;
 use crate::report::{FileReport, ReportedFinding};
 
 impl Linter {
@@ -168,9 +168,12 @@ fn add_findings(
             continue;
         };
 
-        // Core checks and consequences still quote these findings after an allow has accepted them.
+        // A core check still has the help of these findings after an allow has accepted them.
         if record.classification != Classification::NOT_CORE || causes.contains(&record.id) {
-            record.statement = Some(Box::new(Statement::of(&finding, secrets)));
+            record.help.clone_from(&finding.help);
+            if let Some(help) = &mut record.help {
+                secrets.hide_in_message(help);
+            }
         }
         if let Some(concerned) = &mut record.concerned {
             concerned.redact(secrets);

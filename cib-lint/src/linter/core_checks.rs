@@ -5,7 +5,7 @@
 //! | `verdict` | decides whether one node can be fenced |
 //! | `nodes` | does that for all nodes |
 //! | `from_cluster`, `evidence` | answer each check from the model and these verdicts, and say what a pass rests on |
-//! | `with_findings`, `explanation` | add the findings, which can still fail a check, and quote the one to correct first |
+//! | `with_findings`, `facts` | add the findings, which can still fail a check, and state the worst in a short clause |
 //! | `changes` | compares the verdicts before and after a change, for `--baseline` and `cib-lint diff` |
 //! | `selection` | limits a report to some of the checks |
 //! | `areas` | lists what else was checked |
@@ -13,7 +13,7 @@
 mod areas;
 pub(crate) mod changes;
 mod evidence;
-mod explanation;
+mod facts;
 mod from_cluster;
 mod nodes;
 mod selection;

@@ -26,7 +26,7 @@ pub enum RuleSelector {
 
 /// The error for a name that is not a rule, category or area.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("there is no rule, category or area `{name}`; {}", hint(.nearest.as_deref()))]
+#[error("there is no rule, category or area `{name}`; {}", hint(.name, .nearest.as_deref()))]
 pub struct UnknownChoice {
     /// The unknown name.
     pub name: String,
@@ -152,8 +152,11 @@ impl UnknownChoice {
     }
 }
 
-fn hint(nearest: Option<&str>) -> String {
+fn hint(name: &str, nearest: Option<&str>) -> String {
     match nearest {
+        _ if matches!(name, "info" | "infos") => {
+            "to leave out all infos, pass `--hide-infos`".to_owned()
+        }
         Some(nearest) => format!("did you mean `{nearest}`?"),
         None => "`cib-lint rules` lists all".to_owned(),
     }

@@ -8,7 +8,6 @@ use std::io::{self, Write};
 use cib_model::text::prose_list;
 use cib_rules::Severity;
 
-use super::common::core_rows::Row;
 use super::common::problems::{Problem, by_urgency, problems};
 use super::common::repository_path;
 use crate::change::{Predictions, ReviewedChange};
@@ -16,7 +15,7 @@ use crate::compare::DiffReport;
 use crate::compare::markdown::{folded_changes, labelled};
 use crate::linter::core_checks::CoreResult;
 use crate::linter::review::{FileInfo, Gate, Past, Review};
-use crate::report::core_outcome::Status;
+use crate::report::core_outcome::{Status, Words};
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::outcome::Outcome;
 use crate::text::markdown::{MAX_COMMENT_BYTES, inline, shorten};
@@ -210,8 +209,7 @@ impl Section<'_> {
         let mut changed = Vec::new();
         let mut open = Vec::new();
         for result in self.results {
-            let row = Row::of_result(result);
-            let (name, now) = (row.name, row.label());
+            let (name, now) = (Words::of(result.check).id, result.outcome.label());
             match self.before(result) {
                 Some(before) if self.has_changed(result) => {
                     changed.push(format!("| {name} | {} | **{now}** |", before.label()));

@@ -1,12 +1,14 @@
 //! The end of a report in a terminal or a log: what was not checked, and the four core checks.
 
+use cib_rules::Severity;
 use cib_rules::internal::{CoreCheck, Words};
+use foldhash::HashSet;
 
 use super::common::core_rows::{self, Row};
 use super::common::fragments::Fragments;
-use super::common::problems::{by_urgency, problems};
+use super::common::problems::{Problem, by_urgency, causes, problems};
 use super::common::result_line::result_line;
-use super::common::summary::Totals;
+use super::common::summary::{Totals, scope};
 use crate::linter::review::Review;
 use crate::report::core_outcome::Status;
 use crate::report::core_reason::Reason;
@@ -14,12 +16,14 @@ use crate::report::not_checked::lines::{self, Note};
 use crate::report::not_checked::{Cause, Topic};
 use crate::report::outcome::Outcome;
 use crate::system::terminal::wrap;
-use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 use crate::text::terminal::{Style, pad};
 
 /// The maximum number of lines for the concise format.
 const MAX_ITEMS: usize = 3;
+
+/// The maximum number of helps in a log.
+const MAX_HELPS: usize = 5;
 
 /// The length of the longest text that a second check repeats.
 const MAX_REPEATED: usize = 60;
@@ -38,46 +42,79 @@ pub(crate) fn summary_line(review: &Review) -> String {
 }
 
 /// Returns the notes and the lines with which a log ends. Its lines are not wrapped, so that they can be searched.
-pub(crate) fn log_ending(review: &Review) -> (Vec<String>, Vec<String>) {
+/// `follows_concise` tells whether the log has each finding on a line of its own, and without help.
+pub(crate) fn log_ending(review: &Review, follows_concise: bool) -> (Vec<String>, Vec<String>) {
     let rows = core_rows::rows(review);
-    let mut lines = Vec::new();
+    let (mut lines, result) = if follows_concise {
+        let causes = by_urgency(causes(&review.report, &review.file_infos));
+        let totals = Totals::of(&causes).with_consequences(&causes);
+        (help_lines(review, &causes), result_line(review, &totals))
+    } else {
+        (Vec::new(), summary_line(review))
+    };
     if rows
         .iter()
         .any(|row| row.outcome.status != Status::NotSelected)
     {
-        lines = check_lines(&rows, false, None);
-    }
-
-    // A log has no help, except in the line of a failed check.
-    let problems = by_urgency(problems(&review.report, &review.file_infos));
-    let mut result = result_line(review, &Totals::of(&problems));
-    if let Some(worst) = problems.first()
-        && review.stated_outcome() == Outcome::Failed
-        && rows.iter().all(|row| row.outcome.status != Status::Failed)
-    {
-        result = format!(
-            "{result}; for the remedy, run `cib-lint explain {}`",
-            worst.first.finding.rule.id
-        );
+        lines.extend(check_lines(&rows, false, None));
     }
     lines.push(result);
     (first_notes(review, &notes(review, &rows)), lines)
 }
 
+/// Returns the help for the errors, and for the findings that keep a check from passing. If there are none, returns that for
+/// the warnings of a failed run.
+fn help_lines(review: &Review, causes: &[Problem<'_>]) -> Vec<String> {
+    let mut results = review.core_checks();
+    results.retain(|result| result.outcome.status != Status::Passed);
+    let of_checks = results
+        .iter()
+        .flat_map(|result| &result.outcome.basis.causes);
+    let of_checks: HashSet<_> = of_checks.map(|cause| Some(cause.id)).collect();
+    let (mut shown, mut others): (Vec<_>, Vec<_>) = causes
+        .iter()
+        .map(|cause| cause.first)
+        .partition(|entry| entry.severity == Severity::Error || of_checks.contains(&entry.id));
+    if shown.is_empty() && review.stated_outcome() == Outcome::Failed {
+        others.retain(|entry| entry.severity > Severity::Info);
+        shown = others;
+    }
+
+    let mut seen = HashSet::default();
+    let mut lines = Vec::new();
+    for entry in shown {
+        if let Some(help) = entry.advice()
+            && seen.insert((entry.file, help))
+        {
+            let line = entry.finding.primary.start.line;
+            lines.push(plain(&format!("{}:{line}: help: {help}", entry.file_name)).into_owned());
+        }
+    }
+    if lines.len() > MAX_HELPS {
+        lines.truncate(MAX_HELPS);
+        lines.push("for the other remedies, add `--format text`".to_owned());
+    }
+    lines
+}
+
 /// Returns the name, the result and the text of each check, in columns.
 pub(super) fn check_lines(rows: &[Row], color: bool, width: Option<usize>) -> Vec<String> {
     let name_width = rows.iter().map(|row| row.name.len()).max().unwrap_or(0);
-    let label_width = rows.iter().map(|row| row.label().len()).max().unwrap_or(0);
+    let label_width = rows
+        .iter()
+        .map(|row| row.outcome.label().len())
+        .max()
+        .unwrap_or(0);
 
     let mut lines = Vec::new();
     for (index, row) in rows.iter().enumerate() {
         let style = match row.outcome.status {
             Status::Failed => Style::Bad,
-            Status::Passed if !row.is_at_risk => Style::Good,
+            Status::Passed if !row.outcome.is_at_risk() => Style::Good,
             Status::Passed | Status::NotChecked => Style::Doubtful,
             Status::NotApplicable | Status::NotSelected => Style::Faint,
         };
-        let label = pad(&style.paint(row.label(), color), label_width);
+        let label = pad(&style.paint(row.outcome.label(), color), label_width);
         let mut text = text_after(&rows[..index], row);
         if let Some(width) = width {
             text = wrap(&text, name_width + label_width + 4, width);
@@ -87,25 +124,14 @@ pub(super) fn check_lines(rows: &[Row], color: bool, width: Option<usize>) -> Ve
     lines
 }
 
-/// Returns the text of a row, without a long reason or remedy that an earlier row has.
+/// Returns the text of a row, without a long reason that an earlier row has.
 fn text_after(earlier: &[Row], row: &Row) -> String {
-    let text = row.text();
-    if text.len() > MAX_REPEATED
-        && let Some(first) = earlier.iter().find(|other| other.text() == text)
-        && row.outcome.status == Status::NotChecked
-    {
-        return format!("for the same reason as {}", first.name);
+    match earlier.iter().find(|other| other.text == row.text) {
+        Some(first) if row.text.len() > MAX_REPEATED => {
+            format!("for the same reason as {}", first.name)
+        }
+        _ => row.text.clone(),
     }
-    if let Some(help) = &row.outcome.help
-        && help.len() > MAX_REPEATED
-        && let Some(first) = earlier
-            .iter()
-            .find(|other| other.outcome.help == row.outcome.help)
-        && let Some(fact) = text.strip_suffix(help)
-    {
-        return format!("{fact}same remedy as for {}", first.name);
-    }
-    text
 }
 
 /// Returns a few lines with what was not checked, for a format whose report has only findings.
@@ -117,7 +143,7 @@ pub(crate) fn not_checked_lines(review: &Review) -> Vec<String> {
 
     // A missing `corosync.conf` is usual, and must not displace the rest.
     let (usual, urgent): (Vec<_>, Vec<_>) = rows
-        .chunk_by(|one, next| one.text() == next.text())
+        .chunk_by(|one, next| one.text == next.text)
         .partition(|alike| alike[0].name == Words::of(CoreCheck::Quorum).id);
     let mut lines: Vec<_> = urgent.into_iter().map(common_line).collect();
     lines.extend(note_lines(review, &rows, &fragments));
@@ -136,7 +162,7 @@ fn first_notes(review: &Review, lines: &[String]) -> Vec<String> {
     }
     let place = match main_files(review)[..] {
         [file] => plain(file).into_owned(),
-        ref files => count(files.len(), "cluster"),
+        _ => scope(review),
     };
     items
         .iter()
@@ -154,7 +180,7 @@ fn main_files(review: &Review) -> Vec<&str> {
 /// Returns one line for rows with the same text.
 fn common_line(rows: &[Row]) -> String {
     let names: Vec<_> = rows.iter().map(|row| row.name).collect();
-    format!("not checked: {}: {}", names.join(", "), rows[0].text())
+    format!("not checked: {}: {}", names.join(", "), rows[0].text)
 }
 
 fn note_lines(review: &Review, rows: &[Row], fragments: &Fragments) -> Vec<String> {

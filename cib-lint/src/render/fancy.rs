@@ -19,7 +19,7 @@ use super::common::summary::{Totals, profile_notes, suppressed_note};
 use crate::linter::review::{FileInfo, Review};
 use crate::report::Report;
 use crate::report::hints::{DIFF, UNSAFE_FIXES};
-use crate::report::not_checked::lines;
+use crate::report::not_checked::{Cause, lines};
 use crate::system::terminal::wrap;
 use crate::text::sanitize::plain;
 use crate::text::terminal::Style;
@@ -72,6 +72,8 @@ pub(crate) struct TerminalView<'r> {
     look: TerminalOptions,
     /// Whether every finding is shown on its own, and in full.
     is_verbose: bool,
+    /// Whether stderr has already said why files could not be read.
+    pub(crate) omits_read_errors: bool,
 }
 
 impl<'r> TerminalView<'r> {
@@ -90,19 +92,25 @@ impl<'r> TerminalView<'r> {
         } else {
             problems(report, file_infos)
         };
-        let mut severities: Vec<_> = problems.iter().map(|problem| problem.severity).collect();
+        let count_alarms = |problems: &[Problem<'_>]| {
+            problems
+                .iter()
+                .filter(|problem| problem.severity > Severity::Info)
+                .count()
+        };
+        let places = count_alarms(&problems);
         let problems = if is_verbose {
             problems
         } else {
             merge_similar(problems)
         };
 
-        // Errors and warnings count for each place. The infos of a rule share one line, and count once.
-        severities.retain(|severity| *severity > Severity::Info);
-        let merged = problems.iter().map(|problem| problem.severity);
-        severities.extend(merged.filter(|severity| *severity == Severity::Info));
+        let mut totals = Totals::of(&problems);
+        let merged = places - count_alarms(&problems);
+        totals.further = (merged > 0).then(|| format!("{merged} more of the same kind"));
         Self {
-            totals: Totals::new(severities.into_iter()),
+            totals,
+            omits_read_errors: false,
             problems: by_urgency(problems),
             look,
             is_verbose,
@@ -118,7 +126,9 @@ impl<'r> TerminalView<'r> {
     ) -> io::Result<()> {
         self.write_clusters(review, out)?;
         self.write_findings(sources, out)?;
-        let mut notes = lines::unread_lines(review.unreported());
+        let mut unread = review.unreported();
+        unread.retain(|entry| !self.omits_read_errors || entry.cause != Cause::Input);
+        let mut notes = lines::unread_lines(unread);
         notes.extend(review.regressions().map(ToString::to_string));
         notes.extend(suppressed_note(review));
         notes.extend(profile_notes(review));
@@ -174,7 +184,9 @@ impl<'r> TerminalView<'r> {
     ) -> io::Result<()> {
         let finding = problem.first.finding;
         let label = format!("{}[{}]", problem.severity, finding.rule.id);
-        let text = self.wrap(0, &format!("{label}: {}", problem.message()));
+        let is_fixable = offered_fix(problem).is_some();
+        let mark = if is_fixable { " [*]" } else { "" };
+        let text = self.wrap(0, &format!("{label}:{mark} {}", problem.message()));
         writeln!(
             out,
             "{}",
@@ -222,7 +234,7 @@ impl<'r> TerminalView<'r> {
             }
         }
 
-        if let Some(fix) = fix_line(&problem.first) {
+        if !is_fixable && let Some(fix) = fix_line(&problem.first) {
             writeln!(out, "{}", self.wrap(2, &format!("fix: {fix}")))?;
         }
         writeln!(out)
@@ -271,25 +283,22 @@ impl<'r> TerminalView<'r> {
         writeln!(out)
     }
 
-    /// Writes the result, and at most one line of advice.
+    /// Writes the result, and how to preview the fixes.
     fn write_result(&self, verdict: &str, out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "{}", self.wrap(0, verdict))?;
 
-        let Some(worst) = self
-            .problems
-            .iter()
-            .find(|problem| problem.severity > Severity::Info)
-        else {
-            return Ok(());
+        let fixes: Vec<_> = self.problems.iter().filter_map(offered_fix).collect();
+        let subject = match fixes.len() {
+            0 => return Ok(()),
+            1 => "1 finding has".to_owned(),
+            number => format!("{number} findings have"),
         };
-        let finding = worst.first.finding;
-        let advice = match finding.fix.as_ref().map(|fix| fix.safety) {
-            Some(Safety::Safe) => format!("To preview the fixes, add `--{DIFF}`."),
-            Some(Safety::Unsafe) => {
-                format!("To preview the fixes, add `--{DIFF} --{UNSAFE_FIXES}`.")
-            }
-            _ => format!("To learn more, run `cib-lint explain {}`.", finding.rule.id),
+        let flags = if fixes.contains(&Safety::Unsafe) {
+            format!("--{DIFF} --{UNSAFE_FIXES}")
+        } else {
+            format!("--{DIFF}")
         };
+        let advice = format!("{subject} a fix [*]. Preview with `{flags}`, which changes nothing.");
         writeln!(out, "{}", self.wrap(0, &advice))
     }
 
@@ -306,4 +315,17 @@ impl<'r> TerminalView<'r> {
         };
         style.paint(text, self.look.color)
     }
+}
+
+/// Returns the safety of the fix that `--fix` would apply for an error or warning. The fixes of infos are not tried.
+fn offered_fix(problem: &Problem<'_>) -> Option<Safety> {
+    let mut safeties = Vec::new();
+    for entry in problem.members() {
+        if entry.finding.severity > Severity::Info && !entry.is_fix_unverified {
+            safeties.extend(entry.finding.fix.as_ref().map(|fix| fix.safety));
+        }
+    }
+    [Safety::Unsafe, Safety::Safe]
+        .into_iter()
+        .find(|safety| safeties.contains(safety))
 }

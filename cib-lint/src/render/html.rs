@@ -154,7 +154,11 @@ fn body(
 }
 
 /// Renders the counts, such as "2 errors, 1 warning", each in its colour.
-fn counts(Totals(counted): &Totals) -> Markup {
+fn counts(
+    Totals {
+        counts: counted, ..
+    }: &Totals,
+) -> Markup {
     markup! {
         @if counted.is_empty() { "no problems" }
         @for (at, (severity, count)) in counted.iter().enumerate() {

@@ -53,8 +53,8 @@ fn write_ending(review: &Review, out: &mut dyn Write) -> io::Result<()> {
             out,
             "- {}: **{}**: {}",
             row.name,
-            row.label(),
-            inline(&row.text())
+            row.outcome.label(),
+            inline(&row.text)
         )?;
     }
 

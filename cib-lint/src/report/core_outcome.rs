@@ -78,10 +78,34 @@ pub struct CoreOutcome {
 pub(crate) struct Basis {
     pub(crate) reason: Reason,
     pub(crate) concerned: Concerned,
-    /// The findings that decide the result, or put a pass at risk, with their rules. The first is the one to correct first.
-    pub(crate) causes: Vec<(FindingId, &'static str)>,
+    /// The findings that decide the result, or put a pass at risk. The first is the one to correct first.
+    pub(crate) causes: Vec<CoreCause>,
+    /// The clause that states the worst of these findings, unless the reason does.
+    pub(crate) fact: Option<String>,
+    /// The condition on which a pass holds, apart from the votes.
+    pub(crate) condition: Option<String>,
+    /// What `corosync.conf` is assumed to have, if a pass rests on that.
+    pub(crate) assumed_aid: Option<&'static str>,
     /// Whether the setting `whole-cluster` could answer the check.
     pub(crate) needs_whole_cluster: bool,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct CoreCause {
+    pub(crate) id: FindingId,
+    pub(crate) rule: &'static str,
+    /// Whether the line of the check describes this finding, and not only another one.
+    pub(crate) is_stated: bool,
+}
+
+impl Basis {
+    /// Returns the clauses that say on what a pass depends.
+    pub(crate) fn conditions(&self) -> impl Iterator<Item = String> {
+        let aid = self
+            .assumed_aid
+            .map(|aid| format!("assumes that corosync.conf has {aid}"));
+        self.condition.clone().into_iter().chain(aid)
+    }
 }
 
 /// The basis is not serialized, and a deserialized outcome must equal its original.
@@ -137,6 +161,19 @@ impl CoreOutcome {
         }
     }
 
+    /// Adds the condition on which a pass holds.
+    pub(crate) fn set_condition(&mut self, condition: String) {
+        self.basis.condition = Some(condition);
+        self.write_reason();
+    }
+
+    /// Writes the reason from the fact and the conditions.
+    pub(crate) fn write_reason(&mut self) {
+        let fact = self.basis.fact.clone().into_iter();
+        let clauses: Vec<_> = fact.chain(self.basis.conditions()).collect();
+        self.reason = (!clauses.is_empty()).then(|| clauses.join("; "));
+    }
+
     /// Returns the reason and the help as one text.
     pub(crate) fn details(&self) -> String {
         let parts: Vec<_> = self
@@ -148,8 +185,24 @@ impl CoreOutcome {
         parts.join("; ")
     }
 
+    /// Returns the result in words for people, which distinguish more than the status does.
+    pub(crate) fn label(&self) -> &'static str {
+        if self.is_at_risk() {
+            "passed, at risk"
+        } else if self.lacks_only_votes() {
+            "partly checked"
+        } else {
+            self.status.label()
+        }
+    }
+
+    /// Returns whether the check passes despite a finding.
+    pub(crate) fn is_at_risk(&self) -> bool {
+        self.status == Status::Passed && !self.basis.causes.is_empty()
+    }
+
     pub(crate) fn lacks_only_votes(&self) -> bool {
-        matches!(self.basis.reason, Reason::OnlyPolicy(_))
+        matches!(self.basis.reason, Reason::OnlyPolicy { .. })
     }
 
     pub(crate) fn is_excerpt(&self) -> bool {
@@ -181,11 +234,17 @@ impl CoreOutcomes {
         Self(CoreCheck::ALL.map(|_| Reason::Unread.into()))
     }
 
+    /// Returns whether the files have no fence device, and cannot show that the cluster has none.
+    pub(crate) fn lack_devices(&self) -> bool {
+        let [_, _, connections, _] = &self.0;
+        matches!(connections.basis.reason, Reason::NoCib | Reason::Excerpt)
+    }
+
     /// Says how a hand-written crm file can be completed without an export.
     pub(crate) fn advise_for_crm_file(&mut self, is_declared_whole: bool) {
         let may_be_declared = !is_declared_whole && self.0.iter().any(CoreOutcome::is_excerpt);
         for outcome in &mut self.0 {
-            let lacks_nodes = outcome.basis.reason == Reason::UnlistedNodes;
+            let lacks_nodes = matches!(outcome.basis.reason, Reason::UnlistedNodes { .. });
             if may_be_declared && (lacks_nodes || outcome.is_excerpt()) {
                 outcome.basis.needs_whole_cluster = true;
                 outcome.help = Some(DECLARE.to_owned());

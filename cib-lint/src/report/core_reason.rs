@@ -18,7 +18,7 @@ pub(crate) const DECLARE: &str = "set `whole-cluster = true` in cib-lint.toml if
 
 const INSTALLED_AGENTS: &str = "run `cib-lint --installed-agents` on a node";
 const CORRECT_VOTES: &str = "correct the votes in corosync.conf";
-const SURVIVOR_RESET: &str = "sbd resets the surviving node";
+const NO_NODES: &str = "the file lists no nodes";
 
 /// The nodes and fence devices that a result or a finding is about.
 #[derive(Debug, Clone, Default)]
@@ -79,7 +79,9 @@ pub(crate) enum Reason {
     /// The file is a script, or a section of a CIB.
     Excerpt,
     /// The file only names the nodes, or none.
-    UnlistedNodes,
+    UnlistedNodes {
+        have_devices: bool,
+    },
     TooLarge,
     RuleGaveUp {
         reason: String,
@@ -117,8 +119,11 @@ pub(crate) enum Reason {
 
     // Not checked: quorum.
     PolicyUnknown,
-    /// Only the CIB's part of quorum was checked, with this result.
-    OnlyPolicy(String),
+    /// Only the CIB's part of quorum was checked. Two nodes need the `aid`. A harmful policy has a finding instead.
+    OnlyPolicy {
+        is_ignored: bool,
+        aid: Option<&'static str>,
+    },
     OnlyRunningVotes,
     CorosyncIncomplete,
     VotesUnknown,
@@ -154,21 +159,32 @@ impl Reason {
             Self::OnlyWatchdog => "the watchdog needs no fence device",
             Self::NoConnection => "no fence device connects to a host",
             Self::FencingDisabled => "fencing is disabled",
-            Self::NoWorkingDevice => &format!("{nodes} cannot be fenced"),
-            Self::NoSurvivor { is_reset: true } => {
-                &format!("{nodes} cannot be fenced: {SURVIVOR_RESET}")
+            Self::NoWorkingDevice | Self::NoSurvivor { is_reset: true } => {
+                &format!("{nodes} cannot be fenced")
             }
-            Self::NoSurvivor { .. } => {
-                &format!("{nodes} cannot be fenced: the other nodes lose quorum")
-            }
+            Self::NoSurvivor { .. } => &format!("{nodes} cannot be fenced without quorum"),
             Self::OnlyByItself => &format!("no other node can fence {nodes}"),
-            Self::QuorumNeedsNodes { is_reset: true } => SURVIVOR_RESET,
-            Self::QuorumNeedsNodes { .. } => &format!("quorum depends on {nodes}"),
+            Self::QuorumNeedsNodes { is_reset: true } => "sbd resets the surviving node",
+            Self::QuorumNeedsNodes { .. } => {
+                if concerned.nodes.len() == 1 {
+                    &format!("quorum is lost if {nodes} fails")
+                } else {
+                    &format!("quorum needs each of {nodes}")
+                }
+            }
             Self::Unread => "part of the input was not read",
             Self::NoCib => "there is no CIB",
             Self::Excerpt => "the file may be only a part of the configuration",
-            Self::UnlistedNodes if concerned.nodes.is_empty() => "the nodes are not listed",
-            Self::UnlistedNodes => &format!("the nodes are not listed (assumed: {nodes})"),
+            Self::UnlistedNodes { .. } if concerned.nodes.is_empty() => NO_NODES,
+            Self::UnlistedNodes { have_devices: true } => {
+                let verb = if concerned.nodes.len() == 1 {
+                    "has"
+                } else {
+                    "have"
+                };
+                &format!("{nodes} {verb} a device, but {NO_NODES}")
+            }
+            Self::UnlistedNodes { .. } => &format!("{NO_NODES} (assumed: {nodes})"),
             Self::TooLarge => "there are too many devices for each node",
             Self::RuleGaveUp { reason, .. } => reason,
             Self::Disputed => &format!("the fencing of {nodes} may not work"),
@@ -210,7 +226,11 @@ impl Reason {
             Self::Placeholders(names) => &format!("there is a placeholder in {}", list(names)),
             Self::EmptyLogin(name) => &format!("the `{name}` of {device} is empty"),
             Self::PolicyUnknown => "the value of `no-quorum-policy` is not known",
-            Self::OnlyPolicy(result) => result,
+            Self::OnlyPolicy {
+                is_ignored: true, ..
+            } => "quorum loss is ignored",
+            Self::OnlyPolicy { aid: Some(aid), .. } => &format!("safe with {aid}"),
+            Self::OnlyPolicy { .. } => "the policy is safe",
             Self::OnlyRunningVotes => "only the running votes were checked",
             Self::CorosyncIncomplete => "some settings of corosync are left out or computed",
             Self::VotesUnknown => "corosync.conf does not show the votes",
@@ -231,7 +251,7 @@ impl Reason {
             | Self::OnlyWatchdog
             | Self::NoConnection => return None,
             Self::Excerpt
-            | Self::UnlistedNodes
+            | Self::UnlistedNodes { .. }
             | Self::EnabledUnknown
             | Self::CommandMayNotRun
             | Self::TargetsHidden(_)
@@ -263,9 +283,13 @@ impl Reason {
             Self::PreferenceUnknown => {
                 "name the target of each device in `pcmk_host_list`, and ban it from there"
             }
-            Self::Placeholders(_) => "write the real value",
+            Self::Placeholders(_) => "replace it with the real value",
             Self::EmptyLogin(_) => "give it a value, or remove it",
-            Self::OnlyPolicy(_) => "for the votes, also pass corosync.conf",
+            Self::OnlyPolicy {
+                is_ignored: false,
+                aid: Some(_),
+            } => "add corosync.conf to check",
+            Self::OnlyPolicy { .. } => "add corosync.conf to check the votes",
             Self::OnlyRunningVotes => "also pass corosync.conf",
             Self::CorosyncIncomplete => "pass the corosync.conf of a node",
             Self::VotesUnknown => "run `corosync-quorumtool` on a node",

@@ -44,24 +44,6 @@ pub(crate) enum NodeHarm {
     Broken,
 }
 
-/// The texts of a finding that the line of a core check quotes. Secrets are redacted.
-#[derive(Debug, Clone)]
-pub(crate) struct Statement {
-    pub(crate) message: String,
-    pub(crate) help: Option<String>,
-}
-
-impl Statement {
-    pub(crate) fn of(finding: &Finding, secrets: &Secrets<'_>) -> Self {
-        let mut message = finding.message.clone();
-        let mut help = finding.help.clone();
-        for text in help.iter_mut().chain([&mut message]) {
-            secrets.hide_in_message(text);
-        }
-        Self { message, help }
-    }
-}
-
 /// The identity, state, cause and suggestion of one finding.
 #[derive(Debug, Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "the facts are independent")]
@@ -80,8 +62,11 @@ pub(crate) struct Record {
     pub(crate) node_harm: Option<NodeHarm>,
     /// Set for a finding about a core check.
     pub(crate) concerned: Option<Box<Concerned>>,
-    /// The texts of a finding about a core check, or of a cause. The report lacks them once the finding is closed.
-    pub(crate) statement: Option<Box<Statement>>,
+    /// The help of a finding about a core check, or of a cause, which the report lacks once the finding is closed. Secrets are
+    /// redacted.
+    pub(crate) help: Option<String>,
+    /// The line of an open finding.
+    pub(crate) line: u32,
     /// Whether the finding applies only in a later period.
     pub(crate) is_later: bool,
     /// Secrets are redacted.
@@ -131,7 +116,8 @@ impl Record {
             no_node_lacks_device: false,
             node_harm: None,
             concerned: None,
-            statement: None,
+            help: None,
+            line: 0,
             is_later: false,
             mistake: Mistake::default(),
             state: State::Open,
@@ -189,6 +175,7 @@ impl Record {
     /// Ties the record to its public finding, which may then change only through [`Records::edit`].
     pub(crate) fn attach_to(&mut self, finding: &ReportedFinding) {
         self.key = Key::of(finding);
+        self.line = finding.primary.start.line;
     }
 
     /// Returns whether the subject is merely the first of several independent objects. Operations belong to one resource.

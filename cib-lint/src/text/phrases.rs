@@ -72,6 +72,17 @@ pub(crate) fn count(number: usize, thing: &str) -> String {
     format!("{number} {thing}{}", if number == 1 { "" } else { "s" })
 }
 
+/// Starts a sentence in lower case, unless its first word is a name such as "SBD" or "Pacemaker".
+pub(crate) fn as_clause(sentence: &str) -> String {
+    let mut clause = sentence.to_owned();
+    let is_name = sentence.starts_with("Pacemaker")
+        || sentence.chars().nth(1).is_some_and(char::is_uppercase);
+    if !is_name && let Some(first) = clause.get_mut(..1) {
+        first.make_ascii_lowercase();
+    }
+    clause
+}
+
 /// Returns the part of a message before its consequence or reason, which follows a colon.
 pub(crate) fn first_clause(message: &str) -> &str {
     let mut colons = message.match_indices(": ").map(|(at, _)| &message[..at]);

@@ -169,9 +169,12 @@ fn search(rules: &[&'static Rule], words: &[String]) -> Vec<&'static Rule> {
     Vec::new()
 }
 
-/// Returns the id and the summary of a rule, and the profiles that it belongs to.
+/// Returns the id and the summary of a rule, the other name of fencing, and the profiles that it belongs to.
 fn title(rule: &Rule) -> String {
     let mut parts = vec![rule.id, rule.summary];
+    if matches!(rule.area, Area::Fencing | Area::FencingTopology) {
+        parts.push("stonith");
+    }
     if rule.requires_profile() {
         parts.extend(
             cib_model::facts::profiles()

@@ -89,6 +89,9 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     results.review.is_tolerated = args.report.exit_zero;
     let status = results.review.stated_outcome().exit_status();
     results.merge_repeated_findings();
+    if args.hide_infos {
+        results.review.hide_infos();
+    }
 
     // Write the reports, and on stderr what they leave out.
     let data = ReportData {

@@ -43,16 +43,15 @@ pub(super) fn fencing(
         .copied()
         .map(|condition| describe_condition(condition).to_owned())
         .collect();
-    if let Some(aid) = quorum.assumed_aid() {
-        assumptions.push(format!("corosync.conf has {aid}"));
-    }
     if quorum.assumes_different_priorities() {
         assumptions.push("the total priorities of the nodes differ".to_owned());
     }
 
     let mut outcome = CoreOutcome::passed(evidence);
+    outcome.basis.assumed_aid = quorum.assumed_aid();
+    outcome.write_reason();
     if !assumptions.is_empty() {
-        outcome.reason = Some(format!("assumes that {}", assumptions.join(", and ")));
+        outcome.set_condition(format!("assumes that {}", assumptions.join(", and ")));
     }
     outcome
 }
@@ -121,23 +120,9 @@ pub(super) fn connections(cluster: &Cluster<'_>, devices: &[&FenceDevice<'_>]) -
         .iter()
         .flat_map(|device| cluster.parameters_of(device));
     if settings.any(|setting| setting.is_hidden() && !setting.name.starts_with("pcmk_")) {
-        outcome.reason = Some("hidden passwords were not checked".to_owned());
+        outcome.set_condition("hidden passwords were not checked".to_owned());
     }
     outcome
-}
-
-/// States the policy, which is all that the CIB shows about quorum. A harmful one has a finding instead.
-pub(super) fn policy(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> String {
-    let setting = cluster.option("no-quorum-policy");
-    let value = quote_value(setting.map_or("stop", |setting| setting.value.as_str()));
-    if quorum.is_ignored() {
-        return format!("`no-quorum-policy` is {value}");
-    }
-    let fact = format!("`no-quorum-policy` is safe ({value})");
-    match quorum.assumed_aid() {
-        Some(aid) => format!("{fact}, and two nodes need {aid}"),
-        None => fact,
-    }
 }
 
 /// Says why the other nodes keep quorum when one fails.
@@ -174,7 +159,7 @@ pub(super) fn quorum(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> CoreOutc
         Some(QuorumAid::TwoNode | QuorumAid::TieBreaker)
     );
     if quorum.is_from_running_node() && is_local_setting {
-        outcome.reason = Some("assumes that the other nodes have loaded the same".to_owned());
+        outcome.set_condition("assumes that the other nodes have loaded the same".to_owned());
     }
     outcome
 }

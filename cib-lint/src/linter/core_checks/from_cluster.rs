@@ -96,10 +96,16 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
         return match fencing_members(cluster) {
             Some(members) => {
                 let names = members.iter().map(|node| node.name.to_string());
-                CoreOutcome::about_nodes(Reason::UnlistedNodes, names.collect())
+                let have_devices = nodes.fenceable == nodes.verdicts.len()
+                    && nodes.by_watchdog == 0
+                    && !nodes.is_partial;
+                CoreOutcome::about_nodes(Reason::UnlistedNodes { have_devices }, names.collect())
             }
             None if cluster.knows_fence_devices() && cluster.knows_options() => {
-                Reason::UnlistedNodes.into()
+                Reason::UnlistedNodes {
+                    have_devices: false,
+                }
+                .into()
             }
             None => Reason::Excerpt.into(),
         };
@@ -219,7 +225,8 @@ fn quorum(
         return Reason::OnlyRunningVotes.into();
     }
     if companions.corosync.is_empty() {
-        return Reason::OnlyPolicy(evidence::policy(cluster, votes)).into();
+        let (is_ignored, aid) = (votes.is_ignored(), votes.assumed_aid());
+        return Reason::OnlyPolicy { is_ignored, aid }.into();
     }
     if companions
         .corosync

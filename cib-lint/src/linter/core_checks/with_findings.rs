@@ -6,7 +6,7 @@ use cib_rules::internal::{Classification, CoreCheck, FencingEffect, Impact, trai
 use cib_rules::{Category, Rule, Severity};
 use foldhash::{HashMap, HashSet};
 
-use super::explanation::{explained, with_risks};
+use super::facts::explained;
 use crate::linter::review::Review;
 use crate::report::ReportedFinding;
 use crate::report::core_outcome::{CoreOutcome, Status, Words};
@@ -45,7 +45,7 @@ impl CoreResult {
     /// them. A finding that only follows from another is left out.
     pub fn causes(&self) -> Vec<&'static str> {
         let mut seen = HashSet::default();
-        let rules = self.outcome.basis.causes.iter().map(|(_, rule)| *rule);
+        let rules = self.outcome.basis.causes.iter().map(|cause| cause.rule);
         rules.filter(|rule| seen.insert(*rule)).collect()
     }
 }
@@ -68,10 +68,9 @@ impl Review {
     pub fn core_checks(&self) -> Vec<CoreResult> {
         let mut findings: HashMap<usize, Vec<&Record>> = HashMap::default();
         for file_info in &self.file_infos {
-            let core = file_info
-                .records
-                .iter()
-                .filter(|record| record.statement.is_some());
+            let core = file_info.records.iter().filter(|record| {
+                record.classification != Classification::NOT_CORE || record.help.is_some()
+            });
             findings
                 .entry(file_info.main_file)
                 .or_default()
@@ -122,7 +121,7 @@ impl Review {
         let can_fail =
             traits(finding.rule).core_check.is_some() || finding.severity == Severity::Error;
         self.record_of(finding).is_some_and(|record| {
-            causes.iter().any(|(id, _)| *id == record.id)
+            causes.iter().any(|cause| cause.id == record.id)
                 || (can_fail && record.classification.concerns(result.check))
         })
     }
@@ -215,25 +214,24 @@ fn with_findings(outcome: CoreOutcome, check: CoreCheck, records: &[&Record]) ->
         records.filter(move |record| check == CoreCheck::Fencing && record.node_harm == Some(harm))
     };
 
-    match (impact, outcome.status) {
+    let status = match (impact, outcome.status) {
         (Some(Impact::Fails), _) | (_, Status::Failed) => {
             if impact != Some(Impact::Fails) {
                 // A stale entry of the node list, for example, is uncertain until the votes are counted.
                 worst.retain(|record| check == CoreCheck::Quorum && record.node_harm.is_some());
             }
             worst.extend(responsible_for(NodeHarm::Broken));
-            explained(outcome, Status::Failed, &worst, records)
+            Status::Failed
         }
         (_, Status::NotChecked) if outcome.basis.reason == Reason::Disputed => {
-            let disputing: Vec<_> = responsible_for(NodeHarm::Disputed).collect();
-            explained(outcome, Status::NotChecked, &disputing, records)
+            worst = responsible_for(NodeHarm::Disputed).collect();
+            Status::NotChecked
         }
-        (Some(Impact::LeavesOpen), Status::Passed) => {
-            explained(outcome, Status::NotChecked, &worst, records)
-        }
-        (Some(Impact::Warns), Status::Passed) => with_risks(outcome, &worst, records),
-        _ => outcome,
-    }
+        (Some(Impact::LeavesOpen), Status::Passed) => Status::NotChecked,
+        (Some(Impact::Warns), Status::Passed) => Status::Passed,
+        _ => return outcome,
+    };
+    explained(outcome, (check, status), worst, records)
 }
 
 fn rule_ids(records: &[&Record]) -> Vec<&'static str> {

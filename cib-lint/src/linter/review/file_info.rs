@@ -111,6 +111,15 @@ impl FileInfo {
         }
     }
 
+    /// Returns whether this is the main file of a cluster, and not of a part without nodes and devices, such as a template
+    /// of `corosync.conf`.
+    pub(crate) fn is_cluster(&self) -> bool {
+        let has_nodes = !self.verdicts.is_empty();
+        self.core
+            .as_ref()
+            .is_some_and(|core| has_nodes || !core.lack_devices())
+    }
+
     /// Hashes the text that each finding points at. Secrets are masked first: a hash would reveal a short password.
     pub(crate) fn hash_values(
         &mut self,

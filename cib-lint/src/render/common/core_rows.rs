@@ -1,16 +1,23 @@
 //! The four core checks as four rows of text, for any number of clusters.
 
+use std::collections::BTreeSet;
+
 use cib_model::internal::StableSort as _;
 use cib_model::text::truncated_list;
 use cib_rules::internal::CoreCheck;
+use foldhash::HashMap;
 
 use crate::linter::core_checks::CoreResult;
 use crate::linter::review::Review;
 use crate::report::core_outcome::{CoreOutcome, Status, Words};
+use crate::report::core_reason::Reason;
+use crate::report::record::State;
 use crate::text::sanitize::plain;
 
 /// The maximum number of files that a row names.
 const MAX_FILES: usize = 2;
+/// The maximum number of lines or rules in one list.
+const MAX_CAUSES: usize = 3;
 
 /// A check has passed only if it has passed wherever it applies.
 const WORST_FIRST: [Status; 5] = [
@@ -27,52 +34,8 @@ pub(crate) struct Row {
     pub(crate) outcome: CoreOutcome,
     /// Whether the check fails in a cluster in which a baseline does not show that.
     pub(crate) is_new_failure: bool,
-    /// Whether the check passes despite a finding.
-    pub(crate) is_at_risk: bool,
-    /// The clusters with this result, such as "in 1 of 14 clusters (a.xml)". `None` if there is only one.
-    place: Option<String>,
-}
-
-impl Row {
-    /// Creates the row for one cluster.
-    pub(crate) fn of_result(result: &CoreResult) -> Self {
-        Self {
-            name: Words::of(result.check).id,
-            outcome: result.outcome.clone(),
-            is_new_failure: false,
-            is_at_risk: is_at_risk(result),
-            place: None,
-        }
-    }
-
-    /// Returns the result in words for people, which distinguish more than the status does.
-    pub(crate) fn label(&self) -> &'static str {
-        if self.is_at_risk {
-            "passed, at risk"
-        } else if self.outcome.lacks_only_votes() {
-            "partly checked"
-        } else {
-            self.outcome.status.label()
-        }
-    }
-
-    /// Returns the fact, and what to do about it.
-    pub(crate) fn text(&self) -> String {
-        let details = self.outcome.details();
-        let text = match &self.outcome.evidence {
-            None => details,
-            Some(evidence) if details.is_empty() => evidence.clone(),
-            Some(evidence) if self.is_at_risk => {
-                format!("{}, but {details}", evidence.replace("; ", ", and "))
-            }
-            Some(evidence) => format!("{evidence}; {details}"),
-        };
-        let text = match &self.place {
-            Some(place) => format!("{place}: {text}"),
-            None => text,
-        };
-        plain(&text).into_owned()
-    }
+    /// The fact, and where to look or what to do.
+    pub(crate) text: String,
 }
 
 /// Returns the four rows. The check of an upgrade asks other questions, and has none.
@@ -96,7 +59,17 @@ pub(crate) fn rows_of(review: &Review, results: &[CoreResult]) -> Vec<Row> {
 }
 
 fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row> {
-    let own = results.iter().filter(|result| result.check == check);
+    // Beside a cluster, a template or a lone related file counts only if it fails the check.
+    let clusters = review
+        .file_infos
+        .iter()
+        .filter(|file_info| file_info.is_cluster())
+        .count();
+    let is_cluster = |result: &CoreResult| review.file_infos[result.file].is_cluster();
+    let own = results.iter().filter(|result| {
+        result.check == check
+            && (clusters == 0 || is_cluster(result) || result.outcome.status == Status::Failed)
+    });
     let status = WORST_FIRST
         .into_iter()
         .find(|status| own.clone().any(|result| result.outcome.status == *status))?;
@@ -113,60 +86,125 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
     // The row quotes the first, and a new failure matters most.
     worst.stable_sort_by_key(failed_before);
 
-    let is_at_risk = worst.iter().copied().any(is_at_risk);
-    if is_at_risk {
-        worst.retain(|result| !result.rules.is_empty());
+    if worst.iter().any(|result| result.outcome.is_at_risk()) {
+        worst.retain(|result| result.outcome.is_at_risk());
     }
-    let is_plain_pass = status == Status::Passed && !is_at_risk;
+    let mut outcome = worst[0].outcome.clone();
+    let is_plain_pass = status == Status::Passed && !outcome.is_at_risk();
+    if is_plain_pass {
+        outcome = common_pass(&worst);
+    }
 
-    let clusters = review
-        .file_infos
-        .iter()
-        .filter(|file_info| file_info.core.is_some())
-        .count();
-    let place = (clusters > 1).then(|| {
+    // The row of quorum states the same assumption.
+    let with_aid = Reason::OnlyPolicy {
+        is_ignored: false,
+        aid: outcome.basis.assumed_aid,
+    };
+    if results.len() == CoreCheck::ALL.len()
+        && results
+            .iter()
+            .any(|result| result.outcome.basis.reason == with_aid)
+    {
+        outcome.basis.assumed_aid = None;
+    }
+
+    let mut text = describe(review, &outcome);
+    if clusters > 1 && is_cluster(worst[0]) {
+        let worst: Vec<_> = worst.iter().filter(|result| is_cluster(result)).collect();
         let share = format!("in {} of {clusters} clusters", worst.len());
         let files = worst.iter().map(|result| review.cluster_title(result.file));
-        if !is_plain_pass
-            && worst
-                .iter()
-                .any(|result| result.outcome != worst[0].outcome)
-        {
-            return format!("{share}, such as {}", review.cluster_title(worst[0].file));
-        }
-        if worst.len() == clusters {
-            return share;
-        }
-        if is_plain_pass {
-            return "wherever it applies".to_owned();
-        }
-        format!("{share} ({})", truncated_list(files, MAX_FILES))
-    });
-    Some(Row {
-        is_new_failure: status == Status::Failed && !worst.iter().all(failed_before),
-        name: Words::of(check).id,
-        outcome: if is_plain_pass {
-            common_pass(&worst)
+        let place = if !is_plain_pass && worst.iter().any(|result| result.outcome != outcome) {
+            format!("{share}, such as {}", review.cluster_title(worst[0].file))
+        } else if worst.len() == clusters {
+            share
+        } else if is_plain_pass {
+            "wherever it applies".to_owned()
         } else {
-            worst[0].outcome.clone()
-        },
-        is_at_risk,
-        place,
+            format!("{share} ({})", truncated_list(files, MAX_FILES))
+        };
+        text = format!("{place}: {text}");
+    }
+    Some(Row {
+        name: Words::of(check).id,
+        outcome,
+        is_new_failure: status == Status::Failed && !worst.iter().all(failed_before),
+        text: plain(&text).into_owned(),
     })
 }
 
-fn is_at_risk(result: &CoreResult) -> bool {
-    result.outcome.status == Status::Passed && !result.rules.is_empty()
-}
-
-/// Returns the evidence that several passes have in common, and the first condition.
+/// Returns the evidence that several passes have in common, and the first conditions.
 fn common_pass(results: &[&CoreResult]) -> CoreOutcome {
     let mut common = results[0].outcome.clone();
     for CoreResult { check, outcome, .. } in results {
         if common.evidence != outcome.evidence {
             common.evidence = Some(Words::of(*check).claim.to_owned());
         }
-        common.reason = common.reason.or_else(|| outcome.reason.clone());
+        if common.basis.conditions().next().is_none() {
+            common.basis = outcome.basis.clone();
+        }
     }
     common
+}
+
+/// Returns the text of a row. It has a remedy only if there is no finding to give one.
+fn describe(review: &Review, outcome: &CoreOutcome) -> String {
+    let basis = &outcome.basis;
+    let fact = match basis.fact.as_ref().or(outcome.reason.as_ref()) {
+        Some(fact) if !basis.causes.is_empty() => {
+            format!("{fact} ({})", locate_causes(review, outcome))
+        }
+        _ => outcome
+            .evidence
+            .clone()
+            .unwrap_or_else(|| outcome.details()),
+    };
+    let clauses: Vec<_> = [fact].into_iter().chain(basis.conditions()).collect();
+    clauses.join("; ")
+}
+
+/// Says where the causes are, or why they are hidden: "line 8; see also line 29", "accepted: fencing-disabled".
+fn locate_causes(review: &Review, outcome: &CoreOutcome) -> String {
+    let causes: HashMap<_, _> = outcome
+        .basis
+        .causes
+        .iter()
+        .map(|cause| (cause.id, cause))
+        .collect();
+    let (mut stated, mut others, mut hidden) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+    for (file, file_info) in review.report.files.iter().zip(&review.file_infos) {
+        for record in file_info.records.iter() {
+            match (causes.get(&record.id), record.state) {
+                (None, _) => continue,
+                (Some(cause), State::Open) if cause.is_stated => {
+                    stated.insert((&file.name, record.line))
+                }
+                (_, State::Open) => others.insert((&file.name, record.line)),
+                (_, State::Accepted) => hidden.insert(("accepted", record.rule.id)),
+                (_, State::Known) => hidden.insert(("in the baseline", record.rule.id)),
+                (_, State::Ignored) => hidden.insert(("ignored", record.rule.id)),
+            };
+        }
+    }
+
+    let list_lines = |lines: &BTreeSet<(&String, u32)>| {
+        let mut previous = None;
+        let places =
+            lines.iter().map(
+                |(file, line)| match (review.report.files.len(), lines.len()) {
+                    _ if previous.replace(file) == Some(file) => line.to_string(),
+                    (1, 1) => format!("line {line}"),
+                    (1, _) => format!("lines {line}"),
+                    _ => format!("{file}:{line}"),
+                },
+            );
+        (!lines.is_empty()).then(|| truncated_list(places, MAX_CAUSES))
+    };
+    let mut parts = Vec::from_iter(list_lines(&stated));
+    for alike in Vec::from_iter(hidden).chunk_by(|one, next| one.0 == next.0) {
+        let rules = truncated_list(alike.iter().map(|(_, rule)| rule), MAX_CAUSES);
+        parts.push(format!("{}: {rules}", alike[0].0));
+    }
+    let see = if parts.is_empty() { "see" } else { "see also" };
+    parts.extend(list_lines(&(&others - &stated)).map(|lines| format!("{see} {lines}")));
+    parts.join("; ")
 }

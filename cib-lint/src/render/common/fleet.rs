@@ -60,7 +60,7 @@ pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
             (
                 problems.is_empty(),
                 problems.iter().map(Problem::urgency).min(),
-                Reverse(totals.0),
+                Reverse(totals.counts),
             ),
             row,
         ));

@@ -13,7 +13,7 @@ use foldhash::HashMap;
 use super::consequence::Consequence;
 use super::group::{merge_by_key, names, wording};
 use crate::linter::review::{FileInfo, Review};
-use crate::report::record::{Record, SharedBy};
+use crate::report::record::{FindingId, Record, SharedBy};
 use crate::report::suggestion::Suggestion;
 use crate::report::{Counts, Report, ReportedFinding};
 use crate::text::phrases::{count, first_clause};
@@ -33,6 +33,7 @@ pub(crate) struct Entry<'r> {
     pub(crate) file: usize,
     pub(crate) file_name: &'r str,
     pub(crate) finding: &'r ReportedFinding,
+    pub(crate) id: Option<FindingId>,
     /// The index of the entry that this one follows from, directly or not. That entry has no cause itself.
     pub(crate) cause: Option<usize>,
     /// The severity without the consequences. It is an error if the finding leaves a node broken.
@@ -55,6 +56,23 @@ impl Review {
         entries
             .map(|entry| (entry.finding, entry.severity))
             .collect()
+    }
+
+    /// Removes the infos that neither fail the run nor cause a worse finding.
+    #[cfg(feature = "cli")]
+    pub(crate) fn hide_infos(&mut self) {
+        let is_shown = |entry: &Entry<'_>| {
+            entry.severity > Severity::Info
+                || self.gate_of(entry.file).fail_on == Some(Severity::Info)
+        };
+        let shown: Vec<_> = entries(&self.report, &self.file_infos)
+            .iter()
+            .map(is_shown)
+            .collect();
+        let mut shown = shown.into_iter();
+        for file in &mut self.report.files {
+            file.findings.retain(|_| shown.next() == Some(true));
+        }
     }
 
     /// Counts the open findings by their [effective severity](Self::effective_severities).
@@ -85,6 +103,7 @@ pub(crate) fn entries<'r>(report: &'r Report, file_infos: &'r [FileInfo]) -> Vec
                 file: at,
                 file_name: &file.name,
                 finding,
+                id: record.map(|record| record.id),
                 cause: None,
                 direct_severity: severity,
                 severity,
@@ -202,7 +221,7 @@ pub(crate) struct Problem<'r> {
     pub(crate) first: Entry<'r>,
     /// The findings of the same rule for other objects.
     pub(crate) others: Vec<Entry<'r>>,
-    consequences: Vec<Entry<'r>>,
+    pub(crate) consequences: Vec<Entry<'r>>,
     /// The highest severity among all these findings.
     pub(crate) severity: Severity,
 }

@@ -31,7 +31,7 @@ pub(crate) fn result_line(review: &Review, totals: &Totals) -> String {
     let clauses = match outcome {
         Outcome::Failed => [
             Some(format!("Failed: {found}")),
-            describe_failure(review, &rows),
+            (!review.is_complete()).then(|| "part of the input was not read".to_owned()),
             status,
         ],
         Outcome::Incomplete => {
@@ -58,14 +58,6 @@ pub(crate) fn result_line(review: &Review, totals: &Totals) -> String {
         _ => return describe_success(review, totals, &rows, outcome, status),
     };
     plain(&clauses.into_iter().flatten().collect::<Vec<_>>().join("; ")).into_owned()
-}
-
-/// Says what kind of failure it is, because wrapped lines can push the checks out of sight.
-fn describe_failure(review: &Review, rows: &[Row]) -> Option<String> {
-    if !review.is_complete() {
-        return Some("part of the input was not read".to_owned());
-    }
-    failing_checks(review, rows)
 }
 
 /// Returns the line of a run that exits with 0. It says "Passed" only if all checks have passed.
@@ -113,9 +105,11 @@ fn describe_success(
 
 /// Counts the errors and warnings, or else the infos.
 fn describe_worst(totals: &Totals) -> String {
-    let mut counts = totals.0.clone();
-    counts.retain(|(severity, _)| *severity > Severity::Info || !totals.has_alarm());
-    Totals(counts).describe()
+    let mut worst = totals.clone();
+    worst
+        .counts
+        .retain(|(severity, _)| *severity > Severity::Info || !totals.has_alarm());
+    worst.describe()
 }
 
 fn unread_input(review: &Review) -> Option<String> {
@@ -139,11 +133,11 @@ fn failing_checks(review: &Review, rows: &[Row]) -> Option<String> {
         .filter(|row| row.outcome.status == Status::Failed);
     let clause = match failed.map(|row| row.name).collect::<Vec<_>>()[..] {
         [] => return None,
-        [name] => format!("the check of {name} fails"),
-        ref names => format!("the checks of {} fail", prose_list(names, "and")),
+        [name] => format!("the {name} check failed"),
+        ref names => format!("the {} checks failed", prose_list(names, "and")),
     };
     Some(if rows.iter().any(|row| row.is_new_failure) {
-        format!("now {clause}")
+        format!("{clause} after this change")
     } else if review
         .file_infos
         .iter()
@@ -185,10 +179,15 @@ fn open_question(review: &Review, rows: &[Row]) -> Option<String> {
         });
     // The row of a check that fails in one cluster hides that it was not made in another.
     let hidden = || {
-        review
-            .undecided()
-            .first()
-            .map(|_| "a check was not made in every cluster".to_owned())
+        let (file, _) = *review.undecided().first()?;
+        Some(if review.file_infos[file].is_cluster() {
+            "a check was not made in every cluster".to_owned()
+        } else {
+            format!(
+                "{} was checked without its cluster",
+                review.cluster_title(file)
+            )
+        })
     };
 
     not_checked(names_with(Status::NotChecked))

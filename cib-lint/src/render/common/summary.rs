@@ -9,8 +9,14 @@ use crate::report::Report;
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
-/// The number of findings or problems for each severity that occurs, worst first.
-pub(crate) struct Totals(pub(crate) Vec<(Severity, usize)>);
+/// The numbers of findings or problems.
+#[derive(Clone)]
+pub(crate) struct Totals {
+    /// The number for each severity that occurs, worst first.
+    pub(crate) counts: Vec<(Severity, usize)>,
+    /// The further findings that the report shows, such as "1 that follows from it".
+    pub(crate) further: Option<String>,
+}
 
 impl Totals {
     pub(crate) fn new(severities: impl Iterator<Item = Severity>) -> Self {
@@ -21,11 +27,30 @@ impl Totals {
                 .filter(|it| it.0 == severity)
                 .for_each(|it| it.1 += 1);
         }
-        Self(counts.into_iter().filter(|(_, count)| *count > 0).collect())
+        Self {
+            counts: counts.into_iter().filter(|(_, count)| *count > 0).collect(),
+            further: None,
+        }
     }
 
     pub(crate) fn of(problems: &[Problem<'_>]) -> Self {
         Self::new(problems.iter().map(|it| it.severity))
+    }
+
+    /// Also counts the errors and warnings that follow from these problems.
+    #[cfg(feature = "cli")]
+    pub(crate) fn with_consequences(mut self, problems: &[Problem<'_>]) -> Self {
+        let consequences = problems.iter().flat_map(|problem| &problem.consequences);
+        let number = consequences
+            .filter(|entry| entry.severity > Severity::Info)
+            .count();
+        let causes = problems
+            .iter()
+            .filter(|problem| problem.severity > Severity::Info);
+        let verb = if number == 1 { "follows" } else { "follow" };
+        let object = if causes.count() == 1 { "it" } else { "them" };
+        self.further = (number > 0).then(|| format!("{number} that {verb} from {object}"));
+        self
     }
 
     /// Returns the totals for each of a report's files.
@@ -47,7 +72,7 @@ impl Totals {
     /// Returns a text such as "2 errors and 1 warning in cib.xml".
     pub(crate) fn in_report(&self, report: &Report) -> String {
         let place = files(report);
-        if self.0.is_empty() {
+        if self.counts.is_empty() {
             format!("No problems found in {place}.")
         } else {
             format!("{} in {place}", self.describe())
@@ -55,7 +80,7 @@ impl Totals {
     }
 
     pub(crate) fn worst(&self) -> Option<Severity> {
-        self.0.first().map(|(severity, _)| *severity)
+        self.counts.first().map(|(severity, _)| *severity)
     }
 
     /// Returns whether there is an error or a warning.
@@ -66,14 +91,14 @@ impl Totals {
     /// Returns a text such as "2 errors and 1 warning".
     pub(crate) fn describe(&self) -> String {
         let counted: Vec<_> = self
-            .0
+            .counts
             .iter()
             .map(|(it, number)| count(*number, it.name()))
             .collect();
-        if counted.is_empty() {
-            "no findings".to_owned()
-        } else {
-            prose_list(counted, "and")
+        match &self.further {
+            _ if counted.is_empty() => "no findings".to_owned(),
+            Some(further) => format!("{} (and {further})", prose_list(counted, "and")),
+            None => prose_list(counted, "and"),
         }
     }
 }

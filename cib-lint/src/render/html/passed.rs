@@ -23,12 +23,12 @@ pub(super) fn core_checks(review: &Review) -> Markup {
                         @let class = match status {
                             Status::Failed => Some("error"),
                             Status::NotChecked => Some("warning"),
-                            _ if row.is_at_risk => Some("warning"),
+                            _ if row.outcome.is_at_risk() => Some("warning"),
                             _ => None,
                         };
                         tr {
                             th scope="row" { (row.name) }
-                            td { b class=[class] { (row.label()) } ": " (inline_markup(&row.text())) }
+                            td { b class=[class] { (row.outcome.label()) } ": " (inline_markup(&row.text)) }
                         }
                     }
                 }

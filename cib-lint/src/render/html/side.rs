@@ -24,7 +24,7 @@ pub(crate) fn sidebar(
                 // Hidden until the script runs, because the filters need it.
                 fieldset.severities data-needs-script hidden {
                     legend { "Severity" }
-                    @for (severity, count) in Totals::of(problems).0 {
+                    @for (severity, count) in Totals::of(problems).counts {
                         label.row {
                             input type="checkbox" name="severity" value=(severity.name()) checked;
                             span class=(severity.name()) { (severity.name()) }
@@ -40,7 +40,7 @@ pub(crate) fn sidebar(
                     @for (at, file) in report.files.iter().enumerate() {
                         li { a.row href={ "#file-" (at) } {
                             span { (plain(&file.name)) }
-                            small { (totals[at].0.iter().map(|it| it.1).sum::<usize>()) }
+                            small { (totals[at].counts.iter().map(|it| it.1).sum::<usize>()) }
                         } }
                         @if fencing.get(at).is_some_and(Option::is_some) {
                             li.below { a.row href={ "#fencing-" (at) } { span { "fencing" } } }

@@ -56,6 +56,7 @@ fn tip(command: &Command, name: &str) -> Option<String> {
             "use `--diff` to see the changes without making them"
         }
         "dry-run" => "omit `--dry-run`: this command does not change the cluster",
+        "output-format" if option("format").is_some() => "use `--format`",
         // `--write-baseline`, `--update-baseline`
         _ if name.ends_with("-baseline") && option("baseline").is_some() => {
             "write a baseline with `-o baseline.json`, and use it with `--baseline baseline.json`"

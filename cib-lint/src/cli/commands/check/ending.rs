@@ -17,9 +17,10 @@ pub(super) fn print_ending(review: &Review, args: &LintArgs, stream: Stream, has
 
     // cron sends a mail for any output, so a run without news stays silent.
     if writes_only_files || has_remarks || has_news(review) {
-        let (notes, lines) = render::log_ending(review);
+        let is_concise = args.stream_format(stream) == Format::Concise;
+        let (notes, lines) = render::log_ending(review, is_concise && !writes_only_files);
         // The format for GitHub has them as notices.
-        if args.stream_format(stream) == Format::Concise {
+        if is_concise {
             output::print_messages(&notes);
         }
         // If this fails, there is no way to report it.

@@ -21,7 +21,7 @@ use crate::linter::diagnostic::Diagnostic;
 use crate::linter::project::Project;
 use crate::linter::running;
 use crate::linter::survey::CibInfo;
-use crate::text::phrases::first_clause;
+use crate::text::phrases::as_clause;
 
 /// The maximum number of findings shown for one device, level or node. The lint reports all of them.
 const MAX_PER_OBJECT: usize = 5;
@@ -131,7 +131,7 @@ impl FencingFindings {
             {
                 failures.push((rule.id, finding.message.clone()));
             } else if is_risk && risk.is_none() {
-                risk = Some(format!("{} ({})", first_clause(&finding.message), rule.id));
+                risk = Some(format!("{} ({})", as_clause(rule.summary), rule.id));
             }
 
             for object in objects {

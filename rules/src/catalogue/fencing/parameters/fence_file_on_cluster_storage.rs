@@ -60,7 +60,13 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails);
+pub(crate) const TRAITS: Traits = Traits {
+    fact: Some(Fact::OfDevices(
+        "needs a file on cluster storage",
+        "need files on cluster storage",
+    )),
+    ..Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails)
+};
 
 fn check(cx: &mut Context<'_>) {
     for need in cx.infrastructure_needs().iter() {

@@ -57,7 +57,13 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails);
+pub(crate) const TRAITS: Traits = Traits {
+    fact: Some(Fact::OfDevices(
+        "depends on a cluster resource",
+        "depend on a cluster resource",
+    )),
+    ..Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;

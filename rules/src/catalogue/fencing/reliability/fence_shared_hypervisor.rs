@@ -70,6 +70,9 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    fact: Some(Fact::Clause(
+        "every node can be fenced, unless its hypervisor fails",
+    )),
     needs_working_devices: true,
     ..Traits::NOT_CORE
 };
@@ -124,7 +127,7 @@ fn check(cx: &mut Context<'_>) {
     let host = hosts.remove(blocking.unwrap_or(0));
     let mut finding = finding(cluster, &host, &hosts).affects(affected);
     finding.severity = blocking.map(|_| Severity::Warning);
-    cx.report(finding);
+    cx.report(finding.classified_as(CoreCheck::Fencing, FencingEffect::None));
 }
 
 /// Creates one finding for all hosts that nodes depend on.

@@ -63,6 +63,10 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    fact: Some(Fact::OfDevices(
+        "prefers its own target",
+        "prefer their own targets",
+    )),
     has_fix: true,
     ..Traits::core(CoreCheck::SelfFencing, FencingEffect::None)
 };

@@ -59,6 +59,10 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    fact: Some(Fact::OfDevices(
+        "can run on its own target",
+        "can run on their own targets",
+    )),
     has_fix: true,
     ..Traits::core(CoreCheck::SelfFencing, FencingEffect::None)
 };

@@ -56,7 +56,13 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails);
+pub(crate) const TRAITS: Traits = Traits {
+    fact: Some(Fact::OfDevices(
+        "connects to a cluster node",
+        "connect to a cluster node",
+    )),
+    ..Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;

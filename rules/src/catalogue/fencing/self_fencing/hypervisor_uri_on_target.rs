@@ -46,7 +46,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::SelfFencing, FencingEffect::DeviceFails);
+pub(crate) const TRAITS: Traits = Traits {
+    fact: Some(Fact::CONNECTS_TO_TARGET),
+    ..Traits::core(CoreCheck::SelfFencing, FencingEffect::DeviceFails)
+};
 
 fn check(cx: &mut Context<'_>) {
     for parameter in cx.cluster.hypervisor_uris() {

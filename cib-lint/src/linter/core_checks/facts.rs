@@ -1,0 +1,116 @@
+//! States the findings that decide a core check as one short fact, and lists their causes.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use std::iter::successors;
+
+use cib_model::internal::StableSort as _;
+use cib_rules::internal::{CoreCheck, Fact, FencingEffect, ids, traits};
+use foldhash::{HashMap, HashSet};
+
+use crate::report::core_outcome::{CoreCause, CoreOutcome, Status};
+use crate::report::core_reason::Reason;
+use crate::report::not_checked::unjudged::list;
+use crate::report::record::Record;
+use crate::text::phrases::as_clause;
+
+/// Returns an outcome with this status, which the `deciding` findings explain. For a pass, they are its risks. `all` also
+/// has their causes.
+pub(super) fn explained(
+    mut outcome: CoreOutcome,
+    (check, status): (CoreCheck, Status),
+    mut deciding: Vec<&Record>,
+    all: &[&Record],
+) -> CoreOutcome {
+    deciding.stable_sort_by_key(|record| {
+        (
+            record.state,
+            record.is_later,
+            Reverse(record.node_harm),
+            // A finding about a device says why its node cannot be fenced.
+            record.classification.effect == FencingEffect::NodeUnfenced && record.cause.is_none(),
+            Reverse(record.severity),
+        )
+    });
+    let Some(first) = deciding.first() else {
+        return outcome;
+    };
+    if outcome.status != status {
+        outcome = Reason::Explained.into();
+        outcome.status = status;
+    }
+
+    let by_id: HashMap<_, _> = all.iter().map(|record| (record.id, *record)).collect();
+    // If the cause is accepted, the report shows the consequence on its own.
+    let cause_of = |record: &&Record| {
+        let cause = *by_id.get(&record.cause?)?;
+        (cause.state <= record.state).then_some(cause)
+    };
+
+    let fact = fact_of(first, check, status);
+    let mut devices = BTreeSet::new();
+    let mut seen = HashSet::default();
+    for &record in &deciding {
+        let is_stated = match outcome.basis.reason {
+            Reason::Explained => fact_of(record, check, status) == fact,
+            Reason::FencingDisabled => record.rule.id == ids::FENCING_DISABLED,
+            _ => record.node_harm.is_some() || record.rule == first.rule,
+        };
+        if is_stated && let Some(concerned) = &record.concerned {
+            devices.extend(concerned.devices.iter().cloned());
+        }
+
+        let root = successors(Some(record), cause_of).last().unwrap_or(record);
+        for concerned in record.concerned.iter().chain(&root.concerned) {
+            outcome.basis.concerned.add(concerned);
+        }
+        if seen.is_empty() && status != Status::Passed {
+            outcome.help.clone_from(&root.help);
+        }
+        if seen.insert(root.id) {
+            let (id, rule) = (root.id, root.rule.id);
+            outcome.basis.causes.push(CoreCause {
+                id,
+                rule,
+                is_stated,
+            });
+        }
+    }
+
+    // Otherwise the model has a better reason, which names all nodes: "`a` and `b` cannot be fenced".
+    if outcome.basis.reason == Reason::Explained {
+        let clause = match (fact, devices.len()) {
+            (Fact::Clause(clause), _) => as_clause(clause),
+            (Fact::OfDevices(..), 0) => as_clause(first.rule.summary),
+            (Fact::OfDevices(words, _), 1) | (Fact::OfDevices(_, words), _) => {
+                format!("{} {words}", list(&devices))
+            }
+        };
+        let when = if first.is_later {
+            "at a later time, "
+        } else {
+            ""
+        };
+        outcome.basis.fact = Some(format!("{when}{clause}"));
+        outcome.write_reason();
+    }
+    outcome
+}
+
+fn fact_of(record: &Record, check: CoreCheck, status: Status) -> Fact {
+    let is_own_check = record.classification.core_check == Some(check);
+    if is_own_check && let Some(fact) = traits(record.rule).fact {
+        return fact;
+    }
+    if record.classification.effect != FencingEffect::DeviceFails {
+        return Fact::Clause(record.rule.summary);
+    }
+    let words = match (check, status) {
+        (CoreCheck::Connections, Status::Failed) if is_own_check => "cannot connect",
+        (CoreCheck::Connections, Status::Failed) => "would connect to the wrong host",
+        (CoreCheck::Connections, _) => "may be unable to connect",
+        (CoreCheck::Fencing, Status::Passed) => "may fail, but every node can be fenced",
+        _ => return Fact::Clause(record.rule.summary),
+    };
+    Fact::OfDevices(words, words)
+}
