@@ -21,7 +21,7 @@ pub fn absent_node_advice(cluster: &Cluster<'_>, node: &str) -> String {
     let kind = cluster.node(node).map(|node| node.kind);
     if matches!(kind, Some(NodeKind::Remote | NodeKind::Guest)) {
         return format!(
-            "start `pacemaker_remote` on {name}, and then run `crm_resource --cleanup --resource {}`",
+            "start `pacemaker_remote` on {name}; then run `crm_resource --cleanup --resource {}`",
             shell_word(node)
         );
     }
@@ -109,7 +109,7 @@ pub(crate) fn leftover_node_advice(cluster: &Cluster<'_>, node: &str) -> String 
             .single_failures()
             .any(|(_, may_act)| may_act == Some(false))
     {
-        removal.insert_str(0, "first correct and load the votes, because restarting a node now costs the quorum; then ");
+        removal.insert_str(0, "first correct and load the votes, because restarting a node now would cause a loss of quorum; then ");
     }
 
     // Without the confirmation, a lost node can return as unclean at the next failure, and block the recovery.
@@ -138,7 +138,7 @@ fn removal_from_pacemaker(cluster: &Cluster<'_>, node: &str) -> String {
     );
     if returns_after_removal(cluster, node) {
         return format!(
-            "restart the cluster software on each remaining node in turn, which interrupts the services there, and then {advice} (without the restarts, the node returns and blocks all services at the next start of the cluster)"
+            "restart the cluster software on each remaining node in turn, which interrupts the services there, and then {advice} (without the restarts, the node reappears and blocks all services the next time the cluster starts)"
         );
     }
     advice

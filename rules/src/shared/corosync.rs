@@ -18,7 +18,7 @@ use crate::traits::FencingEffect;
 
 /// The help for a value that is no host.
 pub(crate) const HOST_HELP: &str =
-    "write one valid IP address or host name, without quotes, port or prefix length";
+    "use a single valid IP address or host name, with no quotes, port or prefix length";
 
 /// A parsed `corosync.conf` and the id of its file.
 pub(crate) type ConfFile<'c> = InFile<CorosyncConf<'c>>;
@@ -178,13 +178,13 @@ pub(crate) fn entry_path(conf: &ConfFile<'_>, entry: &Entry<'_>) -> String {
 pub(crate) fn allowed_values_help(value: &CorosyncValue) -> String {
     match value {
         CorosyncValue::Number { least, most } => {
-            format!("write a whole number from {least} to {most}, with nothing after it")
+            format!("use a whole number from {least} to {most}, with nothing after it")
         }
         CorosyncValue::Choice { values, .. } => {
             let words = values.iter().map(|word| quote_value(word));
-            format!("write {}", prose_list(words, "or"))
+            format!("use {}", prose_list(words, "or"))
         }
-        CorosyncValue::Text => "write a value".to_owned(),
+        CorosyncValue::Text => "specify a value".to_owned(),
     }
 }
 

@@ -54,7 +54,7 @@ pub(crate) fn replace_ignore<'c>(cluster: &'c Cluster<'c>) -> (&'static str, Cha
     let name = "no-quorum-policy";
     match dlm(cluster) {
         Some(_) => (
-            "set `no-quorum-policy` to `freeze`, as DLM requires",
+            "set `no-quorum-policy=freeze` for DLM",
             Change::set(options, name, "freeze"),
         ),
         None => ("remove `no-quorum-policy`", Change::unset(options, name)),

@@ -10,13 +10,13 @@ use crate::shared::corosync::{ConfFile, relies_on_watchdog};
 pub(crate) fn two_node_advice(cluster: &Cluster<'_>) -> &'static str {
     // With `two_node`, sbd resets the survivor. Corosync waits 30 seconds for a device, which the watchdog must outlast.
     if relies_on_watchdog(cluster) && !cluster.sets_watchdog_timeout() {
-        "add a quorum device, with `SBD_WATCHDOG_TIMEOUT=35` or more"
+        "add a quorum device and set `SBD_WATCHDOG_TIMEOUT=35` or higher"
     } else if relies_on_watchdog(cluster) {
-        "add a quorum device, with `SBD_WATCHDOG_TIMEOUT=35`, `stonith-watchdog-timeout=70` and `stonith-timeout=84` or more"
+        "add a quorum device and set `SBD_WATCHDOG_TIMEOUT=35`, `stonith-watchdog-timeout=70` and `stonith-timeout=84` or higher"
     } else if lacks_delay(cluster) {
-        "set `two_node: 1` in the section `quorum`, and a fencing delay"
+        "set `two_node: 1` in the `quorum` section, and add a fencing delay"
     } else {
-        "set `two_node: 1` in the section `quorum`"
+        "set `two_node: 1` in the `quorum` section"
     }
 }
 
@@ -72,8 +72,8 @@ fn lacks_delay(cluster: &Cluster<'_>) -> bool {
 pub fn distribution_advice(nodes: usize) -> &'static str {
     // Of four nodes on three hosts, one host would still have half.
     if nodes.is_multiple_of(2) {
-        "distribute the nodes evenly over the hosts, with a quorum device on a further host"
+        "spread the nodes evenly across the hosts, and run a quorum device on a separate host"
     } else {
-        "distribute the nodes evenly over at least three hosts"
+        "spread the nodes evenly across at least three hosts"
     }
 }

@@ -71,9 +71,10 @@ fn check(cx: &mut Context<'_>) {
         if members.len() < 2 || !has_one || conf.transport() != Transport::Knet {
             continue;
         }
-        let message = "the nodes have only one link: they lose each other when this network fails";
+        let message =
+            "corosync has only one link between the nodes: one network failure splits the cluster";
         let finding = Finding::new(Subject::new("nodelist", ""), list.span, message);
-        let help = "give every node a `ring1_addr` in another network";
+        let help = "give every node a `ring1_addr` on a second network";
         cx.report(finding.in_file(conf.file).help(help));
     }
 }

@@ -1,4 +1,4 @@
-//! `fence-device-outside-topology`: a fence device is in no fencing level of its targets
+//! `fence-device-outside-topology`: a fence device is in none of its targets' fencing levels
 
 use crate::prelude::*;
 
@@ -8,7 +8,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A fence device is in no fencing level of its targets",
+    summary: "A fence device is in none of its targets' fencing levels",
     why: "If a node has fencing levels, Pacemaker uses only the devices in these levels, even if \
           all levels fail. It never uses a device outside them.",
     remedy: "Add a level with the device for its targets, or remove the device.",
@@ -52,12 +52,12 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let message = format!(
-            "the fence device {} is never used: its targets have fencing levels without it",
+            "fence device {} is never used: its targets' fencing levels do not include it",
             quote_value(device.id())
         );
         cx.report(
             Finding::for_device(device, device.span(), message).help(format!(
-                "add {0} to a fencing level of each of its targets, or remove {0}",
+                "add {0} to a fencing level for each of its targets, or remove the device",
                 quote_value(device.id())
             )),
         );

@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
 
         let id = level.id();
         let message = format!(
-            "the fencing level {} uses the BMC {} after {} has cut its power: the level fails",
+            "fencing level {} will fail: it uses BMC {} after {} has cut the BMC's power",
             quote_value(id),
             quote_value(board),
             quote_value(switch)
@@ -75,7 +75,10 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::new(Subject::new("fencing-level", id), *span, message)
                 .related(*first, "cuts the power")
-                .help("give the BMC its own level before the power switches"),
+                .help(format!(
+                    "move {} to its own fencing level, ahead of the power switches",
+                    quote_value(board)
+                )),
         );
     }
 }

@@ -1,4 +1,4 @@
-//! `fencing-level-device-repeated`: a fencing level names a device twice
+//! `fencing-level-device-repeated`: a fencing level uses the same device or outlet twice
 
 use cib_model::Cluster;
 use cib_model::cib::FencingLevel;
@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fencing level names a device twice",
+    summary: "A fencing level uses the same device or outlet twice",
     why: "Each node uses every device of a level only once. For the second time, Pacemaker needs \
           another node that can use the device. A cluster of two nodes has none while one of them \
           is fenced: the level fails, although the device has switched the node off. \
@@ -59,14 +59,18 @@ fn check(cx: &mut Context<'_>) {
 
             let id = level.id();
             let message = format!(
-                "the fencing level {} contains {} twice: it fails if only one node can use the device",
+                "fencing level {} lists {} twice, so it will fail if only one node can use the device",
                 quote_value(id),
                 quote_value(name)
             );
             let subject = Subject::new("fencing-level", id);
             let finding = Finding::new(subject, *span, message)
-                .related(*first, "also named here")
-                .help(format!("list {} only once", quote_value(name)));
+                .related(*first, "first listed here")
+                .help(format!(
+                    "remove the duplicate {} from {}",
+                    quote_value(name),
+                    quote_value(id)
+                ));
             cx.report(add_deduplication_fix(cluster, level, finding));
         }
     }
@@ -88,7 +92,11 @@ fn add_deduplication_fix(
     }
     let mut edits = cluster.edits();
     edits.set(devices, &once.join(","));
-    finding.fix(Fix::new(Safety::Unsafe, "name each device once", edits))
+    finding.fix(Fix::new(
+        Safety::Unsafe,
+        "remove the duplicate devices",
+        edits,
+    ))
 }
 
 /// Returns a finding if two devices of a level switch the same outlet, as when the copy for a second power supply keeps
@@ -121,7 +129,7 @@ fn repeated_outlet<'c>(cluster: &Cluster<'c>, level: &'c FencingLevel<'c>) -> Op
 
         let id = level.id();
         let message = format!(
-            "{} and {} in the fencing level {} switch the same outlet: a second power supply stays on",
+            "{} and {} in fencing level {} control the same outlet, so a second power supply would stay on",
             quote_value(first),
             quote_value(name),
             quote_value(id)
@@ -129,8 +137,12 @@ fn repeated_outlet<'c>(cluster: &Cluster<'c>, level: &'c FencingLevel<'c>) -> Op
         let finding = Finding::new(Subject::new("fencing-level", id), span, message);
         return Some(
             finding
-                .related(switch.span(), "the same switch")
-                .help("give each device the address and outlet of its own power supply"),
+                .related(switch.span(), "the same power switch")
+                .help(format!(
+                    "give {} and {} each the address and outlet for a different power supply",
+                    quote_value(first),
+                    quote_value(name)
+                )),
         );
     }
     None

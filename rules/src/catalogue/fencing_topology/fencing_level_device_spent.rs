@@ -1,4 +1,4 @@
-//! `fencing-level-device-spent`: a fencing level needs a device that an earlier level has already used
+//! `fencing-level-device-spent`: a fencing level reuses a device from an earlier level
 
 use cib_model::cib::{Attr, FencingLevel};
 use cib_model::cluster::{ClusterNode, StepDevice};
@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fencing level needs a device that an earlier level has already used",
+    summary: "A fencing level reuses a device from an earlier level",
     why: "While a target is fenced, each node uses a device only once for the same action. If \
           only one node can use the device, a level that needs it again fails, even if the device \
           worked before. A level of several devices uses `off` and `on`, a level with one device \
@@ -123,15 +123,15 @@ fn finding(
     let id = level.and_then(|level| level.id.as_ref());
     let id = id.map_or("", Attr::as_str);
     let message = format!(
-        "the fencing level {} always fails: it needs {} again, but the only node that can fence {} has already used it",
+        "fencing level {} always fails: it reuses {} from an earlier level, but the only node that can fence {} cannot use it twice",
         quote_value(id),
         quote_value(device.name),
         quote_value(&target.name)
     );
     Finding::new(Subject::new("fencing-level", id), device.span, message)
-        .related(spent, "used before")
+        .related(spent, "already used here")
         .help(format!(
-            "use other devices in {}, or remove this level",
+            "use different devices in fencing level {}, or remove the level",
             quote_value(id)
         ))
 }

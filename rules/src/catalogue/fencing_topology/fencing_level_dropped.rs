@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
 
         let id = level.id();
         let message = format!(
-            "the upgrade removes the fencing level {}: its index is {}, the highest is 9",
+            "the upgrade will remove fencing level {}: index {} is above the maximum of 9",
             quote_value(id),
             quote_value(index.as_str())
         );
@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::new(Subject::new("fencing-level", id), index.span(), message)
                 .help(format!(
-                    "give {} a free index from 1 to 9, or remove this level",
+                    "give fencing level {} an unused index from 1 to 9, or remove it",
                     quote_value(id)
                 ))
                 .fix(Fix::new(Safety::Manual, "remove the level", edits)),

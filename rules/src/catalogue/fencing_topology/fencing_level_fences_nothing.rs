@@ -71,13 +71,14 @@ fn check(cx: &mut Context<'_>) {
         let id = level.id();
         let (severity, message, help) = if all_agents_match(cluster, level, lies) {
             let message = format!(
-                "the fencing level {} succeeds without stopping the node: {} only runs a check",
+                "fencing level {} reports success but leaves the node running: {} only runs a check",
                 quote_value(id),
                 quote_value(name)
             );
             let help = format!(
-                "add a device that stops the node to this level, after {}",
-                quote_value(name)
+                "after {} in fencing level {}, add a device that can power the node off",
+                quote_value(name),
+                quote_value(id)
             );
             (Severity::Error, message, help)
         } else if is_first
@@ -88,13 +89,14 @@ fn check(cx: &mut Context<'_>) {
         {
             let target = match &level.target {
                 Some(node) => quote_value(node.as_str()),
-                None => format!("the targets of {}", quote_value(id)),
+                None => format!("each target of {}", quote_value(id)),
             };
             let message = format!(
-                "the levels of {target} have only {}: it stops nothing, and succeeds only if the node has crashed",
+                "{target} is fenced only by {}, which detects a kernel crash but cannot power a node off",
                 quote_value(name)
             );
-            let help = format!("add a later level with a device that stops {target}");
+            let help =
+                format!("add a later fencing level with a device that can power off {target}");
             (Severity::Warning, message, help)
         } else {
             continue;

@@ -82,17 +82,20 @@ fn check(cx: &mut Context<'_>) {
             }
 
             let (wrong, words) = if known.confirms && devices.len() > 1 {
-                (true, "makes the level fail unless the node has crashed")
+                (
+                    true,
+                    "makes the whole level fail unless the node has crashed",
+                )
             } else if known.confirms {
                 (
                     is_later(),
-                    "is used only after the other levels have failed",
+                    "is not tried until the earlier levels have failed",
                 )
             } else {
                 let is_late = before.iter().any(|(_, _, agent)| fences(*agent));
                 (
                     is_late,
-                    "runs its check only after the node was switched off",
+                    "runs its check too late, after the node has been powered off",
                 )
             };
             if wrong {
@@ -103,14 +106,21 @@ fn check(cx: &mut Context<'_>) {
         for (name, span, words, confirms) in found {
             let id = level.id();
             let message = format!(
-                "the fence device {} in the fencing level {} {words}",
+                "{} in fencing level {} {words}",
                 quote_value(name),
                 quote_value(id)
             );
             let help = if confirms {
-                "put the device alone into the first level of the node, and the other devices into later ones"
+                format!(
+                    "put {} by itself in the node's first fencing level, and the other devices in later levels",
+                    quote_value(name)
+                )
             } else {
-                "list the device first in its level: it only runs a check"
+                format!(
+                    "list {} first in fencing level {}, because it only runs a check",
+                    quote_value(name),
+                    quote_value(id)
+                )
             };
             let subject = Subject::new("fencing-level", id);
             let mut finding = Finding::new(subject, span, message).help(help);

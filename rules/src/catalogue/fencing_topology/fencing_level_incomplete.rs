@@ -1,4 +1,4 @@
-//! `fencing-level-incomplete`: fencing uses only some of a node's power switches or hypervisors
+//! `fencing-level-incomplete`: fencing skips a power switch or hypervisor of a node
 
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "Fencing uses only some of a node's power switches or hypervisors",
+    summary: "Fencing skips a power switch or hypervisor of a node",
     why: "Pacemaker stops at the first level that succeeds, and without levels at the first device. A node with two \
           power supplies keeps running if only one is switched off. A guest that has migrated keeps running if its old \
           hypervisor still has the domain, and reports it as shut off. The node then counts as fenced.",
@@ -143,7 +143,7 @@ fn forgotten_device<'c>(
     let used = quote_value(device.name);
     let unused = quote_value(other.name);
     let help = format!(
-        "add {unused} to the level of {name} that has {used}, or remove {name} from its targets"
+        "put {unused} in the same fencing level as {used} for {name}, or remove {name} from the targets of {unused}"
     );
     Some(finding(node, device, other, through).help(help))
 }
@@ -210,21 +210,22 @@ fn finding(
     let unused = quote_value(other.name);
     let (consequence, help) = if through == Through::Switch {
         (
-            "a second power supply stays on",
-            format!("list {used} and {unused} in one fencing level of {name}"),
+            "a second power supply would stay on",
+            format!("list {used} and {unused} in the same fencing level for {name}"),
         )
     } else {
         (
-            "it may still run on the other hypervisor",
+            "it may still be running on the other hypervisor",
             format!(
-                "fence {name} only through its own hypervisor; if it migrates, generate its level with cib-gen's `migrating`"
+                "fence {name} only through its own hypervisor; if it migrates, generate its fencing level with cib-gen's `migrating` setting"
             ),
         )
     };
-    let message =
-        format!("the node {name} counts as fenced after {used}, without {unused}: {consequence}");
+    let message = format!(
+        "{name} is considered fenced once {used} succeeds, even without {unused}: {consequence}"
+    );
     Finding::new(Subject::new("node", &*node.name), device.span, message)
         .involves([other.name])
-        .related(other.span, "not needed for success")
+        .related(other.span, "fencing succeeds without this device")
         .help(help)
 }

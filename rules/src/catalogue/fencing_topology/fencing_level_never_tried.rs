@@ -59,14 +59,14 @@ fn check(cx: &mut Context<'_>) {
 
         let id = level.id();
         let message = format!(
-            "the fencing level {} is ignored: its index is {}, the highest is {}",
+            "fencing level {} is ignored: index {} is above the maximum of {}",
             quote_value(id),
             quote_value(index.as_str()),
             FencingLevel::HIGHEST_INDEX
         );
         cx.report(
             Finding::new(Subject::new("fencing-level", id), index.span(), message)
-                .help("number the levels of a target from 1 to 9"),
+                .help("number each target's fencing levels from 1 to 9"),
         );
     }
 }

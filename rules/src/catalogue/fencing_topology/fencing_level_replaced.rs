@@ -1,4 +1,4 @@
-//! `fencing-level-replaced`: two fencing levels of one target have the same index
+//! `fencing-level-replaced`: two fencing levels have the same target and index
 
 use cib_model::cib::FencingLevel;
 use foldhash::HashMap;
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "Two fencing levels of one target have the same index",
+    summary: "Two fencing levels have the same target and index",
     why: "For each target, Pacemaker keeps only one level per index. The last one in the configuration \
           replaces the earlier ones: their devices are never used, neither together with the others nor \
           instead of them.",
@@ -67,14 +67,17 @@ fn check(cx: &mut Context<'_>) {
         let id = level.id();
         let other = later.id();
         let message = format!(
-            "the fencing level {} is ignored: {} has the same target and index, and replaces it",
+            "fencing level {} is ignored: it is replaced by {}, which has the same target and index",
             quote_value(id),
             quote_value(other)
         );
         cx.report(
             Finding::new(Subject::new("fencing-level", id), index.span(), message)
                 .related(later.span(), "replaces it")
-                .help("give the level its own index, or list all devices in one level"),
+                .help(format!(
+                    "give fencing level {} its own index, or list all the devices in one level",
+                    quote_value(id)
+                )),
         );
     }
 }

@@ -94,12 +94,15 @@ fn check(cx: &mut Context<'_>) {
         {
             let id = level.id();
             let message = format!(
-                "the fencing level {} starts its guest on both {} and {}: two copies can run",
+                "fencing level {} starts the fenced guest on both {} and {}, so two copies can run at once",
                 quote_value(id),
                 quote_value(&first),
                 quote_value(&second)
             );
-            let help = "set `pcmk_on_action` to `monitor` in each device of the level, so that the guest stays off";
+            let help = format!(
+                "set `pcmk_on_action=monitor` on every device in fencing level {} so that the guest stays off",
+                quote_value(id)
+            );
             cx.report(Finding::new(Subject::new("fencing-level", id), span, message).help(help));
         }
     }

@@ -1,4 +1,4 @@
-//! `fencing-level-unknown-device`: a fencing level needs a device that does not exist
+//! `fencing-level-unknown-device`: a fencing level refers to an unknown fence device
 
 use std::cell::LazyCell;
 
@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fencing level needs a device that does not exist",
+    summary: "A fencing level refers to an unknown fence device",
     why: "All devices of a level must succeed. A name that is not a fence device makes the whole \
           level fail: the devices before it still switch the node off, then Pacemaker tries the \
           next level. Without another level, the node never counts as fenced, although it may be \
@@ -98,7 +98,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let id = level.id();
             let message = format!(
-                "the fencing level {} needs {}, {what}: it always fails",
+                "fencing level {} always fails: it refers to {}, {what}",
                 quote_value(id),
                 quote_value(name)
             );
@@ -107,7 +107,11 @@ fn check(cx: &mut Context<'_>) {
             cx.report(match suggestions.find(|| suggest_name(name, names)) {
                 Some(meant) => finding.did_you_mean(meant),
                 None => finding
-                    .help("write the id of a primitive of class `stonith`")
+                    .help(format!(
+                        "replace {} in {} with the id of a fence device (a `stonith` primitive)",
+                        quote_value(name),
+                        quote_value(id)
+                    ))
                     .corrected_by(level.place.whole, ""),
             });
         }

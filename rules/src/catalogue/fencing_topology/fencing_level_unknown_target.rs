@@ -66,13 +66,10 @@ fn check(cx: &mut Context<'_>) {
         let id = level.id();
         let message = match meant {
             Some(_) => {
-                format!(
-                    "the fencing level {} is never used: {words}",
-                    quote_value(id)
-                )
+                format!("fencing level {} is never used: {words}", quote_value(id))
             }
             None if !is_balanced(place.as_str()) => format!(
-                "the fencing level {} is ignored: {} is not a valid regular expression",
+                "fencing level {} is ignored: {} is not a valid regular expression",
                 quote_value(id),
                 quote_value(place.as_str())
             ),
@@ -86,8 +83,10 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             match written.and_then(|it| suggestions.find(|| similar(it.as_str()))) {
                 Some(meant) => finding.did_you_mean(meant),
-                None => finding
-                    .help("write the name of a node, or a pattern or attribute that matches one"),
+                None => finding.help(format!(
+                    "point fencing level {} at an existing node, by name, pattern or attribute",
+                    quote_value(id)
+                )),
             },
         );
     }
@@ -96,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
 /// Returns the attribute that selects the level's nodes, and a phrase that explains why no node matches.
 fn describe_unmatched_target<'c>(level: &'c FencingLevel<'c>) -> Option<(&'c Attr<'c>, String)> {
     if let Some(name) = &level.target {
-        let words = format!("the node {} does not exist", quote_value(name.as_str()));
+        let words = format!("it targets unknown node {}", quote_value(name.as_str()));
         return Some((name, words));
     }
     if let Some(pattern) = &level.target_pattern {
@@ -106,7 +105,7 @@ fn describe_unmatched_target<'c>(level: &'c FencingLevel<'c>) -> Option<(&'c Att
     let name = level.target_attribute.as_ref()?;
     let value = level.target_value.as_ref()?;
     let words = format!(
-        "no node has the attribute {} with the value {}",
+        "no node has attribute {} set to {}",
         quote_value(name.as_str()),
         quote_value(value.as_str())
     );

@@ -1,4 +1,4 @@
-//! `fencing-level-wrong-device`: a fencing level needs a device that cannot fence its target
+//! `fencing-level-wrong-device`: a device in a fencing level cannot fence its target
 
 use cib_model::cluster::{ClusterNode, FenceDevice};
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fencing level needs a device that cannot fence its target",
+    summary: "A device in a fencing level cannot fence its target",
     why: "All devices of a level must succeed. If one cannot fence the node, the whole level \
           fails, whatever the others do.",
     remedy: "Use devices that can fence the node, or add the node to the targets of the device.",
@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
                 "always fails"
             };
             let message = format!(
-                "the fencing level {} {extent}: its device {} cannot fence {}",
+                "fencing level {} {extent}: it uses {}, which cannot fence {}",
                 quote_value(id),
                 quote_value(name),
                 quote_value(&node.name)
@@ -93,23 +93,24 @@ fn check(cx: &mut Context<'_>) {
                 other.can_fence(&node.name) == Some(true) && !cluster.is_in_topology(other)
             };
             let unused = suggestions.find(|| cluster.fence_devices().iter().find(is_unused));
+            let replace = format!(
+                "in fencing level {}, use a device that can fence {node_name}",
+                quote_value(id)
+            );
             let help = match unused {
-                Some(other) if !is_partial => format!(
-                    "use a device for {node_name} in this level, such as {}",
-                    quote_value(other.id())
-                ),
-                // The device of one node would stop that node.
-                _ if device.only_target().is_some() => {
-                    format!("use a device for {node_name} in this level")
+                Some(other) if !is_partial => {
+                    format!("{replace}, such as {}", quote_value(other.id()))
                 }
+                // The device of one node would stop that node.
+                _ if device.only_target().is_some() => replace,
                 _ => format!(
-                    "use a device for {node_name} in this level, or add {node_name} to the targets of {device_name} if it can stop that node"
+                    "{replace}, or add {node_name} to the targets of {device_name} if it can power that node off"
                 ),
             };
             let mut finding = Finding::new(Subject::new("fencing-level", id), span, message)
                 .involves([&*node.name])
                 .related(device.span(), "the fence device")
-                .plural("fencing levels always fail: a device of each cannot fence its target")
+                .plural("fencing levels always fail: each uses a device that cannot fence the level's target")
                 .corrected_by(level.place.whole, "")
                 .help(help);
             if is_partial {

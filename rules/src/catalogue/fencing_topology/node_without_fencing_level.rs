@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
         }
 
         let message = format!(
-            "the node {} has no fencing levels, unlike {}: Pacemaker considers it fenced after any one of its {} devices",
+            "{} has no fencing levels, unlike {}: it is considered fenced as soon as any one of its {} devices succeeds",
             quote_value(&node.name),
             quote_value(&other.name),
             devices.len()
@@ -89,8 +89,11 @@ fn check(cx: &mut Context<'_>) {
         let subject = Subject::new("node", node.name.as_ref());
         cx.report(
             Finding::new(subject, node.span, message)
-                .related(level.span(), "a level of another node")
-                .help("add fencing levels for this node"),
+                .related(level.span(), "another node's level")
+                .help(format!(
+                    "add fencing levels for {}",
+                    quote_value(&node.name)
+                )),
         );
     }
 }

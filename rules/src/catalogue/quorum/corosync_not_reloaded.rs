@@ -1,4 +1,4 @@
-//! `corosync-not-reloaded`: the running corosync has other votes than `corosync.conf`
+//! `corosync-not-reloaded`: the votes in use differ from those in corosync.conf
 
 use cib_model::internal::{RunningVotes, Unloaded, running_votes};
 use cib_model::text::prose_list;
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "The running corosync has other votes than corosync.conf",
+    summary: "The votes in use differ from those in corosync.conf",
     why: "Corosync does not notice when its file changes. Until it loads the file, the old votes \
           decide whether the survivors of a failure may fence; after its next start, the new ones \
           do. The rule needs `--live`, and the verdicts use the worse of the two.",
@@ -94,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
 
         let phrases = differences.iter().map(|found| describe(found, running));
         let message = format!(
-            "the running corosync has not loaded corosync.conf: {}",
+            "corosync has not loaded the current corosync.conf: {}",
             phrases.collect::<Vec<_>>().join("; ")
         );
         let entry = conf.value(setting(first));
@@ -103,7 +103,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::for_corosync_setting(conf.file, "quorum", span, message)
                 .consists_of(differences.iter().map(name))
-                .related_in(running.file, running.span, "the running votes")
+                .related_in(running.file, running.span, "the votes in use")
                 .help(help(cx, conf, running, &differences)),
         );
     }
@@ -142,14 +142,14 @@ fn describe(difference: &Unloaded<'_>, running: &RunningVotes) -> String {
             } else {
                 ("off", "on")
             };
-            format!("`{key}` is {written} in the file, but {loaded} in corosync")
+            format!("`{key}` is {written} in the file but {loaded} at runtime")
         }
         Unloaded::ExpectedVotes(written) => format!(
-            "the expected votes are {written} in the file, but {} in corosync",
+            "the expected vote count is {written} in the file but {} at runtime",
             running.expected_votes
         ),
-        Unloaded::Device => "the file lacks the quorum device that corosync has".to_owned(),
-        Unloaded::Node(node) => format!("the file lacks the online node {}", quote_value(node)),
+        Unloaded::Device => "it has a quorum device that is not in the file".to_owned(),
+        Unloaded::Node(node) => format!("{} is online but not in the file", quote_value(node)),
         Unloaded::NodeCount(listed) => format!(
             "{} nodes are online, but the file lists only {listed}",
             running.members.len()
@@ -159,7 +159,7 @@ fn describe(difference: &Unloaded<'_>, running: &RunningVotes) -> String {
             running,
             written,
         } => format!(
-            "the votes of {} are {written} in the file, but {running} in corosync",
+            "the vote count for {} is {written} in the file but {running} at runtime",
             quote_value(node)
         ),
     }
@@ -175,7 +175,7 @@ fn help(
     // Another rule says how to correct these votes, and how to load them.
     let essential = conf.essential_members().unwrap_or_default();
     if conf.members().len() > 1 && !essential.is_empty() {
-        return "correct the votes in the file before corosync loads it: with them, the failure of one node costs the quorum".to_owned();
+        return "correct the votes in corosync.conf before loading it, or a single node failure can leave the cluster without quorum".to_owned();
     }
 
     let mut removed = Vec::new();
@@ -186,18 +186,18 @@ fn help(
     }
     let first = if !removed.is_empty() {
         &format!(
-            "first stop the cluster on {}, or add what is missing to `nodelist`: a reload would cut off a running node",
+            "first stop the cluster on {}, or add what is missing to `nodelist` (otherwise a reload cuts off a running node)",
             prose_list(removed, "and")
         )
     } else if differences
         .iter()
         .any(|found| matches!(found, Unloaded::NodeCount(_)))
     {
-        "first stop the cluster on each node that `nodelist` lacks, or add it there: a reload would cut off a running node"
+        "first stop the cluster on any node that is missing from `nodelist`, or add the node there (otherwise a reload cuts off a running node)"
     } else if running.has_quorum_with(conf) {
-        "check that the unloaded settings in corosync.conf are right"
+        "check that the pending changes in corosync.conf are correct"
     } else {
-        "first start the missing nodes: with the votes of the file, the others have no quorum"
+        "first start the missing nodes, or the others will have no quorum once corosync.conf is loaded"
     };
 
     let mut settings: Vec<_> = differences.iter().map(setting).collect();

@@ -1,4 +1,4 @@
-//! `expected-votes-differ`: `expected_votes` is not the sum of the nodes' votes
+//! `expected-votes-differ`: `expected_votes` does not match the total number of votes
 
 use std::cmp::Ordering;
 
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "`expected_votes` is not the sum of the votes of the nodes",
+    summary: "`expected_votes` does not match the total number of votes",
     why: "Corosync uses the written number, not the list. If it is too low, a minority can have \
           quorum: with `expected_votes: 1`, one of four nodes has quorum. Corosync \
           raises the number when it sees more votes, so the problem appears only when the cluster \
@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
 
-        let sum = format!("`expected_votes` is {expected}, but there are {counted} votes");
+        let sum = format!("`expected_votes` is {expected}, but the votes add up to {counted}");
         let finding = match expected.cmp(&counted) {
             Ordering::Equal => continue,
             Ordering::Less => {
@@ -95,10 +95,12 @@ fn check(cx: &mut Context<'_>) {
                 let message = match needed.cmp(&counted) {
                     Ordering::Less => format!("{sum}: quorum needs {needed} of them"),
                     Ordering::Equal => {
-                        format!("{sum}: a majority needs all of them, so any failure ends quorum")
+                        format!("{sum}: quorum needs all of them, so it is lost on any failure")
                     }
                     Ordering::Greater => {
-                        format!("{sum}: they never reach the majority of {needed}")
+                        format!(
+                            "{sum}: the cluster can never reach the {needed} needed for a majority"
+                        )
                     }
                 };
                 Finding::for_corosync_value(conf, entry, message).severity(Severity::Warning)
@@ -110,7 +112,7 @@ fn check(cx: &mut Context<'_>) {
             None => two_node_suffix(cx, conf, conf.members().len()),
         };
         let mut finding = if two_node.is_empty() {
-            finding.help("remove `expected_votes`: corosync counts the nodes")
+            finding.help("remove `expected_votes` and let corosync count the nodes")
         } else {
             finding
                 .help(format!("remove `expected_votes`{two_node}"))

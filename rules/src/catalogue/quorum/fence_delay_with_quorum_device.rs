@@ -1,4 +1,4 @@
-//! `fence-delay-with-quorum-device`: a quorum device makes a fencing delay unnecessary
+//! `fence-delay-with-quorum-device`: a fencing delay is unnecessary with a quorum device
 
 use crate::prelude::*;
 use crate::shared::corosync::has_quorum_device;
@@ -9,7 +9,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A fence device has a delay that the quorum device makes unnecessary",
+    summary: "A fencing delay is unnecessary with a quorum device",
     why: "A delay decides which of two nodes fences first when they lose each other. With a \
           quorum device, only one of them has quorum and can fence. The delay then only prolongs \
           the outage after a node failure.",
@@ -77,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
         };
 
         let message = format!(
-            "the fence device {} waits up to {delay}, but the quorum device already decides which \
+            "{} delays fencing by up to {delay}, but the quorum device already decides which \
              node can fence",
             quote_value(device.id())
         );

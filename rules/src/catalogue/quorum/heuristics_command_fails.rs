@@ -1,4 +1,4 @@
-//! `heuristics-command-fails`: a heuristics command does not end, or needs a shell
+//! `heuristics-command-fails`: a heuristics command never exits or needs a shell
 
 use crate::prelude::*;
 use crate::shared::corosync::{active_heuristics, corosync_confs};
@@ -9,7 +9,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A heuristics command does not end, or needs a shell",
+    summary: "A heuristics command never exits or needs a shell",
     why: "`corosync-qdevice` runs each command without a shell, and kills it after a timeout. The command receives \
           `|`, `&&`, `>` and single quotes as part of its arguments, and `ping` without a count never ends. The \
           heuristics then give the same result on all nodes, and cannot decide a tie.",
@@ -63,21 +63,24 @@ fn check(cx: &mut Context<'_>) {
         for entry in active_heuristics(conf) {
             let (problem, help) = if needs_shell(entry.value) {
                 (
-                    "has shell syntax, but `corosync-qdevice` runs it without a shell",
-                    "put the command into a script, and write the absolute path of the script",
+                    "uses shell syntax, but `corosync-qdevice` runs it without a shell",
+                    format!(
+                        "move the command into a script, and set {} to the script's absolute path",
+                        quote_value(entry.key)
+                    ),
                 )
             } else if is_endless_ping(entry.value) {
                 (
-                    "runs `ping` without a count: it times out on every node",
-                    "add `-c 1` to the command",
+                    "runs `ping` without a count, so it times out on every node",
+                    format!(
+                        "add `-c 1` to the `ping` command in {}",
+                        quote_value(entry.key)
+                    ),
                 )
             } else {
                 continue;
             };
-            let message = format!(
-                "the heuristics command {} {problem}",
-                quote_value(entry.key)
-            );
+            let message = format!("heuristics command {} {problem}", quote_value(entry.key));
             cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
         }
     }

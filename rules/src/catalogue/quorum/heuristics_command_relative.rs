@@ -66,13 +66,17 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             }
             let message = format!(
-                "the command {} of {} has no absolute path: `corosync-qdevice` cannot find it",
+                "{} in {} is not an absolute path, so `corosync-qdevice` cannot find it",
                 quote_value(command),
                 quote_value(&entry_path(conf, entry))
             );
             let mut finding = Finding::for_corosync_value(conf, entry, message);
             finding.primary.span = entry.value_span.part(&(0..command.len()));
-            cx.report(finding.help("write the absolute path of the command"));
+            let help = format!(
+                "use the command's absolute path in {}",
+                quote_value(entry.key)
+            );
+            cx.report(finding.help(help));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! `heuristics-without-command`: the quorum device's heuristics are enabled, but have no command
+//! `heuristics-without-command`: quorum device heuristics are enabled but have no command
 
 use cib_model::internal::{heuristics_commands, heuristics_mode};
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "The heuristics of the quorum device are on, but have no command",
+    summary: "Quorum device heuristics are enabled but have no command",
     why: "Heuristics are commands that each node runs to check its own health, and the result \
           decides a tie. Without a command there is no result, and only the number of nodes \
           decides between the partitions.",
@@ -68,8 +68,8 @@ fn check(cx: &mut Context<'_>) {
         let has_command = heuristics_commands(conf).next().is_some();
         if !has_command {
             let message =
-                "the heuristics of the quorum device have no command: they cannot decide a tie";
-            let help = "add a command `exec_NAME: /path arguments`, or set `mode: off`";
+                "the quorum device's heuristics have no command to run, so they cannot break a tie";
+            let help = "add a command (`exec_NAME: /path arguments`) to the `heuristics` section, or set `mode: off`";
             cx.report(Finding::for_corosync_value(conf, mode, message).help(help));
         }
     }

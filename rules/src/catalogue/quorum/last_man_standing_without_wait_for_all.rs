@@ -52,11 +52,10 @@ fn check(cx: &mut Context<'_>) {
         let entry = conf.value("quorum.last_man_standing").filter(|_| is_on);
         let is_refused = conf.quorum_device().is_some() || conf.is_on("quorum.auto_tie_breaker");
         if let (Some(entry), false, false) = (entry, conf.waits_for_all(), is_refused) {
-            let message =
-                "`last_man_standing` is set without `wait_for_all`: two partitions can have quorum";
+            let message = "`last_man_standing` is set without `wait_for_all`: two partitions can have quorum at the same time";
             cx.report(
                 Finding::for_corosync_value(conf, entry, message)
-                    .help("set `wait_for_all: 1`, too"),
+                    .help("set `wait_for_all: 1` in the `quorum` section"),
             );
         }
     }

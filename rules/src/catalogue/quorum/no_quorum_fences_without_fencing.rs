@@ -63,11 +63,11 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let message = format!(
-        "the policy {} needs fencing, which is disabled: Pacemaker uses `stop`",
+        "quorum policy {} needs fencing, but fencing is disabled: Pacemaker falls back to `stop`",
         quote_value(setting.value.as_str())
     );
     let mut finding = Finding::for_option(&setting, message)
-        .help("enable fencing, or set `no-quorum-policy` to `stop`");
+        .help("enable fencing, or set `no-quorum-policy=stop`");
     if let Some(fencing) = cluster.option("fencing-enabled") {
         finding = finding.related(fencing.value.span(), "fencing is disabled");
     }

@@ -46,10 +46,9 @@ fn check(cx: &mut Context<'_>) {
     let Some((QuorumRisk::FrozenWithoutFencing, setting)) = quorum_risk(cx) else {
         return;
     };
-    let message = "`no-quorum-policy` is `freeze`, but fencing is disabled: after a split, both \
-                   partitions run the same resources";
+    let message = "`no-quorum-policy` is `freeze`, but fencing is disabled: after a network split, both sides will run the same resources";
     let mut finding = Finding::for_option(&setting, message)
-        .help("enable fencing with a device for every node, or set `no-quorum-policy` to `stop`");
+        .help("enable fencing with a device for every node, or set `no-quorum-policy=stop`");
     if let Some(fencing) = cluster.option("fencing-enabled") {
         finding = finding.related(fencing.value.span(), "fencing is disabled");
     }

@@ -1,4 +1,4 @@
-//! `no-quorum-ignored`: a cluster that continues without quorum
+//! `no-quorum-ignored`: quorum loss is ignored
 
 use cib_model::corosync::EvenSplit;
 use cib_model::internal::{device_faults, running_votes, voting_members};
@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "With `no-quorum-policy=ignore`, both partitions continue after a split",
+    summary: "Quorum loss is ignored",
     why: "A partition without quorum continues as if nothing had happened. After a split, the \
           partitions fence each other: healthy nodes go down, and the one that is fenced can do the same after \
           its restart. Clusters of two nodes needed this policy before corosync had `two_node`, and \
@@ -59,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
 
-    let message = "quorum loss is ignored: in a split, each partition fences the other to take over its resources";
+    let message = "quorum loss is ignored: in a network split, each side fences the other to take over its resources";
     let finding = Finding::for_option(&setting, message);
     let two_node = corosync_confs(cx).into_iter().find_map(|conf| {
         let entry = conf.value("quorum.two_node");
@@ -70,12 +70,11 @@ fn check(cx: &mut Context<'_>) {
     // Without `two_node` or a tie breaker there is no fix: a pair would stop everything when a node fails.
     cx.report(match two_node {
         _ if has_uncertain_votes(cx) => finding.help(format!(
-            "first resolve the other findings about corosync, which may have other votes than its \
-             file; then {advice}"
+            "first resolve the other corosync findings, because the votes in use may differ from corosync.conf; then {advice}"
         )),
         Some((file, place)) => finding
             .help(format!(
-                "{advice}: with `two_node`, one of two nodes keeps quorum"
+                "{advice}: `two_node` already lets a single node keep quorum"
             ))
             .related_in(file, place, "this already lets one node keep quorum")
             .fix_by(change),
@@ -91,14 +90,14 @@ fn check(cx: &mut Context<'_>) {
             };
             let condition = match voting_members(cx.cluster) {
                 Some(_) => "",
-                None => " if the cluster has two nodes",
+                None => " if the cluster has two nodes,",
             };
             let first = if relies_on_watchdog(cx.cluster) {
                 two_node_advice(cx.cluster)
             } else {
                 "set `two_node: 1`"
             };
-            let help = format!("{advice}{hint}, but only after these steps{condition}: {first}");
+            let help = format!("{advice}{hint}, but{condition} do this first: {first}");
             finding
                 .help(help)
                 .edits_votes(&[two_node_setting(cx.cluster)])

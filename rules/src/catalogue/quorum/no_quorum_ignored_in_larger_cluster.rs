@@ -1,4 +1,4 @@
-//! `no-quorum-ignored-in-larger-cluster`: three or more nodes that continue without quorum
+//! `no-quorum-ignored-in-larger-cluster`: quorum loss is ignored in a cluster of three or more nodes
 
 use crate::prelude::*;
 use crate::shared::no_quorum::{QuorumRisk, quorum_risk, replace_ignore};
@@ -9,7 +9,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "`no-quorum-policy` is `ignore` in a cluster of more than two nodes",
+    summary: "Quorum loss is ignored in a cluster of three or more nodes",
     why: "A partition without quorum continues as if nothing had happened. With three or more \
           nodes, a majority can decide which partition continues. If the cluster ignores it, a \
           single node that lost its network fences all others, or runs all resources beside them.",
@@ -61,11 +61,11 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let message = format!(
-        "quorum loss is ignored in a cluster of {members} nodes: a single isolated node can fence \
+        "quorum loss is ignored in this {members}-node cluster: a single isolated node can fence \
          the others"
     );
     let (advice, change) = replace_ignore(cx.cluster);
-    let help = format!("{advice}: then only the majority continues");
+    let help = format!("{advice}, so that only the majority continues after a network split");
     cx.report(
         Finding::for_option(&setting, message)
             .help(help)

@@ -1,4 +1,4 @@
-//! `no-quorum-ignored-without-fencing`: neither quorum nor fencing protects the data
+//! `no-quorum-ignored-without-fencing`: quorum loss is ignored and fencing is disabled
 
 use cib_model::internal::Quorum;
 
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "`no-quorum-policy` is `ignore` while fencing is disabled",
+    summary: "Quorum loss is ignored and fencing is disabled",
     why: "After a split, nothing stops the partitions: neither needs quorum, and neither fences \
           the other. Both start the same resources and write to the same data. This is a split \
           brain.",
@@ -54,8 +54,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
 
-    let message = "quorum loss is ignored and fencing is disabled: in a split, both partitions \
-                   run all resources";
+    let message = "quorum loss is ignored and fencing is disabled: in a network split, both sides will run all resources";
     let (advice, change) = replace_ignore(cluster);
     let is_larger = cluster.members().is_some_and(|members| members.len() > 2);
     let has_aid =
@@ -69,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
     } else {
         finding
             .help(format!(
-                "{enable}, and {advice}; two nodes then need `two_node: 1` in corosync.conf"
+                "{enable}, and {advice}; a two-node cluster also needs `two_node: 1` in corosync.conf"
             ))
             .edits_votes(&["quorum.two_node"])
     };

@@ -1,4 +1,4 @@
-//! `no-quorum-not-frozen-with-dlm`: the cluster runs DLM, but `no-quorum-policy` is not `freeze`
+//! `no-quorum-not-frozen-with-dlm`: DLM is in use, but `no-quorum-policy` is not `freeze`
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::NoQuorumPolicy;
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "The cluster runs DLM, but `no-quorum-policy` is not `freeze`",
+    summary: "DLM is in use, but `no-quorum-policy` is not `freeze`",
     why: "DLM cannot stop without quorum, and neither can GFS2, OCFS2 or shared LVM, which depend on it. With \
           the policy `stop`, the stop operations hang until they time out, and the nodes without quorum are \
           fenced.",
@@ -90,11 +90,11 @@ fn check(cx: &mut Context<'_>) {
 
     let place = policy.map_or(own, |setting| setting.value.span());
     let message = format!(
-        "`no-quorum-policy` is `stop`, but DLM ({id}) cannot stop without quorum: the nodes are fenced"
+        "`no-quorum-policy` is `stop`, but DLM ({id}) cannot stop without quorum: nodes that lose quorum will be fenced"
     );
     let mut finding = Finding::new(Subject::new("option", "no-quorum-policy"), place, message)
         .affects_all("option", ["no-quorum-policy"])
-        .help("set `no-quorum-policy` to `freeze`")
+        .help("set `no-quorum-policy=freeze`")
         .fix_by(Change::set(
             ChangeTarget::ClusterOptions,
             "no-quorum-policy",

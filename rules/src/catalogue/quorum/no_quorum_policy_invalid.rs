@@ -82,13 +82,13 @@ fn check(cx: &mut Context<'_>) {
     let message = match named {
         Some(named) if named.since <= cluster.version => return,
         Some(named) => format!(
-            "the policy {} is not supported in Pacemaker {} (new in {}), which uses `stop`",
+            "quorum policy {} needs Pacemaker {} or later: Pacemaker {} falls back to `stop`",
             quote_value(value),
-            cluster.version,
-            named.since
+            named.since,
+            cluster.version
         ),
         None => format!(
-            "`no-quorum-policy` cannot be {}: Pacemaker uses the default, `stop`",
+            "`no-quorum-policy` has invalid value {}, so Pacemaker uses the default, `stop`",
             quote_value(value)
         ),
     };
@@ -96,7 +96,7 @@ fn check(cx: &mut Context<'_>) {
     let meant = suggest(value, known())
         .filter(|meant| *meant != "ignore" || cluster.is_before_corosync_2());
     let help = match meant {
-        Some(meant) => format!("did you mean `{meant}`?"),
+        Some(meant) => format!("did you mean `no-quorum-policy={meant}`?"),
         None => replace_ignore(cluster).0.to_owned(),
     };
     let mut finding = Finding::for_option(&setting, message).help(help);

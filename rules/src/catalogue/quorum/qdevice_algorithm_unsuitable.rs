@@ -1,4 +1,4 @@
-//! `qdevice-algorithm-unsuitable`: the algorithm of the quorum device does not suit the number of nodes
+//! `qdevice-algorithm-unsuitable`: the quorum device's algorithm does not suit the cluster
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "The algorithm of the quorum device does not suit the number of nodes",
+    summary: "The quorum device's algorithm does not suit the cluster",
     why: "`ffsplit`, the default, decides between two equal halves. With an odd number of nodes, its vote only \
           raises the quorum: the cluster survives no further failure, and one less while the device is down. \
           `2nodelms` refuses a cluster that does not have two nodes, and `test` is only for developers.",
@@ -95,18 +95,18 @@ fn check(cx: &mut Context<'_>) {
             "ffsplit" if has_odd_votes && nodes > 2 => (
                 Severity::Warning,
                 format!(
-                    "`ffsplit` needs an even number of nodes: with {nodes}, the quorum device only raises the quorum"
+                    "`ffsplit` needs an even number of nodes, but the cluster has {nodes}: the quorum device only raises the number of votes needed"
                 ),
             ),
             "2nodelms" if nodes > 2 => (
                 Severity::Error,
                 format!(
-                    "`2nodelms` needs two nodes: with {nodes}, the quorum device gives no vote"
+                    "`2nodelms` needs exactly two nodes, but the cluster has {nodes}: the quorum device will not vote"
                 ),
             ),
             "test" => (
                 Severity::Error,
-                "the algorithm `test` is only for developers: `corosync-qdevice` refuses to start"
+                "the `test` algorithm is for developers only, so `corosync-qdevice` refuses to start"
                     .to_owned(),
             ),
             _ => continue,
@@ -114,7 +114,7 @@ fn check(cx: &mut Context<'_>) {
         let help = if has_odd_votes {
             "remove the quorum device, or set `algorithm: lms` and remove `votes`"
         } else {
-            "set `algorithm: ffsplit` and `votes: 1`"
+            "set `algorithm: ffsplit` and `votes: 1` for the quorum device"
         };
         let fits = |nodes: usize| device.algorithm() == "ffsplit" && nodes.is_multiple_of(2);
         let help = unless_entries_are_stale(cx, conf, fits, help);

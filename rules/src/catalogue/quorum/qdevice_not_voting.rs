@@ -83,12 +83,12 @@ fn check(cx: &mut Context<'_>) {
     }
     if let Some(nodes) = names(&[DeviceState::NotVoting]) {
         steps.push(format!(
-            "start `corosync-qnetd` on the host of the device; if it runs, `corosync-qdevice-tool -s -v` on {nodes} shows the connection and the heuristics"
+            "start `corosync-qnetd` on the quorum device's host; if it is already running, check the connection and heuristics with `corosync-qdevice-tool -s -v` on {nodes}"
         ));
     }
 
     let message = format!(
-        "the quorum device does not vote for {}: corosync expects {} votes, but counts only those of the nodes",
+        "the quorum device is not voting for {}: corosync expects {} votes but gets only the nodes' own",
         names(&[DeviceState::NotRunning, DeviceState::NotVoting]).unwrap_or_default(),
         running.expected_votes
     );

@@ -1,4 +1,4 @@
-//! `qdevice-setting-refused`: a setting that corosync-qdevice rejects
+//! `qdevice-setting-refused`: a quorum device setting is invalid or missing
 
 use cib_model::corosync::Entry;
 use cib_model::internal::{DeviceFault, device_faults};
@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "`corosync-qdevice` refuses to start because of an invalid setting",
+    summary: "A quorum device setting is invalid or missing",
     why: "`corosync-qdevice` reads its own part of corosync.conf when it starts, so neither \
           corosync nor `corosync -t` reports the mistake. Without it, the votes of the quorum \
           device are missing, and the cluster may not survive the loss of a node.",
@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
-const TIE_BREAKER_HELP: &str = "write `lowest`, `highest` or the `nodeid` of a node";
+const TIE_BREAKER_HELP: &str = "set `tie_breaker` to `lowest`, `highest` or a node's `nodeid`";
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
@@ -72,37 +72,40 @@ fn check(cx: &mut Context<'_>) {
 fn finding(conf: &ConfFile<'_>, fault: DeviceFault, entry: &Entry<'_>) -> Option<Finding> {
     let name = entry.key;
     let path = quote_value(&entry_path(conf, entry));
-    let invalid = format!("{path} cannot be {}", quote_value(entry.value));
+    let invalid = format!("{path} has invalid value {}", quote_value(entry.value));
     let (problem, help): (String, String) = match fault {
-        DeviceFault::InvalidValue => (invalid, allowed_values_help(&conf.known_key(entry)?.kind)),
+        DeviceFault::InvalidValue => {
+            let allowed = allowed_values_help(&conf.known_key(entry)?.kind);
+            (invalid, format!("for `{name}`, {allowed}"))
+        }
         DeviceFault::OutOfRange(..) if name == "port" => (
             invalid,
-            "write the port of `corosync-qnetd`, or remove `port`".into(),
+            "set `port` to the port that `corosync-qnetd` listens on, or remove the setting".into(),
         ),
         DeviceFault::OutOfRange(least, most) => (
-            format!("`{name}` must be {least} to {most} ms"),
-            format!("write the time in milliseconds, or remove `{name}`"),
+            format!("`{name}` must be between {least} and {most} ms"),
+            format!("specify `{name}` in milliseconds, or remove it"),
         ),
         DeviceFault::ZeroTimeout => (
             invalid,
-            "write the time in milliseconds, or remove `timeout`".into(),
+            "specify `timeout` in milliseconds, or remove it".into(),
         ),
         DeviceFault::NoHost => (
             "the quorum device has no `net.host`".into(),
             "set `net.host` to the host that runs `corosync-qnetd`".into(),
         ),
-        DeviceFault::InvalidHost => (invalid, HOST_HELP.into()),
+        DeviceFault::InvalidHost => (invalid, format!("for `{name}`, {HOST_HELP}")),
         DeviceFault::NoClusterName => (
-            "the quorum device needs `totem.cluster_name`".into(),
-            "set `cluster_name` in `totem`".into(),
+            "the quorum device needs `totem.cluster_name`, which is not set".into(),
+            "set `cluster_name` in the `totem` section".into(),
         ),
         DeviceFault::WrongIpVersion => (
-            "`force_ip_version` excludes the address in `host`".into(),
+            "`force_ip_version` does not match the address in `host`".into(),
             "remove `force_ip_version`".into(),
         ),
         DeviceFault::EmptyCommand => (
             format!("{path} is empty"),
-            format!("write a command, or remove {}", quote_value(name)),
+            format!("set {} to a command, or remove it", quote_value(name)),
         ),
         DeviceFault::InvalidTieBreaker => (invalid, TIE_BREAKER_HELP.into()),
         // `qdevice-votes-mismatch` and `qdevice-algorithm-unsuitable` report these.
@@ -136,7 +139,7 @@ fn unknown_tie_breaker(conf: &ConfFile<'_>) -> Option<Finding> {
         return None;
     }
     let message = format!(
-        "the tie breaker {} is not the id of a node",
+        "the quorum device's tie breaker {} does not match any node id",
         quote_value(entry.value)
     );
     Some(Finding::for_corosync_value(conf, entry, message).help(TIE_BREAKER_HELP))

@@ -1,4 +1,4 @@
-//! `qdevice-votes-mismatch`: the votes of the quorum device do not suit its algorithm
+//! `qdevice-votes-mismatch`: the votes do not suit the quorum device's algorithm
 
 use cib_model::internal::{DeviceFault, device_faults};
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "The votes of the quorum device do not fit its algorithm",
+    summary: "The votes do not suit the quorum device's algorithm",
     why: "With `ffsplit`, the default algorithm, `corosync-qdevice` exits unless the device has `votes: 1` and \
           each node has one vote. Corosync still expects the votes of the device, so the loss of one node can \
           end quorum. `lms` needs the default, which is the number of nodes minus one.",
@@ -75,16 +75,18 @@ fn check(cx: &mut Context<'_>) {
         for (fault, entry) in device_faults(conf) {
             let (need, help) = match fault {
                 DeviceFault::DeviceVotes => (
-                    "`votes: 1` for the quorum device",
+                    "the quorum device to have `votes: 1`",
                     "set `votes: 1` for the quorum device",
                 ),
                 DeviceFault::NodeVotes => (
-                    "one vote for each node",
+                    "every node to have exactly one vote",
                     "remove `quorum_votes` from all nodes",
                 ),
                 _ => continue,
             };
-            let message = format!("`ffsplit` needs {need}: `corosync-qdevice` refuses to start");
+            let message = format!(
+                "the `ffsplit` algorithm requires {need}, so `corosync-qdevice` refuses to start"
+            );
             cx.report(
                 Finding::for_corosync_value(conf, entry, message)
                     .severity(Severity::Error)
@@ -103,8 +105,9 @@ fn check_lms(conf: &ConfFile<'_>) -> Option<Finding> {
     if conf.quorum_device()?.algorithm() != "lms" || votes == default {
         return None;
     }
-    let message =
-        format!("the quorum device has {votes} votes, but `lms` needs {default} in this cluster");
+    let message = format!(
+        "the quorum device's vote count is {votes}, but the `lms` algorithm needs {default} in this cluster"
+    );
     Some(
         Finding::for_corosync_value(conf, entry, message)
             .help("remove `votes` from the quorum device"),

@@ -56,7 +56,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         if conf.quorum_device().is_none() {
-            let message = "the quorum device has no `model`: corosync ignores it";
+            let message = "the quorum device has no `model`, so corosync ignores it";
             let finding = Finding::for_corosync_setting(
                 conf.file,
                 "quorum.device.model",
@@ -65,12 +65,12 @@ fn check(cx: &mut Context<'_>) {
             );
             // Corosync refuses to start with both a quorum device and `two_node`.
             let keep = if conf.is_on("quorum.two_node") {
-                "set `model: net` and remove `two_node`"
+                "set `model: net` for the quorum device and remove `two_node`"
             } else {
-                "set `model: net`"
+                "set `model: net` for the quorum device"
             };
             let two_node = two_node_suffix(cx, conf, conf.members().len());
-            let remove = format!("remove the section `device`{two_node}");
+            let remove = format!("remove the `device` section{two_node}");
             // Without a host, the model alone gives no vote.
             cx.report(finding.help(match conf.value("quorum.device.net.host") {
                 Some(_) => format!("{keep}; or {remove}"),

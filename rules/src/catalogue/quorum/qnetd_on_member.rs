@@ -1,4 +1,4 @@
-//! `qnetd-on-member`: a quorum device on a cluster node
+//! `qnetd-on-member`: the quorum device depends on a cluster node
 
 use cib_model::internal::{Consumer, fencing_members};
 use cib_model::libvirt::is_loopback;
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "The quorum device runs on a cluster node",
+    summary: "The quorum device depends on a cluster node",
     why: "The quorum device must decide from outside which partition continues. On a cluster \
           node, it fails together with that node, and its vote is lost: the other node has no \
           quorum, in exactly the case for which the device was set up. The same applies to a floating \
@@ -75,8 +75,7 @@ quorum {
 
 pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
-const HELP: &str =
-    "run `corosync-qnetd` on a host outside the cluster, and write that host in `host`";
+const HELP: &str = "run `corosync-qnetd` on a machine outside the cluster, and point `host` at it";
 
 fn check(cx: &mut Context<'_>) {
     check_resources(cx);
@@ -100,7 +99,7 @@ fn check(cx: &mut Context<'_>) {
         }
 
         let message = format!(
-            "the host {} of the quorum device is a cluster node: both fail together",
+            "the quorum device runs on a cluster node ({}): if that node fails, so does the device",
             quote_value(host.value)
         );
         let mut finding = Finding::for_corosync_value(conf, host, message).help(HELP);
@@ -117,7 +116,7 @@ fn check_resources(cx: &mut Context<'_>) {
     for need in cx.infrastructure_needs().iter() {
         if matches!(need.consumer, Consumer::QuorumDevice) {
             let message = format!(
-                "the quorum device needs {}: it fails with the node that runs this resource",
+                "the quorum device depends on {}: if the node running that resource fails, so does the quorum device",
                 describe_need(need)
             );
             let finding = Finding::for_corosync_setting(

@@ -117,8 +117,8 @@ fn check(cx: &mut Context<'_>) {
 
         cx.report(match arbiter {
             Some((file, span)) => finding(&host, guests, Some("the quorum device"))
-                .related_in(file, span, "the host of the quorum device")
-                .help("run `corosync-qnetd` on a host that runs no cluster node, and write that host in `host`")
+                .related_in(file, span, "the quorum device runs here")
+                .help("run `corosync-qnetd` on a machine that hosts no cluster node, and point `host` at it")
                 .edits_votes(&["quorum.device.net.host"]),
 None => finding(&host, guests, None).help(distribution_advice(members.len())),
         });
@@ -158,7 +158,7 @@ fn finding(host: &Hypervisor<'_>, mut voters: Vec<String>, arbiter: Option<&str>
     }
     voters.extend(arbiter.map(str::to_owned));
     let message = format!(
-        "the hypervisor {} runs {}: if it fails, the other nodes lose quorum",
+        "hypervisor {} hosts {}: if it fails, the other nodes lose quorum",
         quote_value(host.host),
         prose_list(voters.into_iter(), "and")
     );

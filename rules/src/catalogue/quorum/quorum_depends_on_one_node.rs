@@ -1,4 +1,4 @@
-//! `quorum-depends-on-one-node`: the cluster loses quorum when one particular node fails
+//! `quorum-depends-on-one-node`: a single failure can leave the cluster without quorum
 
 use cib_model::cluster::NoQuorumPolicy;
 use cib_model::corosync::Member;
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "The cluster loses quorum when one particular node fails",
+    summary: "A single failure can leave the cluster without quorum",
     why: "A node with half of the votes or more is a single point of failure: without it, the other nodes have \
           no quorum and stop all resources. With two nodes, `auto_tie_breaker` has the same effect, because \
           only the node that it selects can run alone. If `auto_tie_breaker_node` names no existing node, no \
@@ -97,8 +97,8 @@ fn check(cx: &mut Context<'_>) {
 fn check_tie_breaker_node(conf: &ConfFile<'_>) -> Option<Finding> {
     let entry = conf.value("quorum.auto_tie_breaker_node")?;
     (conf.is_on("quorum.auto_tie_breaker") && conf.tie_breaker_id().is_none()).then(|| {
-        let message = "`auto_tie_breaker_node` names no node: with half of the votes, no partition keeps quorum";
-        Finding::for_corosync_value(conf, entry, message).help("write the `nodeid` of a node, `lowest` or `highest`")
+        let message = "`auto_tie_breaker_node` does not match any node: if the votes split evenly, neither side keeps quorum";
+        Finding::for_corosync_value(conf, entry, message).help("set `auto_tie_breaker_node` to `lowest`, `highest` or a node's `nodeid`")
     })
 }
 
@@ -114,7 +114,7 @@ fn check_node_votes(
         .find(|weighted| weighted.votes() != 1)?
         .value("quorum_votes")?;
     let message = format!(
-        "the node {} has {} of {} votes: if it fails, the other nodes lose quorum",
+        "{} holds {} of {} votes: if it fails, the other nodes lose quorum",
         quote_value(member.label()),
         member.votes(),
         conf.counted_votes()?
@@ -129,7 +129,7 @@ fn check_node_votes(
             .edits_votes(&[two_node_setting(cx.cluster)])
     } else {
         finding
-            .help("remove `quorum_votes`: every node then has one vote")
+            .help("remove `quorum_votes` so that every node has one vote")
             .edits_votes(&["nodelist"])
     })
 }
@@ -145,7 +145,7 @@ fn check_auto_tie_breaker(
     let entry =
         entry.filter(|_| conf.is_on("quorum.auto_tie_breaker") && conf.members().len() == 2)?;
     let message = format!(
-        "`auto_tie_breaker` gives quorum only to {}: if this node fails, the other one stops all resources",
+        "`auto_tie_breaker` lets only {} keep quorum on its own: if it fails, the other node stops all resources",
         quote_value(member.label())
     );
     let node_setting = match conf.value("quorum.auto_tie_breaker_node") {

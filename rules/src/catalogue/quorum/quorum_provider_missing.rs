@@ -1,4 +1,4 @@
-//! `quorum-provider-missing`: `corosync.conf` has no quorum provider
+//! `quorum-provider-missing`: no valid quorum provider is set in corosync.conf
 
 use cib_model::Span;
 use cib_model::corosync::Generation;
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "corosync.conf has no quorum provider: Pacemaker does not work",
+    summary: "No valid quorum provider is set in corosync.conf",
     why: "Without a quorum provider, corosync does not report whether the cluster has quorum. Pacemaker 2.1 then logs \"Corosync quorum is not configured\", elects no DC and starts no resources. With an unknown provider, corosync itself refuses to start. \
           The only provider is `corosync_votequorum`. Corosync 1 needed none, because Pacemaker ran as its \
           plugin. In a file written for corosync 1, \
@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
             Some((entry, key)) if key.kind.allows(entry.value) || entry.is_hidden() => continue,
             Some((entry, _)) => {
                 let message = format!(
-                    "{} is not a quorum provider: corosync refuses to start",
+                    "{} is not a valid quorum provider, so corosync refuses to start",
                     quote_value(entry.value)
                 );
                 Finding::for_corosync_value(conf, entry, message)
@@ -85,7 +85,8 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             }
             None => {
-                let message = "the quorum provider is missing: Pacemaker starts no resources";
+                let message =
+                    "no quorum provider is set, so Pacemaker will not start any resources";
                 Finding::for_corosync_setting(conf.file, NAME, place.span, message)
             }
         };
@@ -99,16 +100,14 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             finding
                 .severity(severity)
-                .help("set `provider: corosync_votequorum` in the section `quorum`"),
+                .help("set `provider: corosync_votequorum` in the `quorum` section"),
         );
     }
 }
 
 fn corosync_1_finding(cx: &Context<'_>, conf: &ConfFile<'_>, span: Span) -> Finding {
-    let message = "this file is for corosync 1, where the Pacemaker plugin provides quorum: with corosync 2 \
-                   and later, Pacemaker starts no resources";
-    let help = "before you use corosync 2 or later, write a new file with a `nodelist` and the quorum provider \
-                `corosync_votequorum`";
+    let message = "this file was written for corosync 1 and relies on the Pacemaker plugin for quorum: with corosync 2 and later, Pacemaker will not start any resources";
+    let help = "before moving to corosync 2 or later, create a new corosync.conf with a `nodelist` and the `corosync_votequorum` quorum provider";
     let runs_corosync_1 = conf.release().is_some() || cx.cluster.is_before_corosync_2();
     Finding::for_corosync_setting(conf.file, NAME, span, message)
         .severity(if runs_corosync_1 {

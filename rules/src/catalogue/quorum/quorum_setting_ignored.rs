@@ -1,4 +1,4 @@
-//! `quorum-setting-ignored`: a quorum setting without effect
+//! `quorum-setting-ignored`: a setting in the `quorum` section has no effect
 
 use cib_model::corosync::{CorosyncConf, Member};
 use cib_model::internal::heuristics_commands;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A setting in the section `quorum` has no effect",
+    summary: "A setting in the `quorum` section has no effect",
     why: "Some settings turn each other off. `auto_tie_breaker` turns off `two_node`. It is \
           itself turned off if the nodes have an odd number of votes and `wait_for_all` is off. \
           `last_man_standing` is turned off if a node does not have exactly one vote. Corosync \
@@ -97,7 +97,7 @@ fn check_heuristics(conf: &ConfFile<'_>) -> Option<Finding> {
     }
     let command = heuristics_commands(conf).next()?;
     let message = format!(
-        "the heuristics command {} never runs: `mode` is `off` by default",
+        "heuristics command {} never runs: `mode` is not set and defaults to `off`",
         quote_value(command.key)
     );
     let help = "set `mode: on` or `mode: sync` in `heuristics`, or remove the section";
@@ -139,7 +139,7 @@ fn ignored_settings(conf: &CorosyncConf<'_>) -> Vec<(&'static str, &'static str,
     {
         found.push((
             "last_man_standing",
-            "`last_man_standing` has no effect: at least one node has no vote, or several",
+            "`last_man_standing` has no effect: not every node has exactly one vote",
             "remove `last_man_standing`, or give every node one vote, which takes effect when the whole cluster next starts",
         ));
     }

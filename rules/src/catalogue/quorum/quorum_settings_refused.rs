@@ -1,4 +1,4 @@
-//! `quorum-settings-refused`: quorum settings that exclude each other
+//! `quorum-settings-refused`: conflicting `quorum` settings keep corosync from starting
 
 use cib_model::corosync::{CorosyncConf, Entry};
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "Corosync refuses to start because `quorum` settings exclude each other",
+    summary: "Conflicting `quorum` settings keep corosync from starting",
     why: "A quorum device replaces `two_node`, `last_man_standing`, `auto_tie_breaker` and \
           `allow_downscale`. With both, corosync stops with \"failed to initialize\"; `corosync \
           -t` does not notice. The same happens if corosync cannot calculate the votes of the \
@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
                 };
 
                 let message = format!(
-                    "{} and a quorum device exclude each other: corosync refuses to start",
+                    "{} cannot be combined with a quorum device: corosync refuses to start",
                     quote_value(&entry_path(conf, entry))
                 );
                 cx.report(
@@ -90,8 +90,7 @@ fn check(cx: &mut Context<'_>) {
                 );
             }
         } else if let Some(entry) = conflicting_tie_breaker(conf) {
-            let message = "`auto_tie_breaker` and `last_man_standing` exclude each other with an \
-                           odd number of votes: corosync refuses to start";
+            let message = "`auto_tie_breaker` cannot be combined with `last_man_standing` when the number of votes is odd: corosync refuses to start";
             let help = "set `wait_for_all: 1`, or remove `last_man_standing`";
             cx.report(
                 Finding::for_corosync_value(conf, entry, message)
@@ -110,7 +109,7 @@ fn check_device_votes<'a, 'c>(
     let expected = conf.positive_number("quorum.expected_votes");
     match (expected, device.votes()) {
         (Some(_), None) => {
-            let message = "`expected_votes` needs the `votes` of the quorum device: corosync \
+            let message = "`expected_votes` is set, but the quorum device has no `votes` setting: corosync \
                            refuses to start";
             let entry = conf.value("quorum.expected_votes")?;
             Some((
@@ -131,8 +130,7 @@ fn check_device_votes<'a, 'c>(
             let members = conf.members();
             let nodes = conf.node_votes()?;
             (nodes != members.len() as u64).then(|| {
-                let message = "a node does not have exactly one vote, and the quorum device has \
-                               no `votes`: corosync refuses to start";
+                let message = "the quorum device has no `votes` setting, which is required unless every node has exactly one vote: corosync refuses to start";
                 (
                     device.model,
                     message.to_owned(),

@@ -1,4 +1,4 @@
-//! `two-node-in-other-cluster`: `two_node` is set in a cluster that does not have two nodes
+//! `two-node-in-other-cluster`: `two_node` is on, but the cluster does not have two nodes
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "`two_node` is set in a cluster that does not have two nodes",
+    summary: "`two_node` is on, but the cluster does not have two nodes",
     why: "With `two_node: 1`, every partition of one or two nodes has quorum. In a cluster of \
           three, a node that lost its network continues beside the other two: both partitions run \
           the same services and fence each other. Corosync 3.1 gives one of three nodes \
@@ -72,13 +72,12 @@ fn check(cx: &mut Context<'_>) {
         let finding = match count {
             0 | 2 => continue,
             1 => {
-                let message = "`two_node` is on, but the cluster has one node";
+                let message = "`two_node` is on, but the cluster has only one node";
                 Finding::for_corosync_value(conf, entry, message).severity(Severity::Info)
             }
             _ => {
                 let message = format!(
-                    "`two_node` is on, but the cluster has {count} nodes: a single isolated node \
-                     has quorum, too"
+                    "`two_node` is on, but the cluster has {count} nodes: even a single isolated node keeps quorum"
                 );
                 Finding::for_corosync_value(conf, entry, message)
             }

@@ -1,4 +1,4 @@
-//! `two-node-missing`: a two-node cluster does not set `two_node`
+//! `two-node-missing`: `two_node` is not set in a two-node cluster
 
 use cib_model::cluster::NoQuorumPolicy;
 use cib_model::corosync::Entry;
@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A cluster of two nodes does not set `two_node`",
+    summary: "`two_node` is not set in a two-node cluster",
     why: "The majority of two votes is two. When one node is lost, the other has no quorum and, \
           with the default `no-quorum-policy`, stops all resources: the cluster is less available \
           than a single node. With `two_node: 1` one vote is enough, and fencing decides which \
@@ -84,8 +84,7 @@ quorum {
 
 pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
-const MESSAGE: &str =
-    "`two_node` is not set: when one of the two nodes is lost, the other has no quorum";
+const MESSAGE: &str = "`two_node` is not set: if either node fails, the other loses quorum";
 
 fn check(cx: &mut Context<'_>) {
     let ignored = match cx.cluster.no_quorum_policy_at(cx.now) {
@@ -116,7 +115,7 @@ fn check(cx: &mut Context<'_>) {
 
         let message = match ignored {
             Some(_) => {
-                "`two_node` is not set: a single node has no quorum, and continues only because \
+                "`two_node` is not set: a node on its own has no quorum and keeps running only because \
                  of `no-quorum-policy=ignore`"
             }
             None => MESSAGE,
@@ -133,7 +132,7 @@ fn check(cx: &mut Context<'_>) {
             finding = finding.related_in(
                 cib_model::input::FileId::Cib,
                 span,
-                "a single node continues because of this",
+                "this keeps a single node running",
             );
         }
         cx.report(finding);
@@ -148,7 +147,7 @@ fn advise(cx: &Context<'_>, finding: Finding) -> Finding {
         .members()
         .is_some_and(|members| members.len() > 2)
     {
-        help = format!("only if you add no third node to `nodelist`, {help}");
+        help = format!("unless you are adding a third node to `nodelist`, {help}");
     }
     finding
         .help(help)
@@ -187,9 +186,9 @@ fn on_openais(cx: &Context<'_>) -> Option<Finding> {
         return None;
     }
 
-    let message = "openais has no `two_node`, and quorum loss is not ignored: when one of the two nodes is lost, the other recovers nothing";
+    let message = "openais does not support `two_node`, and quorum loss is not ignored: if either node fails, the other will not take over its resources";
     Some(
         Finding::for_option(&stack, message)
-            .help("check that fencing works, then set `no-quorum-policy` to `ignore`"),
+            .help("check that fencing works; then set `no-quorum-policy=ignore`"),
     )
 }

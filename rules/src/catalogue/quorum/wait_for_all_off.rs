@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "`wait_for_all` is off in a cluster of two nodes",
+    summary: "`wait_for_all` is off in a two-node cluster",
     why: "`two_node` turns on `wait_for_all`: a node that starts and does not see the other one \
           waits for it. With `wait_for_all: 0` it has quorum at once, and fences the other node \
           before it starts any resource. If the network is down, the nodes fence each other again \
@@ -59,10 +59,9 @@ fn check(cx: &mut Context<'_>) {
         if entry.number() != Some(0) || !(conf.is_two_node() || gets_two_node(cx, conf)) {
             continue;
         }
-        let message = "`wait_for_all` is off: a node that starts alone has quorum at once and \
-                       fences the other";
+        let message = "`wait_for_all` is off: a node that starts alone immediately gets quorum and fences the other";
         let mut finding = Finding::for_corosync_value(conf, entry, message)
-            .help("remove `wait_for_all`: `two_node` turns it on");
+            .help("remove `wait_for_all` so that `two_node` turns it on automatically");
         if let Some(two_node) = conf.value("quorum.two_node") {
             finding = finding.related(two_node.value_span, "one vote is enough");
         }

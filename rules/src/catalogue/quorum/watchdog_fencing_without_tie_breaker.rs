@@ -1,4 +1,4 @@
-//! `watchdog-fencing-without-tie-breaker`: watchdog fencing has no tie breaker for an even number of votes
+//! `watchdog-fencing-without-tie-breaker`: watchdog fencing has no tie breaker for an even split
 
 use cib_model::input::FileId;
 use cib_model::internal::has_diskless_sbd;
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "Watchdog fencing needs a tie breaker for an even number of votes",
+    summary: "Watchdog fencing has no tie breaker for an even split",
     why: "Without a shared disk, sbd resets a node that loses quorum, even if the cluster has other fence \
           devices. If an even number of nodes splits into two halves, neither has quorum, and all nodes reset. \
           sbd does not trust `two_node`: when one of the two nodes fails or stops, it resets the other.",
@@ -90,11 +90,10 @@ fn check(cx: &mut Context<'_>) {
 
         let two_node = conf.value("quorum.two_node").filter(|_| conf.is_two_node());
         let finding = if let Some(entry) = two_node {
-            let message = "sbd has no disk, and does not trust `two_node`: when one node is lost, it resets the other";
+            let message = "diskless sbd does not trust `two_node`: if one node goes down, sbd resets the other";
             Finding::for_corosync_value(conf, entry, message)
         } else {
-            let message =
-                "in a split into two halves, neither has quorum: watchdog fencing resets all nodes";
+            let message = "watchdog fencing has no tie breaker: if the cluster splits in half, neither side has quorum and every node is reset";
             Finding::for_corosync_setting(
                 conf.file,
                 "quorum.auto_tie_breaker",

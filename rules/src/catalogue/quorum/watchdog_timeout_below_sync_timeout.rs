@@ -1,4 +1,4 @@
-//! `watchdog-timeout-below-sync-timeout`: a watchdog resets nodes while they wait for the quorum device
+//! `watchdog-timeout-below-sync-timeout`: the watchdog can expire before the quorum device votes
 
 use cib_model::cluster::WatchdogTimeout;
 use cib_model::corosync::Entry;
@@ -16,7 +16,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "The watchdog can reset nodes while corosync waits for the quorum device",
+    summary: "The watchdog can expire before the quorum device votes",
     why: "When a node is lost, corosync waits for the vote of the quorum device, up to `sync_timeout` (30s by default). \
           If the watchdog timeout is shorter, SBD can reset the remaining nodes in the meantime: the loss of one \
           node stops the cluster. crmsh therefore sets a longer watchdog timeout when it adds a quorum device.",
@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
     };
 
     let message = format!(
-        "a watchdog resets its node in less than {given}, but corosync waits up to {waits} for the quorum device"
+        "the watchdog resets a node in less than {given}, but corosync waits up to {waits} for the quorum device"
     );
 
     // Each timeout must grow with the one before it, or the fencer gives up before the watchdog has acted.
