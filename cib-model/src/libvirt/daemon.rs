@@ -73,28 +73,28 @@ pub struct DaemonProblem<'c> {
 #[non_exhaustive]
 pub enum DaemonProblemKind {
     /// A line does not start with a setting name.
-    #[error("does not start with the name of a setting")]
+    #[error("does not start with a setting name")]
     Name,
     /// The name is not followed by `=` on the same line.
-    #[error("has no `=` after the name")]
+    #[error("is not followed by `=`")]
     Assignment,
     /// The `=` is not followed by a value on the same line.
     #[error("has no value")]
     NoValue,
     /// An unquoted value that is not a number.
-    #[error("has a value without quotes")]
+    #[error("has an unquoted value")]
     Bare,
     /// A string that is not closed on its line.
-    #[error("has a text without a closing quote")]
+    #[error("is missing a closing quote")]
     Quote,
     /// A list without `]`.
-    #[error("has a list without a closing `]`")]
+    #[error("is missing the `]` that closes its list")]
     List,
     /// No comma between two values of a list.
-    #[error("has no comma between two values of a list")]
+    #[error("is missing a comma between two list items")]
     Comma,
     /// A comma without a value before it, or a comment in a list.
-    #[error("has a list with text that is not a value")]
+    #[error("has something other than a value in its list")]
     Item,
     /// The value is followed by text other than a comment.
     #[error("has extra text after the value")]

@@ -82,10 +82,10 @@ pub enum UriErrorKind {
     #[error("is empty")]
     Empty,
     /// Whitespace, at which the agent's shell would split the URI.
-    #[error("has a space in it")]
+    #[error("contains a space")]
     Blank,
     /// A character that is not allowed in a URI.
-    #[error("has a character that no URI may have; write it as %XX")]
+    #[error("contains a character that must be encoded as %XX")]
     Character,
     /// A `%` without two hexadecimal digits.
     #[error("has a `%` that is not followed by two hexadecimal digits")]
@@ -100,7 +100,7 @@ pub enum UriErrorKind {
     #[error("has no driver before the `:`")]
     Driver,
     /// The driver or transport contains an invalid character, such as an underscore.
-    #[error("has a character that no driver or transport may have")]
+    #[error("has an invalid character in the driver or transport")]
     Scheme,
     /// The transport after `+` is missing.
     #[error("has no transport after the `+`")]
@@ -110,13 +110,13 @@ pub enum UriErrorKind {
     #[error("has no `//` after the driver")]
     NoAuthority,
     /// A second `@`. libvirt either rejects the URI or treats the end of a password as the host.
-    #[error("has more than one `@`; write one that belongs to the user as %40")]
+    #[error("has more than one `@`; encode any in the user name as %40")]
     At,
     /// A host is given with the transport `unix`.
-    #[error("has a host, which the transport `unix` cannot have")]
+    #[error("has a host, which the `unix` transport does not allow")]
     SocketHost,
     /// A `[` without `]`.
-    #[error("has an IPv6 address whose `[` is not closed")]
+    #[error("has an IPv6 address with an unclosed `[`")]
     Bracket,
     /// A `[` or `]` that is not around a host.
     #[error("has a `[` or `]` that does not enclose an IPv6 address")]
@@ -125,7 +125,7 @@ pub enum UriErrorKind {
     #[error("has a port that is not a number from 1 to 65535")]
     Port,
     /// Quotation marks around the URI, which the agent passes on to libvirt.
-    #[error("has quotation marks around it")]
+    #[error("is wrapped in quotation marks")]
     Quoted,
     /// A placeholder such as `<host>` or `${HOST}`.
     #[error("has a placeholder that was not filled in")]
@@ -162,10 +162,10 @@ impl UriErrorKind {
     /// Returns advice for this kind of error, if there is any more specific than the general URI syntax.
     pub fn help(self) -> Option<&'static str> {
         match self {
-            Self::Quoted => Some("remove the quotation marks"),
+            Self::Quoted => Some("remove the quotation marks around the URI"),
             Self::Placeholder => Some("replace the placeholder with its value"),
             Self::UnbracketedAddress => Some("put the address in brackets, as in `[2001:db8::1]`"),
-            Self::EmptyUser => Some("write the user before the `@`, such as `root`"),
+            Self::EmptyUser => Some("add a user name before the `@`, such as `root`"),
             _ => None,
         }
     }

@@ -16,7 +16,7 @@ pub(crate) fn report_defects(cx: &mut Context<'_>, kind: DefectKind) {
         }
 
         let message = format!(
-            "the {} of the fence device {} {}",
+            "{} on {} {}",
             quote_value(setting.name),
             quote_value(device.id()),
             defect.problem
@@ -36,7 +36,7 @@ pub(crate) fn report_defects(cx: &mut Context<'_>, kind: DefectKind) {
         if let Some(replacement) = &defect.replacement {
             let mut edits = cx.cluster.edits();
             edits.set_part(setting.value, &defect.range, replacement);
-            let title = format!("write {} in `{}`", quote_value(replacement), setting.name);
+            let title = format!("use {} in `{}`", quote_value(replacement), setting.name);
             finding = finding.fix(Fix::new(Safety::Unsafe, title, edits));
         } else if defect.is_fatal {
             finding = finding.corrected_by_other_value(setting);

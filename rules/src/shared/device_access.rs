@@ -101,7 +101,7 @@ impl<'c> Exclusions<'c> {
         !self.removable.is_empty() || !self.shared.is_empty()
     }
 
-    /// Returns the advice, such as "remove the location constraints `a` and `b`".
+    /// Returns the advice, such as "remove location constraints `a` and `b`".
     pub(crate) fn help(&self) -> String {
         self.steps().join(", and ")
     }
@@ -114,13 +114,13 @@ impl<'c> Exclusions<'c> {
         }
         if !self.shared.is_empty() {
             steps.push(format!(
-                "change {} so that the other nodes may use {device}",
+                "change {} so that the other nodes can use {device}",
                 constraints(&self.shared)
             ));
         }
         if !self.not_allowed.is_empty() {
             let nodes = prose_list(self.not_allowed.iter().map(|node| quote_value(node)), "and");
-            steps.push(format!("allow {device} on {nodes} with the score 0"));
+            steps.push(format!("allow {device} on {nodes} with a score of 0"));
         }
         steps
     }
@@ -159,5 +159,5 @@ fn constraints(ids: &[&str]) -> String {
         _ => "constraints",
     };
     let ids = prose_list(ids.iter().map(|id| quote_value(id)), "and");
-    format!("the location {noun} {ids}")
+    format!("location {noun} {ids}")
 }

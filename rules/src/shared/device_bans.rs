@@ -51,7 +51,9 @@ impl<'c> BanObstacles<'c> {
 
         // With the ban, the device stops when its target is the last node, and so does what is ordered after it.
         if self.awaited.contains(device.id()) {
-            steps.push(format!("remove the orders that wait for {id}"));
+            steps.push(format!(
+                "remove the ordering constraints that wait for {id}"
+            ));
         }
 
         steps

@@ -1,4 +1,4 @@
-//! `fence-virsh-default-driver`: `fence_virsh` may not find a domain with the default driver
+//! `fence-virsh-default-driver`: `fence_virsh` may use the wrong libvirt driver
 
 use crate::prelude::*;
 
@@ -8,7 +8,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "`fence_virsh` may not find a domain with the default driver",
+    summary: "`fence_virsh` may use the wrong libvirt driver",
     why: "The agent runs `virsh` on the hypervisor without a URI: it has no parameter for one, and its shell \
           reads no profile. `virsh` then uses the first driver that it finds: qemu, if this is installed, \
           which does not know containers. Fencing fails, although the monitor succeeds. `uri_default` on the \
@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
         };
 
         let message = format!(
-            "the fence device {} may not find the domain {}: it runs `virsh` without a URI, and the domain has the type {}",
+            "{} may not find domain {}: the domain is of type {}, but the agent runs `virsh` without a URI",
             quote_value(machine.device.id()),
             quote_value(machine.domain),
             quote_value(&kind.text)

@@ -1,4 +1,4 @@
-//! `hypervisor-uri-alias`: a `hypervisor_uri` is an alias that each node resolves in its own libvirt.conf
+//! `hypervisor-uri-alias`: `hypervisor_uri` is an alias, not a full URI
 
 use cib_model::libvirt::UriErrorKind;
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` is an alias that each node resolves in its own libvirt.conf",
+    summary: "`hypervisor_uri` is an alias, not a full URI",
     why: "libvirt looks up a bare word in `uri_aliases`, in the libvirt.conf of the node that \
           runs the device. If the alias is missing or different there, the device fails to start \
           or connects to the wrong host.",
@@ -63,11 +63,11 @@ fn check(cx: &mut Context<'_>) {
         let text = quote_value(found.setting.value.as_str());
         let id = quote_value(found.device.id());
         let message = format!(
-            "the `hypervisor_uri` of the fence device {id} is the alias {text}: each node looks it up in its own libvirt.conf"
+            "{id} uses the alias {text} as its `hypervisor_uri`: each node looks it up in its own libvirt.conf"
         );
         cx.report(
             Finding::for_device(found.device, found.setting.value.span(), message)
-                .help("write the complete URI: `driver+transport://user@host/path`"),
+                .help("set `hypervisor_uri` to a full URI: `driver+transport://user@host/path`"),
         );
     }
 }

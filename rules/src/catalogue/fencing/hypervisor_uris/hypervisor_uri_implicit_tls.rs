@@ -1,4 +1,4 @@
-//! `hypervisor-uri-implicit-tls`: a `hypervisor_uri` has a host but no transport: libvirt uses TLS
+//! `hypervisor-uri-implicit-tls`: `hypervisor_uri` has no transport, so libvirt uses TLS
 
 use crate::finding::{Finding, quote_uri_part, shown_uri};
 use crate::prelude::*;
@@ -9,7 +9,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` has a host but no transport: libvirt uses TLS",
+    summary: "`hypervisor_uri` has no transport, so libvirt uses TLS",
     why: "Without a transport, libvirt connects to a host over TLS. This is valid, but often not intended. If \
           a node does not have the certificates, the connection fails with \"Cannot read CA certificate\", and \
           the device fails to start.",
@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(found.device.id());
         let text = found.setting.value.as_str();
         let message = format!(
-            "the `hypervisor_uri` of the fence device {id}, {}, has no transport: libvirt connects to {} over TLS",
+            "{id} has no transport in `hypervisor_uri` ({}), so libvirt connects to {} over TLS",
             shown_uri(text),
             quote_uri_part(text, &host.range)
         );
@@ -85,7 +85,7 @@ fn check(cx: &mut Context<'_>) {
                 message,
             )
             .help(format!(
-                "write `{0}+ssh://`, or `{0}+tls://` if every node has the certificates",
+                "start `hypervisor_uri` with `{0}+ssh://`, or with `{0}+tls://` if every node has the certificates",
                 uri.driver.text
             )),
         );

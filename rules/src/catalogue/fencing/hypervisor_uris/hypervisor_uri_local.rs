@@ -1,4 +1,4 @@
-//! `hypervisor-uri-local`: a `hypervisor_uri` points to the node that runs the device
+//! `hypervisor-uri-local`: `hypervisor_uri` points to the local node
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, NodeKind};
@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` points to the node that runs the device",
+    summary: "`hypervisor_uri` points to the local node",
     why: "Without a host, or with the loopback address, each node connects to its own libvirt. A \
           node that is a guest or container has none, or one that does not manage the other \
           nodes: the device fails to start there. Such a URI is correct only if the cluster nodes \
@@ -70,12 +70,12 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(found.device.id());
         if let Some(socket) = uri.local_socket() {
             let message = format!(
-                "the fence device {id} connects to a local socket: it works only on nodes where this is the socket of the hypervisor"
+                "{id} connects to a local socket, so it works only on nodes where that socket leads to the hypervisor"
             );
             let span = found.setting.value.part(&socket.value.range);
             let finding = Finding::for_device(found.device, span, message).severity(Severity::Info);
             cx.report(
-                finding.help("check that every node has the socket of the hypervisor at this path"),
+                finding.help("check that every node has the hypervisor's socket at the path given in `hypervisor_uri`"),
             );
         }
         // `hypervisor-uri-without-host` reports a host in the path.
@@ -85,8 +85,7 @@ fn check(cx: &mut Context<'_>) {
 
         let text = shown_uri(found.setting.value.as_str());
         let message = format!(
-            "the `hypervisor_uri` of the fence device {id}, {text}, points to the node that runs \
-             the device, not to another host"
+            "{id} has a local `hypervisor_uri`: {text} points to whichever node runs the device"
         );
         let place = uri
             .host
@@ -95,8 +94,7 @@ fn check(cx: &mut Context<'_>) {
         let driver = uri.driver.text;
         let path = uri.expected_path();
         let transport = if uri.direct().is_some() { "" } else { "+ssh" };
-        let help =
-            format!("write the hypervisor into the URI: `{driver}{transport}://root@HOST{path}`");
+        let help = format!("add the hypervisor's address: `{driver}{transport}://root@HOST{path}`");
         let mut finding =
             Finding::for_device(found.device, found.setting.value.part(&place), message).help(help);
         // A port of its own can be a tunnel to the hypervisor.

@@ -1,4 +1,4 @@
-//! `hypervisor-uri-malformed`: a `hypervisor_uri` is not a valid URI
+//! `hypervisor-uri-malformed`: `hypervisor_uri` is not a valid URI
 
 use cib_model::libvirt::UriErrorKind;
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` is not a valid URI",
+    summary: "`hypervisor_uri` is not a valid URI",
     why: "The agent passes the text unchanged to `virsh -c`. virsh rejects it or connects to the \
           wrong host, so the device fails to start and cannot fence.",
     remedy: "Write `driver+transport://user@host/path`, for example \
@@ -63,13 +63,22 @@ fn check(cx: &mut Context<'_>) {
 
         let text = found.setting.value.as_str();
         let id = quote_value(found.device.id());
+        let (problem, help) = match error.kind {
+            // The value may be a bare address, which has no driver at all.
+            UriErrorKind::NoScheme => (
+                "is not a libvirt URI".to_owned(),
+                Some(
+                    "use the form `driver+transport://user@host/path` for `hypervisor_uri`, including the `:`",
+                ),
+            ),
+            kind => (kind.to_string(), kind.help()),
+        };
         let message = format!(
-            "the `hypervisor_uri` of the fence device {id}, {}, {}",
-            shown_uri(text),
-            error.kind
+            "{id} has an invalid `hypervisor_uri`: {} {problem}",
+            shown_uri(text)
         );
-        let help = error.kind.help();
-        let help = help.unwrap_or("write the URI as `driver+transport://user@host/path`");
+        let help =
+            help.unwrap_or("use the form `driver+transport://user@host/path` for `hypervisor_uri`");
         let span = found.setting.value.part(&error.range);
         let finding = Finding::for_device(found.device, span, message).help(help);
         cx.report(finding.fix_uri(cluster, &found));

@@ -1,4 +1,4 @@
-//! `hypervisor-uri-parameter-ignored`: libvirt ignores a parameter in a `hypervisor_uri`
+//! `hypervisor-uri-parameter-ignored`: libvirt ignores a parameter in `hypervisor_uri`
 
 use cib_model::connection::DefectKind;
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "libvirt ignores a parameter in a `hypervisor_uri`",
+    summary: "libvirt ignores a parameter in `hypervisor_uri`",
     why: "libvirt does not report a parameter that it does not know, or that belongs to another transport. It \
           connects without the intended key or certificate. If the defaults do not work, the device cannot \
           fence.",

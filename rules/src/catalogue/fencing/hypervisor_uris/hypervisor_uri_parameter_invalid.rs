@@ -1,4 +1,4 @@
-//! `hypervisor-uri-parameter-invalid`: a parameter in a `hypervisor_uri` has a value that libvirt rejects
+//! `hypervisor-uri-parameter-invalid`: a parameter in `hypervisor_uri` has an invalid value
 
 use cib_model::connection::DefectKind;
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A parameter in a `hypervisor_uri` has a value that libvirt rejects",
+    summary: "A parameter in `hypervisor_uri` has an invalid value",
     why: "libvirt checks the parameters of a URI before it connects. `no_verify`, `no_tty` and `no_sanity` \
           need a number; `mode`, `proxy` and `auth` one of a few words; `name` a URI; and `command` and `netcat` a \
           program without arguments. With any other value, the device fails to start and cannot fence.",

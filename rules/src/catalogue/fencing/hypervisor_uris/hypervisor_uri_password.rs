@@ -1,4 +1,4 @@
-//! `hypervisor-uri-password`: a `hypervisor_uri` contains a password
+//! `hypervisor-uri-password`: `hypervisor_uri` contains a password
 
 use cib_model::connection::DefectKind;
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Security,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` contains a password",
+    summary: "`hypervisor_uri` contains a password",
     why: "libvirt takes no password from a URI, so the login works only with a key or with `auth.conf`. The \
           password is also readable in the configuration, its backups and every support report.",
     remedy: "Remove the password from the URI, and change it. Log in with an ssh key, or write the password into \

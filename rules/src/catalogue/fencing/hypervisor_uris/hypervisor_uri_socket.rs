@@ -1,4 +1,4 @@
-//! `hypervisor-uri-socket`: a `hypervisor_uri` names the socket of libvirtd, which the host may not have
+//! `hypervisor-uri-socket`: `hypervisor_uri` uses a socket that may not exist
 
 use cib_model::libvirt::UriParameter;
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` names the socket of libvirtd, which the host may not have",
+    summary: "`hypervisor_uri` uses a socket that may not exist",
     why: "`libvirt-sock` is the socket of libvirtd. Since libvirt 8, many distributions run one \
           daemon for each driver instead. There, only virtproxyd listens on this socket, if it is \
           enabled. Without it, the connection is refused and fencing fails.",
@@ -62,12 +62,12 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(found.device.id());
         let path = quote_value(socket.value.text);
         let message = format!(
-            "the `hypervisor_uri` of the fence device {id} names the socket {path}: a host without libvirtd may not have it"
+            "{id} hard-codes socket {path} in `hypervisor_uri`: it may not exist on a host without libvirtd"
         );
         let span = found.setting.value.part(&socket.value.range);
         cx.report(
             Finding::for_device(found.device, span, message)
-                .help("remove `socket=` from the URI: libvirt finds the socket itself"),
+                .help("remove `socket=` from `hypervisor_uri` and let libvirt find the socket"),
         );
     }
 }

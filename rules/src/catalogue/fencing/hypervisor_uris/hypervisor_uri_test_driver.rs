@@ -1,4 +1,4 @@
-//! `hypervisor-uri-test-driver`: a `hypervisor_uri` uses libvirt's test driver, which fences nothing
+//! `hypervisor-uri-test-driver`: `hypervisor_uri` uses libvirt's test driver
 
 use cib_model::internal::simulating_driver;
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` uses libvirt's test driver, which fences nothing",
+    summary: "`hypervisor_uri` uses libvirt's test driver",
     why: "libvirt's `test` driver only simulates a hypervisor inside the client. The agent \
           reports success, and Pacemaker starts the resources on another node while the first \
           node still runs: both write to the same data.",
@@ -60,13 +60,12 @@ fn check(cx: &mut Context<'_>) {
 
         let id = quote_value(found.device.id());
         let name = quote_uri_part(found.setting.value.as_str(), &driver);
-        let message = format!(
-            "the fence device {id} uses libvirt's driver {name}: it reports success but fences nothing"
-        );
+        let message =
+            format!("{id} uses libvirt's {name} driver, which reports success but fences nothing");
         cx.report(
             Finding::for_device(found.device, found.setting.value.part(&driver), message)
                 .corrected_by_other_value(&found.setting)
-                .help("write the driver and host of the real hypervisor, for example `lxc+ssh://root@HOST/`"),
+                .help("use the real hypervisor's driver and host in `hypervisor_uri`, for example `lxc+ssh://root@HOST/`"),
         );
     }
 }

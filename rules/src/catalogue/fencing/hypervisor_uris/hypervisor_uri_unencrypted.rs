@@ -1,4 +1,4 @@
-//! `hypervisor-uri-unencrypted`: a `hypervisor_uri` uses an unencrypted TCP connection
+//! `hypervisor-uri-unencrypted`: `hypervisor_uri` uses unencrypted TCP
 
 use crate::finding::{Finding, shown_uri};
 use crate::prelude::*;
@@ -9,7 +9,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Security,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` uses an unencrypted TCP connection",
+    summary: "`hypervisor_uri` uses unencrypted TCP",
     why: "Anyone on the network can read the connection. With `auth_tcp = \"none\"`, anyone who \
           reaches the port is root on the hypervisor, because a read-write connection can start \
           any program there. On hosts where systemd listens for libvirt, `listen_tcp` has no \
@@ -63,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(found.device.id());
         let text = shown_uri(found.setting.value.as_str());
         let message = format!(
-            "the `hypervisor_uri` of the fence device {id}, {text}, uses unencrypted TCP: anyone on the network can read it, and may get access"
+            "{id} uses unencrypted TCP in `hypervisor_uri` ({text}): anyone on the network can read the traffic and may gain access"
         );
         cx.report(
             Finding::for_device(
@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
                 message,
             )
             .help(format!(
-                "use `{}+ssh://` or `{}+tls://`",
+                "use `{}+ssh://` or `{}+tls://` in `hypervisor_uri`",
                 uri.driver.text, uri.driver.text
             )),
         );

@@ -1,4 +1,4 @@
-//! `hypervisor-uri-unknown-driver`: a `hypervisor_uri` names a driver that libvirt does not have
+//! `hypervisor-uri-unknown-driver`: `hypervisor_uri` uses an unknown or removed driver
 
 use cib_model::facts;
 
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` names a driver that libvirt does not have",
+    summary: "`hypervisor_uri` uses an unknown or removed driver",
     why: "libvirt rejects the URI, because it has no connection driver for it. The device fails \
           to start, and its target is not fenced.",
     remedy: "Write the driver of the hypervisor: `lxc`, `qemu` (also for KVM) or `xen`. `cib-lint --fix \
@@ -56,29 +56,35 @@ pub(crate) const TRAITS: Traits = Traits {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (found, uri) in uris_with(cluster, UriMistake::Driver) {
-        let dropped = match uri.known_driver() {
-            Some(driver) if !driver.supported => "no longer has",
-            _ => "does not have",
-        };
         let id = quote_value(found.device.id());
         let name = quote_uri_part(found.setting.value.as_str(), &uri.driver.range);
-        let message = format!(
-            "the `hypervisor_uri` of the fence device {id} names the driver {name}, which libvirt {dropped}"
-        );
-        let help = match swapped_scheme(&uri).as_deref().or(intended_driver(&uri)) {
+        let message = match uri.known_driver() {
+            Some(driver) if !driver.supported => format!(
+                "{id} uses driver {name} in `hypervisor_uri`, but libvirt has removed that driver"
+            ),
+            _ => format!("{id} uses unknown libvirt driver {name} in `hypervisor_uri`"),
+        };
+        let place = found.setting.value.part(&uri.driver.range);
+        let finding = Finding::for_device(found.device, place, message).fix_uri(cluster, &found);
+
+        let swapped = swapped_scheme(&uri);
+        let help = match swapped.as_deref().or(intended_driver(&uri)) {
+            Some(meant) if swapped.is_some() => {
+                format!("put the driver before the transport in `hypervisor_uri`: `{meant}`")
+            }
+            Some(meant) if finding.fix.is_some() => {
+                format!("replace {name} with `{meant}` in `hypervisor_uri`")
+            }
             Some(meant) => format!("did you mean `{meant}`?"),
             // Replacing `ssh` with a driver would select TLS.
             None if facts::libvirt_transport(uri.driver.text).is_some() => format!(
                 "add the driver before the transport: {} for KVM, or else `lxc` or `xen`",
                 shown_uri(&format!("qemu+{}", found.setting.value.as_str().trim()))
             ),
-            None => {
-                "write `lxc`, `qemu` or `xen`: `virsh uri` on the hypervisor prints the correct one"
-                    .to_owned()
-            }
+            None => "use `lxc`, `qemu` or `xen` in `hypervisor_uri`; \
+                 run `virsh uri` on the hypervisor to see which"
+                .to_owned(),
         };
-        let place = found.setting.value.part(&uri.driver.range);
-        let finding = Finding::for_device(found.device, place, message).help(help);
-        cx.report(finding.fix_uri(cluster, &found));
+        cx.report(finding.help(help));
     }
 }

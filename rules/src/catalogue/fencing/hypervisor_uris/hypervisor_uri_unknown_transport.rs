@@ -1,4 +1,4 @@
-//! `hypervisor-uri-unknown-transport`: a `hypervisor_uri` has a transport that libvirt or the driver does not support
+//! `hypervisor-uri-unknown-transport`: `hypervisor_uri` uses an unsupported transport
 
 use crate::finding::{Finding, quote_uri_part};
 use crate::prelude::*;
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` has a transport that libvirt or the driver does not support",
+    summary: "`hypervisor_uri` uses an unsupported transport",
     why: "libvirt rejects a transport that it does not know. The drivers for ESX and Hyper-V \
           support no transport: they connect to the host over HTTPS, and with `+ssh` libvirt \
           looks for its own daemon there. The device fails to start, and its target is not \
@@ -67,23 +67,26 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(found.device.id());
         let name = quote_uri_part(found.setting.value.as_str(), &written.range);
         let place = found.setting.value.part(&written.range);
-        let (message, help) = if uri.direct().is_some() {
+        let message = if uri.direct().is_some() {
             let driver = uri.driver.text;
-            let message = format!(
-                "the `hypervisor_uri` of the fence device {id} has the transport {name}: the driver `{driver}` supports none, it uses HTTPS"
-            );
-            (message, format!("remove the transport {name} from the URI"))
+            format!(
+                "{id} cannot use transport {name} in `hypervisor_uri`: the `{driver}` driver connects over HTTPS and takes no transport"
+            )
         } else {
-            let message = format!(
-                "the `hypervisor_uri` of the fence device {id} names the transport {name}, which libvirt does not have"
-            );
-            let help = match intended_transport(&uri) {
-                Some(meant) => format!("did you mean `{meant}`?"),
-                None => "write `ssh` or `tls`".to_owned(),
-            };
-            (message, help)
+            format!("{id} uses unknown libvirt transport {name} in `hypervisor_uri`")
         };
-        let finding = Finding::for_device(found.device, place, message).help(help);
-        cx.report(finding.fix_uri(cluster, &found));
+        let finding = Finding::for_device(found.device, place, message).fix_uri(cluster, &found);
+
+        let help = match intended_transport(&uri) {
+            _ if uri.direct().is_some() => {
+                format!("remove the {name} transport from `hypervisor_uri`")
+            }
+            Some(meant) if finding.fix.is_some() => {
+                format!("replace {name} with `{meant}` in `hypervisor_uri`")
+            }
+            Some(meant) => format!("did you mean `{meant}`?"),
+            None => "use `ssh` or `tls` as the transport in `hypervisor_uri`".to_owned(),
+        };
+        cx.report(finding.help(help));
     }
 }

@@ -1,4 +1,4 @@
-//! `hypervisor-uri-without-command`: a `hypervisor_uri` has the transport `ext` but no command
+//! `hypervisor-uri-without-command`: `hypervisor_uri` uses `ext` without a command
 
 use crate::finding::{Finding, shown_uri};
 use crate::prelude::*;
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` has the transport `ext` but no command",
+    summary: "`hypervisor_uri` uses `ext` without a command",
     why: "With `ext`, libvirt connects through a program, which the URI parameter `command` \
           names. Without it, libvirt rejects the URI: \"for 'ext' transport, command is \
           required\". The device fails to start, and its target is not fenced.",
@@ -57,7 +57,7 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(found.device.id());
         let text = shown_uri(found.setting.value.as_str());
         let message = format!(
-            "the `hypervisor_uri` of the fence device {id}, {text}, has the transport `ext` but no `command`"
+            "{id} uses the `ext` transport without a `command` in `hypervisor_uri` ({text})"
         );
         let driver = uri.driver.text;
         cx.report(
@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
             )
             .corrected_by_other_value(&found.setting)
             .help(format!(
-                "add the program with `?command=PATH`, or use `{driver}+ssh://`"
+                "add the program to `hypervisor_uri` with `?command=PATH`, or use `{driver}+ssh://`"
             )),
         );
     }

@@ -1,4 +1,4 @@
-//! `hypervisor-uri-without-host`: a `hypervisor_uri` for a remote hypervisor has no host
+//! `hypervisor-uri-without-host`: `hypervisor_uri` has no host
 
 use crate::finding::{Finding, shown_uri};
 use crate::prelude::*;
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` for a remote hypervisor has no host",
+    summary: "`hypervisor_uri` has no host",
     why: "A transport such as `ssh` or `tcp` connects to another machine, but the URI does not \
           name one. libvirt then uses `localhost`, the node that runs the device. The device \
           fails to start or reaches the wrong machine, and its target is not fenced. The drivers \
@@ -56,29 +56,29 @@ fn check(cx: &mut Context<'_>) {
         let text = found.setting.value.as_str();
         let (reason, help) = if let Some(corrected) = with_host_from_path(text, &uri) {
             let help = format!(
-                "write two slashes before the host, as in {}",
+                "put exactly two slashes before the host, as in {}",
                 shown_uri(&corrected)
             );
             (
-                "has no host: libvirt reads it as part of the path".to_owned(),
+                ": libvirt reads the host name as part of the path".to_owned(),
                 help,
             )
         } else {
             let reason = match uri.transport() {
                 Some(transport) => {
-                    format!("has the network transport `{}` but no host", transport.name)
+                    format!(", but the `{}` transport needs one", transport.name)
                 }
-                None => "has no host".to_owned(),
+                None => String::new(),
             };
             let scheme = &text[uri.scheme()];
             let path = uri.expected_path();
             (
                 reason,
-                format!("write the hypervisor into the URI: `{scheme}://HOST{path}`"),
+                format!("add the hypervisor's address: `{scheme}://HOST{path}`"),
             )
         };
         let message = format!(
-            "the `hypervisor_uri` of the fence device {}, {}, {reason}",
+            "{} has no host in `hypervisor_uri` ({}){reason}",
             quote_value(found.device.id()),
             shown_uri(text)
         );

@@ -1,4 +1,4 @@
-//! `hypervisor-uri-wrong-path`: a `hypervisor_uri` has a path that its driver does not accept
+//! `hypervisor-uri-wrong-path`: `hypervisor_uri` has a wrong or missing path
 
 use crate::finding::{Finding, quote_uri_part};
 use crate::prelude::*;
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` has a path that its driver does not accept",
+    summary: "`hypervisor_uri` has a wrong or missing path",
     why: "Each driver accepts only a few paths: `qemu` needs `/system`, `lxc` needs `/`. With \
           another path, libvirt rejects the connection and the device fails to start. \
           For a user other than root, `/session` connects, but only to the domains of that user, and \
@@ -65,16 +65,16 @@ fn check(cx: &mut Context<'_>) {
         let shown_path = quote_uri_part(found.setting.value.as_str(), &uri.path.range);
         let message = if driver.session.contains(&path) {
             format!(
-                "the `hypervisor_uri` of the fence device {id} has the path {shown_path}: it reaches only the domains of one user"
+                "{id} uses path {shown_path} in `hypervisor_uri`, so it sees only one user's domains"
             )
         } else if path.is_empty() {
             format!(
-                "the `hypervisor_uri` of the fence device {id} has no path: the driver `{}` needs one",
+                "{id} has no path in `hypervisor_uri`, but the `{}` driver needs one",
                 driver.name
             )
         } else {
             format!(
-                "the `hypervisor_uri` of the fence device {id} has the path {shown_path}: the driver `{}` does not accept it",
+                "{id} has the wrong path in `hypervisor_uri`: the `{}` driver does not accept {shown_path}",
                 driver.name
             )
         };
@@ -84,9 +84,11 @@ fn check(cx: &mut Context<'_>) {
             _ => uri.path.range.clone(),
         };
         let help = if is_default_path(path) || driver.session.contains(&path) {
-            format!("end the URI with `{expected}`")
+            format!("use `{expected}` as the path in `hypervisor_uri`")
         } else {
-            format!("write one host and the path `{expected}`; a domain belongs in `hostlist`")
+            format!(
+                "use a single host and the path `{expected}` in `hypervisor_uri`; domain names go in `hostlist`"
+            )
         };
         let span = found.setting.value.part(&place);
         let finding = Finding::for_device(found.device, span, message).help(help);

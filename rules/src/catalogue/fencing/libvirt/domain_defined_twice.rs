@@ -1,4 +1,4 @@
-//! `domain-defined-twice`: two files define the same domain
+//! `domain-defined-twice`: two libvirt domains have the same name or UUID
 
 use cib_model::input::InFile;
 use cib_model::libvirt::{Domain, DomainText};
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "Two files define domains with the same name or the same UUID",
+    summary: "Two libvirt domains have the same name or UUID",
     why: "On one hypervisor, libvirt refuses a second domain with the same name or UUID. A copied domain keeps \
           both until you change them. A fence device that names the domain then stops whichever of the two \
           exists. Two hypervisors can have domains of the same name, but then only the UUID tells them apart.",
@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
             Shared::Uuid => "UUID",
         };
         let message = format!(
-            "the {what} {} belongs to two domains: a hypervisor accepts only one of them",
+            "two domains have the same {what} ({}), but a hypervisor accepts only one of them",
             quote_value(&place.text)
         );
         let name = domain.name().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! `domain-definition-invalid`: libvirt refuses the definition of a domain
+//! `domain-definition-invalid`: a libvirt domain definition is invalid
 
 use cib_model::internal::is_unknown;
 use cib_model::libvirt::{Domain, is_readable_uuid};
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Schema,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "libvirt refuses the definition of a domain",
+    summary: "A libvirt domain definition is invalid",
     why: "`virsh define` refuses a domain without a name or a type, with a type that no driver supports, with \
           a `/` in its name, or with an invalid UUID. The domain then does not exist. Its fence device starts \
           and its monitor succeeds, but fencing fails.",
@@ -72,26 +72,27 @@ fn problems(domain: &Domain<'_>) -> Vec<(Span, String, String)> {
     let mut problems = Vec::new();
     let subject = domain.name().map_or_else(
         || "the domain".to_owned(),
-        |name| format!("the domain {}", quote_value(name)),
+        |name| format!("domain {}", quote_value(name)),
     );
     match domain.kind.as_ref().filter(|kind| !kind.text.is_empty()) {
         None => {
-            let wrong = format!("{subject} has no `type`: libvirt refuses it");
+            let wrong = format!("{subject} has no `type`, so libvirt rejects it");
             problems.push((
                 domain.tag,
                 wrong,
-                "add the type, for example `type=\"lxc\"` or `type=\"kvm\"`".to_owned(),
+                "add a type to `<domain>`, for example `type=\"lxc\"` or `type=\"kvm\"`".to_owned(),
             ));
         }
         Some(kind) if facts::domain_type(&kind.text).is_none() => {
             let wrong = format!(
-                "{subject} has the unknown type {}: libvirt refuses it",
+                "{subject} has unknown type {}, so libvirt rejects it",
                 quote_value(&kind.text)
             );
             let types = || facts::domain_types().iter().map(|kind| kind.name);
             let help = match suggest(&kind.text, types()) {
                 Some(near) => format!("did you mean `{near}`?"),
-                None => "write a type that libvirt supports: `lxc`, `kvm`, `xen`, ...".to_owned(),
+                None => "use a domain type that libvirt supports, such as `lxc`, `kvm` or `xen`"
+                    .to_owned(),
             };
             problems.push((kind.span, wrong, help));
         }
@@ -99,7 +100,7 @@ fn problems(domain: &Domain<'_>) -> Vec<(Span, String, String)> {
     }
     match &domain.name {
         None => {
-            let wrong = "the domain has no `<name>`: libvirt refuses it".to_owned();
+            let wrong = "the domain has no `<name>`, so libvirt rejects it".to_owned();
             problems.push((
                 domain.tag,
                 wrong,
@@ -108,9 +109,12 @@ fn problems(domain: &Domain<'_>) -> Vec<(Span, String, String)> {
         }
         Some(name) if name.text.contains('/') => {
             let name_shown = quote_value(&name.text);
-            let wrong =
-                format!("the domain name {name_shown} contains a `/`: libvirt refuses the domain");
-            problems.push((name.span, wrong, "remove the `/` from the name".to_owned()));
+            let wrong = format!("domain {name_shown} has a `/` in its name, so libvirt rejects it");
+            problems.push((
+                name.span,
+                wrong,
+                "remove the `/` from the domain name".to_owned(),
+            ));
         }
         Some(_) => {}
     }
@@ -120,10 +124,10 @@ fn problems(domain: &Domain<'_>) -> Vec<(Span, String, String)> {
         .filter(|uuid| !is_readable_uuid(&uuid.text))
     {
         let wrong = format!(
-            "{subject} has the invalid UUID {}: libvirt refuses it",
+            "{subject} has an invalid UUID ({}), so libvirt rejects it",
             quote_value(&uuid.text)
         );
-        let help = "write a UUID as `uuidgen` prints it, or remove `<uuid>`".to_owned();
+        let help = "use a UUID in the format that `uuidgen` prints, or remove `<uuid>`".to_owned();
         problems.push((uuid.span, wrong, help));
     }
     problems

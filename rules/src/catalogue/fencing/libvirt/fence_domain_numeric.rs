@@ -1,4 +1,4 @@
-//! `fence-domain-numeric`: a fence device names its libvirt domain by a number
+//! `fence-domain-numeric`: a fence device refers to a domain by number or IP address
 
 use std::net::IpAddr;
 
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device names its libvirt domain by a number",
+    summary: "A fence device refers to a domain by number or IP address",
     why: "For `fence_virsh`, `fence_xvm` and `fence_virt`, `port` and `plug` name the domain, not a TCP port. \
           A number is at best the ID of a running domain, and libvirt assigns a new ID at every start. The \
           device then fences nothing, or the wrong domain. No libvirt agent finds a domain by its IP address.",
@@ -70,12 +70,12 @@ fn check(cx: &mut Context<'_>) {
         for plug in cx.intact_plugs(device) {
             if !plug.name.is_empty() && plug.name.bytes().all(|byte| byte.is_ascii_digit()) {
                 let message = format!(
-                    "the `pcmk_host_map` of the fence device {} names the domain of {} by a number: the ID of a domain changes at every start",
+                    "{} maps {} to a number in `pcmk_host_map`, but a domain's ID changes every time it starts",
                     quote_value(device.id()),
                     quote_value(plug.node)
                 );
                 let finding = Finding::for_device(device, plug.span, message);
-                cx.report(finding.help("write the name or UUID of the domain"));
+                cx.report(finding.help("use the domain's name or UUID in `pcmk_host_map`"));
             }
         }
     }
@@ -95,13 +95,13 @@ fn report_addresses(cx: &mut Context<'_>) {
             let [id, node, address] =
                 [machine.device.id(), machine.node, machine.domain].map(quote_value);
             let message = format!(
-                "{id} has the IP address {address} as the domain of {node}: libvirt finds a domain only by its name or UUID"
+                "{id} maps {node} to IP address {address}, but libvirt finds a domain only by name or UUID"
             );
             cx.report(Finding::for_device(machine.device, machine.span, message)
 .classified_as(CoreCheck::Fencing, FencingEffect::DeviceFails)
 // A domain can be named after its address.
 .uncertain()
-.help(format!("replace {address} with the name of the VM or container, as `virsh list --all` prints it")));
+.help(format!("replace {address} with the name of the VM or container, as shown by `virsh list --all`")));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! `fence-domain-of-another-node`: a fence device stops the machine of another node
+//! `fence-domain-of-another-node`: a fence device may power off the wrong node
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, FencedDomain, NodeKind, Plug, host_name};
@@ -16,7 +16,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A fence device stops the machine of another node",
+    summary: "A fence device may power off the wrong node",
     why: "The agent stops the domain, plug or BMC that it is given, and reports success. If this is \
           the machine of another node, a healthy node goes down. The failed node keeps running, and its resources \
           start a second time elsewhere. A machine is taken to belong to the node that it is named after, as \
@@ -108,11 +108,11 @@ fn host_list_finding<'c>(
     let node = quote_value(wrong.target.name);
     let other = quote_value(meant);
     let message = format!(
-        "the fence device {id} has the target {node}, but {} {other}: it probably stops the wrong machine",
+        "{id} is set to fence {node}, but {} {other}: it probably powers off the wrong machine",
         wrong.describe_witnesses()
     );
     let help = format!(
-        "check that {id} switches {other}; if so, write {other} in `{}`, and keep the constraints",
+        "check that {id} controls {other}; if so, replace {node} with {other} in `{}` and keep the constraints",
         wrong.target.parameter
     );
     let help = copy_help(cluster, device).unwrap_or(help);
@@ -175,11 +175,11 @@ fn machine_finding(device: &FenceDevice<'_>, plug: &Plug<'_>, kind: &str, other:
     let name = quote_value(plug.name);
     let other = quote_value(other);
     let message = format!(
-        "the fence device {} uses the {kind} {name} to fence {node}: this {kind} is named after the node {other}",
+        "{} fences {node} using {kind} {name}, which is named after node {other}",
         quote_value(device.id())
     );
     let help = format!(
-        "check which machine {name} is; if it is {other}, write the {kind} for {node} instead"
+        "check which machine {name} belongs to; if it is {other}, use the {kind} for {node} instead"
     );
     Finding::for_device(device, plug.span, message)
         .severity(Severity::Warning)
@@ -243,7 +243,7 @@ fn finding(cx: &Context<'_>, machine: &FencedDomain<'_, '_>, other: &str) -> Opt
             && (name.eq_ignore_ascii_case(machine.node) || name.eq_ignore_ascii_case(&expected))
     })?;
     let message = format!(
-        "the fence device {} stops {}, the domain of another node, instead of {}",
+        "{} powers off another node's domain, {}, instead of {}",
         quote_value(machine.device.id()),
         quote_value(machine.domain),
         quote_value(own.name()?)
@@ -258,8 +258,16 @@ fn finding(cx: &Context<'_>, machine: &FencedDomain<'_, '_>, other: &str) -> Opt
                 place(own)?,
                 format!("the domain of {}", quote_value(machine.node)),
             )
-            .related_in(stopped.file, place(stopped)?, "the domain that is stopped")
-            .help(format!("write {}", quote_value(own.name()?))),
+            .related_in(
+                stopped.file,
+                place(stopped)?,
+                "this domain is powered off instead",
+            )
+            .help(format!(
+                "map {} to its own domain, {}",
+                quote_value(machine.node),
+                quote_value(own.name()?)
+            )),
     )
 }
 
@@ -268,11 +276,11 @@ fn finding_from_names(machine: &FencedDomain<'_, '_>, other: &str) -> Finding {
     let node = quote_value(machine.node);
     let domain = quote_value(machine.domain);
     let message = format!(
-        "the fence device {} stops the domain {domain} to fence {node}: this domain is named after the node {}",
+        "{} fences {node} by powering off domain {domain}, which is named after node {}",
         quote_value(machine.device.id()),
         quote_value(other)
     );
     Finding::for_device(machine.device, machine.span, message)
         .severity(Severity::Warning)
-        .help(format!("write the domain in which {node} runs"))
+        .help(format!("map {node} to the domain it runs in"))
 }

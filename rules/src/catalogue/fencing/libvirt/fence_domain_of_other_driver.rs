@@ -1,4 +1,4 @@
-//! `fence-domain-of-other-driver`: `hypervisor_uri` names a driver that does not manage the domain
+//! `fence-domain-of-other-driver`: `hypervisor_uri` uses the wrong driver for the domain
 
 use cib_model::cluster::{FencedDomain, HypervisorUri};
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "`hypervisor_uri` names a driver that does not manage the domain",
+    summary: "`hypervisor_uri` uses the wrong driver for the domain",
     why: "Each libvirt driver knows only its own domains: `qemu+ssh://` never finds a container, and \
           `lxc+ssh://` never finds a virtual machine. The device starts, and its monitor succeeds because it \
           does not look for the domain. Fencing the node then fails.",
@@ -93,7 +93,7 @@ fn finding(
     let (domain, right) = other?;
     let kind = domain.kind.as_ref()?;
     let message = format!(
-        "the fence device {} cannot find the domain {}: its type is {}, but `hypervisor_uri` names the driver `{}`",
+        "{} cannot find domain {}: the domain is of type {}, but `hypervisor_uri` uses the `{}` driver",
         quote_value(machine.device.id()),
         quote_value(machine.domain),
         quote_value(&kind.text),
@@ -104,7 +104,7 @@ fn finding(
         .related(machine.span, "the domain")
         .related_in(domain.file, kind.span, "its type")
         .help(format!(
-            "write `{right}` instead of `{}`",
+            "replace `{}` with `{right}` in `hypervisor_uri`",
             parts.driver.text
         ));
     Some(finding)

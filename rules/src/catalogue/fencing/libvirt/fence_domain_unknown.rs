@@ -1,4 +1,4 @@
-//! `fence-domain-unknown`: a fence device names a domain that no given file defines
+//! `fence-domain-unknown`: a fence device refers to an unknown libvirt domain
 
 use cib_model::cluster::FencedDomain;
 use cib_model::host::is_same_host;
@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device names a domain that no given file defines",
+    summary: "A fence device refers to an unknown libvirt domain",
     why: "If the domain does not exist, the device still starts and its monitor succeeds: the monitor checks \
           only whether libvirt answers. Fencing fails. `external/libvirt` can even report success while the \
           node keeps running, because it considers a domain that libvirt does not find as already stopped. \
@@ -90,7 +90,7 @@ fn finding(
     one_host: bool,
 ) -> Finding {
     let message = format!(
-        "the fence device {} stops the domain {} to fence {}, but no given file defines this domain",
+        "{} uses domain {} to fence {}, but none of the files you passed defines that domain",
         quote_value(machine.device.id()),
         quote_value(machine.domain),
         quote_value(machine.node)
@@ -111,9 +111,9 @@ fn finding(
         } else {
             Severity::Info
         };
-        return finding
-            .severity(severity)
-            .help("write the domain as `virsh list --all` prints it, or pass its file too");
+        return finding.severity(severity).help(
+            "use the domain name shown by `virsh list --all`, or pass the domain's XML file too",
+        );
     };
 
     let domain = quote_value(&name.text);

@@ -93,17 +93,17 @@ fn finding(uri: &HypervisorUri<'_, '_>, auth: &str, how: &str, place: cib_model:
     let subject = Subject::new("setting", auth);
     if how == "polkit" {
         let message = format!(
-            "`{auth}` is `polkit`, which works only on the host itself: the daemon always rejects the fence device {id}"
+            "`{auth}` is `polkit`, which works only for local connections: libvirt will always reject fence device {id}"
         );
         return Finding::new(subject, place, message)
             .severity(Severity::Warning)
             .help(format!(
-                "write `{auth} = \"sasl\"`, or use `+ssh` in the `hypervisor_uri`"
+                "set `{auth} = \"sasl\"`, or use `+ssh` in `hypervisor_uri`"
             ));
     }
     let message = format!(
-        "`{auth}` is `{how}`: the fence device {id} can log in only from nodes that store the credentials"
+        "`{auth}` is `{how}`, so fence device {id} can log in only from nodes that store the credentials"
     );
     Finding::new(subject, place, message)
-        .help("put the credentials into `/etc/libvirt/auth.conf` on every node, or use `+ssh`")
+        .help("add the credentials to `/etc/libvirt/auth.conf` on every node, or use `+ssh` in `hypervisor_uri`")
 }

@@ -1,4 +1,4 @@
-//! `libvirtd-conf-malformed`: the configuration file of a libvirt daemon has a syntax error
+//! `libvirtd-conf-malformed`: a libvirt daemon's configuration has a syntax error
 
 use cib_model::facts::{self, DaemonSettingKind};
 use cib_model::libvirt::DaemonProblemKind;
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "The configuration file of a libvirt daemon has a syntax error",
+    summary: "A libvirt daemon's configuration has a syntax error",
     why: "With a syntax error in its file, the daemon does not start. Fence devices that connect \
           through it cannot fence, and `virsh` reports only a refused connection. The syntax is \
           strict: texts in quotes, numbers without quotes, one statement per line, no comments in \
@@ -53,10 +53,13 @@ fn check(cx: &mut Context<'_>) {
         for problem in &conf.problems {
             let name = problem.setting.unwrap_or_default();
             let what = match problem.setting {
-                Some(name) => format!("the setting {}", quote_value(name)),
+                Some(name) => quote_value(name),
                 None => "this line".to_owned(),
             };
-            let message = format!("{what} {}: the daemon does not start", problem.kind);
+            let message = format!(
+                "{what} {}, so the libvirt daemon will not start",
+                problem.kind
+            );
             let subject = Subject::new("setting", name);
             let finding = Finding::new(subject, problem.span, message)
                 .in_file(conf.file)
@@ -71,21 +74,22 @@ fn help(kind: DaemonProblemKind, name: &str) -> String {
     let setting = facts::daemon_setting(name);
     match (kind, setting.map(|setting| setting.kind)) {
         (Kind::Bare | Kind::NoValue, Some(DaemonSettingKind::Flag)) => {
-            format!("write `{name} = 1` or `{name} = 0`")
+            format!("set `{name} = 1` or `{name} = 0`")
         }
         (Kind::Bare | Kind::NoValue, Some(DaemonSettingKind::List)) => {
-            format!("write `{name} = [\"one\", \"two\"]`")
+            format!("use a list, as in `{name} = [\"one\", \"two\"]`")
         }
         (Kind::Bare, _) => "put the value in quotes".to_owned(),
         (Kind::Name | Kind::Assignment, _) => {
-            "write `name = value`, or start a comment with `#`".to_owned()
+            "use the form `name = value`, or start a comment with `#`".to_owned()
         }
-        (Kind::NoValue, _) => "write the value on the same line".to_owned(),
+        (Kind::NoValue, _) => "put the value on the same line as the `=`".to_owned(),
         (Kind::Quote, _) => "close the quote on the same line".to_owned(),
         (Kind::List, _) => "close the list with `]`".to_owned(),
         (Kind::Comma, _) => "put a comma between the values".to_owned(),
         (Kind::Item, _) => {
-            "remove the text that is not a value: lists cannot contain comments".to_owned()
+            "remove everything but the values from the list; lists cannot contain comments"
+                .to_owned()
         }
         _ => "put the next statement on its own line, or start a comment with `#`".to_owned(),
     }

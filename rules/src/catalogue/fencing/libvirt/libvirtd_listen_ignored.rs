@@ -1,4 +1,4 @@
-//! `libvirtd-listen-ignored`: a libvirt daemon listens on the network only if started with `--listen`
+//! `libvirtd-listen-ignored`: a libvirt daemon may ignore its network settings
 
 use cib_model::facts;
 use cib_model::libvirt::{LibvirtdConf, WrittenSetting};
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A libvirt daemon listens on the network only if started with `--listen`",
+    summary: "A libvirt daemon may ignore its network settings",
     why: "`listen_tcp`, `listen_tls`, the ports and `listen_addr` apply only to a daemon that is \
           started with `--listen`. Since libvirt 5.6, systemd listens instead, on sockets with \
           their own addresses and ports, and `--listen` does not work together with them. The \
@@ -64,12 +64,15 @@ fn check_driver_daemon(conf: &LibvirtdConf<'_>, daemon: &str) -> Option<Finding>
     };
     let setting = conf.settings.iter().find(network)?;
     let message = format!(
-        "`{daemon}` never listens on the network: {} has no effect",
+        "{} has no effect: `{daemon}` never listens on the network",
         quote_value(setting.name)
     );
     let subject = Subject::new("setting", setting.name);
     let finding = Finding::new(subject, setting.name_span, message).severity(Severity::Warning);
-    Some(finding.help("move the setting to `virtproxyd.conf`"))
+    Some(finding.help(format!(
+        "move {} to `virtproxyd.conf`",
+        quote_value(setting.name)
+    )))
 }
 
 fn check_listen_flags(conf: &LibvirtdConf<'_>) -> Option<Finding> {
@@ -80,7 +83,7 @@ fn check_listen_flags(conf: &LibvirtdConf<'_>) -> Option<Finding> {
     let (setting, transport) = asked?;
     let sockets = conf.sockets(transport).join("` or `");
     let message = format!(
-        "{} has no effect unless the daemon is started with `--listen`: systemd starts it without this option",
+        "{} has no effect unless the libvirt daemon is started with `--listen`, which systemd does not do",
         quote_value(setting.name)
     );
     let subject = Subject::new("setting", setting.name);

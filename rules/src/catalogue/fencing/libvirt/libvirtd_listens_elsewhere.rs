@@ -1,4 +1,4 @@
-//! `libvirtd-listens-elsewhere`: a libvirt daemon listens on another address than fence devices connect to
+//! `libvirtd-listens-elsewhere`: libvirt does not listen on the address a fence device uses
 
 use std::net::IpAddr;
 
@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A libvirt daemon listens on another address than fence devices connect to",
+    summary: "libvirt does not listen on the address a fence device uses",
     why: "With `listen_addr`, the daemon listens only on that address. It refuses a device that \
           connects to another address of the host, and other machines never reach the loopback \
           address. The device does not start and cannot fence.",
@@ -95,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
 
         let host = first.remote_host().unwrap_or_default();
         let message = format!(
-            "libvirt listens only on {}, but the fence device {} connects to {}",
+            "libvirt listens only on {}, but fence device {} connects to {}",
             quote_value(address),
             quote_value(first.device.id()),
             quote_value(host)
@@ -113,7 +113,7 @@ fn check(cx: &mut Context<'_>) {
             .iter()
             .fold(finding, related)
             .affects_all("primitive", mismatched.iter().map(|uri| uri.device.id()));
-        cx.report(finding.help("set `listen_addr` to the address in the `hypervisor_uri`"));
+        cx.report(finding.help("set `listen_addr` to the address used in `hypervisor_uri`"));
     }
 }
 

@@ -1,4 +1,4 @@
-//! `libvirtd-not-listening`: a `hypervisor_uri` uses a transport that the libvirt daemon does not offer
+//! `libvirtd-not-listening`: `hypervisor_uri` uses a transport that may be disabled
 
 use cib_model::cluster::HypervisorUri;
 use cib_model::input::{FileId, InFile};
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` uses a transport that the libvirt daemon does not offer",
+    summary: "`hypervisor_uri` uses a transport that may be disabled",
     why: "The daemon listens for TCP only with `listen_tcp = 1` (not the default), for TLS unless \
           `listen_tls = 0`, and for both only if started with `--listen`. If systemd listens \
           instead, as usual since libvirt 5.6, only its sockets matter. Otherwise, the connection \
@@ -88,19 +88,19 @@ fn finding(
     let first = uris.first()?;
     let protocol = transport.to_uppercase();
     let sockets = daemon.sockets(transport).join("` or `");
-    let help = format!("enable `{sockets}`, or use `+ssh` in the `hypervisor_uri`");
+    let help = format!("enable `{sockets}`, or use `+ssh` in `hypervisor_uri`");
     let device = quote_value(first.device.id());
     let Some(setting) = daemon.get(flag) else {
         let message = format!(
-            "the `hypervisor_uri` of the fence device {device} uses {protocol}, but the daemon's file does not enable it"
+            "{device} uses {protocol} in `hypervisor_uri`, but the libvirt daemon's configuration does not enable it"
         );
         let finding = Finding::for_device(first.device, first.transport_span(), message);
         return Some(finding.severity(Severity::Info).help(help));
     };
 
     let message = format!(
-        "`{flag}` is 0, but the fence device {device} connects over {protocol}: the connection is \
-         refused unless systemd listens instead"
+        "`{flag}` is 0, but fence device {device} connects over {protocol}: it will be \
+         refused unless systemd listens on the port instead"
     );
     let subject = Subject::new("setting", flag);
     let finding = Finding::new(subject, setting.span, message).in_file(daemon.file);

@@ -1,4 +1,4 @@
-//! `libvirtd-open-without-need`: a libvirt daemon opens its TCP port, but no fence device uses it
+//! `libvirtd-open-without-need`: libvirt opens a TCP port that no fence device uses
 
 use cib_model::input::FileId;
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Security,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A libvirt daemon opens its TCP port, but no fence device uses it",
+    summary: "libvirt opens a TCP port that no fence device uses",
     why: "Anyone on the network can read the traffic on this port, including passwords, and a \
           client that logs in is root on the hypervisor. Fencing does not need the port: all \
           devices use another transport.",
@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
                 first.transport_span(),
                 "uses another transport",
             )
-            .help("write `listen_tcp = 0`, unless other programs need the port");
+            .help("set `listen_tcp = 0` unless other programs need the port");
         cx.report(finding);
     }
 }

@@ -1,4 +1,4 @@
-//! `libvirtd-port-mismatch`: a libvirt daemon listens on another port than fence devices connect to
+//! `libvirtd-port-mismatch`: libvirt does not listen on the port a fence device uses
 
 use cib_model::cluster::HypervisorUri;
 use cib_model::input::{FileId, InFile};
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A libvirt daemon listens on another port than fence devices connect to",
+    summary: "libvirt does not listen on the port a fence device uses",
     why: "A URI without a port means port 16509 for TCP and 16514 for TLS. If the daemon listens \
           on another port, the connection is refused: the device does not start and cannot fence.",
     remedy: "Write the port of the daemon into the URI (`qemu+tls://host:PORT/system`), or use \
@@ -91,10 +91,10 @@ fn finding(
     let (first, others) = uris.split_first()?;
     let id = quote_value(first.device.id());
     let message = format!(
-        "libvirt listens on port {port}, but the fence device {id} connects to port {}",
+        "libvirt listens on port {port}, but fence device {id} connects to port {}",
         first.port()?
     );
-    let help = format!("write the port into the `hypervisor_uri` (`HOST:{port}`)");
+    let help = format!("use port {port} in `hypervisor_uri`, as in `HOST:{port}`");
     let related = |finding: Finding, uri: &&HypervisorUri<'_, '_>| {
         finding.related_in(FileId::Cib, uri.port_span(), "connects to another port")
     };

@@ -1,4 +1,4 @@
-//! `libvirtd-setting-invalid`: a libvirt daemon does not accept the value of a setting
+//! `libvirtd-setting-invalid`: a libvirt daemon setting has an invalid value
 
 use cib_model::facts::{self, DaemonSetting, DaemonSettingKind};
 use cib_model::internal::{expected_syntax, is_unknown};
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A libvirt daemon does not accept the value of a setting",
+    summary: "A libvirt daemon setting has an invalid value",
     why: "If a setting has a number instead of a text, an unknown authentication method or a malformed \
           log output, the daemon does not start, and fence devices that connect through it cannot fence. \
           With a port above 65535, it starts but listens on another port.",
@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             };
 
-            let message = format!("the setting {} {wrong}", quote_value(setting.name));
+            let message = format!("{} {wrong}", quote_value(setting.name));
             let subject = Subject::new("setting", setting.name);
             let finding = Finding::new(subject, written.span, message)
                 .in_file(conf.file)
@@ -82,16 +82,16 @@ fn value_problem(
             DaemonSettingKind::Flag => "0 or 1",
             DaemonSettingKind::Unsigned => "0 or a positive number",
             DaemonSettingKind::Integer => "a number",
-            DaemonSettingKind::Text => "a text in quotes",
-            DaemonSettingKind::List => "a list of texts",
+            DaemonSettingKind::Text => "a quoted string",
+            DaemonSettingKind::List => "a list of strings",
         };
-        let wrong = format!("is not {wanted}: the daemon does not start");
+        let wrong = format!("must be {wanted}, or the libvirt daemon will not start");
         return Some((Severity::Error, wrong));
     }
 
     if let Some(text) = unlisted_value(setting, written) {
         let text = quote_value(text);
-        let wrong = format!("has the invalid value {text}: the daemon does not start");
+        let wrong = format!("has an invalid value ({text}), so the libvirt daemon will not start");
         return Some((Severity::Error, wrong));
     }
 
@@ -101,7 +101,7 @@ fn value_problem(
             "listen_addr" => (Severity::Warning, " with `--listen`"),
             _ => (Severity::Error, ""),
         };
-        let wrong = format!("has an invalid value: the daemon does not start{when}");
+        let wrong = format!("has an invalid value, so the libvirt daemon will not start{when}");
         return Some((severity, wrong));
     }
 
@@ -110,7 +110,7 @@ fn value_problem(
     let is_port = text.parse::<u16>().is_ok_and(|port| port > 0);
     (setting.port && !is_name && !is_port).then(|| {
         let wrong = format!(
-            "is {}, which is not a port from 1 to 65535",
+            "is {}, which is not a valid port (1 to 65535)",
             quote_value(text)
         );
         (Severity::Warning, wrong)
@@ -144,26 +144,28 @@ fn help(setting: &DaemonSetting, written: &WrittenSetting<'_>) -> String {
         _ if setting.port => {
             let port = text.filter(|text| text.parse::<u16>().is_ok_and(|port| port > 0));
             let port = port.or(setting.default).unwrap_or("PORT");
-            format!("write `{name} = \"{port}\"`")
+            format!("set `{name} = \"{port}\"`")
         }
-        DaemonSettingKind::Flag => format!("write `{name} = 1` or `{name} = 0`"),
+        DaemonSettingKind::Flag => format!("set `{name} = 1` or `{name} = 0`"),
         DaemonSettingKind::List if !setting.values.is_empty() => {
             format!(
-                "write a list with values from `{}`",
+                "set `{name}` to a list of values chosen from `{}`",
                 setting.values.join("`, `")
             )
         }
-        DaemonSettingKind::List => format!("write `{name} = [\"one\", \"two\"]`"),
+        DaemonSettingKind::List => format!("use a list, as in `{name} = [\"one\", \"two\"]`"),
         DaemonSettingKind::Text if setting.values.is_empty() => {
-            "put the value in quotes".to_owned()
+            format!("put the value of `{name}` in quotes")
         }
         DaemonSettingKind::Text => {
             let near = text.and_then(|text| suggest(text, setting.values.iter().copied()));
             match near {
-                Some(near) => format!("write `{name} = \"{near}\"`"),
-                None => format!("write one of `{}`", setting.values.join("`, `")),
+                Some(near) => format!("set `{name} = \"{near}\"`"),
+                None => format!("set `{name}` to one of `{}`", setting.values.join("`, `")),
             }
         }
-        DaemonSettingKind::Unsigned | DaemonSettingKind::Integer => "write a number".to_owned(),
+        DaemonSettingKind::Unsigned | DaemonSettingKind::Integer => {
+            format!("set `{name}` to a number")
+        }
     }
 }

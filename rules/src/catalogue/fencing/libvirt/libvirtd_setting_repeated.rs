@@ -1,4 +1,4 @@
-//! `libvirtd-setting-repeated`: a libvirt daemon ignores the second value of a repeated setting
+//! `libvirtd-setting-repeated`: a libvirt daemon setting is repeated with another value
 
 use crate::prelude::*;
 
@@ -8,7 +8,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A libvirt daemon ignores the second value of a repeated setting",
+    summary: "A libvirt daemon setting is repeated with another value",
     why: "If a setting is repeated, the daemon uses the first value and ignores the second \
           without a warning, unlike most programs. A line that was added at the end of the file \
           to require a password or to close a port has no effect.",
@@ -44,12 +44,12 @@ fn check(cx: &mut Context<'_>) {
 
             let name = quote_value(setting.name);
             let message =
-                format!("the setting {name} is repeated: the daemon uses only the first value");
+                format!("{name} is set more than once: libvirt uses only the first value");
             let subject = Subject::new("setting", setting.name);
             let finding = Finding::new(subject, setting.name_span, message)
                 .in_file(conf.file)
-                .related(first.name_span, "used by the daemon")
-                .help(format!("keep only one line with {name}"));
+                .related(first.name_span, "libvirt uses this value")
+                .help(format!("keep only one {name} line"));
             cx.report(finding);
         }
     }

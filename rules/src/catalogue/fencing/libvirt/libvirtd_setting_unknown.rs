@@ -58,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
             };
 
             let message = format!(
-                "the setting {} does not exist: libvirt ignores it",
+                "libvirt ignores unknown setting {}",
                 quote_value(setting.name)
             );
             let subject = Subject::new("setting", setting.name);

@@ -1,4 +1,4 @@
-//! `libvirtd-tcp-without-authentication`: a libvirt daemon accepts TCP connections without authentication
+//! `libvirtd-tcp-without-authentication`: libvirt requires no authentication over TCP
 
 use cib_model::cluster::UrisTo;
 use cib_model::input::FileId;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Security,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A libvirt daemon accepts TCP connections without authentication",
+    summary: "libvirt requires no authentication over TCP",
     why: "A client with write access is root on the hypervisor: it can define and start a domain \
           that uses the disk of the host. With `auth_tcp = \"none\"`, anyone who reaches the \
           port, including every guest on the same bridge, is root and can fence every node. This \
@@ -65,12 +65,12 @@ fn check(cx: &mut Context<'_>) {
             .filter(|uri| uri.goes_over("tcp"));
         let used = over_tcp.next();
         let (severity, who) = severity_and_who_gets_access(daemon, used.is_some());
-        let message = format!("`auth_tcp` is `none`: {who} is root on this hypervisor");
+        let message = format!("`auth_tcp` is `none`, so {who} has root access to this hypervisor");
         let subject = Subject::new("setting", setting.name);
         let mut finding = Finding::new(subject, setting.span, message)
             .in_file(daemon.file)
             .severity(severity)
-            .help("use `+ssh` or `+tls` in the `hypervisor_uri`, close the port and remove `auth_tcp`");
+            .help("use `+ssh` or `+tls` in `hypervisor_uri`; then close the TCP port and remove `auth_tcp`");
         if let Some(uri) = used {
             finding = finding.related_in(FileId::Cib, uri.transport_span(), "needs the open port");
         }
@@ -88,11 +88,11 @@ fn severity_and_who_gets_access(
 ) -> (Severity, &'static str) {
     let listens = conf.flag("listen_tcp") == Some(true);
     if is_used || (listens && !listens_on_loopback_only(conf)) {
-        (Severity::Error, "anyone who reaches the port")
+        (Severity::Error, "anyone who can reach the TCP port")
     } else if listens {
-        (Severity::Warning, "every user of this host")
+        (Severity::Warning, "every local user")
     } else {
-        let who = "anyone who reaches the port, once it is open,";
+        let who = "once the TCP port is open, anyone who can reach it";
         (Severity::Info, who)
     }
 }

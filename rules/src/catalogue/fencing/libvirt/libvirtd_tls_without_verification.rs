@@ -1,4 +1,4 @@
-//! `libvirtd-tls-without-verification`: a libvirt daemon accepts TLS clients without a certificate
+//! `libvirtd-tls-without-verification`: libvirt accepts TLS clients without a certificate
 
 use cib_model::cluster::UrisTo;
 use cib_model::input::FileId;
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Security,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A libvirt daemon accepts TLS clients without a certificate",
+    summary: "libvirt accepts TLS clients without a certificate",
     why: "Over TLS, the daemon identifies clients by their certificates. With \
           `tls_no_verify_certificate = 1`, it does not check them. Unless `auth_tls` requires \
           another login, anyone who reaches the port is root on the hypervisor. The connection is \
@@ -76,8 +76,8 @@ fn check(cx: &mut Context<'_>) {
         } else {
             Severity::Warning
         };
-        let message = "clients need neither a certificate nor a password: anyone who reaches the TLS port is \
-                       root on this hypervisor";
+        let message = "libvirt requires neither a client certificate nor a password: anyone who can reach the TLS port has \
+                       root access to this hypervisor";
         let subject = Subject::new("setting", setting.name);
         let mut finding = Finding::new(subject, setting.span, message)
             .in_file(daemon.file)

@@ -1,4 +1,4 @@
-//! `fence-device-prefers-target`: a fence device prefers its own target, or can run only there
+//! `fence-device-prefers-target`: a fence device prefers or is limited to the node it fences
 
 use cib_model::Span;
 use cib_model::change::Change;
@@ -17,7 +17,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device prefers its own target, or can run only there",
+    summary: "A fence device prefers or is limited to the node it fences",
     why: "A failed node cannot fence itself. A device with a positive score for its target is monitored from \
           there, so a broken login on another node goes unnoticed until that node must fence. If the device can run \
           only on its target, no other node can use it, and the target is not fenced.",
@@ -89,16 +89,16 @@ fn check(cx: &mut Context<'_>) {
 
         let id = quote_value(device.id());
         let name = quote_value(target.name);
-        let mut help = format!("ban {id} from {name} with the score -INFINITY");
+        let mut help = format!("ban {id} from {name} with a score of -INFINITY");
         // Beside the new ban, the preference would be a contradiction.
         if let (OnOwnTarget::Preferred(_), Some(constraint)) = (relation, &location.id) {
             let constraint = quote_value(constraint.as_str());
-            help = format!("{help}, instead of the preference {constraint}");
+            help = format!("{help}, replacing constraint {constraint}");
         }
         let exclusions = Exclusions::find(cx.cluster, device, Some(target.name));
         if let Some((ban, wrong)) = ban_to_correct(cx.cluster, device, target.name) {
             let [ban, wrong] = [ban.id(), wrong.as_str()].map(quote_value);
-            help = format!("ban {id} from {name}: replace {wrong} in the ban {ban}");
+            help = format!("change constraint {ban} to ban {id} from {name} instead of {wrong}");
         } else if let Some(exclusions) = &exclusions {
             help = format!("{help}, and {}", exclusions.help());
         }
@@ -113,7 +113,7 @@ fn check(cx: &mut Context<'_>) {
             .is_some_and(|rsc| rsc.as_str() == device.id());
         if !names_device && device.resource.container.is_none() {
             preparations.push(format!(
-                "give {id} a location constraint of its own instead of this one"
+                "give {id} its own location constraint instead of the shared one"
             ));
         }
         if !preparations.is_empty() {
@@ -126,7 +126,7 @@ fn check(cx: &mut Context<'_>) {
             || cx.cluster.plug(device, target.name).is_some();
         if may_switch_other_machine {
             cx.report(finding.help(format!(
-                "check that {id} switches {name} and no other machine; if so, {help}; otherwise correct its target"
+                "check that {id} controls {name} and no other machine; if so, {help}; otherwise correct its target"
             )));
             continue;
         }
@@ -165,16 +165,16 @@ fn finding(
         OnOwnTarget::Preferred(_) => (
             score_span(location),
             format!(
-                "prefers its own target {name}: its monitor then does not test the connection from other nodes"
+                "prefers {name}, the node it fences: its monitor does not test access from the other nodes"
             ),
         ),
         _ => (
             node_span(location),
-            format!("can run only on its own target {name}: no other node can use it"),
+            format!("can run only on {name}, the node it fences: no other node can use it"),
         ),
     };
 
-    let finding = Finding::for_device(device, span, format!("the fence device {id} {problem}"))
+    let finding = Finding::for_device(device, span, format!("{id} {problem}"))
         .involves([target.name])
         .related(target.span, "its only target");
     match &location.node {

@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(device.id());
         let name = quote_value(target.name);
         let message = format!(
-            "the fence device {id} can run on its own target {name}: its monitor then does not test the connection from other nodes"
+            "{id} can run on {name}, the node it fences: while it runs there, its monitor does not test access from the other nodes"
         );
         let mut finding = Finding::for_device(device, device.span(), message)
             .related(target.span, "its only target");
@@ -102,7 +102,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
 
-        let mut ban = format!("a location constraint for {id} on {name} with the score -INFINITY");
+        let mut ban = format!("ban {id} from {name} with a -INFINITY location constraint");
         // The node without a device may have been forgotten in this host list. Its peer then needs the device.
         if cluster.fence_devices().len() == 1
             && !has_one_machine(cluster, device)
@@ -113,7 +113,7 @@ fn check(cx: &mut Context<'_>) {
         let obstacles = obstacles.get_or_insert_with(|| BanObstacles::new(cx));
         let preparations = obstacles.preparations(device);
         if !preparations.is_empty() {
-            cx.report(finding.help(format!("{}, then add {ban}", preparations.join(", "))));
+            cx.report(finding.help(format!("{}, then {ban}", preparations.join(", "))));
             continue;
         }
 
@@ -122,7 +122,7 @@ fn check(cx: &mut Context<'_>) {
             .map_or(target.name, |node| &node.name);
         if let Some((location, wrong)) = ban_to_correct(cluster, device, node) {
             let help = format!(
-                "replace {} with {name} in the ban {}; if that ban is deliberate, add another instead",
+                "replace {} with {name} in constraint {}; if that ban is deliberate, add a second one instead",
                 quote_value(wrong.as_str()),
                 quote_value(location.id())
             );
@@ -133,13 +133,13 @@ fn check(cx: &mut Context<'_>) {
             };
             cx.report(
                 finding
-                    .related(wrong.span(), "its only ban names another node")
+                    .related(wrong.span(), "its only ban is for another node")
                     .help(help)
                     .fix_by(change),
             );
             continue;
         }
-        cx.report(finding.help(format!("add {ban}")).fix_by(Change::Location {
+        cx.report(finding.help(ban).fix_by(Change::Location {
             resource: device.id().to_owned(),
             node: node.to_owned(),
             allowed: false,

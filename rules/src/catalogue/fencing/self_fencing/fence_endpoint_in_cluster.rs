@@ -1,4 +1,4 @@
-//! `fence-endpoint-in-cluster`: a fence device connects to a cluster node instead of the hypervisor
+//! `fence-endpoint-in-cluster`: a fence device connects to a node, not a hypervisor or BMC
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -19,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device connects to a cluster node instead of the hypervisor",
+    summary: "A fence device connects to a node, not a hypervisor or BMC",
     why: "With a loopback address, the agent connects to the node that runs it. That node is not the \
           hypervisor or BMC of the target. Neither is a node that is itself a guest. The device \
           fails to start, or does not find its target.",
@@ -72,7 +72,9 @@ fn check(cx: &mut Context<'_>) {
         }
     }
     for finding in findings {
-        cx.report(finding.help("write the host name or address of the hypervisor or BMC"));
+        cx.report(
+            finding.help("point the device at the host name or address of the hypervisor or BMC"),
+        );
     }
 }
 
@@ -91,7 +93,7 @@ fn check_loopback<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Find
     let is_used = cx.cluster.device_parameter(device, "vsock").is_none();
     (is_used && is_loopback(host.value.as_str().trim())).then(|| {
         let message = format!(
-            "the fence device {} connects to {}: this is the node that runs the device, not another host",
+            "{} connects to {}, so it reaches only the node it is running on",
             quote_value(device.id()),
             quote_value(host.value.as_str())
         );
@@ -127,7 +129,7 @@ fn check_guest_endpoint<'c>(
     let is_other = device.target(&node.name).is_none();
     (is_other && guests.contains(&node.name.to_ascii_lowercase())).then(|| {
         let message = format!(
-            "the fence device {} connects to the node {}: this node is itself a guest, not a hypervisor",
+            "{} connects to node {}, which is itself a guest, not a hypervisor",
             quote_value(device.id()),
             quote_value(&node.name)
         );
@@ -157,7 +159,7 @@ fn check_board_address<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option
     }
 
     let message = format!(
-        "the fence device {} connects to an address of the node {}: a BMC has its own address",
+        "{} connects to an address that belongs to node {}, but a BMC has its own address",
         quote_value(device.id()),
         quote_value(&node.name)
     );

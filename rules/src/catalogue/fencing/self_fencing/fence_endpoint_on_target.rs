@@ -75,13 +75,13 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(device.id());
         let name = quote_value(target.name);
         let message = format!(
-            "the fence device {id} connects to its own target {name}: a failed node does not answer"
+            "{id} connects to {name}, the node it fences: if that node fails, it will not answer"
         );
         let mut help =
-            format!("write the address of the hypervisor, BMC or power supply of {name}");
+            format!("use the address of the hypervisor, BMC or power supply that controls {name}");
         if cluster.nodes().is_none() {
             help = format!(
-                "{help}; if {name} is that address, write the name of the node in `{}`",
+                "{help}; if {name} is already that address, put the node's name in `{}`",
                 target.parameter
             );
         }
@@ -100,11 +100,11 @@ fn node_name_as_address<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> 
     let mut machines = switched_machines(cluster, device).into_iter();
     let machine = machines.find(|machine| matches!(machine.source, PlugSource::NodeName))?;
     let message = format!(
-        "the fence device {} connects to its own target {}: `port_as_ip` makes the name of the node the address",
+        "{} connects to {}, the node it fences: with `port_as_ip`, the node name is used as the address",
         quote_value(device.id()),
         quote_value(machine.node)
     );
-    let help = "map each node to the address of its BMC in `pcmk_host_map`";
+    let help = "map each node to its BMC address in `pcmk_host_map`";
     Some(Finding::for_device(device, flag.value.span(), message).help(help))
 }
 
@@ -118,10 +118,10 @@ fn target_as_proxmox_node<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -
         return None;
     }
     let message = format!(
-        "the `pve_node` of the fence device {} is its own target {}: the agent does not find the machine there",
+        "{} has `pve_node` set to {}, the node it fences: the agent will not find the guest there",
         quote_value(device.id()),
         quote_value(target.name)
     );
-    let help = "write the Proxmox node that runs the machine, or set `pve_node_auto` to `1`";
+    let help = "set `pve_node` to the Proxmox node that hosts the guest, or set `pve_node_auto=1`";
     Some(Finding::for_device(device, host.value.span(), message).help(help))
 }

@@ -1,4 +1,4 @@
-//! `hypervisor-uri-on-target`: a `hypervisor_uri` points to the node that the device fences
+//! `hypervisor-uri-on-target`: `hypervisor_uri` points to the node to be fenced
 
 use cib_model::cluster::{HypervisorUri, Target};
 use cib_model::internal::link_address;
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A `hypervisor_uri` points to the node that the device fences",
+    summary: "`hypervisor_uri` points to the node to be fenced",
     why: "A node is fenced because it hangs, is disconnected or cannot stop its resources. The \
           agent then connects to libvirt on that same node, gets no answer, and fencing fails. \
           Even if the node answers, its libvirt manages only its guests, not the node itself.",
@@ -75,13 +75,13 @@ fn finding(cx: &Context<'_>, parameter: &HypervisorUri<'_, '_>) -> Option<Findin
         .find(|target| target.is(host_name) || link_of(target).is_some())?;
 
     let message = format!(
-        "the `hypervisor_uri` of the fence device {} points to its own target {}: fencing fails if that node hangs",
+        "{} points its `hypervisor_uri` at {}, the node it fences: if that node hangs, fencing will fail",
         quote_value(device.id()),
         quote_value(target.name)
     );
     let transport = if uri.direct().is_some() { "" } else { "+ssh" };
     let help = format!(
-        "write the hypervisor of the node: `{}{transport}://root@HOST{}`",
+        "point `hypervisor_uri` at the node's hypervisor: `{}{transport}://root@HOST{}`",
         uri.driver.text,
         uri.expected_path()
     );
