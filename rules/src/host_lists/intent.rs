@@ -105,11 +105,11 @@ pub(crate) fn copy_help<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> 
     };
     let [id, node, old, new] = [device.id(), node, &old, &new].map(quote_value);
     let help = format!(
-        "if {id} is meant for {node}, write {new} instead of {old} in its `{}`",
+        "if {id} is meant for {node}, replace {old} with {new} in `{}`",
         target.parameter
     );
     Some(match cluster.fixed_plug(device) {
-        Some(plug) => format!("{help}, and the domain of {node} in `{}`", plug.name),
+        Some(plug) => format!("{help}, and set `{}` to the domain of {node}", plug.name),
         None => help,
     })
 }

@@ -50,7 +50,7 @@ pub(crate) fn address_help<'c>(
 ) -> Option<String> {
     let flag = cluster.port_as_ip(device)?;
     Some(format!(
-        "write the address in `ip`, remove `{plug}` and `{}`, and use one device for each node",
+        "put the address in `ip`, remove `{plug}` and `{}`, and use one device per node",
         flag.name
     ))
 }
@@ -83,9 +83,11 @@ fn finding<'c>(
         _ => FencingEffect::DeviceFails,
     };
     let help = match conflict.setting.name {
-        "nodename" => "remove `nodename`, so that the agent gets the name of its target".to_owned(),
+        "nodename" => {
+            "remove `nodename` so that the agent gets the name of the node to fence".to_owned()
+        }
         name => format!(
-            "remove `{name}`, and map each node to its plug in `pcmk_host_map`, which works in every release"
+            "remove `{name}` and map each node to its plug in `pcmk_host_map`, which works in every release"
         ),
     };
     let message = message(cluster, device, conflict, when);
@@ -121,7 +123,7 @@ fn message<'c>(
     };
     if conflict.reading == PlugReading::UsesConfigured {
         return format!(
-            "the fence device {id} {result}{when}: its agent gets the value of `{name}` instead of the target"
+            "{id} {result}{when}: its agent gets the value of `{name}` instead of the node to fence"
         );
     }
 
@@ -130,11 +132,11 @@ fn message<'c>(
         None => format!("the fencer passes the target as `{other}`"),
     };
     let reading = match conflict.reading {
-        PlugReading::Rejects => format!("which the agent rejects beside `{name}`"),
+        PlugReading::Rejects => format!("which the agent does not accept together with `{name}`"),
         PlugReading::UsesOther => format!("which overrides `{name}`"),
         _ => format!("which can override `{name}`"),
     };
-    format!("the fence device {id} {result}{when}: {cause}, {reading}")
+    format!("{id} {result}{when}: {cause}, {reading}")
 }
 
 /// Returns the changes that map the only target to the fixed plug, unless the device also has another plug for it.

@@ -52,7 +52,7 @@ pub(crate) fn equivalent<'c>(
                 // A fixed plug overrides a map.
                 Some(Equivalent::Pair(..)) if is_set("plug") || is_set("port") => None,
                 None if !is_set("pcmk_host_list") && !is_set("pcmk_host_map") => manual(
-                    "name the nodes that this device fences in `pcmk_host_list` or `pcmk_host_map` instead",
+                    "list the nodes that this device fences in `pcmk_host_list` or `pcmk_host_map` instead",
                 ),
                 translated => translated,
             }
@@ -64,18 +64,20 @@ pub(crate) fn equivalent<'c>(
             Some(Equivalent::Pair("interface", "lanplus".to_owned()))
         }
         "passwd_method" if value == "file" && knows("password_script") => manual(
-            "replace `passwd_method` and `passwd` with `password_script`: this agent uses the file name as the password",
+            "replace `passwd_method` and `passwd` with `password_script`: this agent would use the file name itself as the password",
         ),
         "password_script" | "passwd_script" if knows("passwd_method") && !is_set("passwd") => {
             manual(
-                "store the password in a file instead, name it in `passwd`, and set `passwd_method` to `file`",
+                "store the password in a file instead, put its path in `passwd`, and set `passwd_method=file`",
             )
         }
         "VI_CREDSTORE" if knows("password_script") && !is_set("username") && !is_set("login") => {
-            manual("replace `VI_CREDSTORE` with `username`, and `password` or `password_script`")
+            manual(
+                "replace `VI_CREDSTORE` with `username` and either `password` or `password_script`",
+            )
         }
         "hypervisor_uri" if knows("ip") && !is_set("ip") && !is_set("ipaddr") => {
-            manual("replace `hypervisor_uri` with its host in `ip` and its user in `username`")
+            manual("replace `hypervisor_uri` with `ip` for the host and `username` for the user")
         }
         _ => synonym(agent, setting),
     }

@@ -1,4 +1,4 @@
-//! `fence-action-stops-nothing`: a fence device runs an action that leaves its target running
+//! `fence-action-stops-nothing`: a fence device's action does not keep its target off
 
 use cib_model::cib::Setting;
 use cib_model::cluster::FenceDevice;
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A fence device runs an action that leaves its target running",
+    summary: "A fence device's action does not keep its target off",
     why: "`pcmk_reboot_action` and `pcmk_off_action` replace the actions `reboot` and `off` of the agent; \
           before Pacemaker 3.0, `action` replaces both. An action such as `status`, `monitor` or `on` succeeds \
           on a running node. Pacemaker then considers the node fenced, and starts its resources elsewhere \
@@ -80,19 +80,19 @@ fn check(cx: &mut Context<'_>) {
             .map(|asked| quote_value(asked.name()))
             .collect();
         let message = format!(
-            "the fence device {} runs {} instead of {}: {}",
+            "{} runs {} instead of {}: {}",
             quote_value(device.id()),
             quote_value(action),
             names.join(" and "),
             if facts::leaves_node_running(action) {
                 "fencing reports success, but the node keeps running"
             } else {
-                "the node does not stay off"
+                "the node will not stay powered off"
             }
         );
         let name = quote_value(setting.name);
         let help = if setting.name == "action" {
-            format!("remove {name}: Pacemaker before 3.0 runs it instead of fencing")
+            format!("remove {name}, which overrides the fencing action before Pacemaker 3.0")
         } else {
             format!("remove {name}")
         };

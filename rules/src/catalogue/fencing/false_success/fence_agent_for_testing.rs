@@ -1,4 +1,4 @@
-//! `fence-agent-for-testing`: a fence device uses an agent that is made only for tests
+//! `fence-agent-for-testing`: a fence device uses an agent meant only for testing
 
 use cib_model::cib::Attr;
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A fence device uses an agent that is made only for tests",
+    summary: "A fence device uses an agent meant only for testing",
     why: "Some of these agents reach the node over ssh. This fails when the node hangs, and the cluster waits. \
           Others wait for the administrator, or do nothing and report success: the resources then start \
           elsewhere while the node still writes to their data.",
@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(device.id());
         let agent = quote_value(device.agent());
         let message = format!(
-            "the fence device {id} uses the test agent {agent}: it does not reliably stop a node"
+            "{id} uses {agent}, which is meant only for testing and cannot reliably fence a node"
         );
         let finding = Finding::for_device(device, span, message)
             .help("fence through the hypervisor, a BMC, a power supply, or SBD");

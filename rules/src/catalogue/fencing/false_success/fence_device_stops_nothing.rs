@@ -1,4 +1,4 @@
-//! `fence-device-stops-nothing`: a fence device does not stop its target, but counts as fencing
+//! `fence-device-stops-nothing`: a fence device cannot power its target off
 
 use std::cell::LazyCell;
 
@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A fence device does not stop its target, but counts as fencing",
+    summary: "A fence device cannot power its target off",
     why: "Some agents only check something. `fence_heuristics_ping` reports success if the node that runs it \
           reaches the network. Outside of a fencing level, this counts as fencing: resources start elsewhere \
           while the other node keeps running. `fence_kdump` and similar agents wait for a node that writes a \
@@ -86,21 +86,19 @@ fn check(cx: &mut Context<'_>) {
         let name = quote_value(agent.name);
         let message = if !agent.confirms {
             format!(
-                "the fence device {id} does not stop its target, but the success of its agent {name} counts as fencing"
+                "{id} does not power anything off, but a node counts as fenced when its agent {name} succeeds"
             )
         } else if lonely.contains(device.id()) {
-            format!(
-                "{id} is the only fence device of a node, but its agent {name} does not stop nodes"
-            )
+            format!("{id} is a node's only fence device, but {name} cannot power a node off")
         } else {
             continue;
         };
         let help = if agent.confirms {
-            format!(
-                "use fencing levels: {id} in the first, and a device that stops the node in the second"
-            )
+            format!("put {id} in fencing level 1, and a device that powers the node off in level 2")
         } else {
-            format!("put {id} into a fencing level, followed by a device that stops the node")
+            format!(
+                "put {id} in a fencing level, followed in the same level by a device that powers the node off"
+            )
         };
         cx.report(Finding::for_device(device, device.span(), message).help(help));
     }

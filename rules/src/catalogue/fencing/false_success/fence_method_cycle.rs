@@ -1,4 +1,4 @@
-//! `fence-method-cycle`: a fence device power-cycles its target without checking the result
+//! `fence-method-cycle`: a fence device does not check that its target lost power
 
 use cib_model::facts::{FenceAgent, Through};
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device power-cycles its target without checking the result",
+    summary: "A fence device does not check that its target lost power",
     why: "With `method=\"onoff\"`, the agent switches the node off, waits until the device reports that the \
           node is off, and switches it on. With `cycle`, it sends a single command and checks nothing. If the \
           device does not execute the command, fencing reports success while the node keeps running.",
@@ -68,11 +68,11 @@ fn check(cx: &mut Context<'_>) {
 
         let id = quote_value(device.id());
         let message = format!(
-            "the fence device {id} does not check that its target loses power: `method` is `cycle`"
+            "{id} has `method` set to `cycle`, so it does not check that the node actually lost power"
         );
         cx.report(
             Finding::for_device(device, setting.value.span(), message)
-                .help("remove `method`: the default is `onoff`")
+                .help("remove `method` to use the default, `onoff`")
                 .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
         );
     }

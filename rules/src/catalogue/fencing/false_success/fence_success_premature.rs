@@ -1,4 +1,4 @@
-//! `fence-success-premature`: a fence device can report success before its target has stopped
+//! `fence-success-premature`: a fence device can report success before the node is down
 
 use cib_model::Cluster;
 use cib_model::cib::Setting;
@@ -16,7 +16,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device can report success before its target has stopped",
+    summary: "A fence device can report success before the node is down",
     why: "Pacemaker starts the resources of a node elsewhere as soon as the agent reports success. With \
           `warntimeout` or `earlyexit`, `fence_gce` does not wait until the reset is complete. With `crashdump`, \
           SBD crashes the node instead of resetting it. The action `diag` only sends an interrupt, which the node \
@@ -65,13 +65,13 @@ fn check(cx: &mut Context<'_>) {
         };
 
         let message = format!(
-            "the fence device {} reports success after it has only sent an interrupt: `{}` is `diag`",
+            "{} has `{}` set to `diag`, so it only sends an interrupt and then reports success",
             quote_value(device.id()),
             setting.name
         );
         cx.report(
             Finding::for_device(device, setting.value.span(), message).help(format!(
-                "remove `{}`, or add `fence_kdump` after this device in its fencing level",
+                "remove `{}`, or add `fence_kdump` after this device in the same fencing level",
                 setting.name
             )),
         );

@@ -1,4 +1,4 @@
-//! `libvirt-off-unverified`: a fence device reports success for `off` if it does not find the domain
+//! `libvirt-off-unverified`: the `off` action succeeds even if the domain is not found
 
 use cib_model::facts::FenceAction;
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device reports success for `off` if it does not find the domain",
+    summary: "The `off` action succeeds even if the domain is not found",
     why: "If `external/libvirt` cannot destroy the domain for `off`, it searches the output of \
           virsh for `shut off`, `not found` or `not running`, and then reports success. \"Domain \
           not found\" for a misspelt domain matches, and so does \"nc: command not found\" from a \
@@ -67,11 +67,11 @@ fn check(cx: &mut Context<'_>) {
 
         let id = quote_value(device.id());
         let message = format!(
-            "the fence device {id} uses only `off`: it reports success even if it does not find the domain"
+            "{id} uses `off` instead of rebooting, so it reports success even if it cannot find the domain"
         );
         cx.report(
             Finding::for_device(device, setting.value.span(), message).help(format!(
-                "remove `{}`: a reboot fails if the domain is not found",
+                "remove `{}` so that the device reboots the node; a reboot reports a missing domain as a failure",
                 setting.name
             )),
         );
@@ -91,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
     };
 
     let message = format!(
-        "nodes are only switched off: the fence device {} reports success even if it does not find the domain",
+        "{} reports success even if it cannot find the domain, because the cluster powers nodes off instead of rebooting them",
         quote_value(device.id())
     );
     cx.report(
@@ -99,7 +99,7 @@ fn check(cx: &mut Context<'_>) {
             .affects_all("primitive", devices.map(|device| device.id().to_owned()))
             .related(device.span(), "uses `external/libvirt`")
             .help(
-                "remove `stonith-action`: a reboot, the default, fails if the domain is not found",
+                "remove `stonith-action` to use the default, `reboot`, which reports a missing domain as a failure",
             ),
     );
 }

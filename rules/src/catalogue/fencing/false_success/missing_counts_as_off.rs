@@ -1,4 +1,4 @@
-//! `missing-counts-as-off`: a fence device reports a machine that it does not find as switched off
+//! `missing-counts-as-off`: a fence device treats a missing machine as powered off
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A fence device reports a machine that it does not find as switched off",
+    summary: "A fence device treats a missing machine as powered off",
     why: "With `missing_as_off`, the agent reports success if it does not find the machine. This \
           also happens if a plug is misspelt, a domain was renamed or migrated to another host, \
           or the map is outdated: the node counts as fenced but still runs, while its resources \
@@ -70,17 +70,16 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(device.id());
         if covers_migration(cluster, device) {
             let message = format!(
-                "the fence device {id} skips domains that its host does not have: a misspelt domain counts as fenced"
+                "{id} skips domains that are not on its host, so a misspelt domain would count as fenced"
             );
             let finding = Finding::for_device(device, flag.value.span(), message);
-            let help =
-                "check the name of each domain, and that the level has a device for every host";
+            let help = "check that the domain names are correct and that the fencing level has a device for every host";
             cx.report(finding.severity(Severity::Info).help(help));
             continue;
         }
 
         let message = format!(
-            "the fence device {id} reports success even if it does not find its target: `missing_as_off` is set"
+            "{id} has `missing_as_off` enabled, so it reports success even if it cannot find the machine"
         );
         cx.report(
             Finding::for_device(device, flag.value.span(), message)

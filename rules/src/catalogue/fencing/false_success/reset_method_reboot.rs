@@ -1,4 +1,4 @@
-//! `reset-method-reboot`: `reset_method=reboot` reports success even if the node does not reboot
+//! `reset-method-reboot`: `reset_method=reboot` can succeed without a reboot
 
 use crate::prelude::*;
 
@@ -8,7 +8,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "`reset_method=reboot` reports success even if the node does not reboot",
+    summary: "`reset_method=reboot` can succeed without a reboot",
     why: "The agent runs `virsh reboot`, which only asks the init process of the guest, and \
           returns 0 even if the guest does not react. Some containers ignore the request \
           completely. A node that hangs still runs, and Pacemaker starts its resources on another \
@@ -66,13 +66,13 @@ fn check(cx: &mut Context<'_>) {
         }
         let id = quote_value(device.id());
         let message = format!(
-            "the fence device {id} reports success even if its target does not reboot: `reset_method` is `reboot`"
+            "{id} has `reset_method` set to `reboot`, so it reports success even if the node never reboots"
         );
         let mut edits = cx.cluster.edits();
         edits.set(setting.value, "power_cycle");
         cx.report(
             Finding::for_device(device, setting.value.span(), message)
-                .help("set `reset_method` to `power_cycle`, the default, which always stops the domain")
+                .help("set `reset_method` to `power_cycle` (the default), which always powers the domain off")
                 .fix(Fix::new(Safety::Unsafe, "set `reset_method` to `power_cycle`", edits)),
         );
     }

@@ -54,13 +54,13 @@ fn check(cx: &mut Context<'_>) {
         {
             let option = quote_value(&arguments.value.as_str()[range.clone()]);
             let message = format!(
-                "the lock manager {} does not wait for fencing: with {option}, it releases the locks of a node that may still write",
+                "{} does not wait for fencing: with {option}, it releases a lost node's locks while that node may still be writing",
                 quote_value(primitive.id())
             );
             let subject = Subject::new("primitive", primitive.id());
             cx.report(
                 Finding::new(subject, arguments.value.part(&range), message)
-                    .help("remove this option from `args`"),
+                    .help(format!("remove {option} from `args`")),
             );
         }
     }

@@ -1,4 +1,4 @@
-//! `domain-without-fence-device`: no fence device stops a domain
+//! `domain-without-fence-device`: a domain in the given files has no fence device
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "No fence device stops a domain from the given files",
+    summary: "A domain in the given files has no fence device",
     why: "If the domain is a cluster node, the cluster cannot fence this node through libvirt, and possibly \
           not at all. If the domain is not a cluster node, nothing is wrong.",
     remedy: "Add the domain to `hostlist` or `pcmk_host_map` of a fence device, or leave out its file.",
@@ -90,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
         count => format!(" (and {count} other domains)"),
     };
     let message = format!(
-        "no fence device stops the domain {}{more}",
+        "no fence device is configured for domain {}{more}",
         quote_value(&first.text)
     );
     let subject = Subject::new("domain", &*first.text);
@@ -99,10 +99,10 @@ fn check(cx: &mut Context<'_>) {
         .affects_all("domain", [&*first.text])
         .affects_all("domain", others.iter().map(|(_, name)| &*name.text));
     let related = |finding: Finding, (file, name): &(FileId, &DomainText<'_>)| {
-        finding.related_in(*file, name.span, "also without a fence device")
+        finding.related_in(*file, name.span, "also has no fence device")
     };
     cx.report(others.iter().fold(finding, related).help(
-        "add the domain to `hostlist` or `pcmk_host_map` of a fence device if it is a cluster node",
+        "if the domain is a cluster node, add it to a fence device's `hostlist` or `pcmk_host_map`",
     ));
 }
 

@@ -1,4 +1,4 @@
-//! `fence-agent-not-shipped`: the distribution of the cluster does not ship a fence agent
+//! `fence-agent-not-shipped`: a fence agent is not shipped with this distribution
 
 use cib_model::internal::missing_agent;
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "The distribution of the cluster does not ship a fence agent",
+    summary: "A fence agent is not shipped with this distribution",
     why: "Agents whose names do not start with `fence_` belong to cluster-glue. Red Hat Enterprise Linux, \
           its derivatives and SLES 16 do not ship a Pacemaker that can run these agents. The device does \
           not start, and cannot fence any node. The cluster option `dc-version` shows that the cluster runs on \
@@ -73,17 +73,15 @@ fn check(cx: &mut Context<'_>) {
             )
         } else {
             (
-                "may not",
+                "may fail to",
                 format!("install {name} on every node yourself, or use another agent"),
             )
         };
         let distribution = missing.distribution;
-        let message = format!(
-            "the fence device {id} {verb} start: {distribution} does not ship its agent {name}"
-        );
+        let message = format!("{id} {verb} start: {distribution} does not ship the {name} agent");
         let mut finding = Finding::for_device(device, agent.span(), message).help(help);
         if let Some(build) = missing.build {
-            finding = finding.related(build.value.span(), format!("a release for {distribution}"));
+            finding = finding.related(build.value.span(), format!("built for {distribution}"));
             if missing.is_fatal {
                 finding = finding.corrected_by(build.value.span(), cx.cluster.version.to_string());
             }

@@ -97,17 +97,16 @@ fn disabled_explicitly(
 ) -> Finding {
     let id = quote_value(device.id());
     let owner = owner.unwrap_or(&id);
-    let message = format!("the fence device {id} is disabled: no node can use it");
+    let message = format!("fence device {id} is disabled, so no node can use it");
     Finding::for_device(device, role.value.span(), message)
-        .plural("fence devices are disabled: no node can use them")
+        .plural("fence devices are disabled, so no node can use them")
         .help(format!("remove `target-role` from {owner}"))
 }
 
 fn disabled_by_default(device: &FenceDevice<'_>, role: &Setting<'_>) -> Finding {
     let id = quote_value(device.id());
-    let message =
-        format!("the fence device {id} is disabled by `rsc_defaults`: no node can use it");
+    let message = format!("fence device {id} is disabled by `rsc_defaults`, so no node can use it");
     Finding::for_device(device, role.value.span(), message)
-        .plural("fence devices are disabled by `rsc_defaults`: no node can use them")
-        .help("set `target-role=Started` on each fence device; removing `target-role` from `rsc_defaults` instead also starts all other resources")
+        .plural("fence devices are disabled by `rsc_defaults`, so no node can use them")
+        .help("set `target-role=Started` on each fence device; removing `target-role` from `rsc_defaults` would start all other resources too")
 }

@@ -1,4 +1,4 @@
-//! `fence-device-unusable`: no node is allowed to use a fence device
+//! `fence-device-unusable`: a fence device is not allowed on any node
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "No node is allowed to use a fence device",
+    summary: "A fence device is not allowed on any node",
     why: "A node can use a fence device only if the score of the device for this node is not negative, even if \
           the device runs elsewhere. A device without such a node cannot fence. This is only a warning if \
           other devices can fence every node. In rules, only permanent node attributes count: the fencer does \
@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::for_device(
             device,
             device.span(),
-            format!("the fence device {id} cannot fence: no node is allowed to use it"),
+            format!("{id} is not allowed on any node, so it cannot be used for fencing"),
         );
         finding = advise(cluster, device, finding);
 
@@ -123,15 +123,15 @@ fn advise<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, finding: Finding)
     let is_guess = target.is_none() && has_one_machine(cluster, device);
     let Some(exclusions) = Exclusions::find(cluster, device, target).filter(|_| !is_guess) else {
         return finding.help(if cluster.is_symmetric() == Some(false) {
-            format!("allow {id} with the score 0 on each node except the one that it switches")
+            format!("allow {id} with a score of 0 on every node except the one it fences")
         } else {
-            format!("remove each ban of {id}, except the one on the node that it switches")
+            format!("remove the bans on {id}, but keep it banned from the node it fences")
         });
     };
 
     // After a change to opt-in, all devices have this problem. With the same help, the report shows it once.
     let finding = finding.help(if target.is_some() && !exclusions.has_bans() {
-        format!("allow {id} with the score 0 on each node except its target")
+        format!("allow {id} with a score of 0 on every node except the one it fences")
     } else {
         exclusions.help()
     });

@@ -16,7 +16,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "Fencing is disabled, so resources can run on two nodes at once",
+    summary: "Fencing is disabled",
     why: "Pacemaker then considers a node that does not answer as stopped, without stopping it. If the node \
           only lost its network, its resources run on two nodes at once and destroy the data on a shared disk: a split brain. \
           A cluster of one node needs no fencing until a second node joins.",
@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             finding
                 .severity(Severity::Info)
-                .help("enable fencing, with a device for every node, before a second node joins"),
+                .help("before a second node joins, configure a fence device for every node and enable fencing"),
         );
         return;
     }
@@ -107,7 +107,7 @@ fn check(cx: &mut Context<'_>) {
     let mut edits = cx.cluster.edits();
     edits.set(setting.value, "true");
     let title = format!(
-        "set `{}` to `true`, once every node has a fence device",
+        "set `{}` to `true` once every node has a fence device",
         setting.name
     );
     cx.report(finding.fix(Fix::new(Safety::Manual, title, edits)));
@@ -138,7 +138,7 @@ fn preparation(cluster: &Cluster<'_>) -> String {
         }
     }
     if uncovered.is_empty() {
-        return "test that the fence devices can stop every node".to_owned();
+        return "test that every node can be fenced".to_owned();
     }
     format!(
         "configure a fence device for {}, test all devices",

@@ -93,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
         }
 
         let message = format!(
-            "{} can start while a lost node still runs it: `requires` is {}",
+            "{} has `requires` set to {}, so it can start elsewhere while it is still running on a lost node",
             quote_value(primitive.id()),
             quote_value(setting.value.as_str())
         );

@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
 
     // While SBD runs, Pacemaker starts resources even if it does not use the watchdog for fencing.
     let effect = if cluster.has_watchdog() {
-        "resources start, but no node can be fenced"
+        "resources will start, but no node can be fenced"
     } else {
         "no resource will start"
     };
@@ -76,13 +76,13 @@ fn check(cx: &mut Context<'_>) {
         format!("fencing is enabled, but there is no fence device: {effect}"),
     )
     .help(if cluster.has_watchdog() && repeated_watchdog_timeout(cluster).is_some() {
-        "set `stonith-watchdog-timeout` only once: the fencer ignores a repeated option, and then uses no watchdog"
+        "set `stonith-watchdog-timeout` only once: if it is repeated, the fencer ignores it and does not use the watchdog"
     } else if cluster.has_watchdog() {
-        "if SBD has a disk, add an SBD fence device; otherwise, set `stonith-watchdog-timeout` to twice the timeout of the watchdog"
+        "if SBD has a disk, add an SBD fence device; otherwise, set `stonith-watchdog-timeout` to twice the watchdog timeout"
     } else if is_single_node(cx) {
         "add a fence device, or set `stonith-enabled` to `false` until a second node joins"
     } else {
-        "add a fence device for every node (a primitive of class `stonith`)"
+        "add a fence device (a `stonith` primitive) for every node"
     });
     // The command is for a BMC, which a cluster with SBD does not need.
     if !cluster.has_watchdog()

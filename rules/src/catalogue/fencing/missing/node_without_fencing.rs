@@ -1,4 +1,4 @@
-//! `node-without-fencing`: no fence device can fence a node
+//! `node-without-fencing`: a node cannot be fenced
 
 use std::cell::Cell;
 
@@ -27,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "No fence device can fence a node",
+    summary: "A node cannot be fenced",
     why: "When this node fails, the cluster cannot fence it. It then waits indefinitely and \
           recovers none of the node's resources, because they may still run. Common causes are a \
           different name, such as the full host name in the device, and location constraints that \
@@ -127,17 +127,17 @@ fn check(cx: &mut Context<'_>) {
                 || cluster.fixed_plug(device).is_some()
                 || target.plug.is_some();
             let verb = if has_own_machine {
-                "switches"
+                "controls"
             } else {
                 "is meant for"
             };
             let (written, parameter) = (quote_value(target.name), target.parameter);
             let help = format!(
-                "if {id} {verb} {name}, as its ban suggests, write {name} instead of {written} in its `{parameter}`"
+                "if {id} {verb} {name}, as its ban suggests, replace {written} with {name} in `{parameter}`"
             );
             let help = copy_help(cluster, device).unwrap_or(help);
             finding = finding
-                .related(target.span, "this node has another device too")
+                .related(target.span, "this node already has another device")
                 .corrected_by(target.span, node.name.to_string())
                 .help(help);
         }
@@ -207,32 +207,32 @@ fn finding<'c>(
     let name = quote_value(&node.name);
     let (problem, help) = match obstacle {
         Obstacle::NoDevice => (
-            format!("no fence device can fence the node {name}"),
+            format!("{name} has no fence device"),
             missing_device_help(cx.cluster, &node.name),
         ),
         Obstacle::WrongTarget(device) => (
-            format!("no fence device of the node {name} can be used"),
+            format!("{name} has no working fence device"),
             format!(
-                "correct the target of {}, and keep its constraints",
+                "correct the target of {}, and leave its constraints as they are",
                 quote_value(device.name)
             ),
         ),
         Obstacle::OnlyByItself(_) => describe_self_fencing(cx.cluster, fencing),
         Obstacle::AllLevelsFail => (
-            format!("every fencing level of the node {name} fails or stops nothing"),
+            format!("{name} has no working fencing level"),
             match ignored_level(cx.cluster, fencing) {
                 Some(level) => format!(
-                    "give the ignored level {} an index of its own, from 1 to 9",
+                    "give fencing level {} its own index, from 1 to 9, so that it is no longer ignored",
                     quote_value(level.id())
                 ),
                 None => {
-                    "correct one level: all its devices must exist and be able to fence the node"
+                    "fix at least one fencing level so that all its devices exist and can fence the node"
                         .to_owned()
                 }
             },
         ),
         Obstacle::DeviceFails(device) => (
-            format!("no fence device of the node {name} can be used"),
+            format!("{name} has no working fence device"),
             unusable_device_help(cx, device, node),
         ),
     };
@@ -244,9 +244,9 @@ fn finding<'c>(
         help
     };
 
-    let message = format!("{problem}: if the node fails, its resources are not recovered");
+    let message = format!("{problem}: if it fails, its resources will not fail over");
     let mut finding = Finding::new(Subject::new("node", node.name.as_ref()), node.span, message)
-        .plural("nodes cannot be fenced: if one fails, its resources are not recovered")
+        .plural("nodes cannot be fenced: if one fails, its resources will not fail over")
         .help(help);
 
     for device in devices(fencing).filter(|device| device.is_usable() == Some(false)) {
@@ -288,7 +288,7 @@ fn missing_device_help(cluster: &Cluster<'_>, node: &str) -> String {
         && targets.any(|target| cluster.node(target.name).is_none())
     {
         return format!(
-            "first correct the targets that are not cluster nodes; add a fence device for {name} only if none is meant for it"
+            "first correct the targets that are not cluster nodes; add a fence device for {name} only if none of them was meant to be that node"
         );
     }
     match model.known_targets() {
@@ -303,16 +303,16 @@ fn missing_device_help(cluster: &Cluster<'_>, node: &str) -> String {
                 }
                 Some(_) => format!(", with its {}", plug_noun(model)),
             };
-            format!("add {name} to the `{list}` of {id}{plug}, if this device can reach it")
+            format!("add {name} to `{list}` on {id}{plug}, provided that the device can reach it")
         }
         _ if matches!(
             cluster.on_own_target(model),
             Some((_, OnOwnTarget::Forbidden))
         ) =>
         {
-            format!("add a fence device for {name}, like {id}, with a ban from {name}")
+            format!("add a fence device for {name}, similar to {id}, and ban it from {name}")
         }
-        _ => format!("add a fence device for {name}, like {id}"),
+        _ => format!("add a fence device for {name}, similar to {id}"),
     }
 }
 
@@ -391,7 +391,7 @@ fn describe_self_fencing<'c>(
         || "its fence device".to_owned(),
         |device| quote_value(device.id()),
     );
-    let problem = format!("the node {name} cannot be fenced, because no other node can use {id}");
+    let problem = format!("{name} cannot be fenced, because no other node can use {id}");
 
     let exclusions = device.and_then(|device| Exclusions::find(cluster, device, Some(node)));
     let steps = match exclusions {
@@ -404,7 +404,7 @@ fn describe_self_fencing<'c>(
     let help = if device.is_some_and(blames_constraints) {
         steps
     } else {
-        format!("check that {id} switches {name}; if so, ban {id} from {name}, and {steps}")
+        format!("check that {id} really controls {name}; if so, ban {id} from {name}, and {steps}")
     };
     (problem, help)
 }
@@ -438,15 +438,15 @@ fn unusable_device_help<'c>(
         .device
         .and_then(|device| missing_agent(cx.cluster, device));
     if device.is_stopped {
-        format!("enable {id}: set its `target-role` to `Started`")
+        format!("enable {id} by setting `target-role=Started`")
     } else if missing.is_some_and(|missing| missing.is_fatal) {
-        format!("give {id} an agent that the distribution ships")
+        format!("change {id} to an agent that your distribution ships")
     } else if device.is_heuristic() && device.is_usable() != Some(false) {
-        format!("give {name} fencing levels with a device that stops it: {id} does not")
+        format!("give {name} fencing levels with a device that can power it off, since {id} cannot")
     } else if device.connection == Connection::Refused || device.stops_nothing() {
         format!("correct the parameters of {id}")
     } else if device.connects_to(node, cx.companions) {
-        format!("make {id} connect to the hypervisor of {name}")
+        format!("point {id} at the hypervisor that runs {name}")
     } else if cx.cluster.has_one_member() {
         format!("allow {id} on {name} until a second node joins")
     } else if let Some(exclusions) = device

@@ -67,18 +67,20 @@ fn check(cx: &mut Context<'_>) {
     for (primitive, setting) in cluster.metas_in_force("requires") {
         let value = setting.value.as_str();
         let then = match Requires::read(value) {
-            Ok(Requires::Unfencing) => "Pacemaker treats it as `quorum`",
-            Ok(Requires::Fencing) => "it can start while a lost node still runs it",
+            Ok(Requires::Unfencing) => "Pacemaker falls back to `quorum`",
+            Ok(Requires::Fencing) => {
+                "it can start elsewhere while it is still running on a lost node"
+            }
             _ => continue,
         };
         let message = format!(
-            "the resource {} requires {}, but fencing is disabled: {then}",
+            "{} requires {}, but fencing is disabled: {then}",
             quote_value(primitive.id()),
             quote_value(value)
         );
         let subject = Subject::new("primitive", primitive.id());
         let mut finding = Finding::new(subject, setting.value.span(), message)
-            .help("enable fencing with a device for every node, or write `quorum`");
+            .help("enable fencing with a device for every node, or set `requires=quorum`");
         if let Some(fencing) = cluster.option("fencing-enabled") {
             finding = finding.related(fencing.value.span(), "fencing is disabled");
         }

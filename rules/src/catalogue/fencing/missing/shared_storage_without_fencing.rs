@@ -1,4 +1,4 @@
-//! `shared-storage-without-fencing`: several nodes write to the same storage while fencing is disabled
+//! `shared-storage-without-fencing`: shared storage is configured, but fencing is disabled
 
 use cib_model::cib::Attr;
 use cib_model::cluster::{ResolvedPrimitive, SharedStorage};
@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "Several nodes write to the same storage while fencing is disabled",
+    summary: "Shared storage is configured, but fencing is disabled",
     why: "A file system that several nodes mount, its lock manager (DLM) and DRBD with two \
           primaries rely on fencing: a lost node may still write, and the others must not touch \
           the data until it is off. Without fencing, the first split destroys the data. This is \
@@ -83,20 +83,20 @@ fn check(cx: &mut Context<'_>) {
         let message = match kind {
             SharedStorage::LockManager if starts_without_fencing(cluster, primitive) => {
                 format!(
-                    "the lock manager {id} starts although fencing is disabled: a split destroys the data that it protects"
+                    "lock manager {id} starts even though fencing is disabled: a network split will destroy the data it protects"
                 )
             }
             SharedStorage::LockManager => {
-                format!("the lock manager {id} does not start: fencing is disabled")
+                format!("lock manager {id} will not start while fencing is disabled")
             }
             SharedStorage::FileSystem => {
                 format!(
-                    "several nodes can mount the file system {id} while fencing is disabled: a split destroys it"
+                    "{id} can be mounted on several nodes, but fencing is disabled: a network split will destroy the file system"
                 )
             }
             SharedStorage::DualPrimary => {
                 format!(
-                    "several nodes can write to {id} while fencing is disabled: a split destroys its data"
+                    "{id} is writable on several nodes, but fencing is disabled: a network split will destroy its data"
                 )
             }
         };

@@ -53,7 +53,7 @@ fn check(cx: &mut Context<'_>) {
     if !off || setting.conditional || cluster.fencing_enabled() == Some(false) {
         return;
     }
-    let message = "`startup-fencing` is disabled: a node that is unreachable at startup is not fenced, so its resources can run twice";
+    let message = "`startup-fencing` is disabled: a node that is unreachable at startup is not fenced, so its resources can run on two nodes at once";
     cx.report(
         Finding::for_option(&setting, message)
             .help("remove `startup-fencing`")

@@ -1,4 +1,4 @@
-//! `fence-board-shared`: a fence device uses one BMC for several nodes
+//! `fence-board-shared`: a BMC is not limited to fencing its own node
 
 use cib_model::Cluster;
 use cib_model::cluster::{Endpoint, FenceDevice, Targets, host_name};
@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A fence device uses one BMC for several nodes",
+    summary: "A BMC is not limited to fencing its own node",
     why: "A BMC (IPMI, iLO, DRAC, ...) switches only the machine that contains it, whichever node \
           must be fenced. Pacemaker uses a device without a target list for every node, because the BMC \
           reports a status for any name. If several nodes depend on one BMC, fencing stops the wrong machine \
@@ -88,17 +88,17 @@ fn check(cx: &mut Context<'_>) {
         });
         if let Some((other, taken, other_device)) = taken {
             let message = format!(
-                "the BMC {} is used for {} and {}: it switches only the machine that contains it",
-                quote_value(&endpoint.host),
+                "{} and {} use the same BMC ({}), but a BMC controls only one machine",
                 quote_value(taken),
-                quote_value(target)
+                quote_value(target),
+                quote_value(&endpoint.host)
             );
             cx.report(
                 Finding::for_device(device, endpoint.span(), message)
                     .affects_all("primitive", [other_device, device.id()])
                     .related(other.span(), format!("used for {}", quote_value(taken)))
                     .help(format!(
-                        "check which node has this BMC, and give the device of the other node its own {}", quote_value(endpoint.setting.name)
+                        "check which node this BMC belongs to, and correct {} on the other node's fence device", quote_value(endpoint.setting.name)
                     )),
             );
         }
@@ -119,17 +119,17 @@ fn report_multiple_targets<'c>(
     machines: usize,
 ) {
     let extent = if machines > 1 || device.targets == Targets::Any {
-        "has several targets"
+        "is used for several nodes"
     } else if matches_any_node(cx.cluster, device) {
         if let Some(finding) = selected_by_ban(cx.cluster, device, endpoint) {
             return cx.report(finding);
         }
-        "has no target list and is used for every node"
+        "has no host list, so it is used for every node"
     } else {
         return;
     };
     let message = format!(
-        "the fence device {} {extent}, but its BMC switches only one machine",
+        "{} {extent}, but its BMC controls only one machine",
         quote_value(device.id())
     );
     let ignores_list = device.targets == Targets::Any
@@ -138,9 +138,9 @@ fn report_multiple_targets<'c>(
             .device_parameter(device, "pcmk_host_check")
             .is_some();
     let help = if ignores_list {
-        "remove `pcmk_host_check`, and name only the node of this BMC in `pcmk_host_list`"
+        "remove `pcmk_host_check`, and list only the BMC's own node in `pcmk_host_list`"
     } else {
-        "create a fence device for each node, with only this node in `pcmk_host_list`"
+        "create one fence device per node, each with only its own node in `pcmk_host_list`"
     };
     cx.report(Finding::for_device(device, endpoint.span(), message).help(help));
 }
@@ -157,13 +157,13 @@ fn selected_by_ban<'c>(
         .find(|node| cluster.may_use(device, node) == Some(false))?;
     let (id, node) = (quote_value(device.id()), quote_value(&target.name));
     let message = format!(
-        "the fence device {id} has no target list: only its ban from {node} decides which node it is used against"
+        "{id} has no host list: only its ban from {node} determines which node it is used to fence"
     );
     Some(
         Finding::for_device(device, endpoint.span(), message)
             .severity(Severity::Warning)
             .help(format!(
-                "set `pcmk_host_list` of {id} to {node}, if this is the BMC of that node"
+                "on {id}, set `pcmk_host_list` to {node} if the BMC belongs to that node"
             )),
     )
 }

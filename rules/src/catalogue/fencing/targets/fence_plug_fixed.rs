@@ -1,4 +1,4 @@
-//! `fence-plug-fixed`: a fixed plug makes a fence device miss its target
+//! `fence-plug-fixed`: a fixed plug can make a fence device miss its target
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, OnOwnTarget, Target, Targets, host_name};
@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A fixed plug makes a fence device miss its target",
+    summary: "A fixed plug can make a fence device miss its target",
     why: "With a fixed `plug` or `port`, a device stops the same machine for every target, whatever `pcmk_host_map` \
           says. Pacemaker also passes the target itself: as `port` up to 3.0.0, and as `plug` in 3.0.1 and later. \
           `fence_xvm` and `fence_virt` reject two such parameters, and other agents use the last, usually `plug`, \
@@ -79,7 +79,7 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
         // This value is a key, so keep it out of the message.
         format!("uses the same {}", quote_value(plug.name))
     } else {
-        format!("switches {}", quote_value(plug.value.as_str()))
+        format!("fences {}", quote_value(plug.value.as_str()))
     };
     if let Some(finding) = misplaced_ban_finding(cluster, device, &does) {
         return Some(finding);
@@ -87,10 +87,10 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
 
     let (message, help) = if has_several_machines(cluster, device) {
         (
-            format!("the fence device {id} always {does}, whichever node must be fenced"),
+            format!("{id} always {does}, no matter which node is the target"),
             if device.resource.is_of_cluster_glue() || node_parameter(device.agent()).is_some() {
                 format!(
-                    "remove `{}`, so that the agent uses the name of the node",
+                    "remove `{}` so that the agent uses the node name",
                     plug.name
                 )
             } else {
@@ -104,17 +104,15 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
         && !fences_only_peer(cluster, device, plug.value.as_str())
     {
         (
-            format!(
-                "the fence device {id} has no target list and always {does}, whichever node must be fenced"
-            ),
+            format!("{id} has no host list and always {does}, no matter which node is the target"),
             if plug_names(device.agent()).contains(&plug.name) {
                 format!(
-                    "remove `{}`, and map the node that it belongs to in `pcmk_host_map`, which works in every release",
+                    "remove `{}` and map the node to that plug in `pcmk_host_map`, which works in every release",
                     plug.name
                 )
             } else {
                 format!(
-                    "keep `{}`, and set `pcmk_host_list` to the node that it belongs to",
+                    "keep `{}`, and set `pcmk_host_list` to the node it belongs to",
                     plug.name
                 )
             },
@@ -125,10 +123,10 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
         let node = quote_value(target.name);
         (
             format!(
-                "the fence device {id} always {does}, although `pcmk_host_map` has another plug for {node}: Pacemaker ignores the plug in the map"
+                "{id} always {does}: `pcmk_host_map` has a different plug for {node}, but Pacemaker ignores it"
             ),
             format!(
-                "check which plug belongs to {node}, write it in `pcmk_host_map`, and remove `{}`",
+                "check which plug belongs to {node}, put it in `pcmk_host_map`, and remove `{}`",
                 plug.name
             ),
         )
@@ -160,17 +158,17 @@ fn misplaced_ban_finding<'c>(
     }
 
     let message = format!(
-        "the fence device {} always {does}, and only that node may use it: it switches itself off",
+        "{} always {does}, but only that node is allowed to use it: the node would power itself off",
         quote_value(device.id())
     );
     let help = format!(
-        "change the node of the ban {} from {} to {}",
+        "change the node in constraint {} from {} to {}",
         quote_value(location.id()),
         quote_value(banned.as_str()),
         quote_value(target.name)
     );
     let finding = Finding::for_device(device, banned.span(), message)
-        .related(target.span, "the machine that it switches")
+        .related(target.span, "the machine it fences")
         .corrected_by(banned.span(), target.name);
     Some(finding.help(help))
 }

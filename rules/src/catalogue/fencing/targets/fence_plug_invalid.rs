@@ -1,4 +1,4 @@
-//! `fence-plug-invalid`: a fence agent cannot find a machine by the plug that it receives
+//! `fence-plug-invalid`: a fence agent gets an invalid plug, or none at all
 
 use cib_model::Cluster;
 use cib_model::cib::Setting;
@@ -17,7 +17,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A fence agent cannot find a machine by the plug that it receives",
+    summary: "A fence agent gets an invalid plug, or none at all",
     why: "Pacemaker passes the name of the node to the agent, unless `pcmk_host_map` or `plug` has another value. \
           Many agents need something else: `fence_aws` an instance id, `fence_pve` a VMID, `fence_openstack` a \
           UUID, `fence_apc` the number of an outlet, and `fence_mpath` a reservation key. \
@@ -103,7 +103,7 @@ fn machines<'c>(cluster: &'c Cluster<'c>, device: &FenceDevice<'c>) -> Vec<Switc
 
 fn argument_finding(device: &FenceDevice<'_>, argument: &Setting<'_>) -> Finding {
     let message = format!(
-        "the fence device {} cannot fence any node: its agent needs a plug, but `pcmk_host_argument` is {}",
+        "{} cannot fence any node: its agent needs a plug, but `pcmk_host_argument` is {}",
         quote_value(device.id()),
         quote_value(argument.value.as_str())
     );
@@ -128,12 +128,12 @@ fn form_finding<'c>(
         ("probably cannot", Severity::Warning)
     };
     let passed = match machine.source {
-        PlugSource::NodeName => "the name of the node".to_owned(),
+        PlugSource::NodeName => "the node name".to_owned(),
         PlugSource::Fixed(setting) if is_secret(setting.name) => format!("its `{}`", setting.name),
-        _ => format!("the plug {name}"),
+        _ => format!("plug {name}"),
     };
     let message = format!(
-        "the fence device {} {verb} fence {node}: it passes {passed}, but its agent {}",
+        "{} {verb} fence {node}: it passes {passed}, but its agent {}",
         quote_value(device.id()),
         check.problem
     );
@@ -143,11 +143,11 @@ fn form_finding<'c>(
         }
         PlugSource::Fixed(setting) => {
             format!(
-                "remove `{}`, and in `pcmk_host_map` map each node to {}",
+                "remove `{}`, and use `pcmk_host_map` to map each node to {}",
                 setting.name, check.help
             )
         }
-        _ => format!("in `pcmk_host_map`, map each node to {}", check.help),
+        _ => format!("use `pcmk_host_map` to map each node to {}", check.help),
     };
     let mut finding = Finding::for_device(device, plug.span, message)
         .severity(severity)

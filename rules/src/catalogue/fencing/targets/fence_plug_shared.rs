@@ -1,4 +1,4 @@
-//! `fence-plug-shared`: two nodes have the same plug
+//! `fence-plug-shared`: fencing one node can take down another
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Plug, host_name};
@@ -18,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "Two nodes share one plug, so fencing one can stop the other",
+    summary: "Fencing one node can take down another",
     why: "A plug (a machine, an outlet, a domain or a key) belongs to one node. If two nodes have the same plug on \
           the same host, fencing one node can stop the other, and reports success: the failed node keeps \
           running while its resources start elsewhere.",
@@ -108,16 +108,15 @@ fn check(cx: &mut Context<'_>) {
                 let noun = plug_noun(device);
                 let help = format!("give each node its own {noun}");
                 let message = format!(
-                    "the nodes {other} and {node} share the {noun} {}: fencing one can stop the \
-                     other",
+                    "{other} and {node} share {noun} {}: fencing one can power off the other",
                     quote_value(plug.name)
                 );
                 let finding = Finding::for_device(device, plug.span, message)
                     .involves([plug.node, taken.node])
-                    .related(taken.span, format!("the {noun} of {other}"));
+                    .related(taken.span, format!("also used for {other}"));
                 cx.report(if is_guess {
                     finding.severity(Severity::Warning).help(format!(
-                        "{help}, unless the two hosts are not in one Proxmox cluster"
+                        "{help}, unless the two hosts do not belong to the same Proxmox cluster"
                     ))
                 } else {
                     finding.help(help)
@@ -162,13 +161,13 @@ fn check_keys(cx: &mut Context<'_>) {
                 let node = quote_value(plug.node);
                 let other = quote_value(taken.node);
                 let message = format!(
-                    "the nodes {other} and {node} share a reservation key: neither can be locked out without the other"
+                    "{other} and {node} share a reservation key: neither can be locked out without the other"
                 );
                 cx.report(
                     Finding::for_device(device, plug.span, message)
                         .involves([plug.node, taken.node])
-                        .related(taken.span, format!("the key of {other}"))
-                        .help("give each node its own key"),
+                        .related(taken.span, format!("also used for {other}"))
+                        .help("give each node its own reservation key"),
                 );
             }
         }
@@ -194,8 +193,7 @@ fn report_prefixes<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>) {
         }
 
         let message = format!(
-            "the fence device {} can stop {} to fence {}: its agent accepts any machine whose \
-             name starts with {}",
+            "{} may power off {} when fencing {}: its agent matches any machine whose name starts with {}",
             quote_value(device.id()),
             quote_value(long.name),
             quote_value(short.node),
@@ -205,8 +203,7 @@ fn report_prefixes<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>) {
             Finding::for_device(device, short.span, message)
                 .severity(Severity::Warning)
                 .help(
-                    "rename the machine so that no other name starts with its name, or use \
-                     `fence_vmware_rest`",
+                    "rename the machine so that its name is not a prefix of any other, or use `fence_vmware_rest`",
                 ),
         );
     }

@@ -1,4 +1,4 @@
-//! `fence-plugs-differ`: two fence devices name different domains for one node
+//! `fence-plugs-differ`: a node is mapped to two different machines
 
 use cib_model::cluster::Plug;
 use cib_model::facts::Through;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "Two fence devices name different domains for one node",
+    summary: "A node is mapped to two different machines",
     why: "A node runs in one domain or virtual machine. \
           If two fence devices on the same host name different domains for it, one \
           of them stops another machine and reports success: the node keeps running while its resources start \
@@ -97,15 +97,17 @@ fn check(cx: &mut Context<'_>) {
                 let node = quote_value(plug.node);
                 let name = quote_value(plug.name);
                 let message = format!(
-                    "{} fences the node {node} as the {machine} {name}, but {} as {}: one of them stops another machine",
+                    "{} maps {node} to {machine} {name}, but {} maps it to {}: one of them will power off the wrong machine",
                     quote_value(device.id()),
                     quote_value(other),
                     quote_value(taken.name)
                 );
                 cx.report(
                     Finding::for_device(device, plug.span, message)
-                        .related(taken.span, format!("another {machine}"))
-                        .help(format!("write the {machine} of {node} in both devices")),
+                        .related(taken.span, format!("a different {machine}"))
+                        .help(format!(
+                            "map {node} to the correct {machine} in both fence devices"
+                        )),
                 );
             }
             // Two distinct names are enough: any further name differs from one of them.

@@ -1,4 +1,4 @@
-//! `fence-target-not-in-hostlist`: a fence device has a target that is not in its `hostlist`
+//! `fence-target-not-in-hostlist`: a fence device's target is missing from its `hostlist`
 
 use cib_model::internal::{PlugSource, switched_machines};
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A fence device has a target that is not in its `hostlist`",
+    summary: "A fence device's target is missing from its `hostlist`",
     why: "Pacemaker reads `pcmk_host_list` or `pcmk_host_map`, and considers the device able to fence the \
           node. The agent then searches for the node in its own `hostlist`, does not find it, and every \
           attempt fails.",
@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
             let id = quote_value(device.id());
             let name = quote_value(target.name);
             let message = format!(
-                "the fence device {id} cannot fence {name}: the node is in `{}`, but not in `{}`",
+                "{id} cannot fence {name}: the node is in `{}` but missing from `{}`",
                 target.parameter, setting.name
             );
             let entry = syntax.pair(target.name, target.plug.unwrap_or("DOMAIN"));

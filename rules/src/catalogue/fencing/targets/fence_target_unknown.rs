@@ -1,4 +1,4 @@
-//! `fence-target-unknown`: a target of a fence device is not a cluster node
+//! `fence-target-unknown`: a fence device's target is not a cluster node
 
 mod bans;
 
@@ -22,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A target of a fence device is not a cluster node",
+    summary: "A fence device's target is not a cluster node",
     why: "Pacemaker never fences a node of this name, so the entry has no effect. Often, it remains from a \
           node that was removed. Otherwise a node has no fencing: \
           its name is misspelt, node and domain are swapped (`vm1:node1`), or the list \
@@ -100,9 +100,9 @@ fn check(cx: &mut Context<'_>) {
 
         for (target, meant) in unknown.iter().zip(meant) {
             let message = format!(
-                "the target {} of the fence device {} is not a cluster node",
-                quote_value(target.name),
-                quote_value(device.id())
+                "{} is set up to fence {}, which is not a cluster node",
+                quote_value(device.id()),
+                quote_value(target.name)
             );
             let is_leftover = unknown.len() == device.known_targets().len();
             if meant.is_none()
@@ -144,7 +144,7 @@ fn domain_finding<'c>(
     let edit = match syntax_of(device, list) {
         _ if !selects_machine(cluster, device, target) => rename,
         Some(syntax @ Syntax::Domains) => format!(
-            "write {} in `{list}`",
+            "use {} in `{list}`",
             quote_value(&syntax.pair(node, target.name))
         ),
         _ if device.resource.is_of_cluster_glue() => rename,
@@ -179,22 +179,22 @@ fn endpoint_finding<'c>(
     let id = quote_value(device.id());
     let list = wrong.target.parameter;
     let message = format!(
-        "the `{list}` of the fence device {id} names {}, the host that it connects to, instead of a node: the device fences nothing",
+        "{id} lists the host it connects to ({}) in `{list}` instead of a node, so it cannot fence anything",
         quote_value(wrong.target.name)
     );
     let finding = Finding::for_device(device, wrong.target.span, message).plural(
-        "fence devices list the host that they connect to instead of a node: they fence nothing",
+        "fence devices list the host they connect to instead of a node, so they cannot fence anything",
     );
     if let Some(meant) = wrong.meant {
         let help = format!(
-            "write the node that {id} switches in `{list}`: {} {}",
+            "list the node that {id} controls in `{list}`; {} {}",
             wrong.describe_witnesses(),
             quote_value(meant)
         );
         return finding.help(help).corrected_by(wrong.target.span, meant);
     }
 
-    let finding = finding.help(format!("write the nodes that {id} switches in `{list}`"));
+    let finding = finding.help(format!("list the nodes that {id} controls in `{list}`"));
     match cluster.device_parameter(device, list) {
         Some(setting) => finding.corrected_by_other_value(&setting),
         None => finding,
@@ -214,12 +214,12 @@ fn report_reversed_pairs(cx: &mut Context<'_>) {
         let domain = quote_value(domain);
         let node = quote_value(node);
         let message = format!(
-            "the `{}` of the fence device {} has a reversed pair: the target {domain} is not a cluster node, but {node} is",
-            list.setting.name,
-            quote_value(list.device.id())
+            "{} has a reversed pair in `{}`: {node} is the cluster node, not {domain}",
+            quote_value(list.device.id()),
+            list.setting.name
         );
         let help = format!(
-            "write the node first in each pair: {pair}, if {domain} is the domain or plug of {node}"
+            "if {domain} is the domain or plug of {node}, put the node first in each pair: {pair}"
         );
         cx.report(list.finding_at(cluster, &range, message).help(help));
     }
@@ -296,7 +296,9 @@ fn help<'c>(
     let (advice, joint) = match meant {
         Some(meant) => (format!("did you mean {}?", quote_value(meant)), " If"),
         None => (
-            format!("remove the {object} if {name} has left the cluster, or correct the name"),
+            format!(
+                "remove the {object} if {name} has left the cluster, otherwise correct the name"
+            ),
             "; if",
         ),
     };
@@ -323,11 +325,11 @@ fn help<'c>(
     };
 
     let pair = quote_value(&syntax.pair(meant.unwrap_or("NODE"), target.name));
-    let help = format!("{advice}{joint} {name} is its {machine}, write {pair} in `{parameter}`");
+    let help = format!("{advice}{joint} {name} is its {machine}, put {pair} in `{parameter}`");
     if parameter == target.parameter {
         return help;
     }
-    format!("{help}, and the node in `{}`", target.parameter)
+    format!("{help} and the node name in `{}`", target.parameter)
 }
 
 /// Returns the change that corrects all unknown targets of a device, if they differ from nodes only in the DNS domain

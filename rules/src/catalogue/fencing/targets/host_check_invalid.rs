@@ -1,4 +1,4 @@
-//! `host-check-invalid`: `pcmk_host_check` is invalid, so the device cannot fence any node
+//! `host-check-invalid`: a fence device has an invalid `pcmk_host_check`
 
 use cib_model::cluster::FenceDevice;
 use cib_model::text::{quote_value, suggest};
@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "`pcmk_host_check` is invalid, so the device cannot fence any node",
+    summary: "A fence device has an invalid `pcmk_host_check`",
     why: "Pacemaker knows `static-list`, `dynamic-list`, `status` and `none`. With any other value, even an \
           empty one, Pacemaker logs an error whenever a node must be fenced, and does not use the device.",
     remedy: "Write one of the four values, or remove the parameter: with `pcmk_host_list` or `pcmk_host_map`, \
@@ -69,9 +69,8 @@ fn check(cx: &mut Context<'_>) {
 
         let id = quote_value(device.id());
         let value = quote_value(text);
-        let message = format!(
-            "the fence device {id} cannot fence any node: its `pcmk_host_check` {value} is invalid"
-        );
+        let message =
+            format!("{id} has an invalid `pcmk_host_check` ({value}), so it cannot fence any node");
         let mut finding = Finding::for_device(device, setting.value.span(), message);
         finding = match expand_abbreviation(text).or_else(|| suggest(text, ways.iter().copied())) {
             Some(meant) if meant == default_check(cluster, device) => {
@@ -79,14 +78,16 @@ fn check(cx: &mut Context<'_>) {
                 edits.set(setting.value, meant);
                 let title = describe_setting(setting.name, meant);
                 finding
-                    .help(format!("did you mean `{meant}`?"))
+                    .help(format!(
+                        "replace {value} with `{meant}` in `pcmk_host_check`"
+                    ))
                     .fix(Fix::new(Safety::Unsafe, title, edits))
             }
             // Any other value lets the device fence nodes that it does not list.
             Some(meant) => finding.help(format!("did you mean `{meant}`?")),
             None => finding.help(format!(
-                "remove `pcmk_host_check`, or write one of {}",
-                ways.join(", ")
+                "remove `pcmk_host_check`, or set it to one of `{}`",
+                ways.join("`, `")
             )),
         };
         cx.report(finding);

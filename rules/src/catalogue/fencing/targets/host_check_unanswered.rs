@@ -1,4 +1,4 @@
-//! `host-check-unanswered`: `pcmk_host_check` needs an action that the fence agent does not have
+//! `host-check-unanswered`: a fence agent does not support its `pcmk_host_check`
 
 use cib_model::facts::FenceAction;
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "`pcmk_host_check` needs an action that the fence agent does not have",
+    summary: "A fence agent does not support its `pcmk_host_check`",
     why: "With `dynamic-list`, Pacemaker asks the agent for a list of its targets; with `status`, it asks for \
           the status of the node. An agent without this action fails, and Pacemaker does not use the device.",
     remedy: "List the nodes in `pcmk_host_list` or `pcmk_host_map`, and remove `pcmk_host_check`.",
@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(device.id());
         let check = quote_value(setting.value.as_str());
         let message = format!(
-            "the fence device {id} cannot fence any node: its agent {} does not support {check}",
+            "{id} cannot fence any node: {} does not support the {check} host check",
             quote_value(agent.as_str())
         );
         cx.report(

@@ -1,4 +1,4 @@
-//! `host-check-without-list`: `pcmk_host_check` is `static-list`, but the fence device has no list
+//! `host-check-without-list`: a fence device uses `static-list` but has no host list
 
 use crate::prelude::*;
 
@@ -8,7 +8,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "`pcmk_host_check` is `static-list`, but the fence device has no list",
+    summary: "A fence device uses `static-list` but has no host list",
     why: "With `pcmk_host_check=\"static-list\"`, Pacemaker searches for the node only in `pcmk_host_list` and \
           `pcmk_host_map`. Without either, the device cannot fence any node, and Pacemaker does not report \
           this until a node must be fenced.",
@@ -60,11 +60,11 @@ fn check(cx: &mut Context<'_>) {
 
         let id = quote_value(device.id());
         let message = format!(
-            "the fence device {id} cannot fence any node: `static-list` needs `pcmk_host_list` or `pcmk_host_map`"
+            "{id} cannot fence any node: it uses `static-list` but has no `pcmk_host_list` or `pcmk_host_map`"
         );
         cx.report(
             Finding::for_device(device, setting.value.span(), message)
-                .help("list the nodes in `pcmk_host_list`"),
+                .help("list the nodes to fence in `pcmk_host_list`"),
         );
     }
 }

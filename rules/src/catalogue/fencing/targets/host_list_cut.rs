@@ -65,21 +65,18 @@ fn check(cx: &mut Context<'_>) {
         .filter(|list| list.mistake == Mistake::Cut)
     {
         let effect = match host_list_entries(list.part()).first() {
-            Some(kept) => format!(
-                "is truncated: Pacemaker reads it as {}",
-                quote_value(kept.host)
-            ),
+            Some(kept) => format!("Pacemaker truncates to {}", quote_value(kept.host)),
             None if causes_line_skip(list.part()) => {
                 "makes Pacemaker ignore the whole line".to_owned()
             }
-            None => "is ignored".to_owned(),
+            None => "Pacemaker ignores".to_owned(),
         };
         let message = format!(
-            "the entry {} in the `pcmk_host_list` of the fence device {} {effect}",
-            quote_value(list.part()),
-            quote_value(list.device.id())
+            "{} has the `pcmk_host_list` entry {}, which {effect}",
+            quote_value(list.device.id()),
+            quote_value(list.part())
         );
-        let help = "write node names separated by spaces; set plugs in `pcmk_host_map`";
+        let help = "list only node names in `pcmk_host_list`, separated by spaces; plugs belong in `pcmk_host_map`";
         cx.report(list.finding(cluster, message, help));
     }
 }

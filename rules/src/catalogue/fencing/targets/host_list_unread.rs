@@ -56,7 +56,7 @@ fn check(cx: &mut Context<'_>) {
         let instead = match check.value.as_str().to_ascii_lowercase().as_str() {
             "none" => "every node is a target",
             "dynamic-list" => "Pacemaker asks the agent for the list",
-            "status" => "Pacemaker asks the agent for the status of the node",
+            "status" => "Pacemaker asks the agent for the node's status",
             _ => continue,
         };
         if check.conditional || list.conditional {
@@ -65,13 +65,12 @@ fn check(cx: &mut Context<'_>) {
 
         let id = quote_value(device.id());
         let way = quote_value(check.value.as_str());
-        let message = format!(
-            "the `pcmk_host_list` of the fence device {id} is ignored: with `pcmk_host_check` {way}, {instead}"
-        );
+        let message =
+            format!("{id} ignores its `pcmk_host_list`: `pcmk_host_check` is {way}, so {instead}");
         cx.report(
             Finding::for_device(device, check.value.span(), message)
                 .related(list.value.span(), "ignored")
-                .help("remove `pcmk_host_check`, or remove `pcmk_host_list`"),
+                .help("remove either `pcmk_host_check` or `pcmk_host_list`"),
         );
     }
 }

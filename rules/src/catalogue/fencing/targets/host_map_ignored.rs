@@ -1,4 +1,4 @@
-//! `host-map-ignored`: an `external/` fence agent never receives the plugs in `pcmk_host_map`
+//! `host-map-ignored`: an `external/` fence agent never sees `pcmk_host_map`
 
 use cib_model::cluster::{HostEntry, host_domain_entries};
 use foldhash::HashSet;
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "An `external/` fence agent never receives the plugs in `pcmk_host_map`",
+    summary: "An `external/` fence agent never sees `pcmk_host_map`",
     why: "Pacemaker uses the map to decide which nodes the device can fence, but passes only the \
           node name to agents of cluster-glue. The agent looks up this name in its own list, so \
           the plug from the map is lost. Fencing fails, or stops the domain that has the name of \
@@ -91,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
         let host = quote_value(entry.host);
         let plug = quote_value(entry.plug.unwrap_or_default());
         let message = format!(
-            "the `pcmk_host_map` of the fence device {id} maps {host} to {plug}, but the agent {agent} never receives this map"
+            "{id} maps {host} to {plug} in `pcmk_host_map`, but that map is never passed to {agent}"
         );
         let own_list = device.known.and_then(|agent| agent.targets);
         let help = match own_list.and_then(|list| Some((list.name, syntax_of(device, list.name)?))) {

@@ -1,4 +1,4 @@
-//! `host-map-malformed`: an entry in `pcmk_host_map` is incomplete, or a comma joins two entries
+//! `host-map-malformed`: a fence device has a malformed `pcmk_host_map`
 
 use cib_model::Version;
 use cib_model::cluster::host_map_entries;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "An entry in `pcmk_host_map` is incomplete, or a comma joins two entries",
+    summary: "A fence device has a malformed `pcmk_host_map`",
     why: "Pacemaker separates entries only at semicolons and spaces, and a node from its plug at `:` or `=`. \
           An entry without a node or without a plug fences nothing. A comma is part of the plug, as in \
           `node1:1,2` for two power supplies: from `node1:1,node2:2`, Pacemaker 3.0.2 and later read plug \
@@ -56,27 +56,28 @@ pub(crate) const TRAITS: Traits = Traits {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for list in cx.malformed_lists() {
-        let map = format!(
-            "the `pcmk_host_map` of the fence device {}",
-            quote_value(list.device.id())
-        );
-        let entry = format!("the entry {} in {map}", quote_value(list.part()));
+        let id = quote_value(list.device.id());
+        let entry = format!("`pcmk_host_map` entry {}", quote_value(list.part()));
         let read = |text| describe_parsed_map(text, cluster.version);
         let message = match list.mistake {
-            Mistake::NoNode => format!("{entry} has no node: it fences nothing"),
-            Mistake::NoPlug => format!("{entry} has no plug: it fences nothing"),
+            Mistake::NoNode => {
+                format!("{id} is missing the node in {entry}, so the entry fences nothing")
+            }
+            Mistake::NoPlug => {
+                format!("{id} is missing the plug in {entry}, so the entry fences nothing")
+            }
             Mistake::JoinedEntries => format!(
-                "{entry} has too many colons: Pacemaker reads {}",
+                "{id} has too many colons in {entry}: Pacemaker reads it as {}",
                 read(list.part())
             ),
             Mistake::Comma => format!(
-                "{map} has a comma between two entries: Pacemaker reads {}",
+                "{id} has a comma between two `pcmk_host_map` entries: Pacemaker reads the map as {}",
                 read(list.setting.value.as_str())
             ),
             _ => continue,
         };
         let help =
-            "write each entry as `node:plug`, without spaces, and separate the entries with `;`";
+            "use `node:plug` entries in `pcmk_host_map`, without spaces and separated by `;`";
         cx.report(list.finding(cluster, message, help));
     }
 }

@@ -71,13 +71,12 @@ fn check(cx: &mut Context<'_>) {
             None => continue,
         };
         let message = format!(
-            "the `pcmk_host_map` of the fence device {} changes its meaning: Pacemaker {then} reads other plugs than {now}",
+            "{} will use different plugs after the upgrade: Pacemaker {then} reads its `pcmk_host_map` differently from {now}",
             quote_value(device.id())
         );
-        cx.report(
-            Finding::for_device(device, span, message)
-                .help("write each entry as `node:plug`, with one colon and no backslash"),
-        );
+        cx.report(Finding::for_device(device, span, message).help(
+            "use `node:plug` for each `pcmk_host_map` entry, with one colon and no backslash",
+        ));
     }
 }
 

@@ -1,4 +1,4 @@
-//! `hostlist-detached-domain`: a space next to a colon in `hostlist` separates a host from its domain
+//! `hostlist-detached-domain`: a space in `hostlist` cuts a host off from its domain
 
 use crate::host_lists::syntax::Mistake;
 use crate::prelude::*;
@@ -9,7 +9,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A space next to a colon in `hostlist` separates a host from its domain",
+    summary: "A space in `hostlist` cuts a host off from its domain",
     why: "`external/libvirt` splits the list at spaces first, so `node1 : vm1` is three entries. \
           The agent then looks for a domain with the name of the node, or for a host that does \
           not exist. It fences nothing, or the wrong domain.",
@@ -58,10 +58,14 @@ fn check(cx: &mut Context<'_>) {
         .filter(|list| list.mistake == Mistake::DetachedDomain)
     {
         let message = format!(
-            "the entry {} in the `hostlist` of the fence device {} has a space next to its colon: the host loses its domain",
-            quote_value(list.part()),
-            quote_value(list.device.id())
+            "{} has a space next to a colon in `hostlist` (at {}), so the host is not mapped to its domain",
+            quote_value(list.device.id()),
+            quote_value(list.part())
         );
-        cx.report(list.finding(cluster, message, "write `node:domain` without spaces"));
+        cx.report(list.finding(
+            cluster,
+            message,
+            "use `node:domain` in `hostlist`, with no spaces around the colon",
+        ));
     }
 }

@@ -1,4 +1,4 @@
-//! `hostlist-duplicate`: a `hostlist` names a host twice
+//! `hostlist-duplicate`: a fence device lists the same node twice
 
 use cib_model::facts::Through;
 use foldhash::{HashMap, HashMapExt as _};
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A `hostlist` names a host twice",
+    summary: "A fence device lists the same node twice",
     why: "The agent uses the first entry of a host and ignores the second. If they name different \
           domains, one of the domains is never fenced. In `pcmk_host_map`, and in the `HOSTLIST` of \
           `external/vcenter`, the last entry wins: `node1:1;node1:2` switches only one of two power supplies.",
@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
             earlier.insert(host, first);
             let id = quote_value(device.id());
             let message = format!(
-                "the `hostlist` of the fence device {id} names {} twice: the agent ignores the second entry",
+                "{id} lists {} twice in `hostlist`: the agent ignores the second entry",
                 quote_value(entry.host)
             );
             let mut finding =
@@ -107,7 +107,7 @@ fn report_overridden_plugs(cx: &mut Context<'_>) {
 
             let node = quote_value(plug.node);
             let message = format!(
-                "the fence device {} maps {node} twice: it switches {}, but never {}",
+                "{} maps {node} twice: it uses {} and ignores {}",
                 quote_value(device.id()),
                 quote_value(plug.name),
                 quote_value(first.name)
@@ -117,7 +117,7 @@ fn report_overridden_plugs(cx: &mut Context<'_>) {
                 .known
                 .is_some_and(|agent| agent.through == Some(Through::Switch))
             {
-                help += "; if both outlets supply this node, join them with a comma";
+                help += "; if both outlets power this node, join them with a comma";
             }
             cx.report(
                 Finding::for_device(device, plug.span, message)

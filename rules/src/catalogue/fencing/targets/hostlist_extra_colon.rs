@@ -58,13 +58,14 @@ fn check(cx: &mut Context<'_>) {
     {
         let mut parts = list.part().split(':');
         let message = format!(
-            "the entry {} in the `hostlist` of the fence device {} has too many colons: the agent reads it as the host {} and the domain {}",
-            quote_value(list.part()),
+            "{} has too many colons in `hostlist` entry {}: the agent reads it as host {} and domain {}",
             quote_value(list.device.id()),
+            quote_value(list.part()),
             quote_value(parts.next().unwrap_or_default()),
             quote_value(parts.next_back().unwrap_or_default())
         );
-        let help = "write `host:domain` with one colon, and a comma between two entries";
+        let help =
+            "use `host:domain` entries in `hostlist`, with one colon each and commas between them";
         cx.report(list.finding(cluster, message, help));
     }
 }

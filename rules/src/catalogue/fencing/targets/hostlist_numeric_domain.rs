@@ -1,4 +1,4 @@
-//! `hostlist-numeric-domain`: a `hostlist` uses the ID of a domain, which changes at every start
+//! `hostlist-numeric-domain`: a `hostlist` uses a domain ID that changes at every start
 
 use crate::prelude::*;
 
@@ -8,7 +8,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A `hostlist` uses the ID of a domain, which changes at every start",
+    summary: "A `hostlist` uses a domain ID that changes at every start",
     why: "A bare number is the ID of a running domain. libvirt assigns a new ID at every start; \
           for containers, it is a process ID. After the first restart, the device fences nothing \
           or the wrong domain.",
@@ -58,14 +58,14 @@ fn check(cx: &mut Context<'_>) {
 
             let id = quote_value(device.id());
             let message = format!(
-                "the `hostlist` of the fence device {id} names the domain of {} by its ID {}: the ID changes at every start",
+                "{id} maps {} to domain ID {} in `hostlist`, but the ID changes every time the domain starts",
                 quote_value(entry.host),
                 quote_value(domain)
             );
             let place = entry.range.end - domain.len()..entry.range.end;
             cx.report(
                 Finding::for_device(device, setting.value.part(&place), message)
-                    .help("write the name or UUID of the domain"),
+                    .help("use the domain's name or UUID in `hostlist`"),
             );
         }
     }

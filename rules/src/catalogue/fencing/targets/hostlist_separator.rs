@@ -1,4 +1,4 @@
-//! `hostlist-separator`: a `hostlist` contains a wrong separator, such as `;` or `=`
+//! `hostlist-separator`: a `hostlist` uses an invalid separator, such as `;` or `=`
 
 use cib_model::cluster::host_domain_entries;
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A `hostlist` contains a wrong separator, such as `;` or `=`",
+    summary: "A `hostlist` uses an invalid separator, such as `;` or `=`",
     why: "`external/libvirt` separates entries at spaces and commas, and a host from its domain at a colon. It \
           reads any other character as part of a name. With `node1:vm1;node2:vm2`, it stops `vm2` to fence \
           `node1`, and cannot fence `node2`. The `HOSTLIST` of `external/vcenter` has only the separators `;` and `=`.",
@@ -66,16 +66,16 @@ fn check(cx: &mut Context<'_>) {
         });
         let effect = match entry.and_then(|entry| Some((entry.host, entry.plug?))) {
             Some((host, domain)) => format!(
-                "stops the domain {} to fence {}",
+                "will power off domain {} when fencing {}",
                 quote_value(domain),
                 quote_value(host)
             ),
             None => "reads it as part of a name".to_owned(),
         };
         let message = format!(
-            "the `{}` of the fence device {} contains {}, which is not a separator: the agent {effect}",
-            list.setting.name,
+            "{} has an invalid separator in `{}` ({}): the agent {effect}",
             quote_value(list.device.id()),
+            list.setting.name,
             if list.part() == " " {
                 "a space".to_owned()
             } else {
@@ -83,10 +83,8 @@ fn check(cx: &mut Context<'_>) {
             }
         );
         let help = match list.syntax {
-            Syntax::Machines => {
-                "separate the nodes with `;`, and each node from its machine with `=`, without spaces"
-            }
-            _ => "separate the nodes with commas, and each node from its domain with a colon",
+            Syntax::Machines => "use `node=machine` entries, separated by `;` and without spaces",
+            _ => "use `node:domain` entries, separated by commas",
         };
         cx.report(list.finding(cluster, message, help));
     }

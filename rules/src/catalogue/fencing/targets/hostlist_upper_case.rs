@@ -1,4 +1,4 @@
-//! `hostlist-upper-case`: a host name in `hostlist` has upper-case letters: the agent never finds it
+//! `hostlist-upper-case`: a host name in `hostlist` has upper-case letters
 
 use crate::host_lists::syntax::Mistake;
 use crate::prelude::*;
@@ -9,7 +9,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A host name in `hostlist` has upper-case letters: the agent never finds it",
+    summary: "A host name in `hostlist` has upper-case letters",
     why: "Pacemaker ignores case, so it uses the device for the node, and the monitor succeeds. But libstonith \
           converts the node name to lower case, and the agent of cluster-glue 1.0.12 compares it with the list \
           case-sensitively. It finds no match, and fencing always fails. Newer releases convert the list to \
@@ -59,12 +59,12 @@ fn check(cx: &mut Context<'_>) {
         .filter(|list| list.mistake == Mistake::UpperCase)
     {
         let message = format!(
-            "the host {} in the `{}` of the fence device {} has an upper-case letter: the agent of cluster-glue 1.0.12 never finds it",
+            "{} lists {} in `{}`, but the agent in cluster-glue 1.0.12 only matches lower-case host names",
+            quote_value(list.device.id()),
             quote_value(list.part()),
-            list.setting.name,
-            quote_value(list.device.id())
+            list.setting.name
         );
-        let help = "write each host in lower case, and keep the name of its machine";
+        let help = "change the host names to lower case, but leave the machine names as they are";
         cx.report(list.finding(cluster, message, help));
     }
 }

@@ -45,14 +45,14 @@ pub(super) fn targets_differ(cx: &Context<'_>) -> Option<Finding> {
     }
 
     let message = format!(
-        "the target {} of the fence device {} is probably not a cluster node: the device is banned from {}, which no device targets",
-        quote_value(target.name),
+        "{} is set up to fence {}, which is probably not a cluster node: the device is banned from {}, but no device fences that node",
         quote_value(device.id()),
+        quote_value(target.name),
         quote_value(node.as_str())
     );
     let finding = Finding::for_device(device, target.span, message)
-        .related(node.span(), "the ban names this node")
-        .help("write the node names in the host lists and bans, not those of hypervisors or BMCs");
+        .related(node.span(), "banned from this node")
+        .help("use node names in host lists and bans, not hypervisor or BMC names");
     Some(finding.uncertain())
 }
 
