@@ -1,4 +1,4 @@
-//! `fence-address-invalid`: the host of a fence device is invalid
+//! `fence-address-invalid`: a fence device has an invalid host address
 
 use cib_model::cib::Setting;
 use cib_model::cluster::{FenceDevice, RefusedAddress};
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "The host of a fence device is invalid",
+    summary: "A fence device has an invalid host address",
     why: "An agent needs one host name or IP address, without a scheme, user, port or prefix length. \
           `fence_virt` and `fence_xvm` do not resolve names: they need an IP address, and `fence_xvm` a \
           multicast address. With any other value, the device fails to start and cannot fence.",
@@ -86,14 +86,17 @@ fn finding(device: &FenceDevice<'_>, setting: Setting<'_>, refused: RefusedAddre
         _ => "not an IP address",
     };
     let help = if setting.name == "multicast_address" {
-        "write the multicast address at which `fence_virtd` listens, by default `225.0.0.12`"
+        "set `multicast_address` to the address that `fence_virtd` listens on (`225.0.0.12` by default)".to_owned()
     } else {
-        "write the IP address of the host: the agent does not resolve host names"
+        format!(
+            "set `{}` to the host's IP address: the agent does not resolve host names",
+            setting.name
+        )
     };
     let message = format!(
-        "`{}` of the fence device {} is {}, {problem}: `{}` cannot send a request",
-        setting.name,
+        "{} has an invalid `{}`: {} is {problem}, so `{}` cannot send requests",
         quote_value(device.id()),
+        setting.name,
         quote_value(setting.value.as_str()),
         device.agent()
     );

@@ -1,4 +1,4 @@
-//! `fence-device-node-expression`: a meta-attribute of a fence device depends on a node attribute
+//! `fence-device-node-expression`: a fence device meta-attribute depends on a node attribute
 
 use cib_model::Version;
 use cib_model::cib::Attr;
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Upgrade,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A meta-attribute of a fence device depends on a node attribute",
+    summary: "A fence device meta-attribute depends on a node attribute",
     why: "Every node can use a fence device, so a rule about the attributes of one node is meaningless for it. \
           Pacemaker 2.1.8 deprecates such a rule, but logs no warning about it.",
     remedy: "Remove the expression, or use location constraints instead.",
@@ -72,14 +72,14 @@ fn check(cx: &mut Context<'_>) {
         for expression in rules.flat_map(cib_model::cib::Rule::node_expressions) {
             let attribute = expression.attribute.as_ref().map_or("", Attr::as_str);
             let message = format!(
-                "a meta-attribute of the fence device {} depends on the node attribute {}: this is deprecated",
+                "{} makes a meta-attribute depend on node attribute {}, which is deprecated for fence devices",
                 quote_value(device.id()),
                 quote_value(attribute)
             );
             let subject = Subject::new("primitive", device.id());
             cx.report(
                 Finding::new(subject, expression.place.tag, message).help(format!(
-                    "remove the expression on {}, or use location constraints",
+                    "remove the rule expression that tests {}, or use location constraints instead",
                     quote_value(attribute)
                 )),
             );

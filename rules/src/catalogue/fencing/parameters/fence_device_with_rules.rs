@@ -1,4 +1,4 @@
-//! `fence-device-with-rules`: a setting of a fence device depends on a rule
+//! `fence-device-with-rules`: a fence device uses a rule that is evaluated only once
 
 use cib_model::Cluster;
 use cib_model::cib::AttributeSet;
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A setting of a fence device depends on a rule, which is evaluated only once",
+    summary: "A fence device uses a rule that is evaluated only once",
     why: "Pacemaker evaluates the rule when it reads the device, and not again when the time or a node \
           attribute changes. The value therefore depends on the time of the last change to the configuration. \
           Each node evaluates the rule itself, so two nodes can use different values.",
@@ -68,10 +68,10 @@ fn check(cx: &mut Context<'_>) {
 
             let id = quote_value(device.id());
             let message = format!(
-                "the fence device {id} depends on a rule that Pacemaker evaluates only once, when it reads the device"
+                "fence device {id} uses a rule, but Pacemaker evaluates it only once, when it loads the device"
             );
             let finding = Finding::for_device(device, rule.place.tag, message)
-                .help("write values that are always valid, or create one device for each case");
+                .help("replace the rule with values that always apply, or create a separate device for each case");
             cx.report(match check_in_doubt(cx.cluster, device, set) {
                 Some(check) => finding.classified_as(check, FencingEffect::DeviceFails),
                 None => finding.not_core(),

@@ -1,4 +1,4 @@
-//! `fence-device-with-several-sets`: a fence device has several sets of the same kind
+//! `fence-device-with-several-sets`: a fence device has several attribute sets of the same kind
 
 use crate::prelude::*;
 
@@ -8,7 +8,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A fence device has several sets of parameters or meta-attributes",
+    summary: "A fence device has several attribute sets of the same kind",
     why: "Pacemaker supports only one set of parameters and one set of meta-attributes on a fence device. If \
           several sets contain the same name, the order and the scores of the sets decide which value counts, \
           and this differs between releases.",
@@ -61,12 +61,12 @@ fn check(cx: &mut Context<'_>) {
 
             let id = quote_value(device.id());
             let message = format!(
-                "the fence device {id} has {} sets of {kind}: Pacemaker supports only one",
+                "fence device {id} has {} sets of {kind}, but Pacemaker supports only one",
                 sets.len()
             );
             cx.report(
                 Finding::for_device(device, second.place.tag, message)
-                    .help("merge the sets into one"),
+                    .help(format!("merge the device's {kind} into one set")),
             );
         }
     }

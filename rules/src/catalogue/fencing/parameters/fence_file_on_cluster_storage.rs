@@ -1,4 +1,4 @@
-//! `fence-file-on-cluster-storage`: a fence device needs a file on a file system that the cluster mounts
+//! `fence-file-on-cluster-storage`: a fence device needs a file on cluster-managed storage
 
 use cib_model::internal::{Consumer, Provided};
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device needs a file on a file system that the cluster mounts",
+    summary: "A fence device needs a file on cluster-managed storage",
     why: "The agent reads its key or runs its password script on the node that fences. That node mounts the file \
           system only after the lost node is fenced, and a cluster file system such as GFS2 blocks until then. The \
           monitor succeeds as long as the device runs beside the mount.",
@@ -72,14 +72,16 @@ fn check(cx: &mut Context<'_>) {
 
         let parameter = quote_value(parameter);
         let message = format!(
-            "the {parameter} of the fence device {} needs {}, which waits for fencing",
+            "{} keeps its {parameter} on {}, which itself has to wait for fencing",
             quote_value(device.id()),
             describe_need(need)
         );
         cx.report(
             Finding::for_device(device, need.span, message)
                 .provided_by(need)
-                .help(format!("copy the file to a local disk of every node, and write that path in {parameter}")),
+                .help(format!(
+                    "copy the file to a local disk on every node, and point {parameter} at the copy"
+                )),
         );
     }
 }

@@ -1,4 +1,4 @@
-//! `fence-host-unverified`: a fence device does not check the identity of its host
+//! `fence-host-unverified`: a fence device does not verify its host's identity
 
 use cib_model::Span;
 use cib_model::cluster::FenceDevice;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Security,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device does not check the identity of its host",
+    summary: "A fence device does not verify its host's identity",
     why: "Without a check of the host's key or certificate, an attacker on the network can answer instead of \
           the host. The attacker then learns the password that switches off machines, or reports success while \
           the node keeps running.",
@@ -108,13 +108,13 @@ fn report(
     let id = quote_value(device.id());
     let name = quote_value(name);
     let message = format!(
-        "the fence device {id} does not check the identity of its host: {name} disables the check"
+        "{id} does not verify the host it connects to: the {name} setting turns the check off"
     );
     cx.report(
         Finding::for_device(device, span, message)
             .severity(severity)
             .help(format!(
-                "make every node trust the key or certificate of the host, and remove {name}"
+                "make every node trust the host's key or certificate; then remove {name}"
             )),
     );
 }

@@ -1,4 +1,4 @@
-//! `fence-login-without-sudo`: `fence_virsh` does not log in as root, and may not find the domains
+//! `fence-login-without-sudo`: `fence_virsh` may not see the domains without root or sudo
 
 use crate::prelude::*;
 
@@ -8,7 +8,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "`fence_virsh` does not log in as root, and may not find the domains",
+    summary: "`fence_virsh` may not see the domains without root or sudo",
     why: "`fence_virsh` runs plain `virsh` on the hypervisor. For a user other than root, `virsh` then shows \
           only the domains of this user (`qemu:///session`), unless the host is configured differently. The \
           agent does not find the system domains, and fencing fails.",
@@ -67,10 +67,10 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(device.id());
         let name = quote_value(user.value.as_str());
         let message = format!(
-            "the fence device {id} runs `virsh` as the user {name} without sudo: it may not find the system domains"
+            "{id} runs `virsh` as user {name} without sudo, so it may not see the system domains"
         );
         cx.report(Finding::for_device(device, user.value.span(), message).help(
-            "set `use_sudo=\"1\"`, or configure `virsh` to find the system domains as this user",
+            "set `use_sudo=1`, or configure `virsh` so that the login user sees the system domains",
         ));
     }
 }

@@ -1,4 +1,4 @@
-//! `fence-parameter-ignored`: a fence device has a parameter that Pacemaker and its agent ignore
+//! `fence-parameter-ignored`: a fence device parameter is ignored, now or in Pacemaker 3
 
 use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::{FenceDevice, ResolvedPrimitive};
@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device has a parameter that Pacemaker and its agent ignore",
+    summary: "A fence device parameter is ignored, now or in Pacemaker 3",
     why: "Pacemaker decides what an agent does, and how long it may take. Neither Pacemaker nor a `fence_` \
           agent reads `stonith-timeout` of a device. `external/libvirt` lists `reboot_method` as a parameter, \
           but reads `reset_method`. `action` never reaches the agent: Pacemaker 3.0 and later ignore it. \
@@ -82,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
 
         let id = quote_value(device.id());
         let name = quote_value(setting.name);
-        let message = format!("the parameter {name} of the fence device {id} has no effect");
+        let message = format!("{id} sets {name}, which has no effect on this fence device");
         let help = format!("remove {name}; instead, {}", ignored.instead);
         // `reboot` is the default anyway, unless `stonith-action` is set.
         let is_default = setting.name == "action" && setting.value.as_str() == "reboot";
@@ -115,7 +115,7 @@ fn check_release(cx: &mut Context<'_>) {
         if let Some(since) = later_release_of_fence_parameter(setting.name, release) {
             let name = quote_value(setting.name);
             let message = format!(
-                "the fence device {} sets {name}, which Pacemaker {release} ignores (new in {since})",
+                "{} sets {name}, which Pacemaker {release} ignores (new in {since})",
                 quote_value(device.id())
             );
             let help = format!("remove {name}, or upgrade to Pacemaker {since} or later");
@@ -144,14 +144,16 @@ fn legacy_action_finding(
     }
 
     let message = format!(
-        "the fence device {} sets `action`, which Pacemaker 3.0 and later ignore",
+        "fence device {} sets `action`, which Pacemaker 3.0 and later ignore",
         quote_value(device.id())
     );
     let finding =
         Finding::for_device(device, setting.name_span(), message).severity(Severity::Info);
     let name = setting.pair.name.as_ref().filter(|_| action == "off");
     let Some(name) = name else {
-        return Some(finding.help("set `pcmk_reboot_action` and `pcmk_off_action` instead"));
+        return Some(
+            finding.help("replace `action` with `pcmk_reboot_action` and `pcmk_off_action`"),
+        );
     };
 
     let mut edits = cluster.edits();

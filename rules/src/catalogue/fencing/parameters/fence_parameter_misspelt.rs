@@ -69,9 +69,7 @@ fn check(cx: &mut Context<'_>) {
         let name = written.to_ascii_lowercase().replace('-', "_");
         let id = quote_value(device.id());
         let shown_name = quote_value(written);
-        let message = format!(
-            "the fence device {id} has the unknown parameter {shown_name}: it has no effect"
-        );
+        let message = format!("{id} sets unknown parameter {shown_name}, which has no effect");
         let place = setting.pair.name.as_ref();
         let span = place.map_or(setting.pair.place.tag, Attr::span);
         let finding = Finding::for_device(device, span, message);
@@ -94,7 +92,9 @@ fn check(cx: &mut Context<'_>) {
             let mut edits = cluster.edits();
             edits.set(place, meant);
             let title = format!("rename {shown_name} to `{meant}`");
-            finding = finding.fix(Fix::new(Safety::Unsafe, title, edits));
+            finding = finding
+                .help(title.clone())
+                .fix(Fix::new(Safety::Unsafe, title, edits));
         }
         cx.report(finding);
     }

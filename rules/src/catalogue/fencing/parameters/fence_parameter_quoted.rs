@@ -1,4 +1,4 @@
-//! `fence-parameter-quoted`: a parameter of a fence device contains quotation marks
+//! `fence-parameter-quoted`: a fence device parameter contains quotation marks
 
 use cib_model::facts;
 
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A parameter of a fence device contains quotation marks",
+    summary: "A fence device parameter contains quotation marks",
     why: "XML removes the quotation marks around a value. Further marks, often from a script that quotes \
           twice, become part of the value. Pacemaker then splits the names in `pcmk_host_list` at the marks, \
           and expects in `pcmk_host_map` a node whose name starts with a mark. The agent looks for a domain \
@@ -68,12 +68,11 @@ fn check(cx: &mut Context<'_>) {
 
         let id = quote_value(device.id());
         let name = quote_value(setting.name);
-        let message = format!(
-            "the parameter {name} of the fence device {id} contains a `{mark}`, which becomes part of its value"
-        );
-        let title = "remove the quotation marks";
+        let message =
+            format!("{id} has a stray `{mark}` in {name}, which becomes part of the value");
+        let title = format!("remove the quotation marks from {name}");
         if let Some(list) = MalformedList::new(cluster, device, setting) {
-            cx.report(list.finding(cluster, message, title));
+            cx.report(list.finding(cluster, message, &title));
             continue;
         }
 
@@ -81,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
         edits.set(setting.value, &text.replace(QUOTES, ""));
         cx.report(
             Finding::for_device(device, setting.value.part(&(at..at + mark.len())), message)
-                .help(title)
+                .help(title.clone())
                 .fix(Fix::new(Safety::Unsafe, title, edits)),
         );
     }

@@ -1,4 +1,4 @@
-//! `fence-parameter-rejected`: a fence agent cannot work with a parameter
+//! `fence-parameter-rejected`: a fence device has a setting that can make its agent fail
 
 use cib_model::Version;
 use cib_model::connection::DefectKind;
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A fence agent cannot work with a parameter",
+    summary: "A fence device has a setting that can make its agent fail",
     why: "`fence_xvm` and `fence_virt` refuse every action if a time has a unit, or if the domain is named \
           twice. `fence_virsh` sets its shell prompt in the default of `ssh_options`, and waits for that \
           prompt in vain if the default is replaced. `fence_sbd` splits its disks only at commas, and `external/sbd` \
@@ -75,13 +75,13 @@ fn check_ipmi_version(cx: &mut Context<'_>) {
             && !has_run_agent(cluster, &device.resource)
         {
             let message = format!(
-                "the fence device {} lacks `lanplus`: it uses IPMI 1.5, which many BMCs refuse",
+                "{} does not set `lanplus`, so it uses IPMI 1.5, which many BMCs reject",
                 quote_value(device.id())
             );
             cx.report(
                 Finding::for_device(device, device.span(), message)
                     .severity(Severity::Info)
-                    .help("set `lanplus` to `1`, unless the BMC supports only IPMI 1.5"),
+                    .help("set `lanplus=1`, unless the BMC supports only IPMI 1.5"),
             );
         }
     }
@@ -95,14 +95,14 @@ fn check_disk_separator(cx: &mut Context<'_>) {
     for (device, setting) in cx.cluster.fence_parameters_named(|name| name == "devices") {
         if device.agent() == "fence_scsi" && setting.value.as_str().contains(" /dev/") {
             let message = format!(
-                "the `devices` of the fence device {} has a space between disks, which only fence-agents 4.13.0 and later accept",
+                "{} uses a space to separate disks in `devices`, which only fence-agents 4.13.0 and later accept",
                 quote_value(device.id())
             );
             let finding = Finding::for_device(device, setting.value.span(), message);
             cx.report(
                 finding
                     .severity(Severity::Warning)
-                    .help("separate the disks with commas only"),
+                    .help("separate the disks in `devices` with commas and no spaces"),
             );
         }
     }

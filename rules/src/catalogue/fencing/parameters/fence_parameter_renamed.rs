@@ -1,4 +1,4 @@
-//! `fence-parameter-renamed`: a fence device uses a parameter name that Pacemaker 2.0 ignores
+//! `fence-parameter-renamed`: a fence device uses a parameter that Pacemaker 2.0 ignores
 
 use cib_model::analysis::{Upgrade, UpgradeEffect};
 use cib_model::cib::{Attr, AttributeSet, NvPair};
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Upgrade,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A fence device uses a parameter name that Pacemaker 2.0 ignores",
+    summary: "A fence device uses a parameter that Pacemaker 2.0 ignores",
     why: "Pacemaker 1.1.6 renamed `pcmk_reboot_cmd` to `pcmk_reboot_action`, and similar parameters in the \
           same way. Pacemaker 2.0 reads only the new names. The upgrade to schema 3.0 renames them, except \
           `pcmk_poweroff_action`. It renames `pcmk_arg_map` to `pcmk_host_argument` only if the value starts \
@@ -89,33 +89,35 @@ fn finding(
     let retired = facts::retired_fence_parameter(name.as_str())?;
     let new = retired.to?;
     let kept = value_after_upgrade(pair.value.as_ref()?.as_str(), retired.value_prefix);
-    let of = quote_value(&subject.id);
+    let id = quote_value(&subject.id);
     let old = quote_value(name.as_str());
     let (severity, message) = match (upgrade.fate(retired)?, kept) {
         (UpgradeEffect::Rewritten(_), Some(_)) => (
             Severity::Info,
-            format!("the upgrade renames {old} of {of} to `{new}`"),
+            format!("{id} sets {old}, which the upgrade will rename to `{new}`"),
         ),
         (UpgradeEffect::Rewritten(_), None) => (
             Severity::Warning,
-            format!("the upgrade drops {old} of {of}: it maps more than the port"),
+            format!(
+                "{id} sets {old}, which the upgrade will drop because it maps more than the port"
+            ),
         ),
         (UpgradeEffect::Unread(release), _) => (
             Severity::Warning,
             format!(
-                "{old} of {of} has no effect in Pacemaker {release} and later: the new name is `{new}`"
+                "{id} sets {old}, which Pacemaker {release} and later ignore: the new name is `{new}`"
             ),
         ),
         (UpgradeEffect::Deprecated(release), _) => (
             Severity::Info,
             format!(
-                "{old} of {of} is deprecated in Pacemaker {release} and later: the new name is `{new}`"
+                "{id} sets {old}, which is deprecated in Pacemaker {release} and later: the new name is `{new}`"
             ),
         ),
     };
     let finding = Finding::new(subject, name.span(), message).severity(severity);
     let Some(kept) = kept.filter(|_| set.pair(new).is_none()) else {
-        return Some(finding.help(format!("set `{new}` instead, and remove {old}")));
+        return Some(finding.help(format!("remove {old}, and use `{new}` instead")));
     };
 
     let mut edits = cluster.edits();

@@ -1,4 +1,4 @@
-//! `fence-parameter-repeated`: a fence device has two values for one parameter
+//! `fence-parameter-repeated`: a fence device has conflicting values for one setting
 
 use cib_model::Version;
 use cib_model::cib::Attr;
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device has two values for one parameter, and only the first counts",
+    summary: "A fence device has conflicting values for one setting",
     why: "Pacemaker uses the first value of a name in a set, and ignores the others without a message. A new \
           address, password or list of nodes may never take effect, and you notice this only when a node must \
           be fenced.",
@@ -72,15 +72,18 @@ fn check(cx: &mut Context<'_>) {
             };
 
             let message = format!(
-                "this {} of the fence device {} has no effect: Pacemaker uses only the first value in the set",
-                quote_value(name.as_str()),
-                quote_value(device.id())
+                "{} has {} more than once in the same set: Pacemaker uses only the first value",
+                quote_value(device.id()),
+                quote_value(name.as_str())
             );
             let span = kept.name.as_ref().map_or(kept.place.tag, Attr::span);
             cx.report(
                 Finding::for_device(device, name.span(), message)
                     .related(span, "Pacemaker uses this value")
-                    .help("keep the correct value, and remove the other"),
+                    .help(format!(
+                        "keep the correct {} value, and remove the other",
+                        quote_value(name.as_str())
+                    )),
             );
         }
     }

@@ -1,4 +1,4 @@
-//! `fence-port-invalid`: the port of a fence device is invalid, or belongs to another service
+//! `fence-port-invalid`: a fence device uses an invalid port, or another service's
 
 use cib_model::connection::DefectKind;
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "The port of a fence device is invalid, or belongs to another service",
+    summary: "A fence device uses an invalid port, or another service's",
     why: "The agent cannot connect to a port outside the range from 1 to 65535. The port of another service is \
           usually left over from a change of the transport: ssh does not answer on the ports of libvirt, 16509 \
           and 16514. This case is a warning, because a host can run a service on any port.",

@@ -1,4 +1,4 @@
-//! `fence-device-cloned`: a fence device is cloned
+//! `fence-device-cloned`: a fence device is cloned unnecessarily
 
 use cib_model::Version;
 use cib_model::change::Change;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A fence device is cloned, which has no benefit",
+    summary: "A fence device is cloned unnecessarily",
     why: "Every node that is allowed to use a fence device can use it, even if the device runs elsewhere. A \
           clone only adds monitors on all nodes, including the targets of the device. Its instances have their \
           own ids, which a fencing level does not name.",
@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
         let clone = clone.id();
         let id = quote_value(device.id());
         let message = format!(
-            "the fence device {id} is cloned without need: every allowed node can use it without a clone"
+            "fence device {id} does not need to be cloned: every allowed node can already use it"
         );
         let mut finding = Finding::for_device(device, device.span(), message)
             .help(format!("move {id} out of the clone"))

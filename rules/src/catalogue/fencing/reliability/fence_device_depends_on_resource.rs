@@ -1,4 +1,4 @@
-//! `fence-device-depends-on-resource`: a fence device depends on a resource of its own cluster
+//! `fence-device-depends-on-resource`: a fence device depends on a resource, or vice versa
 
 use cib_model::cib::{Attr, Colocation, Order};
 use cib_model::cluster::{ClusterResource, OrderKind};
@@ -17,7 +17,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device depends on a resource of its own cluster, or the reverse",
+    summary: "A fence device depends on a resource, or vice versa",
     why: "When a node must be fenced, this resource may have failed too. An address or a virtual \
           machine that the cluster manages can be missing, or active on the node that does not answer: it cannot move before this node is \
           fenced. A constraint keeps the device from starting, and so from being monitored, until the resource \
@@ -97,21 +97,23 @@ fn check_needs(cx: &mut Context<'_>) {
         };
 
         let help = match need.kind {
-            Provided::Address => "use an address that the cluster does not manage",
+            Provided::Address => {
+                "point the fence device at an address that the cluster does not manage"
+            }
             // A BMC is often named after its machine: `vm1.ipmi.example.com`.
             Provided::Machine if device.known.is_some_and(FenceAgent::is_onboard) => continue,
             Provided::Machine => {
-                "run this machine outside the cluster, or add a fencing level that works without it"
+                "run the virtual machine outside the cluster, or add a fencing level that works without it"
             }
             Provided::Device => {
-                "list the shared disks themselves, not a device that the cluster builds on them"
+                "list the shared disks themselves, not a device that the cluster builds on top of them"
             }
-            Provided::Route => "add the route on every node, in its network configuration",
+            Provided::Route => "add the route to every node's own network configuration",
             // `fence-file-on-cluster-storage` has the remedy for files.
             Provided::Mount => continue,
         };
         let message = format!(
-            "the fence device {} needs {}: fencing fails when this resource is stopped",
+            "{} depends on {}: fencing fails while that resource is stopped",
             quote_value(device.id()),
             describe_need(need)
         );
@@ -195,10 +197,10 @@ fn dependent_service(
     let device = quote_value(device.id());
     let service = quote_value(service.id());
     let message = format!(
-        "{service} depends on the fence device {device}: a failure of the device can stop the service"
+        "{service} depends on fence device {device}: if the device fails, the service may be stopped too"
     );
     let help = format!(
-        "remove the constraint {}; if it also links other resources, take only {device} out of it",
+        "remove constraint {}; if it also links other resources, just take {device} out of it",
         quote_value(&constraint.id)
     );
     Finding::new(constraint, span, message)
@@ -211,14 +213,14 @@ fn report_constraint(cx: &mut Context<'_>, id: &str, place: &Attr<'_, IdRef>, re
         return;
     };
     let message = format!(
-        "the fence device {} depends on the resource {}: Pacemaker may not monitor the device while the resource is stopped",
+        "fence device {} depends on {}: it may go unmonitored while that resource is stopped",
         quote_value(device.id()),
         quote_value(resource)
     );
     cx.report(
         Finding::for_device(device, place.span(), message)
             .severity(Severity::Info)
-            .help(format!("remove the constraint {}", quote_value(id))),
+            .help(format!("remove constraint {}", quote_value(id))),
     );
 }
 

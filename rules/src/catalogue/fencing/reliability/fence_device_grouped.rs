@@ -1,4 +1,4 @@
-//! `fence-device-grouped`: a fence device is in a group
+//! `fence-device-grouped`: a fence device is in a resource group
 
 use cib_model::Cluster;
 use cib_model::change::Change;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A fence device is in a group, so it depends on the other members",
+    summary: "A fence device is in a resource group",
     why: "Group members run on one node and start one after the other. If one device does not start, the \
           members after it do not start either. A ban or stop of the group affects all its devices: if one way \
           to fence is lost, all are lost. A service after the device restarts whenever the monitor of the device \
@@ -70,14 +70,17 @@ fn check(cx: &mut Context<'_>) {
             ),
         };
         let message = format!(
-            "the group {} contains the fence device {}: {consequence}",
+            "group {} contains fence device {}: {consequence}",
             quote_value(name),
             quote_value(device.id())
         );
         let finding = Finding::new(Subject::new("group", name), span, message)
             .severity(severity)
             .related(device.span(), "a fence device")
-            .help("move the fence devices out of the group");
+            .help(format!(
+                "move all fence devices out of group {}",
+                quote_value(name)
+            ));
         let members = group.primitives.iter().filter_map(|it| it.id.as_ref());
         let devices = members.filter(|id| cx.cluster.fence_device(id.as_str()).is_some());
         let primitives = devices.map(|id| id.as_str().to_owned()).collect();

@@ -68,13 +68,13 @@ fn check(cx: &mut Context<'_>) {
 
         let id = quote_value(device.id());
         let message = format!(
-            "the fence device {id} has no recurring monitor: Pacemaker does not notice when the device stops working"
+            "fence device {id} has no recurring monitor: Pacemaker will not notice if it stops working"
         );
         let finding = Finding::for_device(device, device.span(), message)
             .severity(unmonitored_severity(cluster, &device.resource));
         let monitor = recommended.add(device.id(), None, INTERVAL, None);
         let mut finding = finding
-            .help("add a recurring monitor to the operations of the device")
+            .help(format!("add a recurring monitor to {id}"))
             .fix_if(is_forgotten(cluster, &device.resource), monitor);
         let operations = cluster.operations(&device.resource);
         if let Some(monitor) = operations.iter().find(|it| it.action() == "monitor") {

@@ -1,4 +1,4 @@
-//! `fence-monitor-proves-nothing`: the monitor of a fence device does not test the connection
+//! `fence-monitor-proves-nothing`: a fence device's monitor does not test the connection
 
 use cib_model::facts;
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "The monitor of a fence device does not test the connection",
+    summary: "A fence device's monitor does not test the connection",
     why: "The agent answers `metadata` and `validate-all` without contacting the host or BMC. The \
           monitor succeeds even if the password is wrong or the host is gone, and you notice this only when a \
           node must be fenced. Often, such an action is set to hide a monitor that fails, but this failure is \
@@ -65,12 +65,12 @@ fn check(cx: &mut Context<'_>) {
 
         let id = quote_value(device.id());
         let message = format!(
-            "the monitor of the fence device {id} runs {}: this does not test the connection",
+            "{id} uses {} as its monitor action, which does not test the connection",
             quote_value(action)
         );
         cx.report(
             Finding::for_device(device, setting.value.span(), message)
-                .help("remove `pcmk_monitor_action`, and fix the problem that the monitor reports")
+                .help("remove `pcmk_monitor_action`, and fix any problem that the real monitor reports")
                 .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
         );
     }

@@ -1,4 +1,4 @@
-//! `fence-shared-hypervisor`: a node can be fenced only through the hypervisor that runs it
+//! `fence-shared-hypervisor`: a node can be fenced only through its own hypervisor
 
 use cib_model::Cluster;
 use cib_model::cluster::{Hypervisor, NoQuorumPolicy};
@@ -16,7 +16,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A node can be fenced only through the hypervisor that runs it",
+    summary: "A node can be fenced only through its own hypervisor",
     why: "When a hypervisor fails, its nodes are lost, and their fence devices get no answer. Pacemaker cannot \
           confirm that the nodes are off, so it does not recover their resources. This is a warning if the \
           other nodes keep quorum and could take over. Otherwise it is advice: the cluster stops anyway.",
@@ -74,6 +74,10 @@ pub(crate) const TRAITS: Traits = Traits {
     ..Traits::NOT_CORE
 };
 
+/// Explains how to accept the finding. Unlike a comment, an `[[allow]]` entry is the same for every kind of input.
+const ACCEPT_HELP: &str = "; to accept the risk instead, add an `[[allow]]` entry to cib-lint.toml with \
+    `rule = \"fence-shared-hypervisor\"`, `subject = \"*\"` and your `reason`";
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut hosts = cluster.hypervisors();
@@ -124,6 +128,12 @@ fn check(cx: &mut Context<'_>) {
     let host = hosts.remove(blocking.unwrap_or(0));
     let mut finding = finding(cluster, &host, &hosts).affects(affected);
     finding.severity = blocking.map(|_| Severity::Warning);
+    // A warning fails the run, and not every cluster can have a second level.
+    if blocking.is_some()
+        && let Some(help) = &mut finding.help
+    {
+        help.push_str(ACCEPT_HELP);
+    }
     cx.report(finding);
 }
 
@@ -136,9 +146,9 @@ fn finding(cluster: &Cluster<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_
     let (message, advice) =
         if others.is_empty() && has_all && host.dependents.len() == host.guests.len() {
             let message = format!(
-                "all fence devices depend on the host {name}: if it fails, no node can be fenced"
+                "all fence devices depend on hypervisor {name}: if it fails, no node can be fenced"
             );
-            (message, "distribute the nodes over several hosts, and add")
+            (message, "spread the nodes across several hosts, and add")
         } else {
             let node = host
                 .unfenceable_guests()
@@ -148,13 +158,13 @@ fn finding(cluster: &Cluster<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_
         };
 
     let mut finding = Finding::new(Subject::new("cluster", ""), host.span, message).help(format!(
-        "{advice} a second fencing level that works without the hypervisor: its BMC or power outlet, or SBD"
+        "{advice} a second fencing level that works when the hypervisor is down (its BMC or power outlet, or SBD)"
     ));
     for other in others.iter().take(3) {
         let node = quote_value(&other.dependents[0].name);
         finding = finding.related(
             other.span,
-            format!("without this host, {node} cannot be fenced"),
+            format!("{node} cannot be fenced if this host fails"),
         );
     }
     finding
@@ -162,7 +172,7 @@ fn finding(cluster: &Cluster<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_
 
 fn describe(node: &str, host: &Hypervisor<'_>) -> String {
     format!(
-        "the node {} cannot be fenced if its hypervisor {} fails: its resources are then not recovered",
+        "{} cannot be fenced if its hypervisor {} fails: its resources will not fail over",
         quote_value(node),
         quote_value(host.host)
     )

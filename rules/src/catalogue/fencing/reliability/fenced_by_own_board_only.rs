@@ -1,7 +1,7 @@
 //! `fenced-by-own-board-only`: a node can be fenced only through its own BMC
 
 use cib_model::facts::FenceAgent;
-use cib_model::text::truncated_list;
+use cib_model::text::{prose_list, truncated_list};
 
 use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
@@ -67,15 +67,20 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
 
-    let names = truncated_list(onboard.iter().map(|(node, _)| quote_value(&node.name)), 3);
+    let names = onboard.iter().map(|(node, _)| quote_value(&node.name));
+    let names = if names.len() > 3 {
+        truncated_list(names, 3)
+    } else {
+        prose_list(names, "and")
+    };
     let describe = |names: &str, count: usize| {
-        let (noun, owner) = if count == 1 {
-            ("node", "its")
+        let (bmc, node) = if count == 1 {
+            ("its own BMC", "the node")
         } else {
-            ("nodes", "their")
+            ("their own BMCs", "a node")
         };
         format!(
-            "the {noun} {names} can be fenced only through {owner} own BMC: without power, the BMC does not answer"
+            "{names} can be fenced only through {bmc}: if {node} loses power, its BMC will not respond"
         )
     };
     let message = describe(&names, onboard.len());

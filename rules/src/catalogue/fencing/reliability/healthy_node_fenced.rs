@@ -1,4 +1,4 @@
-//! `healthy-node-fenced`: a cold start or a single failure fences a node that works
+//! `healthy-node-fenced`: a cold start or a single failure takes out a healthy node
 
 use cib_model::change::Change;
 use cib_model::drill::{Event, HarmCause, HarmKind};
@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A cold start or a single failure fences a healthy node",
+    summary: "A cold start or a single failure takes out a healthy node",
     why: "Pacemaker knows the state of a remote node only through its connection resource. If that cannot start, at a \
           cold start or after the node that runs it has failed, Pacemaker fences the remote node to be sure that it \
           runs nothing. `on-fail=\"fence\"` on a monitor or start also fences a working node. That is only an info, \
@@ -108,13 +108,13 @@ fn check_fence_devices(cx: &mut Context<'_>) {
             };
             let id = quote_value(device.id());
             let message = format!(
-                "if the {action} of the fence device {id} fails, Pacemaker {consequence} that runs it: `on-fail` is {}",
+                "fence device {id} has `on-fail` set to {}: if its {action} operation fails, Pacemaker {consequence} it runs on",
                 quote_value(on_fail.text)
             );
             cx.report(
                 Finding::for_device(device, on_fail.span, message)
                     .help(format!(
-                        "set `on-fail` to `restart` for the {action} of {id}"
+                        "set `on-fail=restart` on the {action} operation of {id}"
                     ))
                     .fix_by(Change::operation(operation, "on-fail", "restart")),
             );
@@ -180,11 +180,11 @@ fn check_simulated_events(cx: &mut Context<'_>) {
                 Finding::for_resource(resource, harm.span.unwrap_or(resource.span()), message)
             };
             cx.report(match failing {
-                Some(_) => finding(format!("{when}, Pacemaker fences its node, with all other resources there: `on-fail` is `fence`"))
+                Some(_) => finding(format!("{when}, Pacemaker fences its node and takes down everything else on it, because `on-fail` is `fence`"))
                     .severity(Severity::Info)
-                    .help(format!("remove `on-fail` if a restart can recover {name}")),
-                None => finding(format!("{when}, Pacemaker fences the healthy remote node {name}: its connection cannot start"))
-                    .help(format!("allow the connection {name} to start on at least two cluster nodes")),
+                    .help(format!("remove `on-fail` if a restart is enough to recover {name}")),
+                None => finding(format!("{when}, Pacemaker fences healthy remote node {name} because its connection resource cannot start"))
+                    .help(format!("allow connection resource {name} to start on at least two cluster nodes")),
             });
         }
     }

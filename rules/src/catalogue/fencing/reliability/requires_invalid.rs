@@ -1,6 +1,6 @@
 //! `requires-invalid`: `requires` has an invalid value
 
-use cib_model::text::{quote_value, suggest};
+use cib_model::text::{prose_list, quote_value, suggest};
 use cib_model::value::{Requires, Scalar as _};
 
 use crate::finding::describe_setting;
@@ -62,9 +62,9 @@ fn check(cx: &mut Context<'_>) {
         }
 
         let message = format!(
-            "{} is not a valid value for `requires` of the resource {}: Pacemaker uses the default",
-            quote_value(value),
-            quote_value(primitive.id())
+            "{} has an invalid `requires` value ({}), so Pacemaker uses the default",
+            quote_value(primitive.id()),
+            quote_value(value)
         );
         let subject = Subject::new("primitive", primitive.id());
         let mut finding = Finding::new(subject, setting.value.span(), message);
@@ -73,10 +73,11 @@ fn check(cx: &mut Context<'_>) {
             edits.set(setting.value, meant);
             let title = describe_setting(setting.name, meant);
             finding = finding
-                .help(format!("did you mean `{meant}`?"))
+                .help(format!("did you mean `requires={meant}`?"))
                 .fix(Fix::new(Safety::Unsafe, title, edits));
         } else {
-            finding = finding.help(format!("write one of {}", Requires::NAMES.join(", ")));
+            let values = prose_list(Requires::NAMES.into_iter().map(quote_value), "or");
+            finding = finding.help(format!("set `requires` to {values}"));
         }
         findings.push(finding);
     }

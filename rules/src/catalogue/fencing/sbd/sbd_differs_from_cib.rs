@@ -1,4 +1,4 @@
-//! `sbd-differs-from-cib`: SBD is set up differently than the cluster expects
+//! `sbd-differs-from-cib`: the SBD settings do not match the cluster configuration
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "SBD is set up differently than the cluster expects",
+    summary: "The SBD settings do not match the cluster configuration",
     why: "With disks, SBD needs a fence device that writes to the same disks. Without disks, it needs \
           `stonith-watchdog-timeout` instead. If the two sides do not match, fencing fails, or it reports success \
           although the node never reads the message.",
@@ -91,14 +91,14 @@ fn other_disks<'c>(
     let id = quote_value(device.id());
     if disks.is_empty() {
         let message = format!(
-            "the fence device {id} writes to a disk, but `SBD_DEVICE` is not set: a node with this file does not read the message"
+            "{id} fences through a disk, but `SBD_DEVICE` is not set: a node that uses this file will never see the fencing message"
         );
         let finding = Finding::on_host("SBD_DEVICE", (config.file, config.start), message)
             .involves([device.id()]);
         return Some(
             finding
                 .related_in(FileId::Cib, device.span(), "needs a disk")
-                .help("list the disks in `SBD_DEVICE`"),
+                .help("list the fence device's disks in `SBD_DEVICE`"),
         );
     }
 
@@ -121,7 +121,7 @@ fn other_disks<'c>(
     }
 
     let message = format!(
-        "the fence device {id} and `SBD_DEVICE` name different disks: a node can miss its fencing message"
+        "fence device {id} and `SBD_DEVICE` list different disks: a node can miss its fencing message"
     );
     // Paths of different kinds can be links to the same disks.
     let may_be_links =
@@ -133,7 +133,10 @@ fn other_disks<'c>(
             Severity::Warning
         })
         .related_in(config.file, disks.first()?.span, "SBD watches these disks");
-    Some(finding.help("list the same paths in both places"))
+    Some(finding.help(format!(
+        "use the same disk paths in `SBD_DEVICE` and in the device's `{}`",
+        parameter.name
+    )))
 }
 
 /// Returns the folder of each path, and for `/dev/disk/by-id` also the kind of id.

@@ -1,4 +1,4 @@
-//! `sbd-disk-not-dedicated`: an SBD disk has other data, or depends on a resource
+//! `sbd-disk-not-dedicated`: an SBD disk has another use, or depends on a resource
 
 use cib_model::Span;
 use cib_model::input::FileId;
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "An SBD disk has other data, or depends on a resource",
+    summary: "An SBD disk has another use, or depends on a resource",
     why: "SBD keeps its messages at the start of its disk. If a file system uses the same blocks, each destroys \
           the data of the other. SBD also starts before Pacemaker, and must reach its disk on all nodes while no \
           resource runs. A volume, file or iSCSI address that the cluster manages is missing then.",
@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails);
 
-const HELP: &str = "give SBD a shared disk of its own, which every node attaches at boot";
+const HELP: &str = "give SBD a dedicated shared disk that every node attaches at boot";
 
 /// A disk that has another use.
 struct UsedDisk {
@@ -91,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
         });
         if let Some(need) = need {
             let message = format!(
-                "the SBD disk {path} needs {}: it is missing while this resource is stopped",
+                "SBD disk {path} depends on {}: the disk is unavailable while that resource is stopped",
                 describe_need(need)
             );
             findings.push(
@@ -102,7 +102,7 @@ fn check(cx: &mut Context<'_>) {
         } else if let Some(name) = DiskName::parse(disk.path)
             && let Some(other) = used.iter().find(|other| other.name.overlaps(&name))
         {
-            let message = format!("the SBD disk {path} also has {}", other.conflict);
+            let message = format!("SBD disk {path} is also used by {}", other.conflict);
             let (file, span) = other.place;
             findings.push(
                 Finding::for_disk(disk, message)
@@ -124,22 +124,22 @@ fn used_disks(cx: &Context<'_>) -> Vec<UsedDisk> {
             place,
         }));
     };
-    let data_of = |user| format!("the data of {user}: they overwrite each other");
+    let data_of = |user| format!("{user}: they will overwrite each other's data");
 
     for disk in data_disks(cx.cluster) {
-        let user = format!("the resource {}", quote_value(disk.resource.id()));
+        let user = format!("resource {}", quote_value(disk.resource.id()));
         add(&disk.path, data_of(user), (FileId::Cib, disk.span));
     }
 
     for resource in cx.hosts.drbd_resources() {
         for (_, disk) in resource.section.disks() {
-            let user = format!("the DRBD resource {}", quote_value(resource.name()));
+            let user = format!("DRBD resource {}", quote_value(resource.name()));
             add(disk.text, data_of(user), (resource.file, disk.span));
         }
     }
 
     for mount in &cx.hosts.mounts {
-        let user = format!("the mount {}", quote_value(mount.directory.text));
+        let user = format!("the file system at {}", quote_value(mount.directory.text));
         add(
             mount.device.text,
             data_of(user),
@@ -151,8 +151,9 @@ fn used_disks(cx: &Context<'_>) -> Vec<UsedDisk> {
     for device in devices.filter(|device| uses_reservations(device)) {
         let id = quote_value(device.id());
         for disk in disks_of(cx.cluster, device) {
-            let conflict =
-                format!("the reservations of {id}: a node without a key cannot write to its slot");
+            let conflict = format!(
+                "{id} for SCSI reservations: a node without a key cannot write to its SBD slot"
+            );
             add(disk.path, conflict, (disk.file, disk.span));
         }
     }

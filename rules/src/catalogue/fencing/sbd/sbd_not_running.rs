@@ -1,4 +1,4 @@
-//! `sbd-not-running`: a fence device needs SBD, which does not run
+//! `sbd-not-running`: a fence device needs SBD, but SBD is not running
 
 use cib_model::cib::Attr;
 use cib_model::facts::FenceAgent;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device needs SBD, which does not run",
+    summary: "A fence device needs SBD, but SBD is not running",
     why: "`external/sbd` and `fence_sbd` write a message to a disk and report success after a \
           time, whether it was read or not. The SBD daemon on the node must read it and stop the \
           node. `have-watchdog` shows whether SBD runs on the node that coordinates the cluster. \
@@ -77,12 +77,12 @@ fn check(cx: &mut Context<'_>) {
 
         let span = device.resource.agent().map_or(device.span(), Attr::span);
         let message = format!(
-            "the fence device {} writes a message to a disk, but SBD, which must read it, does not run",
+            "{} fences by writing a message to disk, but SBD is not running to read it",
             quote_value(device.id())
         );
         cx.report(
             Finding::for_device(device, span, message)
-                .related(watchdog.value.span(), "SBD does not run")
+                .related(watchdog.value.span(), "SBD is not running")
                 .help("enable SBD on every node and restart the cluster"),
         );
     }

@@ -67,8 +67,11 @@ fn check(cx: &mut Context<'_>) {
     }
     for disk in sbd_disks(cx.cluster, cx.hosts) {
         if disk.path.starts_with("/dev/drbd") {
-            let message = "the SBD disk is on DRBD: a fencing message does not reach a node that is disconnected";
-            found.push(Finding::for_disk(&disk, message).help("use a disk that all nodes share"));
+            let message =
+                "the SBD disk is on DRBD: fencing messages will not reach a disconnected node";
+            found.push(
+                Finding::for_disk(&disk, message).help("move SBD to a disk that all nodes share"),
+            );
         }
     }
     cx.report_distinct(found);
@@ -81,19 +84,19 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
     };
     let watchdog = config.watchdog_off().map(|word| {
         let message =
-            "sbd runs without a watchdog: a node that hangs counts as fenced, but can resume";
+            "sbd runs without a watchdog: a hung node is considered fenced, but may resume running";
         at(
             "watchdog",
             word,
             message,
-            "set `SBD_WATCHDOG_DEV=/dev/watchdog`, and remove `SBD_WATCHDOG` and each `-W`",
+            "set `SBD_WATCHDOG_DEV=/dev/watchdog`, and remove `SBD_WATCHDOG` and any `-W` options",
         )
     });
     let pacemaker = config.pacemaker_off().map(|word| {
         let mut message = if devices.is_empty() {
             "sbd has no disk and does not watch Pacemaker: a node that loses quorum keeps running"
         } else {
-            "sbd does not watch Pacemaker: an outage of its disks resets all nodes"
+            "sbd does not watch Pacemaker: if its disks become unavailable, it resets every node"
         }
         .to_owned();
         // The default of the variable is `yes`, unless the distribution builds sbd with another.
@@ -104,7 +107,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
             "pacemaker",
             word,
             &message,
-            "set `SBD_PACEMAKER=yes`, and remove each `-P`",
+            "set `SBD_PACEMAKER=yes`, and remove any `-P` options",
         );
         if devices.is_empty() {
             finding.certain()
@@ -113,15 +116,20 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
         }
     });
     let corosync = config.corosync_off().map(|word| {
-        let message = "sbd does not watch corosync: a node keeps running when corosync hangs";
-        at("corosync", word, message, "remove each `-c`")
+        let message = "sbd does not watch corosync: if corosync hangs, the node keeps running";
+        at(
+            "corosync",
+            word,
+            message,
+            "remove every `-c` from sbd's options",
+        )
     });
     let debug = config.debug_mode().map(|word| {
         at(
             "debug",
             word,
-            "sbd runs in debug mode: it does not stop the node reliably",
-            "remove `-Z`",
+            "sbd runs in debug mode, so it may fail to stop the node",
+            "remove `-Z` from sbd's options",
         )
     });
     let unstable = devices
@@ -129,14 +137,14 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
         .find(|word| DiskName::parse(word.text).is_some_and(|name| name.is_unstable()))
         .map(|word| {
             let message = format!(
-                "the SBD disk {} can have another name after a reboot",
+                "SBD disk {} may get a different name after a reboot",
                 quote_value(word.text)
             );
             at(
                 "device",
                 *word,
                 &message,
-                "name the disk by its path in `/dev/disk/by-id`",
+                "use the disk's stable path under `/dev/disk/by-id`",
             )
             .classified_as(CoreCheck::Fencing, FencingEffect::Unreliable)
         });
@@ -144,12 +152,12 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
         .clean_start()
         .filter(|_| !devices.is_empty())
         .map(|word| {
-            let message = "a fenced node does not rejoin until its SBD slot is cleared by hand";
+            let message = "a fenced node will not rejoin until you clear its SBD slot";
             at(
                 "start-mode",
                 word,
                 message,
-                "set `SBD_STARTMODE=always` if nodes should rejoin by themselves",
+                "set `SBD_STARTMODE=always` if nodes should rejoin automatically",
             )
             .severity(Severity::Info)
         });
@@ -192,7 +200,7 @@ fn watchdog_rivals(hosts: &HostFiles<'_>) -> Vec<Finding> {
         Finding::on_host(
             "watchdog",
             (file, span),
-            format!("{rival} opens the watchdog: sbd cannot use the same one"),
+            format!("{rival} already holds a watchdog device open, so sbd cannot use the same one"),
         )
         .help(help)
     });

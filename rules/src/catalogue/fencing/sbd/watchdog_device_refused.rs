@@ -1,4 +1,4 @@
-//! `watchdog-device-refused`: Pacemaker rejects a `fence_watchdog` device
+//! `watchdog-device-refused`: a watchdog fence device, or its reserved id, is misused
 
 use crate::prelude::*;
 
@@ -8,7 +8,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "Pacemaker rejects a `fence_watchdog` device",
+    summary: "A watchdog fence device, or its reserved id, is misused",
     why: "`fence_watchdog` is built into Pacemaker, as a single device with the id `watchdog`, and only if \
           `stonith-watchdog-timeout` is set. Pacemaker rejects any other. In Pacemaker 2.1.5, it then aborts \
           and restarts until the node gives up: no device can fence.",
@@ -64,15 +64,15 @@ fn check(cx: &mut Context<'_>) {
         let id = device.id();
         let (cause, help) = match (device.agent() == "fence_watchdog", id == ID) {
             (true, false) => (
-                format!("a `fence_watchdog` device must have the id `{ID}`"),
-                "rename the device to `watchdog`; only one can exist",
+                format!("a `fence_watchdog` device must be named `{ID}`"),
+                "rename the device to `watchdog` (a cluster can have only one)",
             ),
             (false, true) => (
                 format!(
-                    "this id is reserved for `fence_watchdog`, and its agent is {}",
+                    "it uses {}, but its name is reserved for `fence_watchdog`",
                     quote_value(device.agent())
                 ),
-                "give the device another id",
+                "rename the device to something other than `watchdog`",
             ),
             (true, true) if cluster.knows_options() && !cluster.sets_watchdog_timeout() => (
                 "`stonith-watchdog-timeout` is not set".to_owned(),
@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
             ),
             _ => continue,
         };
-        let message = format!("the fence device {} cannot fence: {cause}", quote_value(id));
+        let message = format!("device {} cannot fence: {cause}", quote_value(id));
         cx.report(Finding::for_device(device, device.span(), message).help(help));
     }
 }

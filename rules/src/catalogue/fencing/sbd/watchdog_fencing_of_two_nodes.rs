@@ -1,4 +1,4 @@
-//! `watchdog-fencing-of-two-nodes`: only watchdogs fence the two nodes of a cluster
+//! `watchdog-fencing-of-two-nodes`: a two-node cluster relies on watchdog fencing alone
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "Only watchdogs fence the two nodes of a cluster",
+    summary: "A two-node cluster relies on watchdog fencing alone",
     why: "SBD without a disk relies on quorum: a node without quorum stops itself, and after the \
           timeout the others assume that it is down. Two nodes have no majority, so sbd resets \
           the survivor too, even with `two_node`. This is safe only if a quorum device or \
@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
     }
 
     let message = format!(
-        "only watchdogs fence {} and {}: without a quorum device, sbd resets the survivor too",
+        "{} and {} rely on watchdog fencing alone: without a quorum device, sbd resets the surviving node too",
         quote_value(&one.name),
         quote_value(&other.name)
     );

@@ -1,4 +1,4 @@
-//! `watchdog-timeout-automatic`: a negative watchdog timeout makes each node guess the timeout of the others
+//! `watchdog-timeout-automatic`: the watchdog timeout is negative or invalid
 
 use cib_model::cluster::WatchdogTimeout;
 use cib_model::internal::repeated_watchdog_timeout;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "Each node only guesses how long the others need to fence themselves",
+    summary: "The watchdog timeout is negative or invalid",
     why: "With a negative `stonith-watchdog-timeout`, a node uses twice its own \
           `SBD_WATCHDOG_TIMEOUT` for a lost node. If the lost node has a longer timeout, its \
           resources start elsewhere while it may still run. Nothing checks that the values are \
@@ -74,12 +74,12 @@ fn check(cx: &mut Context<'_>) {
             ", but `SBD_WATCHDOG_TIMEOUT` is not set: Pacemaker turns watchdog fencing off";
         (Severity::Warning, effect)
     } else if Integer::read(value).is_ok() {
-        let effect = ": every node uses its own `SBD_WATCHDOG_TIMEOUT` for all others";
+        let effect = ", so each node assumes that the others have the same `SBD_WATCHDOG_TIMEOUT`";
         (Severity::Info, effect)
     } else {
         (
             Severity::Warning,
-            ", which is not a valid time: Pacemaker uses `-1`",
+            ", which is not a valid duration: Pacemaker treats it as `-1`",
         )
     };
     let message = format!("`{}` is {}{effect}", setting.name, quote_value(value));
@@ -87,5 +87,8 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.has_watchdog_fencing() {
         finding = finding.corrected_by(setting.value.span(), "10s");
     }
-    cx.report(finding.help("write twice the longest `SBD_WATCHDOG_TIMEOUT` of all nodes"));
+    cx.report(finding.help(format!(
+        "set `{}` to twice the longest `SBD_WATCHDOG_TIMEOUT` on any node",
+        setting.name
+    )));
 }

@@ -1,4 +1,4 @@
-//! `watchdog-timeout-exceeds-fencing-timeout`: fencing times out before the watchdog stops the node
+//! `watchdog-timeout-exceeds-fencing-timeout`: the watchdog timeout is longer than the fencing timeout
 
 use cib_model::Version;
 use cib_model::cluster::WatchdogTimeout;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "Fencing times out before the watchdog stops the node",
+    summary: "The watchdog timeout is longer than the fencing timeout",
     why: "The cluster considers a node stopped by its watchdog after `stonith-watchdog-timeout`. \
           Before Pacemaker 2.1.8, fencing gives up after `stonith-timeout`, so a longer wait \
           always fails. Pacemaker 2.1.8 and later wait long enough, but log a warning each time.",
@@ -78,12 +78,11 @@ fn check(cx: &mut Context<'_>) {
     }
 
     let (severity, then) = if cluster.version < WAITS_FOR_WATCHDOG_SINCE {
-        (Severity::Warning, "gives up")
+        (Severity::Warning, "Pacemaker gives up after")
     } else {
-        (Severity::Info, "should give up")
+        (Severity::Info, "the fencing timeout is only")
     };
-    let message =
-        format!("a watchdog has {wait} to stop its node, but Pacemaker {then} after {limit}");
+    let message = format!("watchdog fencing takes {wait}, but {then} {limit}");
     let option = cluster.option("fencing-timeout");
     let finding = Finding::for_option(&setting, message)
         .falls_short(limit, wait)

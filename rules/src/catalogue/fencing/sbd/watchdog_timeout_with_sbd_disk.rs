@@ -1,4 +1,4 @@
-//! `watchdog-timeout-with-sbd-disk`: `stonith-watchdog-timeout` is set, but SBD uses a shared disk
+//! `watchdog-timeout-with-sbd-disk`: `stonith-watchdog-timeout` is set, but SBD uses a disk
 
 use cib_model::cluster::FenceDevice;
 use cib_model::facts::FenceAgent;
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "`stonith-watchdog-timeout` is set, but SBD uses a shared disk",
+    summary: "`stonith-watchdog-timeout` is set, but SBD uses a disk",
     why: "With a shared disk, SBD keeps a node running as long as the node can read the disk, \
           even if it has lost the other nodes. With `stonith-watchdog-timeout`, the others assume \
           after that time that it has stopped, and start its resources while it still runs. The \
@@ -82,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
     };
 
     let message = format!(
-        "a lost node counts as stopped after `{}`, but with the SBD disk of the fence device {} it may still run",
+        "`{}` is set, but fence device {} uses an SBD disk: after the timeout, a lost node is considered down but may still be running",
         setting.name,
         quote_value(device.id())
     );

@@ -1,4 +1,4 @@
-//! `watchdog-timeout-without-watchdog`: `stonith-watchdog-timeout` is set, but SBD does not run
+//! `watchdog-timeout-without-watchdog`: `stonith-watchdog-timeout` is set, but SBD is not running
 
 use cib_model::cluster::WatchdogTimeout;
 use cib_model::value::{Boolean, Scalar as _};
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "`stonith-watchdog-timeout` is set, but SBD does not run",
+    summary: "`stonith-watchdog-timeout` is set, but SBD is not running",
     why: "With a positive `stonith-watchdog-timeout` (`fencing-watchdog-timeout` since Pacemaker \
           3.0.2), the cluster expects SBD to stop a lost node in that time. On a node without \
           SBD, Pacemaker ends with a fatal error when it reads such a value, and cannot start \
@@ -69,12 +69,12 @@ fn check(cx: &mut Context<'_>) {
     }
 
     let message = format!(
-        "the cluster option `{}` needs SBD, which does not run: Pacemaker stops on every node that reads it",
+        "`{}` is set, but SBD is not running: Pacemaker shuts down on every node that reads this option",
         setting.name
     );
     cx.report(
         Finding::for_option(&setting, message)
-            .related(watchdog.value.span(), "SBD does not run")
+            .related(watchdog.value.span(), "SBD is not running")
             .help(format!(
                 "set up SBD on every node, or remove `{}`",
                 setting.name

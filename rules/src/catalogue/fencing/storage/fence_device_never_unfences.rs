@@ -1,4 +1,4 @@
-//! `fence-device-never-unfences`: a fence device cuts nodes off from storage, but never unfences them
+//! `fence-device-never-unfences`: a storage fence device never unfences nodes
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::facts::Agent;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device locks nodes out of their disks, but never lets them back in",
+    summary: "A storage fence device never unfences nodes",
     why: "Such a device removes the key of a node from the disks, or closes its port. Before that, it must \
           register the key or open the port. Pacemaker calls this unfencing, and does it when a node starts, \
           but only if a device has `provides=\"unfencing\"` or a resource has `requires=\"unfencing\"`. \
@@ -85,19 +85,22 @@ fn check(cx: &mut Context<'_>) {
         let (effect, problem) = if uses_reservations(device) {
             (
                 FencingEffect::DeviceFails,
-                "lacks `provides=unfencing`: the nodes register no keys on the disks, so it cannot lock them out",
+                "is missing `provides=unfencing`: nodes never register their keys on the disks, so it cannot lock them out",
             )
         } else {
             (
                 FencingEffect::Unreliable,
-                "locks nodes out, but Pacemaker does not unfence them when they start",
+                "cuts nodes off from storage, but Pacemaker never unfences them when they start",
             )
         };
-        let message = format!("the fence device {} {problem}", quote_value(device.id()));
+        let message = format!("{} {problem}", quote_value(device.id()));
         cx.report(
             Finding::for_device(device, device.span(), message)
                 .classified_as(CoreCheck::Fencing, effect)
-                .help("set its meta-attribute `provides` to `unfencing`")
+                .help(format!(
+                    "set the meta-attribute `provides=unfencing` on {}",
+                    quote_value(device.id())
+                ))
                 .fix_by(Change::set(
                     ChangeTarget::MetaAttributes(device.id().to_owned()),
                     "provides",

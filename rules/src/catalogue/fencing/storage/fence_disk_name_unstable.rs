@@ -1,4 +1,4 @@
-//! `fence-disk-name-unstable`: a fence device names a disk by a name that can change
+//! `fence-disk-name-unstable`: a fence device uses a disk name that can change
 
 use cib_model::internal::{DiskName, disks_of};
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device names a disk by a name that can change",
+    summary: "A fence device uses a disk name that can change",
     why: "The kernel assigns names such as `/dev/sdb` in the order in which it finds the disks. On another node, \
           or after a reboot, the name can refer to another disk. The agent then fails, or fences the node on the \
           wrong disk.",
@@ -61,16 +61,16 @@ fn check(cx: &mut Context<'_>) {
         };
 
         let message = format!(
-            "the disk {} of the fence device {} can have another name on another node, or after a reboot",
-            quote_value(first.path),
-            quote_value(device.id())
+            "{} uses disk {}, whose name can differ between nodes or change after a reboot",
+            quote_value(device.id()),
+            quote_value(first.path)
         );
 
         let mut finding = Finding::for_disk(first, message)
             .affects_all("disk", disks.iter().map(|disk| disk.path))
-            .help("name the disk by its path in `/dev/disk/by-id`");
+            .help("use the disk's stable path under `/dev/disk/by-id`");
         for other in others {
-            finding = finding.related(other.span, "can change too");
+            finding = finding.related(other.span, "this name can change too");
         }
         cx.report(finding);
     }

@@ -1,4 +1,4 @@
-//! `fence-provides-unknown`: `provides` of a fence device is invalid
+//! `fence-provides-unknown`: a fence device has an invalid `provides` value
 
 use crate::prelude::*;
 
@@ -8,7 +8,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "The meta-attribute `provides` of a fence device is invalid",
+    summary: "A fence device has an invalid `provides` value",
     why: "Pacemaker knows only the value `unfencing` for the meta-attribute `provides`, and ignores any other. \
           Resources with `requires=\"unfencing\"` then do not wait for this device.",
     remedy: "Write `unfencing` if the agent can unfence nodes (`fence_scsi`, `fence_mpath`). Otherwise, remove \
@@ -63,12 +63,11 @@ fn check(cx: &mut Context<'_>) {
 
         let id = quote_value(device.id());
         let value = quote_value(value);
-        let message = format!(
-            "the fence device {id} sets `provides` to {value}: Pacemaker knows only `unfencing`"
-        );
+        let message =
+            format!("{id} sets `provides` to {value}, but the only valid value is `unfencing`");
         cx.report(
             Finding::for_device(device, provides.value.span(), message)
-                .help("write `unfencing`, or remove `provides`"),
+                .help("set `provides=unfencing`, or remove `provides`"),
         );
     }
 }

@@ -1,4 +1,4 @@
-//! `fence-scsi-without-devices`: a `fence_scsi` device does not name its disks
+//! `fence-scsi-without-devices`: a `fence_scsi` device does not list its disks
 
 use cib_model::Version;
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A `fence_scsi` device does not name its disks",
+    summary: "A `fence_scsi` device does not list its disks",
     why: "Without `devices`, the agent uses the disks of volume groups that clvmd manages. LVM 2.03 and later \
           have no clvmd: the agent finds no disk, and the device does not start. If `devices` is set, pcs can \
           also add disks without restarting all resources.",
@@ -57,9 +57,8 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let id = quote_value(device.id());
-        let message = format!(
-            "the fence device {id} has no `devices`: it can find only disks that clvmd manages"
-        );
+        let message =
+            format!("{id} does not set `devices`, so it can find only disks managed by clvmd");
         cx.report(
             Finding::for_device(device, device.span(), message)
                 .help("list the shared disks in `devices`"),

@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         }
 
         let message = format!(
-            "the fence device {} requires unfencing: Pacemaker treats this as `quorum`",
+            "{} is a fence device and cannot require unfencing: Pacemaker falls back to `quorum`",
             quote_value(device.id())
         );
         let finding = Finding::for_device(device, setting.value.span(), message);
@@ -76,14 +76,14 @@ fn check(cx: &mut Context<'_>) {
             let meta = ChangeTarget::MetaAttributes(device.id().to_owned());
             cx.report(
                 finding
-                    .help("replace `requires` with `provides`")
+                    .help("replace `requires=unfencing` with `provides=unfencing`")
                     .fix_by(Change::set(meta.clone(), "provides", "unfencing"))
                     .fix_by(Change::unset(meta, "requires")),
             );
         } else {
             cx.report(
                 finding
-                    .help("remove `requires` from the device")
+                    .help("remove `requires` from the fence device")
                     .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
             );
         }

@@ -1,4 +1,4 @@
-//! `requires-unfencing-without-device`: a resource requires unfencing, but no fence device unfences nodes
+//! `requires-unfencing-without-device`: a resource requires unfencing, but no device provides it
 
 use cib_model::cluster::FenceDevice;
 use cib_model::facts::Agent;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A resource requires unfencing, but no fence device unfences nodes",
+    summary: "A resource requires unfencing, but no device provides it",
     why: "Unfencing reconnects a node that was cut off from its disks or network. Devices that \
           only switch power have nothing to reconnect: Pacemaker tells them to switch every node \
           on before the resource may start there, and a device that does not answer prevents the \
@@ -74,13 +74,12 @@ fn check(cx: &mut Context<'_>) {
         }
 
         let message = format!(
-            "the resource {} requires unfencing, but no fence device unfences nodes",
+            "{} requires unfencing, but no fence device provides it",
             quote_value(primitive.id())
         );
         let subject = Subject::new("primitive", primitive.id());
-        cx.report(
-            Finding::new(subject, setting.value.span(), message)
-                .help("write `fencing`, or set `provides` on the device that unfences nodes"),
-        );
+        cx.report(Finding::new(subject, setting.value.span(), message).help(
+            "use `requires=fencing`, or set `provides=unfencing` on the device that unfences nodes",
+        ));
     }
 }

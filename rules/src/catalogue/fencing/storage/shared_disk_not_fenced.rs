@@ -1,4 +1,4 @@
-//! `shared-disk-not-fenced`: disk fencing leaves a shared disk writable for the fenced node
+//! `shared-disk-not-fenced`: a fenced node can still write to shared storage
 
 use cib_model::internal::{unguarded_disks, unguarded_exports};
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "Disk fencing leaves a shared disk writable for the fenced node",
+    summary: "A fenced node can still write to shared storage",
     why: "`fence_scsi` and `fence_mpath` remove the key of a node only from the disks in `devices`. The node keeps \
           running, and can write to every other disk, and to NFS, while its resources start elsewhere. Without a \
           fencing level, Pacemaker uses only one of several devices. Disks are compared only if they are named in the same way, \
@@ -76,23 +76,25 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(device.id());
         let path = quote_value(&disk.path);
         let message = format!(
-            "the fence device {id} does not fence the disk {path} of {}: a fenced node can still write to it",
+            "{id} does not protect disk {path}, which {} uses: a fenced node can still write to it",
             quote_value(disk.resource.id())
         );
 
         let mut finding = Finding::for_device(device, list.value.span(), message)
             .consists_of([&*disk.path])
             .related(disk.span, "the disk")
-            .help(format!("add the whole disk of {path} to `devices` of {id}"));
+            .help(format!(
+                "add {path} (or its whole disk, if it is a partition) to `devices` on {id}"
+            ));
         for (_, list) in others {
-            finding = finding.related(list.value.span(), "also lacks the disk");
+            finding = finding.related(list.value.span(), "the disk is missing here too");
         }
         cx.report(finding);
     }
 
     for (mount, device) in unguarded_exports(cx.cluster) {
         let message = format!(
-            "the fence device {} only locks disks: a fenced node can still write to the network file system of {}",
+            "{} only blocks disk access: a fenced node can still write to the network file system that {} mounts",
             quote_value(device.id()),
             quote_value(mount.id())
         );
@@ -100,7 +102,7 @@ fn check(cx: &mut Context<'_>) {
             Finding::for_device(device, device.span(), message).involves([mount.id()])
                 .severity(Severity::Warning)
                 .related(mount.span(), "the file system")
-                .help("fence with a device that stops the node, or let a watchdog reset a node that has lost its key"),
+                .help("use a fence device that stops the node, or have a watchdog reset any node that loses its reservation key"),
         );
     }
 }

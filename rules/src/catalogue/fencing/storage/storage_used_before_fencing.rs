@@ -1,4 +1,4 @@
-//! `storage-used-before-fencing`: storage may start before a lost node is fenced
+//! `storage-used-before-fencing`: a storage resource can start before a lost node is fenced
 
 use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A resource with data can start before a lost node is fenced",
+    summary: "A storage resource can start before a lost node is fenced",
     why: "With `requires=nothing` or `requires=quorum`, Pacemaker starts the resource on another node while the lost node may \
           still write to the same device. Two nodes then write at the same time, and data is lost.",
     remedy: "Remove `requires`, or set it to `fencing`.",
@@ -74,12 +74,12 @@ fn check(cx: &mut Context<'_>) {
         }
 
         let message = format!(
-            "{} can start while a lost node still writes to the same storage: `requires` is {}",
+            "{} can start while a lost node is still writing to the same storage, because `requires` is {}",
             quote_value(primitive.id()),
             quote_value(value)
         );
         let subject = Subject::new("primitive", primitive.id());
-        let help = "remove `requires`";
+        let help = "remove `requires` so that the resource waits for fencing";
         let finding = Finding::new(subject, setting.value.span(), message).help(help);
         findings.push(finding.fix_by_removing(cluster, setting.pair, Safety::Unsafe));
     }

@@ -1,4 +1,4 @@
-//! `unfencing-device-banned`: a node is banned from the fence device that must unfence it
+//! `unfencing-device-banned`: a fence device cannot run on a node that it must unfence
 
 use cib_model::internal::uses_reservations;
 
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A node is banned from the fence device that must unfence it",
+    summary: "A fence device cannot run on a node that it must unfence",
     why: "`fence_scsi` and `fence_mpath` register the key of a node on that node itself. A node that is banned \
           from the device cannot use it, so its unfencing fails, and it starts no resources. The usual advice to \
           ban a device from its target does not apply to these agents.",
@@ -86,13 +86,13 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(device.id());
         let name = quote_value(&node.name);
         let message = format!(
-            "the fence device {id} cannot run on {name}, which must unfence itself with it: the node starts no resources"
+            "{id} is not allowed to run on {name}: the node cannot unfence itself, so it will not start any resources"
         );
         let span = device
             .target(&node.name)
             .map_or(device.span(), |target| target.span);
         cx.report(Finding::for_device(device, span, message).help(format!(
-            "change the location constraints of {id} so that it may run on all its targets"
+            "change the location constraints so that {id} can run on every node it fences"
         )));
     }
 }

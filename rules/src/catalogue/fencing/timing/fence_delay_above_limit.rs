@@ -1,4 +1,4 @@
-//! `fence-delay-above-limit`: `pcmk_delay_base` of a fence device is larger than its `pcmk_delay_max`
+//! `fence-delay-above-limit`: `pcmk_delay_base` is larger than `pcmk_delay_max`
 
 use crate::prelude::*;
 
@@ -8,7 +8,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "`pcmk_delay_base` of a fence device is larger than its `pcmk_delay_max`",
+    summary: "`pcmk_delay_base` is larger than `pcmk_delay_max`",
     why: "`pcmk_delay_max` is the longest time that the device waits, including `pcmk_delay_base`. Pacemaker \
           shortens a larger `pcmk_delay_base` to this limit: the device waits less than configured, and \
           without a random part.",
@@ -59,14 +59,14 @@ fn check(cx: &mut Context<'_>) {
         let longest = cut.longest;
         let id = quote_value(device.id());
         let message = format!(
-            "the fence device {id} waits only {limit} instead of {longest}: `pcmk_delay_max` is smaller than `pcmk_delay_base`"
+            "{id} waits only {limit} instead of {longest}, because `pcmk_delay_max` caps `pcmk_delay_base`"
         );
         cx.report(
             Finding::for_device(device, cut.base.value.span(), message)
                 .falls_short(limit, longest)
                 .related(cut.max.value.span(), "the limit")
                 .help(format!(
-                    "set `pcmk_delay_max` to more than {longest}, or remove `pcmk_delay_max`"
+                    "remove `pcmk_delay_max`, or raise it above {longest}"
                 ))
                 .fix_by_removing(cluster, cut.max.pair, Safety::Unsafe),
         );

@@ -1,4 +1,4 @@
-//! `fence-delay-in-larger-cluster`: a fence device has a delay in a cluster of more than two nodes
+//! `fence-delay-in-larger-cluster`: fencing is delayed in a cluster of more than two nodes
 
 use cib_model::cluster::NoQuorumPolicy;
 use cib_model::internal::voting_members;
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A fence device has a delay in a cluster of more than two nodes",
+    summary: "Fencing is delayed in a cluster of more than two nodes",
     why: "A delay decides which of two nodes survives when they fence each other. With three or more nodes, \
           only the partition with quorum fences, and the delay only slows down every recovery.",
     remedy: "Remove `pcmk_delay_base` and `pcmk_delay_max` from the device. `cib-lint --fix --unsafe-fixes` \
@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
         };
 
         let message = format!(
-            "the fence device {} waits up to {delay}: in a cluster of {count} nodes, this only slows down recovery",
+            "{} delays fencing by up to {delay}, which only slows down recovery in a cluster of {count} nodes",
             quote_value(device.id())
         );
         cx.report(

@@ -1,4 +1,4 @@
-//! `fence-delay-unreadable`: Pacemaker cannot parse the delay of a fence device
+//! `fence-delay-unreadable`: Pacemaker cannot parse a fencing delay
 
 use cib_model::Version;
 use cib_model::cluster::{base_delay_is_read, delay_is_read};
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "Pacemaker cannot parse the delay of a fence device",
+    summary: "Pacemaker cannot parse a fencing delay",
     why: "If the delay is invalid, the device does not wait, and Pacemaker logs nothing. In a split, both \
           nodes of a two-node cluster then fence each other at once. In Pacemaker 2.1.2 and later, \
           `pcmk_delay_base` can be a map such as `node1:5s;node2:10s`: with a colon between node and delay \
@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(device.id());
         let value = quote_value(text);
         let message = format!(
-            "the fence device {id} waits less than configured: Pacemaker cannot parse all of its `{}` {value}",
+            "{id} has a malformed `{}`: Pacemaker cannot fully parse {value}, so the delay is shorter than intended",
             setting.name
         );
         let mut finding = Finding::for_device(device, setting.value.span(), message);
@@ -83,7 +83,10 @@ fn check(cx: &mut Context<'_>) {
                 .help(title.clone())
                 .fix(Fix::new(Safety::Unsafe, title, edits))
         } else {
-            finding.help("write a duration of whole seconds, for example `5s`")
+            finding.help(format!(
+                "set `{}` to a whole number of seconds, such as `5s`",
+                setting.name
+            ))
         };
         cx.report(finding);
     }

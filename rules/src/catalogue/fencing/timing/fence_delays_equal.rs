@@ -1,4 +1,4 @@
-//! `fence-delays-equal`: two nodes wait equally long before they fence each other
+//! `fence-delays-equal`: both nodes have the same fencing delay
 
 use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
@@ -18,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "Two nodes wait equally long before they fence each other",
+    summary: "Both nodes have the same fencing delay",
     why: "In a split, a delay protects one of the two nodes only if the delays differ. Two nodes that wait \
           equally long still fence each other at the same moment, and both go down.",
     remedy: "Keep the delay on the device that fences the more important node, and remove the other delay. If one \
@@ -86,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
 
     let names = [&*one.node.name, &*other.node.name];
     let message = format!(
-        "the nodes {} and {} both wait {} before they fence each other: in a split, both go down",
+        "{} and {} have the same {} fencing delay: in a network split, they can still power each other off",
         quote_value(names[0]),
         quote_value(names[1]),
         race.delay
@@ -106,7 +106,7 @@ fn check(cx: &mut Context<'_>) {
             (second.id(), second_delay.name)
         };
         let help = format!(
-            "remove `{delay}` from the device that fences the less important node, for example from {}",
+            "remove `{delay}` from the device that fences the less important node (for example, {})",
             quote_value(device)
         );
         let parameters = ChangeTarget::Parameters(device.to_owned());

@@ -80,12 +80,12 @@ fn check(cx: &mut Context<'_>) {
         };
 
         let message = format!(
-            "the fence device {} may take {timeout} to report its targets, but Pacemaker waits only {limit}",
+            "{} may take up to {timeout} to report which nodes it can fence, but Pacemaker waits only {limit}",
             quote_value(device.id())
         );
         cx.report(
             Finding::for_device(device, setting.value.span(), message).help(format!(
-                "set `{name}` to at most {limit}, the value of `stonith-timeout`"
+                "lower `{name}` to {limit} or less, so that it fits within `stonith-timeout`"
             )),
         );
     }

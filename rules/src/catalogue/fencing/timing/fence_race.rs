@@ -1,4 +1,4 @@
-//! `fence-race`: two nodes can fence each other at once in a split
+//! `fence-race`: two nodes can power each other off in a network split
 
 use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
@@ -18,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "Two nodes can fence each other at the same time in a split",
+    summary: "Two nodes can power each other off in a network split",
     why: "When the two nodes lose contact, both are alive, and each fences the other at once. Without a delay, \
           both nodes go down, and the service with them. A node that starts again finds the same split and \
           fences again.",
@@ -79,14 +79,14 @@ fn check(cx: &mut Context<'_>) {
         |device: &&StepDevice<'_, '_>| device.delay == Some((Duration::ZERO, Duration::ZERO));
     let has_equal_priorities = cx.cluster.split_of_two().is_none();
     let reason = if has_equal_priorities {
-        "both have the same total `priority`, so `priority-fencing-delay` delays neither"
+        "both nodes have the same total `priority`, so `priority-fencing-delay` protects neither"
     } else if devices.iter().all(is_undelayed) {
-        "no fence device has a delay"
+        "no fencing delay is set"
     } else {
-        "without fencing levels, Pacemaker can choose devices that have no delay"
+        "without fencing levels, Pacemaker may pick fence devices that have no delay"
     };
     let message = format!(
-        "the nodes {} and {} fence each other at once in a split: {reason}",
+        "{reason}: in a network split, {} and {} can power each other off",
         quote_value(&one.node.name),
         quote_value(&other.node.name)
     );
@@ -111,7 +111,7 @@ fn check(cx: &mut Context<'_>) {
         && !votes.is_ignored()
         && let Some(help) = &mut finding.help
     {
-        help.push_str("; if a quorum device decides a split instead, also pass corosync.conf");
+        help.push_str("; if you use a quorum device instead, pass corosync.conf too");
     }
     cx.report(finding.rests_on(cx, &[Premise::Undelayed(&devices), Premise::TwoNodes]));
 }
@@ -156,7 +156,8 @@ fn advise_delays<'c>(
 }
 
 /// The help for a release that has no suitable delay.
-const UPGRADE_HELP: &str = "upgrade Pacemaker: this release has no delay for these fence devices";
+const UPGRADE_HELP: &str =
+    "upgrade Pacemaker: this release does not support a delay on your fence devices";
 
 /// Advises a random delay for the device that fences both nodes. A fixed one would delay both equally.
 fn advise_shared_delay(
@@ -187,7 +188,7 @@ fn advise_own_delay<'c>(
     } else {
         return finding.help(UPGRADE_HELP);
     };
-    let purpose = format!(", so that {} survives", quote_value(node));
+    let purpose = format!(" so that {} survives", quote_value(node));
     set_delay(finding, devices, name, value, &purpose)
 }
 
@@ -200,7 +201,7 @@ fn set_delay(
     purpose: &str,
 ) -> Finding {
     let ids = prose_list(devices.iter().map(|device| quote_value(device.name)), "and");
-    let mut finding = finding.help(format!("set `{name}` of {ids} to `{value}`{purpose}"));
+    let mut finding = finding.help(format!("set `{name}={value}` on {ids}{purpose}"));
     for device in devices {
         let parameters = ChangeTarget::Parameters(device.name.to_owned());
         finding = finding.fix_by(Change::set(parameters, name, value));

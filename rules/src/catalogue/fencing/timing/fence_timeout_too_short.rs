@@ -1,4 +1,4 @@
-//! `fence-timeout-too-short`: a fence device needs more time than its timeout allows
+//! `fence-timeout-too-short`: a fence device may need more time than its timeout allows
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device needs more time than its timeout allows",
+    summary: "A fence device may need more time than its timeout allows",
     why: "Agents from the fence-agents package wait for `delay` before they start, for `power_wait` after each \
           switch, and with `disable_timeout=no` up to `power_timeout` for the new state. \
           `fence_kdump` waits up to `timeout` for the crash. Pacemaker does not \
@@ -126,7 +126,7 @@ fn check_minimum_timeout<'c>(
     let is_short = Duration::ZERO < timeout && timeout <= MINIMUM;
     (is_short && is_real && is_as_written).then(|| {
         let message = format!(
-            "`{}` gives the fence device {} only {timeout}: Pacemaker stops the agent before it has fenced the node",
+            "`{}` gives {} only {timeout} to fence a node: Pacemaker will stop the agent before it finishes",
             setting.name,
             quote_value(device.id())
         );
@@ -158,9 +158,9 @@ fn check_agent_delays<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Op
     let most = waits.saturating_add(of(timeout));
     let limit_seconds = limit.milliseconds() / 1000;
     let (severity, verb, takes) = if waits >= limit_seconds.max(1) {
-        (Severity::Error, "waits", waits)
+        (Severity::Error, "spends", waits)
     } else if timeout.is_some() && most > limit_seconds {
-        (Severity::Warning, "may wait", most)
+        (Severity::Warning, "may spend", most)
     } else {
         return None;
     };
@@ -175,7 +175,7 @@ fn check_agent_delays<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Op
         .filter(|limit| limit.name.starts_with("pcmk_"));
     let place = own.unwrap_or(longest);
     let message = format!(
-        "the agent of the fence device {} {verb} {takes}s, but Pacemaker stops it after {limit}",
+        "{} {verb} {takes}s waiting, but Pacemaker stops its agent after {limit}",
         quote_value(device.id())
     );
     let name = format!("pcmk_{}_timeout", timeout_action(&requested));
@@ -184,7 +184,7 @@ fn check_agent_delays<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Op
         .falls_short(limit, Duration::from_seconds(takes))
         .severity(severity)
         .help(format!(
-            "set `{name}` to {needed}, which leaves time to fence"
+            "set `{name}` to {needed} so that the agent has time to fence"
         ))
         .fix_by(set_seconds(device, &name, needed));
     // An agent that only may wait too long usually finishes in time.
@@ -225,7 +225,7 @@ fn check_login_timeout<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> O
     }
 
     let message = format!(
-        "the agent of the fence device {} may wait {login}s for a prompt, but Pacemaker stops its monitor after {limit}",
+        "{} may wait {login}s for a prompt when it logs in, but its monitor times out after {limit}",
         quote_value(device.id())
     );
     Some(

@@ -1,4 +1,4 @@
-//! `fence-timeout-unit`: Pacemaker ignores the unit in a timeout of a fence device
+//! `fence-timeout-unit`: Pacemaker misreads a fence device's timeout
 
 use cib_model::cib::Setting;
 use cib_model::cluster::FenceDevice;
@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "Pacemaker ignores the unit in a timeout of a fence device",
+    summary: "Pacemaker misreads a fence device's timeout",
     why: "Before Pacemaker 2.1.8, `pcmk_reboot_timeout` and similar parameters are numbers of seconds, and \
           Pacemaker ignores everything after the digits. `2min` is two seconds: Pacemaker stops the agent \
           before it can fence, every time. No release accepts an ISO 8601 duration there, such as `PT2M`.",
@@ -108,9 +108,9 @@ fn check_timeout_unit(
         |read| format!("reads it as {read}"),
     );
     let message = format!(
-        "the `{}` of the fence device {} is {}, but Pacemaker {} {instead}",
-        setting.name,
+        "{} sets `{}` to {}, but Pacemaker {} {instead}",
         quote_value(device.id()),
+        setting.name,
         quote_value(text),
         cluster.version
     );
@@ -127,7 +127,7 @@ fn check_timeout_unit(
     Some(
         Finding::for_device(device, setting.value.span(), message)
             .severity(severity)
-            .help(format!("write `{seconds}`, the number of seconds"))
+            .help(format!("{title} (seconds, without a unit)"))
             .fix(Fix::new(Safety::Unsafe, title, edits)),
     )
 }

@@ -1,4 +1,4 @@
-//! `priority-fencing-delay-too-short`: `priority-fencing-delay` is not longer than the delays of the fence devices
+//! `priority-fencing-delay-too-short`: `priority-fencing-delay` is too short to be reliable
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "`priority-fencing-delay` is not longer than the delays of the fence devices",
+    summary: "`priority-fencing-delay` is too short to be reliable",
     why: "Pacemaker adds this delay to the delay of the fence device before it fences the more \
           important node. If a device already waits as long, the less important node can still \
           fence first, and the wrong node is lost. According to Pacemaker's documentation, twice \
@@ -80,18 +80,21 @@ fn check(cx: &mut Context<'_>) {
     // A random delay almost never reaches its limit.
     let may_lose = delay < longest || (delay == longest && least == longest);
     let (severity, then) = if may_lose {
-        (Severity::Warning, "the less important node may survive")
+        (
+            Severity::Warning,
+            "the less important node may be the one that survives",
+        )
     } else if delay.milliseconds() < longest.milliseconds().saturating_mul(2) {
         (
             Severity::Info,
-            "this is safe only if it is at least twice as long",
+            "to be safe, the priority delay must be at least twice the device's",
         )
     } else {
         return;
     };
     let needed = longest.plus(longest);
     let message = format!(
-        "`priority-fencing-delay` is {delay}, but the fence device {} already waits up to {longest}: {then}",
+        "`priority-fencing-delay` is {delay}, but {} already waits up to {longest}: {then}",
         quote_value(device.id())
     );
     cx.report(
@@ -99,7 +102,7 @@ fn check(cx: &mut Context<'_>) {
             .severity(severity)
             .related(device.span(), format!("waits up to {longest}"))
             .help(format!(
-                "set `priority-fencing-delay` to at least {needed}, twice the longest delay of a fence device"
+                "set `priority-fencing-delay` to at least {needed}, twice the longest fence device delay"
             ))
             .fix_by_setting(cluster, &setting, &needed.to_string()),
     );

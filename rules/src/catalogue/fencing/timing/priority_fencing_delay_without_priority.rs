@@ -1,4 +1,4 @@
-//! `priority-fencing-delay-without-priority`: `priority-fencing-delay` has no effect: no resource has a priority
+//! `priority-fencing-delay-without-priority`: `priority-fencing-delay` has no effect without priorities
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::internal::lacks_priorities;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "`priority-fencing-delay` has no effect: no resource has a priority",
+    summary: "`priority-fencing-delay` has no effect without priorities",
     why: "The option protects the node whose resources have the higher total priority. Without \
           the meta-attribute `priority`, all nodes are equal and Pacemaker never applies the \
           delay: after a split, two nodes can fence each other at the same time.",
@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
     let message = "`priority-fencing-delay` has no effect: no resource has a `priority`";
     cx.report(
         Finding::for_option(&setting, message)
-            .help("set `priority` to `1` in the resource defaults")
+            .help("set `priority=1` in the resource defaults")
             .fix_by(Change::set(ChangeTarget::ResourceDefaults, "priority", "1")),
     );
 }

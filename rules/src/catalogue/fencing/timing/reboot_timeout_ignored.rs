@@ -88,11 +88,14 @@ fn check(cx: &mut Context<'_>) {
             "its fencing level has several devices"
         };
         let message = format!(
-            "the fence device {} ignores `pcmk_reboot_timeout`: {why}, so Pacemaker sends `off`",
+            "{} never uses its `pcmk_reboot_timeout`: {why}, so Pacemaker sends `off` instead",
             quote_value(device.id())
         );
         let mut finding = Finding::for_device(device, timeout.value.span(), message)
-            .help("set `pcmk_off_timeout` on the device")
+            .help(format!(
+                "set `pcmk_off_timeout` on {} to the same value as `pcmk_reboot_timeout`",
+                quote_value(device.id())
+            ))
             .fix_by(Change::set(
                 ChangeTarget::Parameters(device.id().to_owned()),
                 "pcmk_off_timeout",

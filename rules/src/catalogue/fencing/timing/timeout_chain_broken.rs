@@ -1,4 +1,4 @@
-//! `timeout-chain-broken`: a timeout is too short for the timeouts of the layers below it
+//! `timeout-chain-broken`: a timeout is too short for the timeouts it must cover
 
 use cib_model::Span;
 use cib_model::analysis::{TimeoutLink, TimerOrigin};
@@ -17,7 +17,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A timeout is too short for the timeouts of the layers below it",
+    summary: "A timeout is too short for the timeouts it must cover",
     why: "The quorum device, the watchdog, SBD, the fence agent, Pacemaker and systemd each wait for the layer below. If \
           one gives up too early, fencing fails or a node does not rejoin. If it assumes too early that a node has \
           stopped, two nodes can write to the same data. `cib-lint fencing` shows the whole chain.",
