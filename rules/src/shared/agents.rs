@@ -14,13 +14,13 @@ pub(crate) fn describe_agent(primitive: &ResolvedPrimitive<'_>) -> String {
     format!("the agent {} of {}", quote_value(&agent), quote_value(&id))
 }
 
-/// Describes a primitive for a message: "the resource `x`" or "the fence device `x`".
+/// Describes a primitive for a message: "`x`" or "fence device `x`".
 pub(crate) fn describe_resource(primitive: &ResolvedPrimitive<'_>) -> String {
-    let kind = match primitive.class() {
-        "stonith" => "fence device",
-        _ => "resource",
-    };
-    format!("the {kind} {}", quote_value(primitive.id()))
+    let id = quote_value(primitive.id());
+    match primitive.class() {
+        "stonith" => format!("fence device {id}"),
+        _ => id,
+    }
 }
 
 /// Returns the subject for the element that specifies the agent: the primitive or its template.

@@ -91,7 +91,10 @@ pub(crate) fn never_promoted_finding(
         return None;
     }
     let provider = quote_value(constraint_ends(cluster, need)[1].id());
-    let finding = finding(need, "that is never promoted");
+    let finding = finding(
+        need,
+        &format!("{} is never promoted", quote_value(need.provider().id())),
+    );
     Some(finding.help(format!("make {provider} a promotable clone")))
 }
 

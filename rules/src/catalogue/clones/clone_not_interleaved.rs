@@ -98,9 +98,12 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
 
+        let id = quote_value(clone.id());
+        let help = format!(
+            "set `interleave=true` on {id}, or `interleave=false` if it should wait for every node"
+        );
         let message = format!(
-            "the clone {} is not interleaved: each instance waits for those of {} on all nodes",
-            quote_value(clone.id()),
+            "clone {id} is not interleaved: each instance waits for {} on every node, not just its own",
             quote_value(before.id())
         );
         cx.report(
@@ -110,8 +113,8 @@ fn check(cx: &mut Context<'_>) {
                 } else {
                     Severity::Info
                 })
-                .related(clone.span(), "has no `interleave`")
-                .help("set `interleave=true`, or `interleave=false` if this is intended")
+                .related(clone.span(), "`interleave` is not set")
+                .help(help)
                 .fix_by(Change::set(
                     ChangeTarget::MetaAttributes(clone.id().to_owned()),
                     "interleave",

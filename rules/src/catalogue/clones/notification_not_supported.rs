@@ -63,13 +63,13 @@ fn check(cx: &mut Context<'_>) {
         };
 
         let message = format!(
-            "notifications of the clone {} have no effect: its agent {} does not support them",
+            "{} has notifications enabled, but they have no effect: its agent {} does not support them",
             quote_value(clone.id()),
             quote_value(&agent.name),
         );
         cx.report(
             Finding::for_resource(clone, setting.value.span(), message)
-                .help("remove `notify`")
+                .help(format!("remove `notify` from {}", quote_value(clone.id())))
                 .change(Change::unset(
                     ChangeTarget::MetaAttributes(clone.id().to_owned()),
                     "notify",

@@ -85,15 +85,16 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
 
+        let id = quote_value(resource.id());
         let message = format!(
-            "the resource {} has no monitor for the role Promoted: its promoted instance is not monitored",
-            quote_value(resource.id())
+            "{id} has no monitor for the Promoted role: Pacemaker will not notice if the promoted instance fails"
         );
+        let help = format!("give {id} a monitor for the Promoted role, with its own interval");
         cx.report(
             Finding::for_resource(resource, resource.span(), message)
                 .rests_on(cx, &[Premise::OnlyMonitor(primitive, monitor)])
                 .related(monitor.place.tag, "runs only for unpromoted instances")
-                .help("add a monitor for this role, with its own interval")
+                .help(help)
                 .fix_by(Change::Monitor {
                     resource: resource.id().to_owned(),
                     role: Some(promoted_role(cluster)),

@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         };
 
         let message = format!(
-            "the {} {} cannot be promoted: its agent {} has no actions promote and demote",
+            "{} {} cannot be promoted: its agent {} does not support the promote and demote actions",
             clone.kind(),
             quote_value(clone.id()),
             quote_value(&agent.name),
@@ -82,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
             .filter(|name| cluster.own_meta_of(clone, name).is_some());
         let names: Vec<_> = ["promotable"].into_iter().chain(limits).collect();
         let mut finding = Finding::for_resource(clone, span, message).help(format!(
-            "remove {}, or use an agent that can be promoted",
+            "remove {}, or use an agent that supports promotion",
             prose_list(names.iter().map(|it| quote_value(it)), "and")
         ));
         let among = ChangeTarget::MetaAttributes(clone.id().to_owned());
@@ -93,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
         }
 
         if let Some(member) = cluster.primitives_within(clone).first() {
-            finding = finding.related(member.span(), "has this agent");
+            finding = finding.related(member.span(), "uses this agent");
         }
         cx.report(finding);
     }

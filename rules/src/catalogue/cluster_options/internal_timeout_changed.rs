@@ -71,10 +71,10 @@ fn check(cx: &mut Context<'_>) {
 
         let name = quote_value(setting.name);
         let message = format!(
-            "{name} is {} instead of the default `{default}`: clusters rarely need another value",
+            "{name} is {} instead of the default `{default}`: this timeout rarely needs changing",
             quote_value(text)
         );
-        let help = format!("remove {name}, unless the support of your distribution asked for it");
+        let help = format!("remove {name} unless your vendor's support team asked you to set it");
         let change = Change::unset(ChangeTarget::ClusterOptions, setting.name);
         cx.report(
             Finding::for_option(&setting, message)

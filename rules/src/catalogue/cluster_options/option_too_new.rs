@@ -90,12 +90,12 @@ fn check(cx: &mut Context<'_>) {
                     Some(set) => quote_value(set.value.as_str()),
                     None => quote_value(former.default_in(cluster.version).unwrap_or_default()),
                 };
-                format!(": `{}` stays {current}", former.name)
+                format!(": `{}` is still {current}", former.name)
             }
             None => String::new(),
         };
         let message = format!(
-            "{} has no effect in Pacemaker {} (new in {}){effect}",
+            "{} has no effect in Pacemaker {} (added in {}){effect}",
             quote_value(name.as_str()),
             cluster.version,
             option.since
@@ -106,7 +106,7 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::new(subject, name.span(), message)
             .severity(severity)
             .help(match former {
-                Some(former) => format!("use the name `{}`", former.name),
+                Some(former) => format!("use `{}` instead of `{}`", former.name, option.name),
                 None => format!(
                     "remove `{}`, or upgrade Pacemaker on all nodes",
                     option.name

@@ -50,12 +50,12 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let message = format!(
-        "remote clients cannot verify the identity of the cluster: port {} has no certificate",
+        "remote clients cannot verify the cluster's identity: port {} has no certificate",
         quote_value(port.as_str())
     );
     let subject = Subject::new("document", "");
     cx.report(
         Finding::new(subject, port.span(), message)
-            .help("allow only trusted networks to reach the port, or use ssh"),
+            .help("restrict access to `remote-tls-port` to trusted networks, or use ssh"),
     );
 }

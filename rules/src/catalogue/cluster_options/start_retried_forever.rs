@@ -74,12 +74,12 @@ fn check(cx: &mut Context<'_>) {
 
     let more = match others.len() {
         0 => " has".to_owned(),
-        1 => " and one more resource have".to_owned(),
-        count => format!(" and {count} more resources have"),
+        1 => " and one other resource have".to_owned(),
+        count => format!(" and {count} other resources have"),
     };
     let message = format!(
-        "the resource {}{more} no `migration-threshold`: with `start-failure-is-fatal=false`, the \
-         cluster retries a failed start on the same node forever",
+        "{}{more} no `migration-threshold`: with `start-failure-is-fatal=false`, a failed start is \
+         retried on the same node forever",
         quote_value(first.id())
     );
     let place = first.primitive.id.as_ref().map(cib_model::cib::Attr::span);
@@ -89,10 +89,10 @@ fn check(cx: &mut Context<'_>) {
     );
     // A threshold that is already set may override the defaults.
     finding = if cluster.meta(first, "migration-threshold").is_some() {
-        finding.help("set `migration-threshold` to a finite number above 0, for example to 3")
+        finding.help("set `migration-threshold` to a finite number above 0, such as 3")
     } else {
         finding
-            .help("set `migration-threshold` in the resource defaults, for example to 3")
+            .help("set a limit such as `migration-threshold=3` in the resource defaults")
             .change(Change::set(
                 ChangeTarget::ResourceDefaults,
                 "migration-threshold",

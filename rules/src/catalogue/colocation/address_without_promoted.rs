@@ -78,11 +78,10 @@ fn check(cx: &mut Context<'_>) {
     for AddressApart { address, promotion } in analysis::addresses_apart(cluster) {
         let [id, clone] = [address, promotion.resource].map(|it| quote_value(it.id()));
         let message = format!(
-            "{id} starts after {clone} is promoted, but can run on another node than the promoted instance"
+            "{id} starts after {clone} is promoted, but can run on a different node from the promoted instance"
         );
-        let help = format!(
-            "add a colocation constraint: {id} with the promoted instance of {clone}, score `INFINITY`"
-        );
+        let help =
+            format!("colocate {id} with the promoted instance of {clone} (score `INFINITY`)");
         cx.report(
             Finding::for_resource(address, address.span(), message)
                 .related(promotion.said, "starts after this promotion")
@@ -96,14 +95,12 @@ fn check(cx: &mut Context<'_>) {
         let address = apart.partners.dependent;
         let service = apart.partners.provider;
         let [id, clone] = [address, service].map(|it| top_level_id(cluster, it));
-        let message = |cause| {
-            format!("{id} can run on another node than the promoted instance of {clone}: {cause}")
-        };
+        let message =
+            |cause| format!("{id} can run on a node where {clone} is not promoted: {cause}");
         let ApartReason::AnyRole(span) = apart.reason else {
-            let help = format!(
-                "add a colocation constraint: {id} with the promoted instance of {clone}, score `INFINITY`"
-            );
-            let message = message("no colocation connects them");
+            let help =
+                format!("colocate {id} with the promoted instance of {clone} (score `INFINITY`)");
+            let message = message("they are not colocated");
             // Nothing but their kinds connects the two, so the user decides.
             let finding = Finding::for_resource(address, address.span(), message);
             cx.report(finding.help(help).change(colocate(address, service)));
@@ -124,10 +121,10 @@ fn check(cx: &mut Context<'_>) {
             Finding::for_resource(
                 address,
                 span,
-                message("the colocation accepts any instance"),
+                message("the colocation does not require the promoted role"),
             )
             .help(format!(
-                "change the colocation: run with the promoted instance of {clone}"
+                "change the colocation so that {id} follows the promoted instance of {clone}"
             ))
             .fix_by_all(change),
         );

@@ -153,10 +153,10 @@ fn only_preferred(cx: &Context<'_>) -> Vec<Finding> {
             let [dependent, provider] = ends.map(|end| quote_value(end.id()));
             let finding = dependencies::finding(
                 need,
-                "can run on another node: its colocation is only a preference",
+                "can run on a different node: the colocation is only a preference",
             )
             .help(format!(
-                "give the colocation of {dependent} with {provider} the score `INFINITY`"
+                "raise the score to `INFINITY` in the colocation of {dependent} with {provider}"
             ));
             findings.push(dependencies::lower_for_copies(cluster, need, finding));
         }
@@ -195,34 +195,32 @@ fn finding_by_kind<'c>(
     let [dependent, provider] = ends.map(|it| quote_value(it.id()));
     let [one, other] = [dependency.dependent, dependency.provider]
         .map(|it| dependencies::top_level_id(cluster, it));
-    let mut help = format!("add a colocation constraint: {one} with {other}, score `INFINITY`");
+    let mut help = format!("colocate {one} with {other} (score `INFINITY`)");
     let mut span = ends[0].span();
     let message = match apart.reason {
         ApartReason::Helper { is_certain: true } => {
             format!(
-                "{dependent} can run on another node than its address {provider}: clients reach the wrong node"
+                "{dependent} and its IP address {provider} can run on different nodes: clients would reach the wrong node"
             )
         }
         ApartReason::Helper { is_certain: false } => {
-            help = format!(
-                "put {dependent} into the group of its address, or colocate it with that address"
-            );
+            help = format!("group or colocate {dependent} with its IP address");
             format!(
-                "{dependent} runs with no address, such as {provider}: clients reach the wrong node"
+                "{dependent} is not colocated with an IP address such as {provider}: clients can reach the wrong node"
             )
         }
         ApartReason::Ordered(order) => {
             span = order;
             format!(
-                "{dependent} and {provider} are ordered, but can run on different nodes: an order does not keep them together"
+                "{dependent} and {provider} can run on different nodes: an order constraint alone does not keep them together"
             )
         }
         _ => format!(
-            "the address {dependent} runs with no service, and {provider} with no address: they can run on different nodes"
+            "IP address {dependent} and {provider} can run on different nodes: the address is not tied to any service, and {provider} is not tied to any address"
         ),
     };
     Finding::for_resource(ends[0], span, message)
-        .related(ends[1].span(), "can run on another node")
+        .related(ends[1].span(), "can run on a different node")
         .severity(dependencies::severity_by_kind(apart.is_likely))
         .help(help)
 }
@@ -241,26 +239,23 @@ fn finding<'v, 'c>(cluster: &'v Cluster<'c>, need: &Need<'v, 'c>) -> Finding {
     };
     if let NeedPlace::AnyRole(colocation) = need.place {
         let id = quote_value(colocation.id());
-        let but = format!("can run where {provider} is not promoted");
-        let help =
-            format!("change the colocation {id}: run with the promoted instance of {provider}");
-        let label = "does not ask for the promoted instance";
+        let but = format!("can run on a node where {provider} is not promoted");
+        let help = format!("change colocation {id} to require the promoted instance of {provider}");
+        let label = "does not require the promoted instance";
         return dependencies::finding(need, &but)
             .related(colocation.place.tag, label)
             .help(help)
             .fix_by_all(require_promoted(cluster, colocation, ends[1].id()));
     }
 
-    let colocate = format!(
-        "add a colocation constraint: {dependent} with {promoted}{provider}, score `INFINITY`"
-    );
+    let colocate = format!("colocate {dependent} with {promoted}{provider} (score `INFINITY`)");
     let dependency = dependencies::dependency(cluster, need);
     let colocation = dependency.map(Dependency::colocation);
     if !matches!(need.order, NeedOrder::Missing) {
         let but = if need.is_promoted {
-            format!("can run where {provider} is not promoted")
+            format!("can run on a node where {provider} is not promoted")
         } else {
-            "can run on another node".to_owned()
+            "can run on a different node".to_owned()
         };
         return dependencies::finding(need, &but)
             .help(colocate)
@@ -268,9 +263,10 @@ fn finding<'v, 'c>(cluster: &'v Cluster<'c>, need: &Need<'v, 'c>) -> Finding {
     }
 
     let action = if need.is_promoted { "promote" } else { "start" };
-    let help =
-        format!("{colocate}; and an order constraint: {action} {provider}, then start {dependent}");
-    dependencies::finding(need, "neither runs with it nor starts after it")
+    let help = format!(
+        "{colocate}, and add an order constraint to {action} {provider} before starting {dependent}"
+    );
+    dependencies::finding(need, "is not colocated with it or ordered after it")
         .involves(["no order"])
         .help(help)
         .fix_by_all(colocation)

@@ -95,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
         }
 
         let message = format!(
-            "the constraint {} names {}, a member of the group {}: it moves the whole group",
+            "constraint {} refers to {} rather than its group {}: it still moves the whole group",
             quote_value(named.constraint),
             quote_value(named.name.as_str()),
             quote_value(group.id())
@@ -104,7 +104,11 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::new(subject, named.name.span(), message)
                 .related(group.span(), "the group")
-                .help(format!("name the group {}", quote_value(group.id()))),
+                .help(format!(
+                    "refer to group {} instead of {} in the constraint",
+                    quote_value(group.id()),
+                    quote_value(named.name.as_str())
+                )),
         );
     }
 }

@@ -83,16 +83,16 @@ fn check(cx: &mut Context<'_>) {
         let is_chosen = cluster.parsed().is_script && id.as_str().starts_with("cli-ban-");
         let message = match confined.get(&location.place.whole) {
             Some(confined) => format!(
-                "{} cannot fail over: {name} remains from {by}, and allows it only on {}",
+                "{} cannot fail over: constraint {name}, left over from {by}, restricts it to {}",
                 quote_value(cluster.outermost(confined.service).id()),
                 quote_value(&confined.node.name)
             ),
             None if is_chosen => {
-                format!("the ban of {resource} applies until an administrator clears it")
+                format!("the ban on {resource} stays in effect until you clear it")
             }
-            None => format!(
-                "the location constraint {name} remains from {by} of {resource}, and still applies"
-            ),
+            None => {
+                format!("constraint {name} is left over from {by} and still applies to {resource}")
+            }
         };
         let mut finding = Finding::new(
             Subject::new("rsc_location", id.as_str()),
@@ -100,7 +100,7 @@ fn check(cx: &mut Context<'_>) {
             message,
         )
         .help(format!(
-            "remove the constraint {name}, unless it is meant to be permanent"
+            "remove constraint {name} unless it is meant to be permanent"
         ))
         .corrected_by(location.place.whole, "")
         .change(Change::RemoveConstraint {
@@ -114,13 +114,13 @@ fn check(cx: &mut Context<'_>) {
 /// Creates the finding for a constraint of `crm-fence-peer.sh`. It has no command: a removal can promote outdated data.
 fn drbd_finding(location: &Location<'_>, id: &str, span: Span) -> Finding {
     let message = format!(
-        "the constraint {} remains from DRBD's fence handler: the fenced peer cannot take over {}",
+        "constraint {} was left by DRBD's fence handler: the fenced peer cannot take over {}",
         quote_value(id),
         quote_value(location.rsc.as_ref().map_or("", Attr::as_str))
     );
 
     Finding::new(Subject::new("rsc_location", id), span, message)
-        .help("restore the replication: DRBD removes its constraint after the resync")
+        .help("restore replication, and DRBD will remove its constraint after the resync")
         .corrected_by(location.place.whole, "")
 }
 

@@ -80,12 +80,12 @@ fn check(cx: &mut Context<'_>) {
         let named = location
             .node
             .iter()
-            .map(|name| (name, "Pacemaker ignores the constraint"));
+            .map(|name| (name, "Pacemaker ignores it"));
         let expressions = location.rules.iter().flat_map(Conditions::node_expressions);
 
         let compared = expressions
             .filter_map(compared_name)
-            .map(|name| (name, "the comparison is the same on every node"));
+            .map(|name| (name, "the comparison gives the same result on every node"));
         for (name, then) in named.chain(compared) {
             if cluster.node(name.as_str()).is_some() {
                 continue;
@@ -98,22 +98,23 @@ fn check(cx: &mut Context<'_>) {
             });
             let unknown = quote_value(name.as_str());
             let message = format!(
-                "the location constraint {} names {unknown}, which is not a cluster node: {then}",
+                "constraint {} refers to unknown node {unknown}, so {then}",
                 quote_value(id)
             );
             let subject = Subject::new("rsc_location", id);
             let finding = Finding::new(subject, name.span(), message).plural(format!(
-                "location constraints name {unknown}, which is not a cluster node"
+                "location constraints refer to unknown node {unknown}"
             ));
             let mut finding = match meant {
                 Some((meant, _)) => finding.did_you_mean(meant),
                 // A guide can ask its reader to put in a name.
                 None => lower_in_guide(finding, &RULE, cluster.parsed()).help(format!(
-                    "remove {unknown} if it has left the cluster, or correct the name"
+                    "correct the name, or remove the reference to {unknown} if that node has left the cluster"
                 )),
             };
             // A similar name is a guess, but the same name with or without a DNS domain is the same node.
             if let (Some((node, true)), Some(_)) = (meant, &location.node) {
+                finding = finding.help(format!("replace {unknown} with {}", quote_value(node)));
                 finding = finding.fix_by(Change::Attributes {
                     tag: "rsc_location",
                     id: id.to_owned(),

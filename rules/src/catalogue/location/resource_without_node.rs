@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::new(
             Subject::new(resource.tag(), resource.id()),
             resource.span(),
-            format!("no node may run the {kind} {id}: it stays stopped"),
+            format!("{kind} {id} is not allowed on any node: it will stay stopped"),
         );
 
         for location in &stranded.reasons {
@@ -85,8 +85,9 @@ fn check(cx: &mut Context<'_>) {
             .filter_map(|location| location.id.as_ref());
         if ids.any(|id| is_drbd_constraint(id.as_str())) {
             cx.report(
-                finding
-                    .help("restore the replication: DRBD removes its constraint after the resync"),
+                finding.help(
+                    "restore replication, and DRBD will remove its constraint after the resync",
+                ),
             );
             continue;
         }
@@ -115,7 +116,7 @@ fn check(cx: &mut Context<'_>) {
                 );
                 format!("add a location constraint for {id} with a score of 0 or more")
             }
-            None => format!("remove a ban to allow {id} on at least one node"),
+            None => format!("remove a ban so that {id} can run on at least one node"),
         };
         cx.report(change.into_iter().fold(finding.help(help), Finding::change));
     }

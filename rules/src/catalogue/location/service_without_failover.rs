@@ -105,5 +105,5 @@ fn finding<'c>(cluster: &Cluster<'c>, confined: &Confined<'_, 'c>) -> Finding {
     });
     Finding::for_resource(&service, span, message)
         .severity(severity)
-        .help(format!("allow {other} on another node"))
+        .help(format!("allow {other} to run on another node"))
 }

@@ -47,14 +47,14 @@ pub(crate) const TRAITS: Traits = Traits {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let help = "end standby when the work is done";
+    let help = "take the node out of standby when maintenance is finished";
     report_nodes_with_attribute(cx, "standby", help, |name, lifetime| {
         let how_long = match lifetime {
             Lifetime::Permanent => "",
-            Lifetime::Transient => " until its next restart",
+            Lifetime::Transient => " until it restarts",
         };
         format!(
-            "the node {} is in standby{how_long}: it runs no resources",
+            "{} is in standby{how_long}, so it cannot run resources",
             quote_value(name)
         )
     });

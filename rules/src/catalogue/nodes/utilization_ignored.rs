@@ -83,10 +83,10 @@ fn check(cx: &mut Context<'_>) {
     };
 
     let sets = match all.len() {
-        1 => "a utilization set has".to_owned(),
-        number => format!("{number} utilization sets have"),
+        1 => "a utilization set is".to_owned(),
+        number => format!("{number} utilization sets are"),
     };
-    let message = format!("{sets} no effect: `placement-strategy` is `default`");
+    let message = format!("{sets} ignored because `placement-strategy` is `default`");
     // There is no command: any strategy can move resources, and stops those that do not fit.
     let excessive = excessive_demands(cx.cluster);
     let mut names: Vec<_> = excessive
@@ -95,10 +95,10 @@ fn check(cx: &mut Context<'_>) {
         .collect();
     names.dedup();
     let advice = if names.is_empty() {
-        "remove the utilization, or set `placement-strategy`; resources can then move, and stop if no node has room".to_owned()
+        "remove the utilization settings, or set `placement-strategy` (resources may then move, or stop if no node has room)".to_owned()
     } else {
         format!(
-            "remove the utilization, or correct the capacities of the nodes first: with a `placement-strategy`, {} would stop",
+            "remove the utilization settings, or fix the node capacities before you set `placement-strategy`; otherwise {} will stop",
             truncated_list(names.into_iter(), MAX_NAMED)
         )
     };
@@ -109,7 +109,7 @@ fn check(cx: &mut Context<'_>) {
                 .map(|held| Subject::new(held.holder.tag(), held.holder.id())),
         );
     if let Some(strategy) = cx.cluster.option("placement-strategy") {
-        finding = finding.related(strategy.value.span(), "this ignores utilization");
+        finding = finding.related(strategy.value.span(), "this strategy ignores utilization");
     }
     cx.report(finding);
 }

@@ -4,6 +4,7 @@ use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::{ClusterResource, ResolvedPrimitive, ResourceElement};
 use cib_model::facts::{self, Agent};
+use cib_model::text::prose_list;
 use cib_model::value::Duration;
 use foldhash::{HashSet, HashSetExt as _};
 
@@ -97,35 +98,37 @@ fn check(cx: &mut Context<'_>) {
             .iter()
             .map(|(action, advised)| format!("{advised} for {action}"))
             .collect();
-        let asked = asked.join(", ");
-        let (subject, name, help) = match primitive {
-            Some(primitive) => (
-                "the resource",
-                primitive.agent_name(),
-                "add the operations with these timeouts, or raise the default",
-            ),
-            None => (
-                "the container of",
-                agent.name.to_string(),
-                "raise `timeout` in `op_defaults`",
-            ),
+        let asked = prose_list(asked, "and");
+        let id = quote_value(resource.id());
+        let (message, help) = if primitive.is_some() {
+            (
+                format!(
+                    "{id} uses the default {default} timeout, but its agent recommends {asked}"
+                ),
+                format!(
+                    "give {id} operations with the recommended timeouts, or raise the default timeout"
+                ),
+            )
+        } else {
+            let agent = quote_value(&agent.name);
+            (
+                format!(
+                    "the {id} container uses the default {default} timeout, but its agent {agent} recommends {asked}"
+                ),
+                "raise `timeout` in `op_defaults`".to_owned(),
+            )
         };
-        let message = format!(
-            "{subject} {} uses the default timeout of {default}: its agent {} recommends {asked}",
-            quote_value(resource.id()),
-            quote_value(&name),
-        );
         let mut finding = Finding::for_resource(resource, resource.span(), message)
             .affects(short.iter().map(|(action, advised)| {
                 Affected::short_timeout(Subject::new("action", *action), default, *advised)
             }))
-            .label(format!("recommended here: {asked}"))
+            .label(format!("the agent recommends {asked}"))
             .help(help);
         longest = short
             .iter()
             .fold(longest, |longest, (_, advised)| longest.max(*advised));
         if let Some(setting) = setting {
-            finding = finding.related(setting.value.span(), "the default");
+            finding = finding.related(setting.value.span(), "the default timeout");
         }
         findings.push(finding);
     }

@@ -1,4 +1,4 @@
-//! `failure-ignored`: an operation has `on-fail=ignore`
+//! `failure-ignored`: an operation's failures are ignored
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::OperationValue;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "Pacemaker ignores the failures of an operation",
+    summary: "An operation's failures are ignored",
     why: "With `on-fail=ignore`, Pacemaker treats a failed operation as successful. After a failed \
           `stop` it starts the resource on another node, although the resource may still run on \
           the old one: two nodes then write the same data. After a failed start or monitor it does \
@@ -83,27 +83,30 @@ fn check(cx: &mut Context<'_>) {
         let (severity, then) = if is_stop {
             (
                 Severity::Warning,
-                "the resource may start elsewhere while it still runs",
+                "it may be started on another node while it is still running",
             )
         } else if watches_node {
             (
                 Severity::Warning,
-                "if this remote node is lost, it is not fenced, and its resources are not recovered",
+                "if this remote node is lost, it will not be fenced and its resources will not fail over",
             )
         } else {
-            (Severity::Info, "Pacemaker treats it as successful")
+            (Severity::Info, "Pacemaker treats them as successes")
         };
         let message = format!(
-            "a failed {} of {} is ignored: {then}",
-            quote_value(operation.action()),
-            quote_value(primitive.id())
+            "{} is set to ignore {} failures: {then}",
+            quote_value(primitive.id()),
+            quote_value(operation.action())
         );
         let default = match cluster.fencing_enabled() {
             _ if !is_stop => "restart",
             Some(false) => "block",
             _ => "fence",
         };
-        let help = format!("remove `on-fail`, or write the default, `{default}`");
+        let help = format!(
+            "remove `on-fail` from the {} operation, or set it to the default, `{default}`",
+            quote_value(operation.action())
+        );
         let finding = Finding::for_operation(operation, value.span, message)
             .severity(severity)
             .help(help)
@@ -116,8 +119,8 @@ fn check(cx: &mut Context<'_>) {
     }
 
     if let Some(value) = cluster.operation_default("on-fail").filter(ignores) {
-        let message = "failures of all operations are ignored: after a failed stop, a resource may \
-                       start elsewhere while it still runs";
+        let message = "all operation failures are ignored: after a failed stop, a resource may be \
+                       started on another node while it is still running";
         cx.report(
             Finding::new(Subject::new("op_defaults", "on-fail"), value.span, message)
                 .severity(Severity::Warning)

@@ -116,11 +116,11 @@ struct RoleMonitor<'v, 'c> {
 fn finding(first: &RoleMonitor<'_, '_>, others: &[&RoleMonitor<'_, '_>]) -> Finding {
     let role = first.operation.role.as_ref();
     let what = match others {
-        [] => "this monitor never runs",
-        _ => "this monitor and others never run",
+        [] => "a monitor that never runs",
+        _ => "monitors that never run",
     };
     let message = format!(
-        "the resource {} is never {}: {what}",
+        "{} has {what}: the resource is never in the {} role",
         quote_value(first.primitive.id()),
         role.map_or(String::new(), |role| quote_value(role.as_str()))
     );
@@ -134,7 +134,7 @@ fn finding(first: &RoleMonitor<'_, '_>, others: &[&RoleMonitor<'_, '_>]) -> Find
                 .chain(others)
                 .map(|monitor| monitor.operation.id()),
         )
-        .help("remove `role`, or write a role that the resource has");
+        .help("remove `role` from the monitor, or set it to a role the resource can have");
     for other in others {
         let role = other.operation.role.as_ref();
         let span = role.map_or(other.operation.place.tag, Attr::span);

@@ -115,14 +115,14 @@ impl<'v, 'c> FrequentMonitor<'v, 'c> {
 /// Creates one finding for all too frequent monitors of a resource, located at the first.
 fn finding(first: &FrequentMonitor<'_, '_>, others: &[FrequentMonitor<'_, '_>]) -> Finding {
     let message = format!(
-        "the resource {} is monitored every {}: its agent {} recommends {}",
+        "{} is monitored every {}, but its agent {} recommends every {}",
         quote_value(first.primitive.id()),
         first.operation.period(),
         quote_value(&first.primitive.agent_name()),
         first.advised,
     );
     let help = format!(
-        "raise the interval to {}, unless you have tested a shorter one under load",
+        "raise the monitor interval to {} unless you have tested a shorter one under load",
         first.advised
     );
     let longer = |fast: &FrequentMonitor<'_, '_>| {
@@ -138,7 +138,7 @@ fn finding(first: &FrequentMonitor<'_, '_>, others: &[FrequentMonitor<'_, '_>]) 
         .help(help)
         .change(longer(first));
     others.iter().fold(finding, |finding, other| {
-        let label = format!("{} recommended here", other.advised);
+        let label = format!("the agent recommends {}", other.advised);
         finding.related(other.place, label).change(longer(other))
     })
 }

@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
                 cx.report(others.fold(finding, |finding, other| {
                     finding.related(
                         interval_span(other),
-                        format!("{} is the same", quote_value(other.id())),
+                        format!("{} has the same name and interval", quote_value(other.id())),
                     )
                 }));
             }
@@ -113,22 +113,28 @@ fn finding(
     let id = quote_value(primitive.id());
     if interval == Duration::ZERO {
         let message = format!(
-            "the resource {id} has two operations {} without an interval: only {} applies",
+            "{id} has two {} operations with no interval: only {} is used",
             quote_value(action),
             quote_value(first.id())
         );
         return Finding::for_operation(last, interval_span(last), message)
             .severity(Severity::Info)
-            .help(format!("keep only one {} operation", quote_value(action)));
+            .help(format!(
+                "keep only one {} operation on {id}",
+                quote_value(action)
+            ));
     }
 
     let message = format!(
-        "the resource {id} has two operations {} every {interval}: Pacemaker ignores both",
+        "{id} has two {} operations with the same {interval} interval: Pacemaker ignores both",
         quote_value(action)
     );
     let longer = interval.plus(Duration::from_seconds(1)).to_string();
     Finding::for_operation(last, interval_span(last), message)
-        .help("give each operation its own interval")
+        .help(format!(
+            "give each {} operation on {id} a different interval",
+            quote_value(action)
+        ))
         .fix_by(Change::operation(first, "interval", longer))
 }
 

@@ -136,23 +136,23 @@ fn finding(all: &[ShortTimeout<'_, '_>]) -> Option<Finding> {
     });
     let more = match all {
         [_] => String::new(),
-        _ => format!(", and also more time for {}", prose_list(actions, "and")),
+        _ => format!(" (and more time for {})", prose_list(actions, "and")),
     };
     let mut advised: Vec<_> = all.iter().map(ShortTimeout::advice).collect();
     advised.dedup();
     let message = format!(
-        "the {} of {} has a timeout of {}: its agent {} recommends at least {}{more}",
-        quote_value(first.operation.action()),
+        "{} has a {} timeout of {}, but its agent {} recommends at least {}{more}",
         quote_value(first.primitive.id()),
+        quote_value(first.operation.action()),
         first.given,
         quote_value(&first.primitive.known_agent()?.name),
         first.advised,
     );
     let mut finding = Finding::for_operation(first.operation, first.span, message)
-        .label(format!("at least {}", first.advice()))
+        .label(format!("use at least {}", first.advice()))
         .help(format!(
             "raise the timeout to at least {}",
-            advised.join(", ")
+            prose_list(advised, "and")
         ));
     if !first.is_far_below() {
         finding = finding.severity(Severity::Info);
@@ -173,7 +173,7 @@ fn finding(all: &[ShortTimeout<'_, '_>]) -> Option<Finding> {
         )
     }));
     for other in others() {
-        finding = finding.related(other.span, format!("at least {}", other.advice()));
+        finding = finding.related(other.span, format!("use at least {}", other.advice()));
     }
 
     for short in all {

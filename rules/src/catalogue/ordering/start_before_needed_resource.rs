@@ -146,10 +146,14 @@ fn check(cx: &mut Context<'_>) {
     {
         let [dependent, provider] =
             dependencies::constraint_ends(cluster, need).map(|it| quote_value(it.id()));
-        let but = "can still run when that stops: the order constraint is not symmetrical";
-        let help =
-            format!("remove `symmetrical=false` from the order of {provider} and {dependent}");
-        cx.report(dependencies::finding(need, but).help(help));
+        let but = format!(
+            "can still be running when {} stops: the order constraint is not symmetrical",
+            quote_value(need.provider().id())
+        );
+        let help = format!(
+            "remove `symmetrical=false` from the order constraint between {provider} and {dependent}"
+        );
+        cx.report(dependencies::finding(need, &but).help(help));
     }
 
     for need in analysis::unordered_mentions(cluster)
@@ -159,7 +163,7 @@ fn check(cx: &mut Context<'_>) {
         let [dependent, provider] =
             [need.dependent(), need.provider()].map(|it| quote_value(it.id()));
         let message = format!(
-            "{dependent} has the address of {provider} in a parameter, but can start before it"
+            "{dependent} is configured with the address of {provider}, but can start before that address is up"
         );
         let span = need
             .named
@@ -168,7 +172,7 @@ fn check(cx: &mut Context<'_>) {
             Finding::for_resource(need.dependent(), span, message)
                 .severity(Severity::Info)
                 .help(format!(
-                    "if {dependent} connects to the address when it starts, order it after {provider}"
+                    "order {dependent} after {provider} if it connects to that address at startup"
                 )),
         );
     }
@@ -179,19 +183,23 @@ fn finding_by_kind<'c>(cluster: &Cluster<'c>, gap: &Unordered<'_, 'c>) -> Findin
     let [then, first] =
         [gap.dependent, gap.provider].map(|it| dependencies::top_level_id(cluster, it));
     let (noun, harm) = match gap.kind {
-        ResourceKind::Address => ("address", "it fails if it listens on that address"),
-        ResourceKind::Mount => ("file system", "any data that it has there is missing"),
-        ResourceKind::Service => ("service", "a colocation does not order their starts"),
-        _ => ("device", "it fails if it uses that device"),
+        ResourceKind::Address => ("IP address", "it will fail if it listens on that address"),
+        ResourceKind::Mount => (
+            "file system",
+            "any data it keeps there will not be available yet",
+        ),
+        ResourceKind::Service => ("service", "colocation does not control the start order"),
+        _ => ("device", "it will fail if it uses that device"),
     };
     let starts = if gap.is_reversed {
         "starts"
     } else {
         "can start"
     };
-    let message =
-        format!("{dependent} runs with the {noun} {provider}, but {starts} before it: {harm}");
-    let add = format!("add an order constraint: start {first}, then start {then}");
+    let message = format!(
+        "{dependent} runs on the same node as {noun} {provider}, but {starts} before it: {harm}"
+    );
+    let add = format!("add an order constraint to start {first} before {then}");
     let (help, changes) = if first == then {
         let help = format!("move {provider} before {dependent} in {first}");
         (
@@ -200,11 +208,11 @@ fn finding_by_kind<'c>(cluster: &Cluster<'c>, gap: &Unordered<'_, 'c>) -> Findin
         )
     } else if gap.is_reversed {
         (
-            format!("reverse the order: start {first}, then start {then}"),
+            format!("reverse the order so that {first} starts before {then}"),
             Vec::new(),
         )
     } else if cluster.outermost(gap.dependent).is_clone() && gap.kind == ResourceKind::Address {
-        (format!("{add}, with the kind `Optional`"), Vec::new())
+        (format!("{add}, with `kind=Optional`"), Vec::new())
     } else {
         let dependency = Dependency {
             cluster,
@@ -239,7 +247,8 @@ fn finding<'c>(cx: &Context<'c>, need: &Need<'c, 'c>) -> Finding {
     let [dependent, provider] = ends.map(|it| quote_value(it.id()));
     let action = if need.is_promoted { "promote" } else { "start" };
     let add_order = |finding: Finding| {
-        let help = format!("add an order constraint: {action} {provider}, then start {dependent}");
+        let help =
+            format!("add an order constraint to {action} {provider} before starting {dependent}");
         let order = dependencies::dependency(cluster, need).map(Dependency::order);
         finding.help(help).fix_by_all(order.unwrap_or_default())
     };
@@ -252,8 +261,8 @@ fn finding<'c>(cx: &Context<'c>, need: &Need<'c, 'c>) -> Finding {
             };
 
             finding.primary.span = said.said;
-            let finding = finding
-                .plural("resources can start before the resources that they need are promoted");
+            let finding =
+                finding.plural("resources can start before their dependencies are promoted");
             // Only a clone can be promoted, and not a resource in it.
             let order = order_at(cx, said.said).filter(|_| said.resource.is(ends[1]));
             let actions = [("first-action", "promote"), ("then-action", "start")];
@@ -261,7 +270,7 @@ fn finding<'c>(cx: &Context<'c>, need: &Need<'c, 'c>) -> Finding {
                 Some((id, change)) => {
                     let id = quote_value(id.as_str());
                     let help = format!(
-                        "change the order {id}: promote {provider}, then start {dependent}"
+                        "change order constraint {id} to promote {provider} before starting {dependent}"
                     );
                     finding.help(help).fix_by(change)
                 }
@@ -269,22 +278,25 @@ fn finding<'c>(cx: &Context<'c>, need: &Need<'c, 'c>) -> Finding {
             }
         }
         NeedOrder::NotInMigration => {
-            let but = "that can stop while it migrates: the order constraint is optional";
-            let help = format!(
-                "add an order constraint: stop {dependent}, then stop {provider}, with `symmetrical=false`"
+            let but = format!(
+                "can still be migrating when {} stops: the order constraint is optional",
+                quote_value(need.provider().id())
             );
-            dependencies::finding(need, but).help(help)
+            let help = format!(
+                "add an order constraint to stop {dependent} before {provider}, with `symmetrical=false`"
+            );
+            dependencies::finding(need, &but).help(help)
         }
         NeedOrder::Reversed => {
             let finding = dependencies::finding(need, "starts before it");
             let Some(group) = common_group(cluster, need.provider(), need.dependent()) else {
                 return finding.help(format!(
-                    "reverse the order: {action} {provider}, then start {dependent}"
+                    "reverse the order to {action} {provider} before starting {dependent}"
                 ));
             };
 
             let help = format!(
-                "move {} before {} in the group {}",
+                "move {} before {} in group {}",
                 quote_value(need.provider().id()),
                 quote_value(need.dependent().id()),
                 quote_value(group.id())

@@ -87,9 +87,9 @@ fn finding(
     let id = quote_value(primitive.id());
     let agent = quote_value(&name);
     let subject = Subject::new("primitive", primitive.id());
-    let message = format!("the agent {agent} of {id} was replaced by `{instead}`");
+    let message = format!("{id} uses {agent}, which has been superseded by `{instead}`");
     let finding = Finding::new(subject, primitive.agent()?.span(), message);
-    let finding = finding.help(format!("use `{instead}`"));
+    let finding = finding.help(format!("switch {id} to `{instead}`"));
     if !accepts_same_parameters(cluster, primitive, instead) {
         return Some(finding);
     }

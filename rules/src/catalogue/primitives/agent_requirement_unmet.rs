@@ -82,7 +82,7 @@ fn finding<'c>(cluster: &Cluster<'c>, unmet: &UnmetRequirement<'_, 'c>) -> Optio
         quote_value(resource.id()),
         requirement
             .otherwise
-            .unwrap_or("its agent refuses to start")
+            .unwrap_or("its agent will refuse to start it")
     );
     let severity = match (requirement.demand, requirement.otherwise) {
         // The check may exist only to show the state of the network.
@@ -108,7 +108,7 @@ fn describe(unmet: &UnmetRequirement<'_, '_>) -> Option<(String, String)> {
     let has = || {
         let setting = unmet.setting?;
         Some(format!(
-            "has {} {}",
+            "has {} set to {}",
             quote_value(setting.name),
             quote_masked(setting.name, setting.value.as_str())
         ))
@@ -116,18 +116,15 @@ fn describe(unmet: &UnmetRequirement<'_, '_>) -> Option<(String, String)> {
     Some(match unmet.requirement.demand {
         Demand::Promotable => (
             "is not in a promotable clone".to_owned(),
-            format!("put {id} into a clone with `promotable=true`"),
+            format!("put {id} in a clone with `promotable=true`"),
         ),
         Demand::NotPromotable => (
             "must not be promotable".to_owned(),
             "remove `promotable`, or correct the parameter".to_owned(),
         ),
-        Demand::Clone => (
-            "is not in a clone".to_owned(),
-            format!("put {id} into a clone"),
-        ),
+        Demand::Clone => ("is not cloned".to_owned(), format!("clone {id}")),
         Demand::NoClone => (
-            "must not be in a clone".to_owned(),
+            "must not be cloned".to_owned(),
             format!("take {id} out of the clone"),
         ),
         Demand::Anonymous => (
@@ -136,26 +133,26 @@ fn describe(unmet: &UnmetRequirement<'_, '_>) -> Option<(String, String)> {
         ),
         Demand::GloballyUnique => (
             "is not in a globally unique clone".to_owned(),
-            format!("put {id} into a clone with `globally-unique=true`"),
+            format!("put {id} in a clone with `globally-unique=true`"),
         ),
         Demand::LocationRule => (
             "sets a node attribute that no rule uses".to_owned(),
-            "add a location constraint with a rule on this attribute".to_owned(),
+            format!("add a location rule that uses the node attribute set by {id}"),
         ),
         Demand::AtMost(name, limit) => (
             format!(
                 "{}, above the limit of {limit}",
-                has().unwrap_or_else(|| "has one instance for each node by default".to_owned())
+                has().unwrap_or_else(|| "defaults to one instance per node".to_owned())
             ),
             format!("set `{name}` to {limit}"),
         ),
         Demand::Parameter(name) => (
-            format!("lacks the parameter `{name}`"),
-            format!("set `{name}` in the parameters of {id}"),
+            format!("is missing `{name}`"),
+            format!("set the `{name}` parameter on {id}"),
         ),
         Demand::Without(name) => (
-            format!("must not have `{name}`"),
-            format!("remove `{name}`"),
+            format!("must not have `{name}` set"),
+            format!("remove `{name}` from {id}"),
         ),
         Demand::Format(name, _, expected) => (
             format!("{}, but needs {expected}", has()?),
@@ -167,14 +164,17 @@ fn describe(unmet: &UnmetRequirement<'_, '_>) -> Option<(String, String)> {
         ),
         Demand::Label(prefix, name, limit) => (
             format!(
-                "{}, which with `{prefix}` and a colon exceeds {limit} characters",
+                "{}, which exceeds {limit} characters once `{prefix}` and a colon are added",
                 has()?
             ),
-            format!("shorten `{name}`"),
+            format!("shorten `{name}` on {id}"),
         ),
         Demand::BelowTimeout(name, action) => (
-            format!("{}, which is not below its {action} timeout", has()?),
-            format!("lower `{name}`, which is in seconds, or raise the {action} timeout"),
+            format!(
+                "{}, which is at least as long as its {action} timeout",
+                has()?
+            ),
+            format!("lower `{name}` (in seconds), or raise the {action} timeout"),
         ),
         Demand::TimeForRetries(count, interval) => (
             "has a monitor timeout that is too short for its retries".to_owned(),

@@ -63,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
 
 fn finding(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>, meant: &MetaAttribute) -> Finding {
     let message = format!(
-        "the meta-attribute {} of {} is ignored: {}",
+        "unknown meta-attribute {} in {} is ignored: {}",
         quote_value(meta.setting.name),
         describe_scope(meta.held.holder),
         describe_effective_value(cluster, meta, meant)
@@ -89,7 +89,7 @@ fn finding(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>, meant: &MetaAttribute) 
     } else {
         Safety::Unsafe
     };
-    finding.fix(Fix::new(safety, title, edits))
+    finding.help(&title).fix(Fix::new(safety, title, edits))
 }
 
 /// Describes the value that applies instead of the ignored one.
@@ -110,9 +110,9 @@ fn describe_effective_value(
     let is_known = |setting: &Setting<'_>| !setting.conditional && !setting.is_hidden();
     match (in_force, meant.default_of(meta.kind)) {
         (Some(setting), _) if is_known(&setting) => {
-            format!("{name} is {}", quote_value(setting.value.as_str()))
+            format!("{name} is still {}", quote_value(setting.value.as_str()))
         }
-        (None, Some(default)) => format!("{name} stays {}", quote_value(default)),
+        (None, Some(default)) => format!("{name} keeps its default of {}", quote_value(default)),
         _ => format!("{name} is not set"),
     }
 }

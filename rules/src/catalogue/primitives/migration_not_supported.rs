@@ -78,14 +78,14 @@ fn check(cx: &mut Context<'_>) {
         }
 
         let message = format!(
-            "live migration of {} fails: its agent {} does not support it",
+            "live migration of {} will fail: its agent {} does not support it",
             quote_value(resource.id()),
             quote_value(&agent.name),
         );
         findings.push(
             Finding::for_resource(resource, setting.value.span(), message)
                 .help(
-                    "remove `allow-migrate`, or set it only on resources whose agents can migrate",
+                    "remove `allow-migrate`, or set it only on resources that support live migration",
                 )
                 .fix_by(Change::unset(
                     ChangeTarget::MetaAttributes(resource.id().to_owned()),

@@ -1,4 +1,4 @@
-//! `parameter-missing`: a required parameter that is missing
+//! `parameter-missing`: a resource is missing a required parameter
 
 use cib_model::change::{Change, ChangeTarget};
 
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A resource lacks a parameter that its agent requires",
+    summary: "A resource is missing a required parameter",
     why: "Pacemaker accepts the resource, but the agent refuses to work without the parameter. The \
           resource does not start on any node, and a fence device cannot fence.",
     remedy: "Add the parameter. `crm_resource --show-metadata AGENT` describes it. If your agent \
@@ -90,17 +90,16 @@ fn check(cx: &mut Context<'_>) {
         }
 
         let id = quote_value(primitive.id());
+        let names = describe_missing(&absent);
+        let is_one = absent.len() == 1 || common_alternative(&absent).is_some();
+        let them = if is_one { "it" } else { "them" };
         let message = format!(
-            "{} has {}: its agent {} cannot work",
+            "{} is missing {names}: its agent {} cannot work without {them}",
             agents::describe_resource(primitive),
-            describe_missing(&absent),
             quote_value(&primitive.agent_name())
         );
         let subject = Subject::new("primitive", primitive.id());
-        let help = format!(
-            "add {} to the parameters of {id}",
-            describe_required(&absent)
-        );
+        let help = format!("set {names} on {id}");
         let finding = Finding::new(subject, primitive.span(), message)
             .affects_all(
                 "parameter",
@@ -142,22 +141,11 @@ fn common_alternative<'n>(groups: &[&Vec<&'n str>]) -> Option<&'n str> {
 
 fn describe_missing(groups: &[&Vec<&str>]) -> String {
     if let Some(common) = common_alternative(groups) {
-        return format!("no {}", quote_value(common));
-    }
-    let groups: Vec<_> = groups
-        .iter()
-        .map(|group| describe_missing_group(group))
-        .collect();
-    join_with_and(&groups)
-}
-
-fn describe_required(groups: &[&Vec<&str>]) -> String {
-    if let Some(common) = common_alternative(groups) {
         return quote_value(common);
     }
     let groups: Vec<_> = groups
         .iter()
-        .map(|group| join_quoted(group, " or "))
+        .map(|group| describe_missing_group(group))
         .collect();
     join_with_and(&groups)
 }
@@ -171,11 +159,16 @@ fn join_with_and(parts: &[String]) -> String {
     }
 }
 
-/// Describes a missing group of alternative parameters: "no `a`" or "none of `a`, `b`".
+/// Describes a missing group of alternative parameters: "`a`" or "`a` (or `b`)".
 fn describe_missing_group(names: &[&str]) -> String {
     match names {
-        [only] => format!("no {}", quote_value(only)),
-        several => format!("none of {}", join_quoted(several, ", ")),
+        [] => String::new(),
+        [only] => quote_value(only),
+        [first, others @ ..] => format!(
+            "{} (or {})",
+            quote_value(first),
+            join_quoted(others, " or ")
+        ),
     }
 }
 

@@ -1,4 +1,4 @@
-//! `parameter-unknown`: a parameter that the agent does not know
+//! `parameter-unknown`: a resource has an unknown parameter
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -9,6 +9,7 @@ use cib_model::cib::Setting;
 use cib_model::cluster::{GivenParameter, ResolvedPrimitive};
 use cib_model::facts::{self, Agent, MetaKind};
 use cib_model::internal::newest_package_of_agent;
+use cib_model::text::prose_list;
 use foldhash::HashSet;
 
 use crate::finding::{Finding, Subject, shell_safe_or};
@@ -23,7 +24,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A resource has a parameter that its agent does not know",
+    summary: "A resource has an unknown parameter",
     why: "Pacemaker passes every parameter to the agent, whatever its name. A shell agent ignores \
           an unknown one, and a fence agent at most logs a warning: the intended parameter keeps \
           its default. If the agent requires that parameter, the resource does not start.",
@@ -71,8 +72,8 @@ struct PrimitiveInfo<'c> {
     /// The only unknown parameter, and the missing required one that it is probably meant as.
     misnamed: Option<(&'c str, &'c str)>,
     lacks_parameter: bool,
-    /// The message fragment for a parameter that no other primitive shares.
-    words: String,
+    /// The message fragments for a parameter that no other primitive shares.
+    words: [String; 2],
 }
 
 /// An unknown parameter, with the candidates for the intended name.
@@ -138,7 +139,7 @@ fn check(cx: &mut Context<'_>) {
         let info = info.or_insert_with(|| PrimitiveInfo {
             misnamed: parameters::misnamed_required_parameter(cx, first),
             lacks_parameter: !cluster.missing_parameters(first).is_empty(),
-            words: message_fragment(&[first]),
+            words: message_fragments(&[first]),
         });
         let misnamed = info.misnamed.filter(|(unknown, _)| *unknown == name);
         let has_one_agent = given
@@ -167,7 +168,7 @@ fn check(cx: &mut Context<'_>) {
             finding(
                 &unknown,
                 first,
-                &message_fragment(&given.to),
+                &message_fragments(&given.to),
                 needed.flatten(),
             )
         } else {
@@ -215,25 +216,42 @@ fn missing_required_name<'u, 'c>(
     })
 }
 
-/// Returns the message fragment after the name: " of `x` is not a parameter of `agent`".
-fn message_fragment(users: &[&ResolvedPrimitive<'_>]) -> String {
-    let (users, agents) = (describe_users(users), describe_agents(users));
-    format!(" of {users} is not a parameter of {agents}")
+/// Returns the start of the message, such as "`vip` has", and the agents of these primitives.
+fn message_fragments(users: &[&ResolvedPrimitive<'_>]) -> [String; 2] {
+    let has = if users.len() > 1 { "have" } else { "has" };
+    [
+        format!("{} {has}", describe_users(users)),
+        describe_agents(users),
+    ]
 }
 
 fn finding(
     unknown: &UnknownParameter<'_, '_, '_>,
     first: &ResolvedPrimitive<'_>,
-    words: &str,
+    [users_have, agents]: &[String; 2],
     needed: Option<&str>,
 ) -> Finding {
-    let (effect, what, severity) = match needed {
-        Some(needed) => (", which requires ", quote_value(needed), Severity::Error),
-        None if unknown.is_explained() => (": it has no effect", String::new(), Severity::Warning),
-        None => (" in any known version", String::new(), Severity::Warning),
-    };
     let setting = unknown.given.setting;
-    let message = [&quote_value(setting.name), words, effect, &what].concat();
+    let name = quote_value(setting.name);
+    let (message, severity) = match needed {
+        Some(needed) => {
+            let needed = quote_value(needed);
+            (
+                format!(
+                    "{users_have} unknown parameter {name} but no {needed}, which is required by {agents}"
+                ),
+                Severity::Error,
+            )
+        }
+        None if unknown.is_explained() => (
+            format!("{users_have} unknown parameter {name}: it has no effect on {agents}"),
+            Severity::Warning,
+        ),
+        None => (
+            format!("{users_have} parameter {name}, which no known version of {agents} supports"),
+            Severity::Warning,
+        ),
+    };
     let span = setting.name_span();
     Finding::new(Subject::new("primitive", first.id()), span, message).severity(severity)
 }
@@ -255,12 +273,12 @@ fn add_help_and_fix<'v, 'c>(
     }
 
     let quoted = quote_value(setting.name);
-    let help = correction_help(setting.name, &quoted, meant, meant.is_some_and(is_set));
+    let help = correction_help(unknown, &quoted, meant.is_some_and(is_set));
     let help = help.unwrap_or_else(|| {
-        let known = newest_package_of_agent(&unknown.agent.name).unwrap_or("the known ones");
+        let known = newest_package_of_agent(&unknown.agent.name).unwrap_or("the known versions");
         format!(
-            "remove {quoted}, unless your agent is newer than {known} (`--installed-agents` \
-             checks that): {}",
+            "remove {quoted} unless your agent is newer than {known} (check with \
+             `--installed-agents`); {}",
             valid_names.help_for(unknown.agent)
         )
     });
@@ -339,8 +357,8 @@ fn describe_users(users: &[&ResolvedPrimitive<'_>]) -> String {
     let first = users.first().map_or("", |first| first.id());
     match users.len() {
         0 | 1 => quote_value(first),
-        2 => format!("{} and another", quote_value(first)),
-        more => format!("{} and {} others", quote_value(first), more - 1),
+        2 => format!("{} and one other resource", quote_value(first)),
+        more => format!("{} and {} other resources", quote_value(first), more - 1),
     }
 }
 
@@ -350,40 +368,51 @@ fn describe_agents(users: &[&ResolvedPrimitive<'_>]) -> String {
     let others: HashSet<_> = names.filter(|name| *name != first).collect();
     match others.len() {
         0 => quote_value(&first),
-        more => format!("{} or {more} more agents", quote_value(&first)),
+        1 => format!("{} or one other agent", quote_value(&first)),
+        more => format!("{} or {more} other agents", quote_value(&first)),
     }
 }
 
-/// Returns the help for a misplaced or misspelt name. `it` is the quoted name.
-fn correction_help(name: &str, quoted: &str, meant: Option<&str>, is_set: bool) -> Option<String> {
+/// Returns the help for a misplaced or misspelt name.
+fn correction_help(
+    unknown: &UnknownParameter<'_, '_, '_>,
+    quoted: &str,
+    is_set: bool,
+) -> Option<String> {
+    let name = unknown.given.setting.name;
     if let Some(meta) = facts::meta_attribute(name) {
-        let owner = match meta.kinds {
-            kinds if kinds.contains(&MetaKind::Primitive) => "",
-            [MetaKind::Group] => " of the group",
-            _ => " of the clone, if there is one",
+        let target = match meta.kinds {
+            kinds if kinds.contains(&MetaKind::Primitive) => "the meta-attributes",
+            [MetaKind::Group] => "the group's meta-attributes",
+            _ => "the clone's meta-attributes, if there is a clone",
         };
-        return Some(format!("move {quoted} to the meta-attributes{owner}"));
+        return Some(format!("move {quoted} to {target}"));
     }
     if let Some(new) = facts::former_meta_attribute(name) {
         return Some(format!(
-            "set the meta-attribute {} instead",
+            "replace {quoted} with the meta-attribute {}",
             quote_value(new)
         ));
     }
     if facts::is_option_of_operations(name) {
         return Some(format!(
-            "move {quoted} to the operation for which it is meant: it is an option of operations"
+            "move {quoted} to the operation it is meant for: it is an operation option"
         ));
     }
 
-    let meant = meant?;
+    let meant = unknown.intended_name()?;
     Some(if is_set {
         format!(
-            "remove {quoted}, or correct the name: {} is already set",
+            "remove or rename {quoted}: {} is already set",
             quote_value(meant)
         )
     } else if meant.eq_ignore_ascii_case(name) {
-        format!("write {}: names are case-sensitive", quote_value(meant))
+        format!(
+            "rename {quoted} to {} (names are case-sensitive)",
+            quote_value(meant)
+        )
+    } else if unknown.typo_of() == Some(meant) {
+        format!("rename {quoted} to {}", quote_value(meant))
     } else {
         format!("did you mean {}?", quote_value(meant))
     })
@@ -403,7 +432,7 @@ impl<'a> ValidNamesCache<'a> {
                 .map(|parameter| quote_value(&parameter.name))
                 .collect();
             if (1..=MAX_LISTED).contains(&names.len()) {
-                return format!("the agent knows only {}", names.join(", "));
+                return format!("the agent accepts only {}", prose_list(names, "and"));
             }
             let agent = shell_safe_or(&agent.name, "AGENT");
             format!("`crm_resource --show-metadata {agent}` lists the valid parameters")

@@ -70,10 +70,14 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             }
 
+            let stores = match held.holder {
+                Scope::RscDefaults | Scope::OpDefaults => "store",
+                _ => "stores",
+            };
             let message = format!(
-                "the secret {} of {} is stored in clear text: everyone who can read the configuration can read it",
-                quote_value(name.as_str()),
+                "{} {stores} {} in plain text: anyone who can read the configuration can see it",
                 describe_scope(held.holder),
+                quote_value(name.as_str()),
             );
             let subject = Subject::new(held.holder.tag(), held.holder.id());
             cx.report(

@@ -67,13 +67,15 @@ fn check(cx: &mut Context<'_>) {
     let describe = |primitive: &ResolvedPrimitive<'_>| {
         let id = quote_value(primitive.id());
         let agent = quote_value(&primitive.agent_name());
-        format!("the resource {id} runs no service: its agent {agent} is for tests")
+        format!("{id} uses the test agent {agent}, which does not run a real service")
     };
     let message = match others.len() {
         0 => describe(first),
-        1 => format!("{id} and another resource run no service: their agents are for tests"),
+        1 => format!("{id} and one other resource use test agents, which do not run real services"),
         more => {
-            format!("{id} and {more} other resources run no service: their agents are for tests")
+            format!(
+                "{id} and {more} other resources use test agents, which do not run real services"
+            )
         }
     };
     let mut finding = Finding::new(
@@ -85,10 +87,10 @@ fn check(cx: &mut Context<'_>) {
         Affected::from(Subject::new("primitive", primitive.id()))
             .alone_at(agent_span(primitive), describe(primitive))
     }))
-    .help("use the agents of the services, or remove the resources");
+    .help("replace each test agent with a real one, or remove the resource");
 
     for other in others {
-        finding = finding.related(agent_span(other), "runs no service either");
+        finding = finding.related(agent_span(other), "also a test agent");
     }
     cx.report(finding);
 }

@@ -89,15 +89,15 @@ fn check(cx: &mut Context<'_>) {
 
     let others = match strongest.len() - 1 {
         0 => String::new(),
-        others => format!(" (and {others} more like it)"),
+        1 => " (also affects one other resource)".to_owned(),
+        others => format!(" (also affects {others} other resources)"),
     };
     let (Some(score), Some(node)) = (&location.score, &location.node) else {
         return;
     };
 
     let message = format!(
-        "the {} {} moves back as soon as {} returns: it has no `resource-stickiness`{others}",
-        resource.kind(),
+        "{} has no `resource-stickiness`, so it will move back as soon as {} returns{others}",
         quote_value(resource.id()),
         quote_value(node.as_str())
     );
@@ -111,7 +111,7 @@ fn check(cx: &mut Context<'_>) {
                 object: Subject::new("rsc_location", location.id()),
                 aliases: vec![resource.id().to_owned()],
             }))
-            .help("set `resource-stickiness` in the resource defaults to more than this score")
+            .help("set a default `resource-stickiness` higher than the location constraint's score")
             .change(Change::set(
                 ChangeTarget::ResourceDefaults,
                 STICKINESS,

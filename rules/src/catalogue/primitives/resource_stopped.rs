@@ -73,12 +73,12 @@ fn check(cx: &mut Context<'_>) {
         let name = describe_scope(holder);
         let (message, help) = match holder {
             Scope::RscDefaults => (
-                "resources stay stopped by default: `target-role` is `Stopped` in the resource defaults".to_owned(),
-                "remove `target-role` from `rsc_defaults` to start them".to_owned(),
+                "resources are disabled by default: `target-role` is `Stopped` in the resource defaults".to_owned(),
+                "remove `target-role` from `rsc_defaults` to let resources start".to_owned(),
             ),
             _ => (
-                format!("{name} stays stopped: its `target-role` is `Stopped`"),
-                format!("remove `target-role` to start {name}, or remove the resource if it is not needed"),
+                format!("{name} is disabled: its `target-role` is `Stopped`"),
+                format!("remove `target-role` to start {name}, or remove the resource if you no longer need it"),
             ),
         };
         let subject = Subject::new(holder.tag(), holder.id());

@@ -1,6 +1,7 @@
 //! `resource-unmanaged`: a resource that Pacemaker does not manage
 
 use cib_model::Cluster;
+use cib_model::cib::Scope;
 use cib_model::cluster::ClusterNode;
 use cib_model::value::{Boolean, Scalar as _};
 
@@ -66,12 +67,13 @@ pub(crate) const TRAITS: Traits = Traits {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for (name, wrong, effect) in [
-        ("is-managed", false, "Pacemaker neither starts nor stops it"),
+    for (name, wrong, state, actions) in [
+        ("is-managed", false, "unmanaged", "start or stop"),
         (
             "maintenance",
             true,
-            "Pacemaker does not monitor, start or stop it",
+            "in maintenance mode",
+            "monitor, start or stop",
         ),
     ] {
         let reads = |value: &str| Boolean::read(value) == Ok(wrong);
@@ -79,15 +81,22 @@ fn check(cx: &mut Context<'_>) {
             .cluster
             .effective_metas_where(name, |_, value| reads(value))
         {
-            let message = format!(
-                "`{name}` of {} is {}: {effect}",
-                describe_scope(holder),
-                quote_value(setting.value.as_str())
-            );
+            let scope = describe_scope(holder);
+            let value = quote_value(setting.value.as_str());
+            let message = match holder {
+                Scope::RscDefaults => format!(
+                    "resources are {state} by default (`{name}` is {value}): Pacemaker will not {actions} them"
+                ),
+                _ => format!(
+                    "{scope} is {state} (`{name}` is {value}): Pacemaker will not {actions} it"
+                ),
+            };
             let subject = Subject::new(holder.tag(), holder.id());
 
             let mut finding = Finding::new(subject, setting.value.span(), message)
-                .help(format!("remove `{name}` when the work is done"))
+                .help(format!(
+                    "remove `{name}` from {scope} when maintenance is finished"
+                ))
                 .fix_by_removing(cx.cluster, setting.pair, Safety::Manual);
             for guest in guest_nodes_in(cx.cluster, holder.id()) {
                 finding = finding.related(guest.span, "Pacemaker does not fence this guest node");

@@ -96,7 +96,7 @@ fn check(cx: &mut Context<'_>) {
             .as_ref()
             .map_or(primitive.place.tag, Attr::span);
         let message = format!(
-            "the resource {} has no recurring monitor: Pacemaker does not notice when it stops working",
+            "{} has no recurring monitor: Pacemaker will not notice if it fails",
             quote_value(resource.id())
         );
         let subject = Subject::new("primitive", resource.id());
@@ -112,6 +112,7 @@ fn add_details<'c>(
     recommended: &RecommendedMonitors,
     finding: Finding,
 ) -> Finding {
+    let id = quote_value(resource.id());
     // pcs refuses to add a monitor beside one that is disabled.
     for operation in cluster.operations(resource) {
         if let Some(enabled) = &operation.enabled
@@ -121,11 +122,13 @@ fn add_details<'c>(
         {
             return finding
                 .related(enabled.span(), "disables the monitor")
-                .help("remove `enabled` from the monitor");
+                .help(format!(
+                    "remove `enabled` from the disabled monitor on {id}"
+                ));
         }
     }
 
-    let mut finding = finding.help("add a recurring monitor to the operations of the resource");
+    let mut finding = finding.help(format!("add a recurring monitor to {id}"));
     for monitor in monitors(cluster, resource, recommended) {
         finding = finding.fix_if(is_forgotten(cluster, resource), monitor);
     }

@@ -1,4 +1,4 @@
-//! `setting-in-wrong-set`: a setting in the wrong kind of set
+//! `setting-in-wrong-set`: a resource setting is in the wrong place
 
 mod devices;
 mod operations;
@@ -20,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A setting of a resource is in the wrong place, where it has no effect",
+    summary: "A resource setting is in the wrong place",
     why: "Pacemaker reads meta-attributes only from `<meta_attributes>`. Among the parameters they \
           go to the agent, which does not know them: `target-role`, for example, does not stop the \
           resource. Pacemaker also ignores options of operations and of the cluster among the \
@@ -82,20 +82,18 @@ fn check(cx: &mut Context<'_>) {
 fn finding(held: ScopedSet<'_>, pair: &NvPair<'_>, release: Version) -> Option<Finding> {
     let name = pair.name.as_ref()?.as_str();
     let (kind, place, target) = match held.kind {
-        SetKind::Instance if facts::is_meta_attribute_alone(name) => (
-            "a meta-attribute",
-            "among the parameters",
-            "to the meta-attributes",
-        ),
+        SetKind::Instance if facts::is_meta_attribute_alone(name) => {
+            ("a meta-attribute", "a parameter", "to the meta-attributes")
+        }
         SetKind::Meta if facts::meta_attribute(name).is_some() => return None,
         SetKind::Meta if facts::is_option_of_operations(name) => (
-            "an option of operations",
-            "among the meta-attributes",
-            "to the operation for which it is meant, or to `op_defaults`",
+            "an operation option",
+            "a meta-attribute",
+            "to the operation it is meant for or to `op_defaults`",
         ),
         SetKind::Meta if facts::cluster_option(name).is_some() => (
             "a cluster option",
-            "among the meta-attributes",
+            "a meta-attribute",
             "to the cluster options",
         ),
         _ => return None,
@@ -106,14 +104,14 @@ fn finding(held: ScopedSet<'_>, pair: &NvPair<'_>, release: Version) -> Option<F
         (Severity::Warning, "")
     };
     let message = format!(
-        "{} has no effect {place} of {}{when}: it is {kind}",
+        "{} has no effect as {place} of {}{when}: it is {kind}",
         quote_value(name),
         describe_scope(held.holder)
     );
     let finding = Finding::for_pair_name(held, pair, message)
         .severity(severity)
         .help(format!(
-            "move {} {target}, or remove it if it should not apply",
+            "move {} {target}, or remove it if you do not want it to apply",
             quote_value(name)
         ));
     let (Some(ChangeTarget::Parameters(id)), Some(value)) = (ChangeTarget::of(held), &pair.value)

@@ -143,7 +143,7 @@ fn check_system_services(cx: &mut Context<'_>) {
         let id = quote_value(resource.id());
         let unit = quote_value(name);
         let message = format!(
-            "the resources {} and {id} manage the same service {unit}: on one node, stopping either stops both",
+            "{} and {id} both manage the service {unit}: if they share a node, stopping one stops the other",
             quote_value(first.id())
         );
         cx.report(
@@ -203,7 +203,7 @@ fn finding(
         others => format!(" (and the same {})", others.join(", ")),
     };
     let message = format!(
-        "the resources {} and {id} have the same {} {value}{others}: only one of them can use it",
+        "{} and {id} both have {} set to {value}{others}: only one of them can use it",
         quote_value(first.id),
         quote_value(setting.name),
     );
@@ -211,7 +211,7 @@ fn finding(
     let finding = Finding::new(subject, place, message)
         .affects_all("primitive", [first.id, resource.id()])
         .help(format!(
-            "give {id} another {}, or remove {id} if it is a duplicate",
+            "give {id} a different {}, or remove {id} if it is a duplicate",
             quote_value(setting.name)
         ));
     if place == first.place {

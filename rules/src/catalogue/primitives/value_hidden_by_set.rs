@@ -89,14 +89,17 @@ fn check(cx: &mut Context<'_>) {
             }
 
             let message = format!(
-                "this {} of {} never applies: another set overrides it",
+                "this {} value in {} never takes effect: another attribute set overrides it",
                 quote_value(setting.name),
                 describe_scope(first.holder)
             );
             cx.report(
                 Finding::for_nvset(first, setting.value.span(), message)
                     .related(winner.value.span(), "this value applies")
-                    .help("keep one of the values, or give the intended set the higher score"),
+                    .help(format!(
+                        "keep only one {} value, or give the set you want a higher score",
+                        quote_value(setting.name)
+                    )),
             );
         }
     }
@@ -121,14 +124,17 @@ fn check_repeated_names(cx: &mut Context<'_>, held: ScopedSet<'_>) {
         }
 
         let message = format!(
-            "this {} of {} never applies: its set contains the name twice",
+            "this {} value in {} never takes effect: the name appears twice in the same attribute set",
             quote_value(name.as_str()),
             describe_scope(held.holder)
         );
         cx.report(
             Finding::for_nvset(held, value.span(), message)
                 .related(counts.span(), "this value applies")
-                .help("keep only the intended value"),
+                .help(format!(
+                    "keep only the {} value you want",
+                    quote_value(name.as_str())
+                )),
         );
     }
 }

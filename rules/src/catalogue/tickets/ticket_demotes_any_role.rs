@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
 
         let id = ticket.id();
         let message = format!(
-            "the ticket constraint {} is not limited to the promoted role: without the ticket, Pacemaker stops all instances instead of demoting them",
+            "ticket constraint {} is not limited to the promoted role: losing the ticket stops all instances instead of demoting them",
             quote_value(id)
         );
         let stop = Change::Attributes {

@@ -19,8 +19,8 @@ pub(super) fn check_pair<'c>(
 ) -> Option<Finding> {
     let name = pair.name.as_ref()?.as_str();
     let place = match held.holder {
-        Scope::Cluster => "cluster options",
-        holder if holder.is_resource() && held.kind == SetKind::Meta => "meta-attributes",
+        Scope::Cluster => "cluster option",
+        holder if holder.is_resource() && held.kind == SetKind::Meta => "meta-attribute",
         _ => return None,
     };
     let device = cluster.fence_device(held.holder.id());
@@ -35,9 +35,8 @@ pub(super) fn check_pair<'c>(
             Scope::Cluster => String::new(),
             holder => format!(" of {}", describe_scope(holder)),
         };
-        let message = format!(
-            "{quoted} has no effect among the {place}{owner}: it is a parameter of fence devices"
-        );
+        let message =
+            format!("{quoted} has no effect as a {place}{owner}: it is a fence device parameter");
         let advice = format!("move {quoted} to the parameters of each fence device that needs it");
         return Some(
             Finding::for_pair_name(held, pair, message)
@@ -47,7 +46,7 @@ pub(super) fn check_pair<'c>(
     };
 
     let message = format!(
-        "{quoted} has no effect among the {place} of {}: it is a parameter of the fence device",
+        "{quoted} has no effect as a {place} of {}: it is a fence device parameter",
         quote_value(device.id())
     );
     let finding = moved_to_device(cluster, device, pair, message)?;
@@ -86,7 +85,11 @@ pub(super) fn moved_to_device<'c>(
             return None;
         }
         let finding = finding.related(own.value.span(), "the value that applies");
-        return Some(finding.help(format!("remove {quoted} here")).not_core());
+        return Some(
+            finding
+                .help(format!("remove the misplaced {quoted}"))
+                .not_core(),
+        );
     }
 
     let mut finding = finding.help(format!(

@@ -52,7 +52,7 @@ fn check_pair<'c>(
 
     let quoted = quote_value(name);
     let id = quote_value(primitive.id());
-    let place = || format!("the operation {} of {id}", quote_value(operation.action()));
+    let place = || format!("the {} operation of {id}", quote_value(operation.action()));
     let subject = || Subject::new("primitive", primitive.id());
     let device = cluster.fence_device(primitive.id());
     let is_parameter = primitive
@@ -62,7 +62,7 @@ fn check_pair<'c>(
         && (is_parameter || is_fencer_parameter(name))
     {
         let message = format!(
-            "{quoted} has no effect on fencing in {}: it is a parameter of the fence device",
+            "{quoted} does not affect fencing when set on {}: it is a fence device parameter",
             place()
         );
         return moved_to_device(cluster, device, pair, message);
@@ -72,7 +72,7 @@ fn check_pair<'c>(
         if cluster.parameter(primitive, name).is_some() {
             return None;
         }
-        let message = format!("only {} receives the parameter {quoted}", place());
+        let message = format!("parameter {quoted} applies only to {}", place());
         let help =
             format!("move {quoted} to the parameters of {id}, unless only this operation needs it");
         let finding = Finding::new(subject(), written.span(), message);
@@ -89,13 +89,13 @@ fn check_pair<'c>(
     }
 
     let message = format!(
-        "{quoted} has no effect in {}: it is a meta-attribute of the resource",
+        "{quoted} has no effect when set on {}: it is a resource meta-attribute",
         place()
     );
     let target = ChangeTarget::MetaAttributes(primitive.id().to_owned());
     let finding = Finding::new(subject(), written.span(), message)
         .help(format!(
-            "move {quoted} to the meta-attributes of {id}, or remove it if it should not apply"
+            "move {quoted} to the meta-attributes of {id}, or remove it if you do not want it to apply"
         ))
         .not_core();
     Some(match own {

@@ -93,7 +93,7 @@ fn fsid_of_directory(parameter: &str, index: u64) -> String {
 fn finding(first: &Export<'_>, second: &Export<'_>) -> Finding {
     let id = quote_value(second.resource.id());
     let message = format!(
-        "{} and {id} export different directories with the same `fsid` {}: clients can get the wrong one",
+        "{} and {id} export different directories with the same `fsid` ({}): clients can get the wrong one",
         quote_value(first.resource.id()),
         quote_value(&second.fsid)
     );
@@ -101,7 +101,7 @@ fn finding(first: &Export<'_>, second: &Export<'_>) -> Finding {
         .affects_all("primitive", [first.resource.id(), second.resource.id()])
         .related(first.fsid_span, "the other `fsid`")
         .help(format!(
-            "give {id} another `fsid`; its clients must then mount it again"
+            "give {id} a different `fsid`; its clients must then remount it"
         ));
     lower_for_copy(finding, second.primitive, RULE.severity)
 }
