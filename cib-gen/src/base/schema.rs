@@ -13,7 +13,7 @@ const SCHEMA_REQUIRED_SINCE: Version = Version::new(3, 0, 0);
 const NEWER_BASE_HELP: &str = "remove `--pacemaker`, or use the release that wrote the base";
 const UPGRADE_HELP: &str = "upgrade the schema on the cluster first: `cibadmin --upgrade --force`";
 const SET_SCHEMA_HELP: &str =
-    "set `validate-with` to the schema of the configuration, such as `pacemaker-3.9`";
+    "set `validate-with` to the configuration's schema, such as `pacemaker-3.9`";
 
 /// Returns the release that introduced the CIB's schema, or the newest known release for a future schema.
 pub(super) fn release_of_schema(cib: &Cib<'_>) -> Option<Version> {

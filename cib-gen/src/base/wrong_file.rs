@@ -13,12 +13,12 @@ pub(crate) fn detect_wrong_base(source: &SourceFile) -> Option<Error> {
         (Some(kind), _) => (kind.message(), kind.help()),
         (None, Some(FileKind::Corosync)) => other(
             "a corosync.conf",
-            "use `--corosync` for it instead of `--base`",
+            "pass it with `--corosync` instead of `--base`",
         ),
         (None, Some(FileKind::Domain)) => other("a libvirt domain", DOMAINS),
         (None, None) if Spec::from_toml(source.text(), Encryption::Required).is_ok() => other(
             "a specification",
-            "write a cluster configuration after `--base`",
+            "pass a cluster configuration to `--base`",
         ),
         _ => return None,
     };

@@ -202,7 +202,7 @@ fn parse_release(text: &str) -> Result<Version, String> {
     let plain = |number: &&str| !number.is_empty() && number.bytes().all(|b| b.is_ascii_digit());
     let version = text.parse().ok();
     let version = version.filter(|_| (2..=3).contains(&numbers.len()) && numbers.iter().all(plain));
-    version.ok_or_else(|| "write a release such as 2.1.5".to_owned())
+    version.ok_or_else(|| "expected a release such as 2.1.5".to_owned())
 }
 
 /// Parses the arguments of the process.

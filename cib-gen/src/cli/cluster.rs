@@ -46,7 +46,7 @@ impl ClusterArguments {
     ) -> Result<ClusterFiles, Failure> {
         let files = others.into_iter().chain(&self.base).chain(&self.corosync);
         if files.filter(|file| *file == "-").count() > 1 {
-            return Err(Failure::Usage("only one file can be stdin"));
+            return Err(Failure::Usage("only one file can be read from stdin"));
         }
         let file =
             |path: &Option<OsString>| path.as_deref().map(input::read_nonempty_file).transpose();

@@ -39,7 +39,7 @@ pub(super) fn check(words: &[OsString]) -> Result<(), clap::Error> {
         _ if GUESSES.contains(&word) => return Err(how_to_begin(&problem)),
         // The word is not repeated, because a URI can have a password.
         _ if word.contains("://") => {
-            "a URI is not a specification: write `--uri` before it".to_owned()
+            "a URI is not a specification: put `--uri` before it".to_owned()
         }
         "check" | "diff" => format!("{problem}; did you mean `--{word}`?"),
         _ => match suggest(word, COMMANDS.into_iter()) {
@@ -64,7 +64,7 @@ Write a specification, such as cluster.toml:
 Preview it on a cluster node, or elsewhere with `--base cib.xml` instead of `--live`:
   cib-gen --live --diff cluster.toml
 
-If one hypervisor runs all nodes, in domains with their names, its URI is enough:
+If one hypervisor runs all nodes, and each domain is named after its node, its URI is enough:
   cib-gen --live --diff --uri qemu+ssh://root@kvm1/system
 
 `cib-gen -h` shows how to apply the result.

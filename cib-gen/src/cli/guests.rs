@@ -88,7 +88,7 @@ impl GuestArguments {
         context: &ClusterContext<'_>,
     ) -> Result<Option<Spec>, Failure> {
         let words: Option<Vec<_>> = words.iter().map(|word| word.to_str()).collect();
-        let words = words.ok_or(Failure::Usage("the name of a guest is not valid UTF-8"))?;
+        let words = words.ok_or(Failure::Usage("a guest name is not valid UTF-8"))?;
         if !self.discover.is_empty() {
             return self.spec_from_discovery(&words, context).map(Some);
         }
@@ -113,7 +113,7 @@ impl GuestArguments {
     fn reject_guest_flags(&self) -> Result<(), Failure> {
         if self.agent.is_some() || self.layout.is_some() {
             return Err(Failure::Usage(
-                "`--agent` and `--layout` have no effect with a specification: write `agent` and `layout` there",
+                "`--agent` and `--layout` have no effect with a specification: set `agent` and `layout` in the file instead",
             ));
         }
         self.check_uuid()
@@ -132,12 +132,12 @@ impl GuestArguments {
         };
         if guests.iter().any(|guest| is_a(guest, "toml")) {
             return Err(Failure::Usage(
-                "a `.toml` file is not a guest: remove `--uri`, because the specification names its hypervisors",
+                "a `.toml` file is not a guest: remove `--uri`, because the specification already lists its hypervisors",
             ));
         }
         if guests.iter().any(|guest| is_a(guest, "xml")) {
             return Err(Failure::Usage(
-                "an `.xml` file is not a guest: write `--base` before a configuration, and `--domains` before domain files",
+                "an `.xml` file is not a guest: use `--base` for a configuration, or `--domains` for domain files",
             ));
         }
 
@@ -165,7 +165,7 @@ impl GuestArguments {
         let mut domains = self.domains.iter();
         if domains.any(|path| is_mapping(path) && !Path::new(path).exists()) {
             return Err(Failure::Usage(
-                "a `NODE:DOMAIN` after `--domains` is read as a file: write it before `--domains`, or after `--`",
+                "a `NODE:DOMAIN` after `--domains` is read as a file: put it before `--domains`, or after `--`",
             ));
         }
 
@@ -235,7 +235,7 @@ impl GuestArguments {
     fn check_uuid(&self) -> Result<(), Failure> {
         if self.uuid {
             return Err(Failure::Usage(
-                "`--uuid` requires `--domains` or `--discover`: otherwise write `NODE:UUID`",
+                "`--uuid` requires `--domains` or `--discover`: otherwise use `NODE:UUID`",
             ));
         }
         Ok(())

@@ -108,7 +108,7 @@ impl Failure {
 
     fn help(&self) -> Option<String> {
         match self {
-            Self::Usage(_) => Some("`cib-gen --help` shows the usage".to_owned()),
+            Self::Usage(_) => Some("see `cib-gen --help` for usage".to_owned()),
             Self::Live(_) => Some(
                 "run cib-gen on a node of the running cluster, or save the configuration with `cibadmin --query` and use `--base`"
                     .to_owned(),

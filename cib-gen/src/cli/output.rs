@@ -55,7 +55,7 @@ impl OutputArguments {
         };
         if output == "-" {
             return Err(Failure::Usage(
-                "`--output -` would create a file with the name `-`: remove `--output` to write to stdout",
+                "`--output -` would create a file named `-`: remove `--output` to write to stdout",
             ));
         }
 

@@ -51,7 +51,7 @@ pub(super) fn check(
             format!("if it is a CIB, {merge}; to replace it, use `--new`"),
         ),
         (Some(_), _) => (
-            "has content that the output lacks",
+            "has content that would be lost",
             "choose another name, or delete the file first".to_owned(),
         ),
     };

@@ -54,7 +54,7 @@ impl SourceArguments {
         }
         let [file] = self.words.as_slice() else {
             return Err(Failure::Usage(
-                "several arguments without `--uri`: name one specification, and pass a CIB with `--base` and corosync.conf with `--corosync`; for guests, add `--uri` with their hypervisor",
+                "several arguments without `--uri`: pass only one specification, a CIB with `--base` and corosync.conf with `--corosync`; for guests, add `--uri` with their hypervisor",
             ));
         };
         let (spec, file) = input::read_spec(file, self.guests.encryption())?;

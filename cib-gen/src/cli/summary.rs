@@ -20,7 +20,8 @@ use crate::review::Reviewed;
 /// The maximum number of names listed in one line.
 const MAX_NAMES: usize = 4;
 
-const REFUSED: &str = "Without `--diff`, cib-gen refuses this change. `--force` accepts the harm.";
+const REFUSED: &str =
+    "Without `--diff`, cib-gen refuses this change. Use `--force` to proceed anyway.";
 
 /// A line of the table: its heading and its text.
 type Line = (&'static str, String);
@@ -123,7 +124,7 @@ fn table(reviewed: &Reviewed, context: &ClusterContext<'_>, knows_votes: bool) -
         if !knows_votes && let Some(aid) = assumed_aid(reviewed) {
             lines.push((
                 "quorum",
-                format!("assumes {aid}; `--corosync FILE` checks that"),
+                format!("assumes {aid}; pass `--corosync FILE` to check"),
             ));
         }
         lines.extend(
@@ -150,10 +151,10 @@ fn describe_survivor(split: &Split) -> Option<String> {
     let [first, second] = split.halves.each_ref().map(|half| half.nodes.join("`, `"));
     Some(match split.outcome {
         Outcome::FirstWins | Outcome::OnlyFirst => {
-            format!("`{first}` survives, and fences `{second}`")
+            format!("`{first}` survives and fences `{second}`")
         }
         Outcome::SecondWins | Outcome::OnlySecond => {
-            format!("`{second}` survives, and fences `{first}`")
+            format!("`{second}` survives and fences `{first}`")
         }
         Outcome::Either => "either side can survive".to_owned(),
         Outcome::ByPriority => "the node with the more important resources survives".to_owned(),

@@ -501,82 +501,82 @@ impl Note {
     fn message(&self) -> String {
         match self {
             Self::NotEncrypted { uri } => format!("`{uri}` is not encrypted: an attacker on this network can take control of the hypervisor"),
-            Self::ImplicitTls { uri } => format!("`{uri}` names no transport: libvirt uses TLS, which requires certificates on every node"),
-            Self::LoginInAuthConf { host, service } => format!("libvirt needs a user and a password for `{host}`: write them to /etc/libvirt/auth.conf on every node, with the section `[auth-{service}-{host}]`"),
+            Self::ImplicitTls { uri } => format!("`{uri}` has no transport, so libvirt uses TLS, which requires certificates on every node"),
+            Self::LoginInAuthConf { host, service } => format!("libvirt needs a user name and password for `{host}`: add them to /etc/libvirt/auth.conf on every node, using section `[auth-{service}-{host}]`"),
             Self::DaemonElsewhere { host, uri } => format!("`fence_virtd` cannot run on `{host}`: run it on another machine, with `uri = \"{uri}\"` for its backend"),
             Self::PasswordInClear { uri } => format!("`{uri}` sends the password without encryption: remove `transport=http`"),
             Self::UriParameterLost { agent, name } => format!("`{agent}` ignores `{name}` in the URI"),
-            Self::ParameterUnknown { agent, name } => format!("cib-gen does not know the parameter `{name}` of `{agent}`: check that your version supports it"),
+            Self::ParameterUnknown { agent, name } => format!("`{name}` is not a known `{agent}` parameter: check that your version of the agent supports it"),
             Self::DriverNotTold { host, uri } => format!("`virsh` on `{host}` must use `{uri}` by default: set `uri_default = \"{uri}\"` in /etc/libvirt/libvirt.conf there"),
-            Self::OwnHostOnly { host, name } => format!("with `{name}`, a node reaches only its own hypervisor: only other guests of `{host}` can fence the guests of `{host}`"),
-            Self::TargetStays { node, device } => format!("`{node}` is not in the specification but remains a target of `{device}`: `--prune` removes it"),
-            Self::LatePath { uri, right } => format!("older releases of libvirt reject the path of `{uri}`: `{right}` works with all releases"),
-            Self::DomainsLeftOut { domains } => format!("ignored domains, because no cluster node has their name: {}", abbreviated_list(domains)),
-            Self::TransientLeftOut { domains } => format!("ignored transient domains, because they cannot be started again after a stop: {}; `virsh define` makes a domain persistent", abbreviated_list(domains)),
-            Self::HypervisorMayBeNode { host, node } => format!("the hypervisor `{host}` may be the cluster node `{node}`: it must be another machine"),
+            Self::OwnHostOnly { host, name } => format!("with `{name}`, a node reaches only its own hypervisor: guests on `{host}` can be fenced only by each other"),
+            Self::TargetStays { node, device } => format!("`{node}` is not in the specification but is still a target of `{device}`: use `--prune` to remove it"),
+            Self::LatePath { uri, right } => format!("older libvirt releases reject the path in `{uri}`: `{right}` works with all releases"),
+            Self::DomainsLeftOut { domains } => format!("skipped domains that do not match a cluster node name: {}", abbreviated_list(domains)),
+            Self::TransientLeftOut { domains } => format!("skipped transient domains, which cannot be restarted once stopped: {}; use `virsh define` to make them persistent", abbreviated_list(domains)),
+            Self::HypervisorMayBeNode { host, node } => format!("hypervisor `{host}` may be cluster node `{node}`: they must be separate machines"),
             Self::FencingWasOff { name, value, set } => format!("fencing is now enabled: `{name}` was `{value}` in `{set}`"),
             Self::FencingWasConditional { name, set } => format!("fencing is now always enabled: a rule controlled `{name}` in `{set}`"),
             Self::Uncovered { nodes } => format!("no fence device can fence {}", quoted_list(nodes)),
-            Self::FencedAtOnce { node } => format!("`{node}` is not online: the cluster will fence it as soon as fencing works, and maintenance mode is off"),
-            Self::AlsoFencedBy { node, device } => format!("the fence device `{device}` can also fence `{node}`"),
-            Self::Recognised { device } => format!("the fence device `{device}` already exists and is used unchanged"),
-            Self::Adopted { device } => format!("the fence device `{device}` is adopted: it keeps its id and gets the missing settings"),
-            Self::LeftBehind { id } => format!("`{id}` is no longer needed but remains: `--prune` removes it"),
-            Self::Pruned { id } => format!("`{id}` is removed: it is no longer needed"),
-            Self::WatchdogsStay { name } => format!("`{name}` remains set: Pacemaker still assumes that a lost node without a fence device stops itself; remove the option before you remove SBD"),
+            Self::FencedAtOnce { node } => format!("`{node}` is not online: the cluster will fence it as soon as fencing works and maintenance mode is off"),
+            Self::AlsoFencedBy { node, device } => format!("`{device}` can also fence `{node}`"),
+            Self::Recognised { device } => format!("using existing fence device `{device}` unchanged"),
+            Self::Adopted { device } => format!("adopting `{device}`: it keeps its id, and missing settings are added"),
+            Self::LeftBehind { id } => format!("`{id}` is no longer needed but was kept: use `--prune` to remove it"),
+            Self::Pruned { id } => format!("removing `{id}`, which is no longer needed"),
+            Self::WatchdogsStay { name } => format!("`{name}` is still set, so Pacemaker assumes that a lost node without a fence device stops itself; remove the option before you remove SBD"),
             Self::NotSaid(reason) => reason.clone(),
-            Self::SecretNotSaid { device, parameter } => format!("the secret `{parameter}` of `{device}` is not in the specification: a merge into the original configuration keeps it"),
+            Self::SecretNotSaid { device, parameter } => format!("`{device}` has a secret `{parameter}`, which is not in the specification: it is kept when you merge into the original configuration"),
             Self::WouldChange { places } => {
-                let places = if *places == 1 { "1 place".to_owned() } else { format!("{places} places") };
-                format!("a merge into the original configuration would change {places}: `--diff` shows the changes")
+                let changes = if *places == 1 { "1 change".to_owned() } else { format!("{places} changes") };
+                format!("merging this into the original configuration would make {changes}: preview with `--diff`")
             }
             Self::WouldBeRefused { reason, help } => {
                 let help = help.as_ref().map_or_else(String::new, |help| format!("; {help}"));
-                format!("a merge into the original configuration would fail: {reason}{help}")
+                format!("merging this into the original configuration would fail: {reason}{help}")
             }
             Self::OnlyNode { node } => format!("`{node}` cannot be fenced until a second node joins: its fence device is banned from it and stays stopped, so a failed stop blocks recovery"),
-            Self::DelayElsewhere { device } => format!("no delay is set: the delay of `{device}` already decides which node survives a split"),
-            Self::DelayLeftOut { node } => format!("the delay of `{node}` is ignored: it has an effect only in a cluster of two nodes"),
+            Self::DelayElsewhere { device } => format!("no delay is set: the delay on `{device}` already decides which node survives a split"),
+            Self::DelayLeftOut { node } => format!("the delay for `{node}` is ignored: it applies only to two-node clusters"),
             Self::BanOverrules {
                 constraint,
                 device,
                 node,
-            } => format!("the location constraint `{constraint}` prefers `{node}` for `{device}`, which fences this node: the new ban overrides it"),
-            Self::DelayRemoved { device } => format!("the delay of the fence device `{device}` is removed"),
-            Self::PromptChanged { device } => format!("`ssh_options` of `{device}` changes: `fence_virsh` before fence-agents 4.6.0 does not recognize the old prompt"),
+            } => format!("the new ban overrides constraint `{constraint}`, which makes `{device}` prefer `{node}`, the node it fences"),
+            Self::DelayRemoved { device } => format!("removing the delay from `{device}`"),
+            Self::PromptChanged { device } => format!("updating `ssh_options` on `{device}`: `fence_virsh` before fence-agents 4.6.0 does not recognize the old prompt"),
             Self::DelayNotCertain { device } => format!("either node can survive a split: `{device}` has a random delay (`pcmk_delay_max`)"),
             Self::FrozenForDlm { resource } => format!("`no-quorum-policy` is now `freeze`: DLM (`{resource}`) cannot stop without quorum"),
-            Self::NoMajorityWithout { hosts, members } => format!("the cluster of {members} nodes loses quorum if {} fails: {}", quoted_alternatives(hosts), distribution_advice(*members)),
-            Self::LeftToChance { device } => format!("either node can survive a split: this release of Pacemaker cannot delay `{device}` for one target only"),
-            Self::DelayNotRead { version } => format!("no delay is set, because Pacemaker {version} ignores `pcmk_delay_base` (new in 1.1.18): in a split, both nodes can fence each other"),
-            Self::RandomDelayLeftOut => "`delay-max` is ignored: it has an effect only in a cluster of two nodes".to_owned(),
+            Self::NoMajorityWithout { hosts, members } => format!("this {members}-node cluster loses quorum if {} fails: {}", quoted_alternatives(hosts), distribution_advice(*members)),
+            Self::LeftToChance { device } => format!("either node can survive a split: this Pacemaker release cannot delay `{device}` for just one target"),
+            Self::DelayNotRead { version } => format!("no delay is set, because Pacemaker {version} ignores `pcmk_delay_base` (new in 1.1.18): in a network split, the two nodes can power each other off"),
+            Self::RandomDelayLeftOut => "`delay-max` is ignored: it applies only to two-node clusters".to_owned(),
             Self::NoPriorities => "`priority-fencing-delay` has no effect: no resource has a `priority`".to_owned(),
             Self::Secret { agent, host, parameter } => readable_secret_message(agent, host, parameter),
-            Self::LevelOfOthers { node, level } => format!("the fencing level `{level}` of `{node}` remains unchanged"),
-            Self::LevelCopied { node, level } => format!("`{node}` gets a copy of the fencing level `{level}`: Pacemaker ignores the original for a node with its own levels"),
+            Self::LevelOfOthers { node, level } => format!("`{node}` keeps fencing level `{level}` unchanged"),
+            Self::LevelCopied { node, level } => format!("`{node}` gets a copy of fencing level `{level}`: Pacemaker ignores the original for a node with its own levels"),
             Self::StaysStopped { devices, reason } => format!("{} will stay stopped and unmonitored: {reason}", abbreviated_list(devices)),
-            Self::NeverTried { device, node } => format!("Pacemaker never uses `{device}` to fence `{node}`: no fencing level of this node has the device"),
-            Self::NoLongerTried { device, node } => format!("Pacemaker no longer uses `{device}` to fence `{node}`: the node now has fencing levels, and none has the device"),
+            Self::NeverTried { device, node } => format!("Pacemaker never uses `{device}` to fence `{node}`: it is not in any of the node's fencing levels"),
+            Self::NoLongerTried { device, node } => format!("Pacemaker no longer uses `{device}` to fence `{node}`: the node now has fencing levels, and the device is not in any of them"),
             Self::SbdHasToRun => "SBD must run with these disks in every guest: a guest without SBD counts as fenced but continues to run".to_owned(),
             Self::SbdRunsFirst => "start SBD on every node before you load this configuration: Pacemaker stops on a node without SBD".to_owned(),
             Self::WatchdogsOfTwo => "with `two_node`, sbd resets the surviving node too: use a quorum device".to_owned(),
             Self::QuorumDeviceDecides => "no delay is set: the quorum device decides which node survives a split".to_owned(),
-            Self::DelayBesidePriority => "`priority-fencing-delay` may have no effect: set it to at least twice the delay of the fence device".to_owned(),
-            Self::NoSchema => "the base has no `validate-with`: Pacemaker 2 does not validate it, and Pacemaker 3 rejects it; cib-lint names the attributes to add".to_owned(),
-            Self::NewSchema { schema } => format!("cib-gen does not know the schema `{schema}`, which is too new: the result is not validated"),
-            Self::Unguarded => "`cibadmin --scope configuration` does not compare versions: changes that others make in the meantime are lost".to_owned(),
-            Self::DefaultAgent { distribution } => format!("the agent is `fence_virsh`: {distribution} does not ship `external/libvirt`"),
+            Self::DelayBesidePriority => "`priority-fencing-delay` may have no effect: set it to at least twice the fence device's delay".to_owned(),
+            Self::NoSchema => "the base has no `validate-with`: Pacemaker 2 does not validate it, and Pacemaker 3 rejects it; run cib-lint to see which attributes to add".to_owned(),
+            Self::NewSchema { schema } => format!("schema `{schema}` is too new for cib-gen, so the result is not validated"),
+            Self::Unguarded => "`cibadmin --scope configuration` does not compare versions: it overwrites any changes made in the meantime".to_owned(),
+            Self::DefaultAgent { distribution } => format!("using `fence_virsh` because {distribution} does not ship `external/libvirt`"),
             Self::TargetsRemoved { device, nodes } => format!("`{device}` no longer fences {}", abbreviated_list(nodes)),
             Self::Overwritten { device, changes } => format!("in `{device}`, {}", changes.join(", ")),
-            Self::MayFenceOldHost { device, node, host } => format!("`{node}` has left `{host}`, but `{device}` still fences it: if this device switches `{host}`, the node counts as fenced while it runs"),
+            Self::MayFenceOldHost { device, node, host } => format!("`{node}` has left `{host}`, but `{device}` still fences it: if this device powers off `{host}`, the node counts as fenced while it is still running"),
             Self::StaysOff { nodes } => format!("a migrating guest stays off after fencing, until you start it on one hypervisor: {}", abbreviated_list(nodes)),
-            Self::LanguageSet { devices } => format!("`ssh_options` gets `LC_ALL=C` in {}: if `virsh` answers in a language other than English, fencing would leave the guest running", abbreviated_list(devices)),
-            Self::LanguageNotSet { devices } => format!("`ssh_options` lacks `LC_ALL=C` in {}: if `virsh` answers in a language other than English, fencing reports success and leaves the guest running; add `--adopt`, or set the variable for the shell that your options start", abbreviated_list(devices)),
+            Self::LanguageSet { devices } => format!("adding `LC_ALL=C` to `ssh_options` on {}: without it, fencing leaves the guest running if `virsh` output is not in English", abbreviated_list(devices)),
+            Self::LanguageNotSet { devices } => format!("`ssh_options` lacks `LC_ALL=C` on {}: if `virsh` output is not in English, fencing reports success but leaves the guest running; add `--adopt`, or set the variable for the shell that your options start", abbreviated_list(devices)),
             Self::Hazard(hazard) => hazard.message.clone(),
             Self::SurvivorStays { node } => format!("`{node}` still survives a split: to change that, give the other guest its own `delay`"),
             Self::PriorityDecides => "no delay is set: `priority-fencing-delay` decides which node survives a split, if their total priorities differ".to_owned(),
             Self::TargetsAssumed { device, nodes } => format!("`{device}` has no host list, and is assumed to fence {}: check that with `cib-gen probe`", abbreviated_list(nodes)),
-            Self::GuestsAssumed { guests } => format!("the guests are the cluster nodes, with these domains: {}; if one differs, name all guests as `NODE:DOMAIN`", abbreviated_list(guests)),
+            Self::GuestsAssumed { guests } => format!("using the cluster nodes as guests, with these domains: {}; if any is wrong, list all guests as `NODE:DOMAIN`", abbreviated_list(guests)),
             Self::StatusMissing => "the base has no status: replacing the CIB of a running cluster would erase its tickets, shutdown locks or remote node states; use `--live`, or `--format patch`".to_owned(),
             Self::UnlistedDeviceStays { device } => format!("`{device}` has no host list, so Pacemaker may use it for any guest, with its own domain and delay: give it a `pcmk_host_map`, and run cib-gen again"),
             Self::FencingBroken { node, reason, .. } => format!("`{node}` cannot be fenced, {reason}"),
@@ -588,7 +588,7 @@ impl Note {
 
 pub(super) fn pending_action_message(action: &str, resource: &str) -> String {
     format!(
-        "the action `{action}` of `{resource}` is in progress: after `cibadmin --replace`, Pacemaker can run it a second time"
+        "the `{action}` action on `{resource}` is in progress: after `cibadmin --replace`, Pacemaker may run it a second time"
     )
 }
 
@@ -601,6 +601,6 @@ fn readable_secret_message(agent: &str, host: &str, parameter: &str) -> String {
         ""
     };
     format!(
-        "everyone who can read the configuration can read `{parameter}` of `{agent}` for `{host}`{instead}"
+        "the `{agent}` device for `{host}` stores `{parameter}` in plain text: anyone who can read the configuration can see it{instead}"
     )
 }

@@ -20,6 +20,11 @@ pub(crate) fn quoted_alternatives<S: AsRef<str>>(names: &[S]) -> String {
     prose_list(names.iter().map(quoted), "or")
 }
 
+/// Formats names for use in a sentence: `a`, `b` and `c`.
+pub(crate) fn quoted_prose_list<S: AsRef<str>>(names: &[S]) -> String {
+    prose_list(names.iter().map(quoted), "and")
+}
+
 /// Formats names as a comma-separated list, each in backticks.
 pub(crate) fn quoted_list<S: AsRef<str>>(names: &[S]) -> String {
     comma_list(names.iter().map(quoted))

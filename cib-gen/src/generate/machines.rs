@@ -151,7 +151,7 @@ impl GuestCheck<'_> {
         };
         if let Some(host) = self.other_host(device, self.result) {
             let help = format!(
-                "if `{node}` runs on `{host}`, list it under that hypervisor, and if it moves, under `migrating` of each; \
+                "if `{node}` runs on `{host}`, list it under that hypervisor, and if it moves, under `migrating` for each one; \
                  if `{host}` is the same machine, use one name for it; only if the node never runs there, {remove}"
             );
             return Err(self.error(device, format!("`{id}` fences it through `{host}`"), help));
@@ -163,13 +163,13 @@ impl GuestCheck<'_> {
         if !plug.eq_ignore_ascii_case(domain) && is_uuid(plug) == is_uuid(domain) {
             return Err(self.error(
                 device,
-                format!("`{id}` stops the domain `{plug}`, not `{domain}`"),
+                format!("`{id}` stops domain `{plug}`, not `{domain}`"),
                 remove,
             ));
         }
         if let Some(other) = omitted {
-            let reason = format!("a fencing level has `{id}`, but not `{}`", other.id);
-            let help = format!("remove the fencing levels of `{node}` that have `{id}`");
+            let reason = format!("a fencing level includes `{id}` but not `{}`", other.id);
+            let help = format!("remove the fencing levels for `{node}` that include `{id}`");
             return Err(self.error(device, reason, help));
         }
         Ok(())
@@ -212,7 +212,7 @@ impl GuestCheck<'_> {
         if let (Some(wanted), Some(plug)) = (&second.plug, self.result.plug(device, node))
             && wanted != plug
         {
-            let reason = format!("`{id}` switches the plug `{plug}`, not `{wanted}`");
+            let reason = format!("`{id}` powers off plug `{plug}`, not `{wanted}`");
             return Err(self.error(
                 device,
                 reason,
@@ -223,7 +223,7 @@ impl GuestCheck<'_> {
             let problem = Problem::SecondLevelAgent {
                 name: second.agent.clone(),
                 reason: "has no valid plug for the hypervisor",
-                help: "write `plug` beside `agent`, with the number or id by which the agent knows the hypervisor".to_owned(),
+                help: "set `plug` (next to `agent`) to the number or id that the agent uses for the hypervisor".to_owned(),
             };
             return Err(problem.in_spec(second.span));
         }

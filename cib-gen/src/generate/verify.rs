@@ -74,7 +74,7 @@ fn check_guests(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result
             .find(|(banned, _)| !banned.is_named(&node))
     {
         let reason = format!(
-            "the fencer of another node may still obey an expired ban of `{}`",
+            "another node's fencer may still obey an expired ban on `{}`",
             device.id()
         );
         let help = ban.removal();
@@ -83,29 +83,29 @@ fn check_guests(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result
 
     let (reason, help) = match failing {
         Some(device) if device.runs_only_on_target() => (
-            format!("no other node can use the fence device `{}`", device.name),
+            format!("no other node can use fence device `{}`", device.name),
             format!(
                 "remove the location constraints that keep `{}` off the other nodes",
                 device.name
             ),
         ),
         Some(device) if device.is_stopped => (
-            format!("the fence device `{}` is disabled", device.name),
-            format!("set `target-role` to `Started` in `{}`", device.name),
+            format!("fence device `{}` is disabled", device.name),
+            format!("set `target-role=Started` on `{}`", device.name),
         ),
         Some(device) => (
             format!(
-                "it depends on the fence device `{}`, which cannot fence it",
+                "it depends on fence device `{}`, which cannot fence it",
                 device.name
             ),
             format!(
-                "correct `{}`, or remove it from the fencing levels; cib-lint shows what is wrong",
+                "fix `{}`, or remove it from the fencing levels; cib-lint shows what is wrong",
                 device.name
             ),
         ),
         None => (
             "its fence devices connect to the node itself".to_owned(),
-            "write the hypervisor of the node into the URI".to_owned(),
+            "point the URI at the node's hypervisor".to_owned(),
         ),
     };
     let in_base = failing.and_then(|device| base.fence_device(device.name));

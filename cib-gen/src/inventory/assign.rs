@@ -193,7 +193,7 @@ impl<'i> DomainMatcher<'i> {
                     what: "domain",
                     name,
                     reason,
-                    help: "say which node it is, `NODE:UUID`; a base that has nodes, or `--match`, leaves out what is none",
+                    help: "assign the domain to a node with `NODE:UUID`; to skip domains that are not nodes, use `--match` or a base that lists the nodes",
                 };
                 return Err(Error {
                     problem,

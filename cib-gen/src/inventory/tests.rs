@@ -106,7 +106,7 @@ fn rejects_ambiguous_or_invalid_mappings() {
     let alike = problem(&inventory(&["WEB1", "Web1"]), &[], Some(&known));
     assert_eq!(
         alike.to_string(),
-        "several domains match the node `web1`: `WEB1`, `Web1`"
+        "several domains match node `web1`: `WEB1`, `Web1`"
     );
     let none = problem(&inventory(&["a", "b"]), &[], Some(&known));
     assert!(
@@ -114,10 +114,7 @@ fn rejects_ambiguous_or_invalid_mappings() {
         "{none:?}"
     );
     let twice = problem(&inventory(&["a"]), &["x:a", "y:a"], None);
-    assert_eq!(
-        twice.to_string(),
-        "the nodes `x` and `y` have the same domain `a`"
-    );
+    assert_eq!(twice.to_string(), "`x` and `y` both use domain `a`");
     let twice = problem(&inventory(&["a", "b"]), &["x:a", "X:b"], None);
     assert_eq!(twice, Problem::GuestTwice("X".to_owned()));
     assert!(help(&problem(&inventory(&["a"]), &["a"], None)).contains("`NODE:DOMAIN`"));
@@ -137,7 +134,7 @@ fn suggests_similar_name_for_missing_domain() {
     let problem = problem(&inventory(&["vm-web1", "vm-db"]), &["web1:vm-wbe1"], None);
     assert_eq!(
         problem.to_string(),
-        "the domain `vm-wbe1` of the node `web1` does not exist"
+        "domain `vm-wbe1` for node `web1` does not exist"
     );
     assert_eq!(help(&problem), "did you mean `vm-web1`?");
     let other = tests::problem(&inventory(&["vm-web1", "vm-db"]), &["web1:vm-web2"], None);
@@ -154,7 +151,7 @@ fn rejects_domain_on_two_hypervisors() {
     for problem in [same(None), same(Some(&known))] {
         assert_eq!(
             problem.to_string(),
-            "the domain `web1` of the node `web1` exists on several hypervisors: `lxc+ssh://root@h1/`, `qemu+ssh://h2/system`"
+            "domain `web1` for node `web1` exists on several hypervisors: `lxc+ssh://root@h1/`, `qemu+ssh://h2/system`"
         );
     }
 
@@ -184,7 +181,7 @@ fn rejects_domain_on_two_hypervisors() {
     assert!(
         problem(&twice, &[], None)
             .to_string()
-            .contains("is repeated")
+            .contains("is listed twice")
     );
 }
 
@@ -252,7 +249,7 @@ fn identifies_domains_by_uuid_on_request() {
         ..Naming::default()
     };
     let unknown = some.spec(&naming).unwrap_err().to_string();
-    assert_eq!(unknown, "the UUID of the domain `a` is unknown");
+    assert_eq!(unknown, "domain `a` has no known UUID");
     some.found[0].domains[0].uuid = Some(UUID.to_owned());
     assert_eq!(some.spec(&naming).unwrap().guests()[0].domain, UUID);
     let mapping = [&*format!("n:{UUID}")];
@@ -306,14 +303,14 @@ fn rejects_invalid_domain_file_with_span() {
     assert_eq!(
         file_error(LXC, "<domain type='kvm'><name>a</name></domain>"),
         pair(
-            "the domain has the type `kvm`: the driver `lxc` of the URI does not manage it",
+            "the domain has type `kvm`, which the URI's `lxc` driver does not manage",
             "kvm"
         )
     );
     assert_eq!(
         file_error(LXC, "<domain type='lcx'><name>a</name></domain>"),
         pair(
-            "the domain has the type `lcx`, which libvirt does not support",
+            "the domain has type `lcx`, which libvirt does not support",
             "lcx"
         )
     );
@@ -352,8 +349,8 @@ fn reports_duplicate_domain_in_second_file() {
         SourceFile::new(name, text)
     };
     for (second, message) in [
-        ("a", "the domain `a` is repeated"),
-        ("b", "the domain `b` has the same UUID as `a`"),
+        ("a", "domain `a` is listed twice"),
+        ("b", "domain `b` has the same UUID as `a`"),
     ] {
         let hypervisor = Hypervisor::new(LXC, Agent::Libvirt, None);
         let error = Inventory::of_files(hypervisor, &[file("a"), file(second)]).unwrap_err();

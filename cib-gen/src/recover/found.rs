@@ -129,7 +129,7 @@ impl ExistingDevice<'_, '_> {
             self.cluster.nodes().is_none() || self.cluster.node(&target.node).is_some()
         });
         if targets.is_empty() {
-            return Err("none of its targets is a node of the cluster".to_owned());
+            return Err("none of its targets is a cluster node".to_owned());
         }
 
         if node_of_copy(self.cluster, self.device).is_some() {

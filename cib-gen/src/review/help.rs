@@ -16,9 +16,9 @@ pub(super) fn is_race(finding: &ReportedFinding) -> bool {
 pub(super) fn help_of(finding: &ReportedFinding) -> Option<String> {
     let help = match finding.rule.id {
         ids::RESET_METHOD_REBOOT => {
-            "set `reset_method` to `power_cycle` in the `parameters` of the specification, and use `--adopt`"
+            "set `reset_method` to `power_cycle` in the specification's `parameters`, and use `--adopt`"
         }
-        ids::HOST_MAP_IGNORED => "write the pairs of this map in `guests`, and use `--adopt`",
+        ids::HOST_MAP_IGNORED => "copy this map's entries to `guests`, and use `--adopt`",
         _ if is_race(finding) => {
             "set `delay = \"10s\"` in the specification; if a quorum device decides a split, pass `--corosync FILE` instead"
         }
@@ -45,12 +45,10 @@ pub(super) fn quorum_help(finding: &ReportedFinding, sources: &[SourceFile]) -> 
             edit
         } else if project.companions.corosync.is_empty() {
             format!(
-                "{edit}, but only if the votes let the other nodes keep quorum when one fails; `--corosync FILE` checks that"
+                "{edit}, but only if the votes let the other nodes keep quorum when one fails; pass `--corosync FILE` to check"
             )
         } else {
-            format!(
-                "first correct the votes in corosync.conf, for which cib-lint has the steps; then {edit}"
-            )
+            format!("first fix the votes in corosync.conf (cib-lint shows how); then {edit}")
         })
     };
     Project::load(sources, &Config::default(), help).ok()?

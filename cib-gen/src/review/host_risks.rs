@@ -2,7 +2,7 @@
 
 use cib_lint::fencing::{Coverage, FencingReport};
 
-use crate::diagnostic::text::quoted_list;
+use crate::diagnostic::text::quoted_prose_list;
 use crate::plan::Plan;
 
 /// A message and its remedy.
@@ -47,21 +47,21 @@ pub(super) fn host_risks(report: &FencingReport, plan: &Plan) -> Vec<Risk> {
     {
         return vec![(
             risk,
-            "distribute the nodes over several hosts, and give each a `second-level`",
+            "spread the nodes across several hosts, and give each host a `second-level`",
         )];
     }
 
     let mut risks = Vec::new();
     if !fixed.is_empty() {
         let their = if fixed.len() == 1 { "its" } else { "their" };
-        let nodes = quoted_list(&fixed);
+        let nodes = quoted_prose_list(&fixed);
         risks.push((
             format!("{nodes} cannot be fenced if {their} hypervisor fails"),
-            "in a specification, give each hypervisor a `second-level`: its BMC or outlet",
+            "in a specification, give each hypervisor a `second-level` device, such as its BMC or power outlet",
         ));
     }
     if !migrating.is_empty() {
-        let nodes = quoted_list(&migrating);
+        let nodes = quoted_prose_list(&migrating);
         risks.push((
             format!("{nodes} cannot be fenced unless every listed hypervisor answers"),
             "for virtual machines, add `[sbd]`",

@@ -16,16 +16,16 @@ use crate::diagnostic::text::{abbreviated_list, escape_unprintable};
 use crate::emit::Format;
 
 /// The danger of the formats `xml` and `configuration` without a base.
-const DELETES_EVERYTHING: &str = "this is a new configuration: with `--scope configuration`, `cibadmin --replace` deletes all \
-    resources and nodes of a cluster; to add the fencing to one, use `--live`, `--base FILE`, or `--base -` for stdin";
+const DELETES_EVERYTHING: &str = "this is a new configuration: loading it with `cibadmin --replace --scope configuration` deletes \
+    all resources and nodes; to add fencing to an existing cluster, use `--live`, `--base FILE`, or `--base -` for stdin";
 
-const STARTS_FROM_NOTHING: &str = "these are the changes to an empty configuration: to add the fencing to an existing one, use `--live`, `--base FILE`, or `--base -` for stdin";
+const STARTS_FROM_NOTHING: &str = "these changes assume an empty configuration: to add fencing to an existing one, use `--live`, `--base FILE`, or `--base -` for stdin";
 
 impl Message {
     fn of_finding(finding: &LintMessage) -> Self {
         let mut text = format!("{} ({})", finding.message, finding.rule);
         if !finding.other_devices.is_empty() {
-            text.extend(["; likewise ", &abbreviated_list(&finding.other_devices)]);
+            text.extend(["; also affects ", &abbreviated_list(&finding.other_devices)]);
         }
         let kind = if finding.severity == Severity::Info {
             Kind::Note
@@ -120,7 +120,7 @@ impl Reviewed {
             Note::Uncovered { nodes } => {
                 let mut nodes = nodes.clone();
                 nodes.retain(|node| !hazards.concern(node) && !self.is_missing_in_corosync(node));
-                let help = "list each node that is a libvirt guest among the guests, and give any other a fence device of its own";
+                let help = "list each node that runs under libvirt as a guest, and give every other node its own fence device";
                 (!nodes.is_empty())
                     .then(|| Message::of_note(&Note::Uncovered { nodes }, Some(help)))
             }
@@ -133,7 +133,7 @@ impl Reviewed {
                 if !others.is_empty() {
                     message
                         .text
-                        .extend(["; likewise for ", &abbreviated_list(others)]);
+                        .extend(["; the same applies to ", &abbreviated_list(others)]);
                 }
                 (first == host).then_some(message)
             }

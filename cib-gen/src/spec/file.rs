@@ -231,7 +231,7 @@ fn check_priority_delay(value: Option<&Spanned<String>>, spec: &Spec) -> Result<
     let problem = Problem::Time {
         key: "priority-fencing-delay",
         value: value.get_ref().clone(),
-        reason: "is too short: it must be at least twice the longest delay of a device, so at least 20s with the default `delay`",
+        reason: "is too short: it must be at least twice the longest device delay, so at least 20s with the default `delay`",
     };
     Err(problem.in_spec(Some(span_from_range(&value.span()))))
 }
@@ -390,23 +390,23 @@ guests = [{ node = "D" }]
         for (text, expected) in [
             (
                 "parameters = { password = 4711 }",
-                "a number instead of a string: write it in quotes",
+                "expected a string, found a number: put it in quotes",
             ),
             (
                 "parameters = { password = 47.11 }",
-                "a number instead of a string: write it in quotes",
+                "expected a string, found a number: put it in quotes",
             ),
             (
                 "parameters = { password = [\"hunter2\"] }",
-                "an array instead of a string",
+                "expected a string, found an array",
             ),
             (
                 "parameters = \"hunter2, expected a string\"",
-                "a string instead of a table",
+                "expected a table, found a string",
             ),
             (
                 "second-level = \"fence_ipmilan hunter2\"",
-                r#"a string instead of a table: write `{ agent = "AGENT", parameters = { ip = "ADDRESS" } }`"#,
+                r#"expected a table, found a string: write `{ agent = "AGENT", parameters = { ip = "ADDRESS" } }`"#,
             ),
         ] {
             assert_eq!(said(text), expected);

@@ -43,14 +43,14 @@ impl Spec {
             );
             return Some((
                 reason,
-                "write `agent = \"fence_virsh\"`, or pass `--agent fence_virsh`",
+                "set `agent = \"fence_virsh\"`, or pass `--agent fence_virsh`",
             ));
         }
         if self
             .entries_of(&guest.node)
             .all(|other| self.hypervisor_of(other).is_same_machine_as(hypervisor))
         {
-            let help = "list the guest under `migrating` of every hypervisor that may run it, or under `guests` of one";
+            let help = "list the guest under `migrating` for every hypervisor that may run it, or under `guests` for just one";
             return Some((format!("only `{host}` lists it"), help));
         }
         if let Some(first) = self.entries_of(&guest.node).next()
@@ -60,11 +60,11 @@ impl Spec {
                 "its domain is both `{}` and `{}`",
                 first.domain, guest.domain
             );
-            return Some((reason, "write the same domain for every hypervisor"));
+            return Some((reason, "use the same domain for every hypervisor"));
         }
         if hypervisor.second_level.is_some() {
             let reason =
-                format!("the second level of `{host}` does not stop it on another hypervisor");
+                format!("the `second-level` for `{host}` cannot stop it on another hypervisor");
             return Some((
                 reason,
                 "remove `second-level`; virtual machines can use `[sbd]` instead",
@@ -73,7 +73,7 @@ impl Spec {
         // With the wrong driver, every domain is missing, and so counts as off.
         if hypervisor.may_use_wrong_driver() {
             let reason = format!(
-                "`virsh` on `{host}` may use another driver than `{}`",
+                "`virsh` on `{host}` may use a driver other than `{}`",
                 hypervisor.local_uri()
             );
             return Some((

@@ -11,7 +11,8 @@ use crate::diagnostic::error::Problem;
 const LONGEST: usize = 255;
 
 const SEVERAL_NAMES: &str = "this is a list, not one name";
-const ONE_FOR_EACH: &str = r#"write each guest on its own: `["a", "b"]` in a specification, and `a b` on the command line"#;
+const ONE_FOR_EACH: &str =
+    r#"list each guest separately: `["a", "b"]` in a specification, and `a b` on the command line"#;
 const PLACEHOLDER: &str = "it is a placeholder";
 const PADDED: &str = "the name starts or ends with a space";
 const WITHOUT_SPACES: &str = "remove the space, as in `NODE:DOMAIN`";
@@ -32,7 +33,7 @@ pub(super) fn check_guest(node: &str, domain: &str) -> Result<(), Problem> {
             "node",
             node,
             "only a colon separates a node from its domain",
-            "write `NODE:DOMAIN`",
+            "use `NODE:DOMAIN`",
         )
     } else if node == "NODE" {
         (
@@ -69,7 +70,7 @@ pub(crate) fn check_node(name: &str) -> Result<(), Problem> {
     let (reason, help) = if let Some(reason) = invalid_name_reason(name) {
         (
             reason,
-            "write the name that `crm_node --list` prints; if it is the same, rename the node",
+            "use the name that `crm_node --list` prints; if it is the same, rename the node",
         )
     } else if ["on", "off"]
         .iter()
@@ -77,12 +78,12 @@ pub(crate) fn check_node(name: &str) -> Result<(), Problem> {
     {
         (
             "the fencer reads this word as a state, not as a node",
-            "give the node another name",
+            "rename the node",
         )
     } else if !read_back {
         (
             "the fencer skips lines with the words `invalid` and `variable`",
-            "give the node another name",
+            "rename the node",
         )
     } else {
         return Ok(());
@@ -93,14 +94,14 @@ pub(crate) fn check_node(name: &str) -> Result<(), Problem> {
 /// Checks that the agent can pass the domain to `virsh`, and that it is not a numeric id, which changes at each start.
 pub(super) fn check_domain(name: &str) -> Result<(), Problem> {
     let (reason, help) = if name.is_empty() {
-        let help = "write the domain after the colon, or remove the colon";
+        let help = "add the domain after the colon, or remove the colon";
         ("the name is empty", help)
     } else if let Some(reason) = invalid_name_reason(name) {
-        (reason, "name the domain by its UUID")
+        (reason, "refer to the domain by its UUID")
     } else if name.bytes().all(|byte| byte.is_ascii_digit()) {
         (
-            "virsh reads a number as the ID of a domain, which changes at each start",
-            "write `node:domain`, with the domain's name or UUID",
+            "virsh reads a number as a domain ID, which changes on every start",
+            "use `node:domain`, with the domain's name or UUID",
         )
     } else {
         return Ok(());

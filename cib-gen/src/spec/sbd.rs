@@ -54,7 +54,7 @@ pub(super) fn parse_sbd_table(table: &Spanned<Table>, monitor: &Monitor) -> Resu
     Ok(match (&table.devices, &table.watchdog_timeout) {
         (Some(_), Some(_)) => {
             return Err(wrong(
-                "has both `devices` and `watchdog-timeout`: with a disk, a node that has lost the others keeps running",
+                "has both `devices` and `watchdog-timeout`: with a disk, a node that is cut off from the others keeps running",
             ));
         }
         (None, None) => return Err(wrong("has neither `devices` nor `watchdog-timeout`")),
@@ -83,7 +83,7 @@ fn read_disks(devices: &Spanned<Vec<Spanned<String>>>) -> Result<Vec<String>, Er
     for device in devices.get_ref() {
         let path = validate_optional_value(Some(device), check_disk)?.unwrap_or_default();
         if paths.contains(&path) {
-            let problem = Problem::Sbd("has the same disk twice");
+            let problem = Problem::Sbd("lists the same disk twice");
             return Err(problem.in_spec(Some(span_from_range(&device.span()))));
         }
         paths.push(path);

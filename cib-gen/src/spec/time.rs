@@ -9,8 +9,9 @@ use crate::diagnostic::error::Problem;
 const MIN_TIMEOUT: Duration = Duration::from_seconds(20);
 /// The longest duration: Pacemaker stores milliseconds in a signed 32-bit integer.
 const LONGEST: Duration = Duration::from_seconds(2_147_483);
-const TOO_LONG: &str = "is longer than 24 days, the limit of Pacemaker";
-const NO_WAIT: &str = "is shorter than a second: both nodes would still fence at once";
+const TOO_LONG: &str = "exceeds Pacemaker's limit of 24 days";
+const NO_WAIT: &str =
+    "is shorter than a second: both nodes would still fence each other at the same time";
 const SECOND: Duration = Duration::from_seconds(1);
 
 pub(crate) fn check_interval(text: &str) -> Result<(), Problem> {
@@ -50,7 +51,7 @@ fn check_wait(key: &'static str, text: &str) -> Result<(), Problem> {
         if time < SECOND {
             Some(NO_WAIT)
         } else if time >= DEFAULT_FENCING_TIMEOUT {
-            Some("is not shorter than 60s, the default limit for fencing")
+            Some("must be shorter than 60s, the default fencing timeout")
         } else {
             None
         }

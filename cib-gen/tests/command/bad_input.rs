@@ -72,7 +72,7 @@ fn rejects_binary_or_empty_input_files() {
         assert_fails(args, "", &["is empty"]);
         assert_fails(args, " \n\t\n", &["is empty"]);
     }
-    assert_fails(&["-"], " \n", &["no guest is named"]);
+    assert_fails(&["-"], " \n", &["no guests"]);
 }
 
 #[test]

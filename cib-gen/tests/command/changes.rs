@@ -43,7 +43,7 @@ fn next_step_fits_the_run() {
     };
     let first = stderr(&pair(""), &["--diff", "a", "b"]);
     assert!(
-        first.contains("Before you apply this, on each node: install cluster-glue"),
+        first.contains("Before you apply this, install cluster-glue"),
         "{first}"
     );
     let script = format!("\"$0\" --base - --uri {URI} a:vm-a b | cat");
@@ -138,6 +138,6 @@ fn warns_of_the_race_that_a_broken_device_hides() {
     let warnings = forced(&spec(&["a", "b"]), &base).unwrap().warnings();
     let races = warnings
         .iter()
-        .filter(|warning| warning.text.contains("fence each other"));
+        .filter(|warning| warning.text.contains("each other"));
     assert_eq!(races.count(), 1, "{warnings:?}");
 }

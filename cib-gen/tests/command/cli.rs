@@ -164,10 +164,10 @@ fn rejects_unusable_uris_and_guests() {
         &["not encrypted", "--allow-insecure"],
     );
     assert_fails(&["--uri", "qemu+ssh://h/", "a"], "", &["`/system`"]);
-    assert_fails(&["--uri", URI, "a", "A"], "", &["named twice"]);
+    assert_fails(&["--uri", URI, "a", "A"], "", &["listed twice"]);
     assert_fails(&["--uri", URI, "a b"], "", &["this is a list"]);
     assert_fails(&["--uri", URI, "on"], "", &["a state, not as a node"]);
-    assert_fails(&["--uri", URI, "a:17"], "", &["changes at each start"]);
+    assert_fails(&["--uri", URI, "a:17"], "", &["as a domain ID"]);
 }
 
 #[test]
@@ -209,7 +209,7 @@ fn spec_errors_show_location() {
     assert_fails(
         &["-"],
         &spec("guests = [\"a\", \"a\"]"),
-        &["named twice", "<stdin>:3:16"],
+        &["listed twice", "<stdin>:3:16"],
     );
     assert_fails(
         &["-"],

@@ -61,7 +61,7 @@ fn discovered_guests_equal_listed_guests() {
     );
 
     let both = discover(&host, &["--discover", HOST, "--discover", AGAIN]);
-    refused(&both, &["`db` of the node `db` exists on", HOST, AGAIN]);
+    refused(&both, &["`db` for node `db` exists on", HOST, AGAIN]);
     let ran = discover(&host, &["--discover", HOST, "--match", "x*"]);
     refused(&ran, &["`db`, `web1`, `web2`"]);
     let ran = discover(&host, &["--discover", "test+tcp://192.0.2.1/default"]);
@@ -124,7 +124,7 @@ fn discovered_hypervisors_fence_live_cluster() {
     };
     let generated = generate(&["--uuid"]);
     assert_eq!(generated.code, 0, "{generated:?}");
-    let said = "ignored domains, because no cluster node has their name: `printer`";
+    let said = "skipped domains that do not match a cluster node name: `printer`";
     assert!(generated.stderr.contains(said), "{generated:?}");
     assert!(
         !generated.stderr.contains("no fence device can fence"),
@@ -147,14 +147,12 @@ fn discovered_hypervisors_fence_live_cluster() {
         "virsh -q -c lxc:/// destroy a2; virsh -q -c lxc:/// dumpxml --inactive a2 >/run/a2.xml; virsh -q -c lxc:/// undefine a2; virsh -q -c lxc:/// create /run/a2.xml",
     );
     let generated = generate(&[]);
-    let warning = "warning: ignored transient domains, because they cannot be started again after a stop: `a2`";
+    let warning =
+        "warning: skipped transient domains, which cannot be restarted once stopped: `a2`";
     assert!(generated.stderr.contains(warning), "{generated:?}");
     assert!(
         generated.stderr.contains("no fence device can fence `a2`"),
         "{generated:?}"
     );
-    refused(
-        &generate(&["a2:a2"]),
-        &["`a2` of the node `a2` is transient"],
-    );
+    refused(&generate(&["a2:a2"]), &["`a2` for node `a2` is transient"]);
 }

@@ -60,7 +60,7 @@ fn refuses_device_with_error() {
     let stopped = base("", "", "", "", "").replace("</primitive>", &own);
     refused(
         &merge(&stopped),
-        &["`b` could not be fenced", "`fence-b` is disabled"],
+        &["fencing `b` would fail", "`fence-b` is disabled"],
     );
 }
 

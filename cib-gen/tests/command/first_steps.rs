@@ -55,8 +55,8 @@ fn names_the_slip_in_a_specification() {
         (good.replace('"', "”"), "typographic quotes"),
         (good.replace("lxc+", ""), "the driver before the transport"),
         (good.replace(" =", ":"), "not YAML"),
-        (good.replace("\", \"", ", "), "each guest on its own"),
-        (good.replace("n1", "n1=vm1"), "write `NODE:DOMAIN`"),
+        (good.replace("\", \"", ", "), "each guest separately"),
+        (good.replace("n1", "n1=vm1"), "use `NODE:DOMAIN`"),
         (good.replace("n1", "n1: vm1"), "remove the space"),
     ] {
         refused(&cib_gen(&["--new", "-"], &text), &[advice]);
@@ -67,12 +67,12 @@ fn names_the_slip_in_a_specification() {
 fn names_the_slip_in_a_guest() {
     let base = cib(["", &nodes(&["web1", "web2"]), "", ""]);
     for (guest, advice) in [
-        ("ct-web1:web1", "write the node first: `web1:ct-web1`"),
-        ("ct-web1", "write `web1:ct-web1`"),
-        ("vm17", "if `vm17` is a domain, write `NODE:vm17`"),
+        ("ct-web1:web1", "put the node first: `web1:ct-web1`"),
+        ("ct-web1", "use `web1:ct-web1`"),
+        ("vm17", "if `vm17` is a domain, use `NODE:vm17`"),
         ("wbe1", "did you mean `web1`?"),
         ("web3", "help: if the node is new"),
-        ("web1,web2", "each guest on its own"),
+        ("web1,web2", "each guest separately"),
     ] {
         refused(
             &cib_gen(&["--base", "-", "--uri", URI, guest], &base),

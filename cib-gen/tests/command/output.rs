@@ -247,7 +247,7 @@ fn inexpressible_change_fails_without_output() {
     let ran = cib_gen(&args, base);
     assert_eq!((ran.code, &*ran.stdout), (2, ""), "{ran:?}");
     for words in [
-        "error: the format `crmsh` cannot express",
+        "error: the `crmsh` format cannot express",
         "in `primitive` `fence-a`",
         "help: use the format `patch`, `xml` or `configuration`",
     ] {

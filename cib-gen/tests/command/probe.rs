@@ -373,7 +373,7 @@ fn probe_and_checklist_reject_invalid_spec() {
         (
             &["checklist", "--base", "-", "-"],
             "",
-            "only one file can be stdin",
+            "only one file can be read from stdin",
         ),
         (&["checklist"], "", "a specification or `--uri`"),
     ] {

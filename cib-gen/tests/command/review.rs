@@ -46,7 +46,7 @@ fn only_replacement_is_refused_during_action() {
         let base = with_status(&pair(), &(online(0, "a", status) + &online(1, "b", "")));
         cib_gen(&[&["--base", "-", "--uri", URI], flags].concat(), &base)
     };
-    let harm = "`start` of `web` is in progress";
+    let harm = "`start` action on `web` is in progress";
 
     for format in Format::ALL {
         let ran = run(&pending("start"), &["--format", format.name()]);

@@ -116,7 +116,7 @@ fn skips_domains_that_are_not_nodes() {
         let ran = run(files.path(), &args);
         assert_eq!(values(&ran, "hostlist"), ["web"], "{known:?}");
         for said in [
-            "note: ignored domains, because no cluster node has their name: `printer`\n",
+            "note: skipped domains that do not match a cluster node name: `printer`\n",
             "warning: no fence device can fence `away`\n",
         ] {
             assert!(ran.stderr.contains(said), "{known:?}: {}", ran.stderr);
@@ -125,7 +125,7 @@ fn skips_domains_that_are_not_nodes() {
         refused(
             &run(files.path(), &args),
             &[
-                "no domain has the name of a cluster node",
+                "no domain name matches a cluster node",
                 "`WEB`, `away`",
                 "`printer`",
             ],
@@ -154,7 +154,7 @@ fn invalid_domain_file_error_shows_location() {
         (
             "vm.xml",
             &[
-                "the type `kvm`: the driver `lxc`",
+                "type `kvm`, which the URI's `lxc` driver",
                 "vm.xml:1:15",
                 "`qemu` or `ch`",
             ][..],
@@ -179,7 +179,7 @@ fn invalid_domain_file_error_shows_location() {
             "text.xml",
             &["does not describe a libvirt domain", "text.xml:1:1"],
         ),
-        ("again.xml", &["`web` is repeated", "again.xml:2:9"]),
+        ("again.xml", &["`web` is listed twice", "again.xml:2:9"]),
         ("missing.xml", &["cannot read missing.xml"]),
         ("web:web", &["is read as a file"]),
     ] {
@@ -199,7 +199,7 @@ fn mapping_to_missing_domain_suggests_name() {
     refused(
         &with("web:vm-wbe"),
         &[
-            "the domain `vm-wbe` of the node `web` does not exist",
+            "domain `vm-wbe` for node `web` does not exist",
             "did you mean `vm-web`?",
         ],
     );
@@ -211,7 +211,7 @@ fn mapping_to_missing_domain_suggests_name() {
         &with("web"),
         &["`web` does not assign a domain", "`NODE:DOMAIN`"],
     );
-    refused(&with("web:"), &["the domain `` of the node `web`"]);
+    refused(&with("web:"), &["domain `` for node `web`"]);
 }
 
 #[test]
@@ -289,7 +289,8 @@ fn discovers_sorted_guests_on_several_hypervisors() {
     let ran = run(folder.path(), &both);
     assert_eq!(values(&ran, "hostlist"), ["web1", "web2", "db"]);
     assert_eq!(values(&ran, "hypervisor_uri"), [URI, URI, QEMU]);
-    let warning = "warning: ignored transient domains, because they cannot be started again after a stop: `web3`";
+    let warning =
+        "warning: skipped transient domains, which cannot be restarted once stopped: `web3`";
     assert!(ran.stderr.contains(warning), "{ran:?}");
     let matching = [&both[..], &["--match", "web[12]", "--uuid", "-q"]].concat();
     let ran = run(folder.path(), &matching);
@@ -305,7 +306,7 @@ fn discovers_sorted_guests_on_several_hypervisors() {
     let transient = [&both[..], &["w:web3"]].concat();
     refused(
         &run(folder.path(), &transient),
-        &["`web3` of the node `w` is transient"],
+        &["`web3` for node `w` is transient"],
     );
 }
 
@@ -347,7 +348,8 @@ fn discovery_can_be_saved_as_spec() {
         &["spec", "--discover", URI, "--base", "cib.xml"],
     );
     assert_eq!(certain.stdout, text("web1", "web2"));
-    let transient = "warning: ignored transient domains, because they cannot be started again after a stop: `web3`";
+    let transient =
+        "warning: skipped transient domains, which cannot be restarted once stopped: `web3`";
     assert!(plain.stderr.starts_with(transient), "{plain:?}");
     for args in [
         &["spec"][..],
@@ -367,7 +369,7 @@ fn rejects_domain_on_two_hypervisors() {
     refused(
         &ran,
         &[
-            "`web` of the node `web` exists on",
+            "`web` for node `web` exists on",
             URI,
             QEMU,
             "virsh undefine",
@@ -377,7 +379,7 @@ fn rejects_domain_on_two_hypervisors() {
         folder.path(),
         &["--discover", URI, "--discover", "lxc+ssh://192.168.122.1"],
     );
-    refused(&ran, &["is repeated"]);
+    refused(&ran, &["is listed twice"]);
 }
 
 #[test]

@@ -9,14 +9,14 @@ fn summarizes_a_new_configuration() {
     let expected = "\
 changes  adds 2 fence devices (`fence-a`, `fence-b`) and 2 bans; enables fencing
 fencing  2 of 2 nodes can be fenced
-quorum   assumes `two_node` or a quorum device; `--corosync FILE` checks that
-split    `a` survives, and fences `b`
+quorum   assumes `two_node` or a quorum device; pass `--corosync FILE` to check
+split    `a` survives and fences `b`
 
 note: all fencing depends on `192.168.122.1`: if it cannot be reached, no node can be fenced
-  help: distribute the nodes over several hosts, and give each a `second-level`
-note: this is a new configuration: with `--scope configuration`, `cibadmin --replace` deletes all resources and nodes of a cluster; to add the fencing to one, use `--live`, `--base FILE`, or `--base -` for stdin
+  help: spread the nodes across several hosts, and give each host a `second-level`
+note: this is a new configuration: loading it with `cibadmin --replace --scope configuration` deletes all resources and nodes; to add fencing to an existing cluster, use `--live`, `--base FILE`, or `--base -` for stdin
 
-Before you apply this, on each node: install cluster-glue and virsh, and run `cib-gen probe` with the same guests.
+Before you apply this, install cluster-glue and virsh on each node, then run `cib-gen probe` with the same guests there.
 ";
     assert_eq!(ran.stderr, expected);
 
@@ -110,11 +110,11 @@ fn refuses_parameters_that_the_agent_rejects() {
     };
     refused(
         &cib_gen(&["-"], &spec("fence_xvm", "", "timeout = '30s'")),
-        &["`timeout`", "help: write `30`"],
+        &["`timeout`", "`30`"],
     );
     refused(
         &cib_gen(&["-"], &spec("fence_virsh", "?keyfile=~/key", "")),
-        &["help: write `/root/key`"],
+        &["`/root/key`"],
     );
 }
 
@@ -155,7 +155,7 @@ fn refuses_a_ban_that_leaves_a_guest_unfenceable() {
         "a",
         "b",
     ];
-    refused(&cib_gen(&args, &base), &["`b` could not be fenced"]);
+    refused(&cib_gen(&args, &base), &["fencing `b` would fail"]);
 }
 
 #[test]
@@ -214,7 +214,7 @@ fn names_risk_of_hypervisor_without_second_level() {
         });
         let ran = cib_gen(&["-"], &hosts.concat());
         assert_eq!(ran.code, 0, "{}", ran.stderr);
-        let risk = "note: `a`, `b` cannot be fenced if their hypervisor fails";
+        let risk = "note: `a` and `b` cannot be fenced if their hypervisor fails";
         assert_eq!(ran.stderr.contains(risk), has_risk, "{}", ran.stderr);
     }
 }
@@ -230,7 +230,8 @@ fn risk_names_every_guest() {
     let spec = host_table("h1", "guests = ['a', 'b']") + &host_table("h2", "guests = ['c']");
     let ran = cib_gen(&["-"], &spec);
     assert!(
-        ran.stderr.contains("note: `a`, `b`, `c` cannot be fenced"),
+        ran.stderr
+            .contains("note: `a`, `b` and `c` cannot be fenced"),
         "{ran:?}"
     );
 }

@@ -41,7 +41,7 @@ fn old_host_loses_its_second_level() {
         let after =
             merge_into(&with_boards(&[("h9", "'a'"), ("h2", "'b', 'c'")]), &before).unwrap();
         assert!(!after.document.contains("h1"), "{}", after.document);
-        assert!(note_text(&after).contains("`fence-host-h1` is removed"));
+        assert!(note_text(&after).contains("removing `fence-host-h1`"));
         assert_eq!(findings(&after.document), [""; 0]);
     }
 }
@@ -63,7 +63,7 @@ fn refuses_users_device_for_another_machine() {
     let spec = parsed_spec(&host_table("h1", "guests = ['a:a']"));
     for (host, map, reason) in [
         ("h2", "a:a", "through `h2`"),
-        ("h1", "a:old", "the domain `old`"),
+        ("h1", "a:old", "domain `old`"),
     ] {
         let own = device("own", &[("ip", host), ("pcmk_host_map", map)], "")
             .replace("external/libvirt", "fence_virsh");
@@ -136,11 +136,5 @@ fn second_level_without_outlet_asks_for_plug() {
         &format!("guests = ['a']\n{}", board("h1").replace("ipmilan", "apc")),
     );
     let error = merge_into(&parsed_spec(&table), &base("", "")).unwrap_err();
-    assert!(
-        error
-            .problem
-            .help()
-            .unwrap()
-            .starts_with("write `plug` beside `agent`")
-    );
+    assert!(error.problem.help().unwrap().starts_with("set `plug`"));
 }

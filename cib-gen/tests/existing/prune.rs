@@ -152,12 +152,12 @@ fn refuses_to_prune_referenced_device() {
         (
             "<constraints>",
             r#"<rsc_location id="u" rsc="fence-c" node="b" score="5"/>"#,
-            "rsc_location `u` refers to `fence-c`",
+            "rsc_location `u` still refers to `fence-c`",
         ),
         (
             "<constraints>",
             r#"<rsc_location id="u" node="b" score="5"><resource_set id="us"><resource_ref id="fence-c"/></resource_set></rsc_location>"#,
-            "resource_ref `us` refers to `fence-c`",
+            "resource_ref `us` still refers to `fence-c`",
         ),
         (
             "<constraints>",
@@ -182,7 +182,7 @@ fn refuses_to_prune_referenced_device() {
         (
             end,
             r#"<acls><acl_role id="r"><acl_permission id="u" kind="read" reference="fence-c-params"/></acl_role></acls>"#,
-            "acl_permission `u` refers to `fence-c-params`",
+            "acl_permission `u` still refers to `fence-c-params`",
         ),
         (
             end,
@@ -197,7 +197,7 @@ fn refuses_to_prune_referenced_device() {
         (
             "<resources>",
             r#"<primitive id="u" class="stonith" type="fence_dummy"><operations id-ref="fence-c-monitor"/></primitive>"#,
-            "operations `u` refers to `fence-c-monitor`",
+            "operations `u` still refers to `fence-c-monitor`",
         ),
     ] {
         let base = if behind == end {

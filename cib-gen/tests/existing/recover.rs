@@ -178,7 +178,7 @@ fn recovers_foreign_devices_and_notes_differences() {
     );
     let text = found.to_toml();
     assert!(
-        text.starts_with("# a merge into the original configuration would fail: "),
+        text.starts_with("# merging this into the original configuration would fail: "),
         "{text}"
     );
     assert!(
@@ -249,7 +249,7 @@ fn recovers_fence_virt_transport() {
     let error = recovered(&cib([ON, "", &virt(("ipaddr", "h1")), ""])).unwrap_err();
     assert_eq!(
         error.to_string(),
-        "a specification cannot express the fence device `st`: its `ipaddr` is `h1`, and the agent connects only to IP addresses"
+        "cannot convert fence device `st` to a specification: its `ipaddr` is `h1`, and the agent connects only to IP addresses"
     );
     // The device's id has the host name, while `ipaddr` has the address.
     let text = r#"[[hypervisor]]
@@ -307,8 +307,7 @@ fn omits_and_notes_secrets() {
     assert!(found.notes.contains(&secret("login")), "{found:?}");
     let text = found.to_toml();
     assert!(
-        !text.contains("hunter2")
-            && text.contains("# the secret `passwd` of `fence-a` is not in the specification"),
+        !text.contains("hunter2") && text.contains("# `fence-a` has a secret `passwd`"),
         "{text}"
     );
     let uri = base.replace("lxc+ssh://h/", "lxc+ssh://root:hunter2@h/");
@@ -329,7 +328,7 @@ fn rejects_or_notes_inexpressible_devices() {
     let error = recovered(&cib([ON, "", &local, ""])).unwrap_err();
     assert!(
         error.to_string().starts_with(
-            "a specification cannot express the fence device `st-a`: the URI `lxc:///` is local"
+            "cannot convert fence device `st-a` to a specification: the URI `lxc:///` is local"
         ),
         "{error}"
     );

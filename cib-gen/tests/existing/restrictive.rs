@@ -200,7 +200,7 @@ fn does_not_start_device_that_the_user_stopped() {
     assert!(matches!(problem, Problem::Unfenceable { .. }));
     assert_eq!(
         problem.help().unwrap(),
-        "set `target-role` to `Started` in `fence-a`"
+        "set `target-role=Started` on `fence-a`"
     );
 }
 

@@ -280,7 +280,7 @@ fn forgotten_domain_is_refused_with_its_name() {
     for base in [&ours, &pair(&virsh("a", &[]))] {
         let error = merge_into(&spec(&["a", "b"]).adopting().pruning(), base).unwrap_err();
         assert!(
-            error.problem.help().unwrap().starts_with("write `a:vm-a`"),
+            error.problem.help().unwrap().starts_with("use `a:vm-a`"),
             "{error}"
         );
     }

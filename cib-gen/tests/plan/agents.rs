@@ -87,7 +87,7 @@ fn rejects_managed_parameters_with_span() {
             SSH,
             &format!("parameters = {{ {name} = \"x\" }}"),
         ));
-        assert_eq!(message, format!("the parameter `{name}` is set by cib-gen"));
+        assert_eq!(message, format!("parameter `{name}` is set by cib-gen"));
         assert!(help.contains(helps), "{help}");
         assert_eq!(place, name);
     }
@@ -99,7 +99,7 @@ fn rejects_managed_parameters_with_span() {
         ));
         assert_eq!(
             message,
-            format!("the parameter `{name}` does not reach the agent")
+            format!("parameter `{name}` does not reach the agent")
         );
         assert!(help.contains("pcmk_"), "{help}");
         assert_eq!(place, name);
@@ -133,7 +133,7 @@ fn rejects_misspelt_and_notes_unknown_parameters() {
             &format!("parameters = {{ {wrong} = \"x\" }}"),
         ));
         assert!(
-            message.contains("is not a parameter of a fence device"),
+            message.contains("is not a fence device parameter"),
             "{message}"
         );
     }
@@ -142,9 +142,7 @@ fn rejects_misspelt_and_notes_unknown_parameters() {
         SSH,
         "parameters = { frobnicate = \"x\" }",
     ));
-    assert!(
-        said[0].starts_with("cib-gen does not know the parameter `frobnicate` of `fence_virsh`")
-    );
+    assert!(said[0].starts_with("`frobnicate` is not a known `fence_virsh` parameter"));
 }
 
 #[test]
@@ -156,12 +154,9 @@ fn rejects_invalid_parameter_values() {
             &format!("parameters = {{ key_file = {value} }}"),
         ))
     };
-    assert_eq!(value("\"\"").0, "the parameter `key_file` has no value");
+    assert_eq!(value("\"\"").0, "parameter `key_file` has no value");
     let (message, _, place) = value(r#""/etc/a\nplug=b""#);
-    assert_eq!(
-        message,
-        "the parameter `key_file` has a value with a control character"
-    );
+    assert_eq!(message, "parameter `key_file` contains a control character");
     assert_eq!(place, r#""/etc/a\nplug=b""#);
     assert!(value("\"****\"").0.contains("asterisks"));
     let (message, _, place) = value("7");
@@ -182,7 +177,7 @@ fn accepts_secret_with_redacted_warning() {
     assert_eq!(
         said,
         [
-            "everyone who can read the configuration can read `password` of `fence_virsh` for `h1`; use `password_script`, a command that prints the password on every node"
+            "the `fence_virsh` device for `h1` stores `password` in plain text: anyone who can read the configuration can see it; use `password_script`, a command that prints the password on every node"
         ]
     );
     let wrong = text.replace("hunter2", "hunter2\\u0007");
@@ -225,8 +220,8 @@ fn fence_virsh_requires_credentials() {
 fn fence_virsh_rejects_unusable_uri_parts() {
     let uri = |uri: &str| refused(&spec("fence_virsh", uri, "")).0;
     assert!(uri("qemu+tls://h1/system").contains("does not use ssh"));
-    assert!(uri("lxc+ssh://h1/?keyfile=/a%20b").contains("cannot be part of a command"));
-    assert!(uri("lxc+ssh://a%20b@h1/?keyfile=/a").contains("cannot be part of a command"));
+    assert!(uri("lxc+ssh://h1/?keyfile=/a%20b").contains("cannot be used on a command line"));
+    assert!(uri("lxc+ssh://a%20b@h1/?keyfile=/a").contains("cannot be used on a command line"));
     assert!(uri("lxc+ssh://h1/?keyfile=/a&keyfile=/b").contains("more than one"));
     let said = notes(&spec(
         "fence_virsh",
@@ -242,14 +237,14 @@ fn ssh_options_require_expected_prompt() {
     let (message, help, _) = refused(&spec("fence_virsh", SSH, &options("\"-x\"")));
     assert_eq!(
         message,
-        "the parameter `ssh_options` lacks the prompt that the agent waits for"
+        "parameter `ssh_options` lacks the prompt that the agent waits for"
     );
     assert!(
         help.contains(r#"`-x -t '/bin/bash -c "LIBVIRT_DEFAULT_URI=lxc:/// LC_ALL=C PS1="#),
         "{help}"
     );
     let whole = help
-        .trim_start_matches("write it as `")
+        .trim_start_matches("change it to `")
         .trim_end_matches('`');
     assert_eq!(
         notes(&spec(
@@ -290,7 +285,7 @@ fn fence_virt_agents_ignore_uri_transport() {
         for (uri, wrong) in [
             ("lxc:///", "is local"),
             ("test+ssh://h1/default", "only simulates"),
-            ("qemu+ssh://h1/", "write the path `/system`"),
+            ("qemu+ssh://h1/", "set the URI's path to `/system`"),
         ] {
             let (message, help, _) = refused(&spec(agent, uri, ""));
             assert!(
@@ -377,7 +372,7 @@ fn fence_virt_requires_ip_address() {
             &format!("parameters = {{ {name} = \"{wrong}\" }}"),
         ));
         assert!(
-            message.starts_with(&format!("the parameter `{name}` is not ")),
+            message.starts_with(&format!("parameter `{name}` is not ")),
             "{message}"
         );
         let right = help.rsplit('`').nth(1).unwrap();
@@ -413,7 +408,7 @@ fn local_transport_needs_vm_and_single_host() {
     ));
     assert_eq!(
         message,
-        "the parameter `vsock` requires a device that containers do not have"
+        "parameter `vsock` requires a device that containers do not have"
     );
     assert!(help.contains("over TCP") && place == "\"lxc+ssh://h1/\"");
     let one = spec(
@@ -441,7 +436,7 @@ fn shared_layout_rejects_duplicates_and_guest_monitors() {
     let (message, _, place) = refused(&twice);
     assert_eq!(
         message,
-        "the hypervisor `H1` is repeated: one fence device fences all its guests"
+        "hypervisor `H1` is listed twice, but all its guests share one fence device"
     );
     assert_eq!(place, "\"lxc+ssh://H1/\"");
     assert!(Spec::from_toml(&twice.replace(shared, ""), Encryption::Required).is_ok());
@@ -452,8 +447,8 @@ fn shared_layout_rejects_duplicates_and_guest_monitors() {
     };
     for key in ["monitor-interval", "monitor-timeout"] {
         let (message, help, place) = refused(&own(key));
-        assert!(message.starts_with(&format!("`{key}` of `a` would have no effect")));
-        assert!(help.contains("for the hypervisor"));
+        assert!(message.starts_with(&format!("`{key}` would have no effect for `a`")));
+        assert!(help.contains("on the hypervisor"));
         assert_eq!(place, "\"90s\"");
         assert!(Spec::from_toml(&own(key).replace(shared, ""), Encryption::Required).is_ok());
     }

@@ -238,7 +238,7 @@ fn quorum_policy_name_follows_release() {
     let error = for_release("demote", "2.0.4").unwrap_err();
     assert_eq!(
         error.to_string(),
-        "Pacemaker 2.0.4 does not support the `no-quorum-policy` `demote`"
+        "Pacemaker 2.0.4 does not support `demote` for `no-quorum-policy`"
     );
     let known = "`stop`, `freeze`, `ignore`, `suicide`";
     assert!(error.problem.help().unwrap().contains(known));
@@ -273,7 +273,7 @@ fn notes_host_with_half_the_members() {
     assert_eq!(four(Some(&tie_breaker)), []);
     assert_eq!(
         said[0].to_string(),
-        "the cluster of 4 nodes loses quorum if `h1` or `h2` fails: distribute the nodes evenly over the hosts, with a quorum device on a further host"
+        "this 4-node cluster loses quorum if `h1` or `h2` fails: distribute the nodes evenly over the hosts, with a quorum device on a further host"
     );
 }
 

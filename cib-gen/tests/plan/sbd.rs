@@ -177,5 +177,5 @@ fn rejects_invalid_sbd_settings_with_span() {
     let second = format!(
         "{GUESTS}second-level = {{ agent = \"fence_ipmilan\", parameters = {{ ip = \"bmc\" }} }}\n"
     );
-    assert!(refused(DISKS, &second).0.contains("`b` has both"));
+    assert!(refused(DISKS, &second).0.contains("`b` cannot use both"));
 }

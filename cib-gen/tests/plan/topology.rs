@@ -396,12 +396,9 @@ fn rejects_invalid_second_level_with_span() {
         assert!(!message.contains('\u{7}'), "{message:?}");
     }
     let (message, _) = replaced("bmc1", "bmc2");
-    assert!(message.contains("`h1` and `h2` are the same"), "{message}");
+    assert!(message.contains("`h1` and `h2` have the same"), "{message}");
     let (message, _) = replaced("@h2", "@H1");
-    assert!(
-        message.contains("differ: both names are the same machine"),
-        "{message}"
-    );
+    assert!(message.contains("are the same machine"), "{message}");
 }
 
 #[test]
@@ -411,7 +408,7 @@ fn suggests_fix_for_misspelt_second_level() {
         (problem.to_string(), problem.help().unwrap())
     };
     let (message, help) = helped("fence_ipmilan", "fence_ipmlan");
-    assert_eq!(message, "the agent `fence_ipmlan` is unknown");
+    assert_eq!(message, "agent `fence_ipmlan` is unknown");
     assert_eq!(help, "did you mean `fence_ipmilan`?");
     let (_, help) = helped("ip =", "lanpuls = \"1\", ip =");
     assert_eq!(help, "did you mean `lanplus`?");
@@ -431,7 +428,7 @@ fn accepts_unknown_second_level_parameters() {
     assert_eq!(
         notes,
         [
-            "cib-gen does not know the parameter `frobnicate` of `fence_ipmilan`: check that your version supports it"
+            "`frobnicate` is not a known `fence_ipmilan` parameter: check that your version of the agent supports it"
         ]
     );
     // A custom agent has no known parameters, so there is no note.
@@ -464,7 +461,8 @@ fn warns_about_secret_without_showing_it() {
         .find(|note| matches!(note, Note::Secret { .. }));
     let words = note.unwrap().to_string();
     assert!(
-        words.contains("`password` of `fence_ipmilan` for `h1`") && !words.contains("hunter2"),
+        words.contains("`fence_ipmilan` device for `h1` stores `password`")
+            && !words.contains("hunter2"),
         "{words}"
     );
 }

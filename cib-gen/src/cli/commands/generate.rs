@@ -25,7 +25,7 @@ pub(in crate::cli) fn run(
     let context = files.context(arguments.pacemaker);
     if arguments.check && context.base.is_none() {
         return Err(Failure::Usage(
-            "`--check` compares with a configuration: add `--base FILE` or `--live`",
+            "`--check` needs a configuration to compare with: add `--base FILE` or `--live`",
         ));
     }
     let path = arguments.cluster.base.as_ref();

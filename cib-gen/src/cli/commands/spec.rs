@@ -99,7 +99,7 @@ fn next_step(arguments: &SpecArguments, is_insecure: bool) -> [String; 2] {
     };
     let flag = if is_insecure { " --allow-insecure" } else { "" };
     [
-        "With the specification in cluster.toml, preview the changes:".to_owned(),
+        "Save the specification as cluster.toml, then preview the changes:".to_owned(),
         format!("cib-gen {base}{flag} --adopt --diff cluster.toml"),
     ]
 }

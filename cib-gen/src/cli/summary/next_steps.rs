@@ -43,11 +43,16 @@ pub(super) fn sentences(
             Some(file) => format!("Wrote {}. Before you apply it", file.to_string_lossy()),
             None => "Before you apply this".to_owned(),
         };
+        let place = if packages.is_some() {
+            "there"
+        } else {
+            "on each node"
+        };
         let install = packages
-            .map(|packages| format!("install {packages}, and "))
+            .map(|packages| format!("install {packages} on each node, then "))
             .unwrap_or_default();
         sentences.push(format!(
-            "{start}, on each node: {install}{}.",
+            "{start}, {install}{} {place}.",
             arguments.source.probe_advice()
         ));
     }

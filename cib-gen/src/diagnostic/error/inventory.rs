@@ -12,7 +12,7 @@ pub enum InventoryProblem {
     #[error("the file does not describe a libvirt domain")]
     NoDomainFile,
     /// The file is libvirt's runtime state of a domain, not its definition.
-    #[error("the file has the state of a running domain, not its definition")]
+    #[error("the file contains the state of a running domain, not its definition")]
     State,
     /// The domain has no name.
     #[error("the domain has no name")]
@@ -21,9 +21,7 @@ pub enum InventoryProblem {
     #[error("the domain has {}", describe_type(.0))]
     Type(String),
     /// The domain type belongs to another driver than the URI's.
-    #[error(
-        "the domain has the type `{kind}`: the driver `{driver}` of the URI does not manage it"
-    )]
+    #[error("the domain has type `{kind}`, which the URI's `{driver}` driver does not manage")]
     OtherDriver {
         /// The domain type.
         kind: String,
@@ -41,7 +39,7 @@ pub enum InventoryProblem {
         first: String,
     },
     /// A hypervisor is listed twice.
-    #[error("the hypervisor of `{}` is repeated", redact_uri(.0))]
+    #[error("hypervisor `{}` is listed twice", redact_uri(.0))]
     HypervisorTwice(String),
     /// The hypervisors have no domains.
     #[error("no domain is defined on {}", quoted_list(.0))]
@@ -68,7 +66,7 @@ pub enum InventoryProblem {
     #[error("`{0}` does not assign a domain to a node")]
     NoMapping(String),
     /// A mapping refers to a domain that does not exist.
-    #[error("the domain `{domain}` of the node `{node}` does not exist")]
+    #[error("domain `{domain}` for node `{node}` does not exist")]
     NoSuchDomain {
         /// The node name.
         node: String,
@@ -78,7 +76,7 @@ pub enum InventoryProblem {
         known: Vec<String>,
     },
     /// Two nodes are mapped to the same domain.
-    #[error("the nodes `{first}` and `{second}` have the same domain `{domain}`")]
+    #[error("`{first}` and `{second}` both use domain `{domain}`")]
     DomainTwice {
         /// The shared domain.
         domain: String,
@@ -89,7 +87,7 @@ pub enum InventoryProblem {
     },
     /// A node's domain exists on several hypervisors.
     #[error(
-        "the domain `{domain}` of the node `{node}` exists on several hypervisors: {}",
+        "domain `{domain}` for node `{node}` exists on several hypervisors: {}",
         quoted_list(uris)
     )]
     OnSeveral {
@@ -101,7 +99,7 @@ pub enum InventoryProblem {
         uris: Vec<String>,
     },
     /// Several domains match a node's name.
-    #[error("several domains match the node `{node}`: {}", quoted_list(domains))]
+    #[error("several domains match node `{node}`: {}", quoted_list(domains))]
     Alike {
         /// The node name.
         node: String,
@@ -110,7 +108,7 @@ pub enum InventoryProblem {
     },
     /// A mapped domain is transient, so it cannot be started again after fencing.
     #[error(
-        "the domain `{domain}` of the node `{node}` is transient: it cannot be started again after a stop"
+        "domain `{domain}` for node `{node}` is transient: it cannot be restarted once stopped"
     )]
     Transient {
         /// The domain name.
@@ -119,13 +117,13 @@ pub enum InventoryProblem {
         node: String,
     },
     /// The domains of all nodes are transient.
-    #[error("the domains of the nodes are transient ({}): they cannot be started again after a stop", abbreviated_list(.0))]
+    #[error("the nodes' domains are transient ({}): they cannot be restarted once stopped", abbreviated_list(.0))]
     AllTransient(Vec<String>),
     /// A domain's UUID is required but unknown.
-    #[error("the UUID of the domain `{0}` is unknown")]
+    #[error("domain `{0}` has no known UUID")]
     NoUuid(String),
     /// No domain matches a cluster node.
-    #[error("no domain has the name of a cluster node")]
+    #[error("no domain name matches a cluster node")]
     NoNodes {
         /// The names of the cluster nodes.
         nodes: Vec<String>,
@@ -148,25 +146,25 @@ impl InventoryProblem {
                 let types = cib_model::facts::domain_types();
                 let types = types.iter().map(|known| known.name);
                 did_you_mean(kind, types)
-                    .unwrap_or_else(|| "use a type of libvirt, such as `lxc`, `kvm`, `qemu` or `xen`".to_owned())
+                    .unwrap_or_else(|| "use a libvirt domain type, such as `lxc`, `kvm`, `qemu` or `xen`".to_owned())
             }
             Self::OtherDriver { right, .. } if right.is_empty() => {
-                "convert the domain to another type: no current driver of libvirt manages this one".to_owned()
+                "convert the domain to another type: no current libvirt driver manages this one".to_owned()
             }
             Self::OtherDriver { right, .. } => {
                 format!("use the URI of the hypervisor that has this domain; its driver is {}", quoted_alternatives(right))
             }
-            Self::FileTwice { .. } => "name each domain once".to_owned(),
-            Self::HypervisorTwice(_) => "name the hypervisor once".to_owned(),
+            Self::FileTwice { .. } => "list each domain only once".to_owned(),
+            Self::HypervisorTwice(_) => "list the hypervisor only once".to_owned(),
             Self::NoDomains(_) => {
-                "check the URI with `virsh -c URI list --all`; the path `/session` has the domains of a user".to_owned()
+                "check the URI with `virsh -c URI list --all`; the path `/session` shows a user's own domains".to_owned()
             }
             Self::Pattern { .. } => {
-                "use `*`, `?`, `[abc]` and `[!abc]`, as in patterns for file names".to_owned()
+                "use `*`, `?`, `[abc]` and `[!abc]`, as in file name patterns".to_owned()
             }
             Self::NothingMatches { known, .. } => format!("use one of the existing domains: {}", abbreviated_list(known)),
             Self::NoMapping(_) => {
-                "write `NODE:DOMAIN` if the names of node and domain differ; use `--match` to select domains".to_owned()
+                "pass `NODE:DOMAIN` if the node and domain names differ; use `--match` to select domains".to_owned()
             }
             Self::NoSuchDomain { domain, known, .. } => {
                 did_you_mean(domain, known.iter().map(String::as_str))
@@ -174,17 +172,17 @@ impl InventoryProblem {
             }
             Self::DomainTwice { .. } => "give each node its own domain: `NODE:DOMAIN`".to_owned(),
             Self::OnSeveral { .. } => {
-                "add `--migrating` if the guests move between these hypervisors, or else remove the old definition with `virsh undefine`; for two domains with the same name, write `NODE:UUID`".to_owned()
+                "add `--migrating` if the guests move between these hypervisors, or else remove the old definition with `virsh undefine`; for two domains with the same name, use `NODE:UUID`".to_owned()
             }
             Self::Alike { .. } => "choose one domain: `NODE:DOMAIN`".to_owned(),
             Self::Transient { .. } | Self::AllTransient(_) => {
-                "define the domain: `virsh dumpxml DOMAIN > FILE`, `virsh define FILE`".to_owned()
+                "make the domain persistent: run `virsh dumpxml DOMAIN > FILE`; then `virsh define FILE`".to_owned()
             }
             Self::NoUuid(_) => {
                 "remove `--uuid`, or save the file again with `virsh dumpxml`".to_owned()
             }
             Self::NoNodes { nodes, domains } => format!(
-                "write `NODE:DOMAIN` for each node; nodes: {}; domains: {}",
+                "pass `NODE:DOMAIN` for each node; nodes: {}; domains: {}",
                 abbreviated_list(nodes),
                 abbreviated_list(domains)
             ),
@@ -196,15 +194,15 @@ fn describe_type(kind: &str) -> String {
     if kind.is_empty() {
         "no type".to_owned()
     } else {
-        format!("the type `{kind}`, which libvirt does not support")
+        format!("type `{kind}`, which libvirt does not support")
     }
 }
 
 fn duplicate_message(domain: &str, first: &str) -> String {
     if domain == first {
-        format!("the domain `{domain}` is repeated")
+        format!("domain `{domain}` is listed twice")
     } else {
-        format!("the domain `{domain}` has the same UUID as `{first}`")
+        format!("domain `{domain}` has the same UUID as `{first}`")
     }
 }
 

@@ -19,13 +19,13 @@ pub enum Problem {
     #[error(transparent)]
     Inventory(InventoryProblem),
     /// The specification lists no guests.
-    #[error("no guest is named")]
+    #[error("no guests are listed")]
     NoGuests,
     /// The configuration has no fence device from which to derive a specification.
     #[error("the configuration has no fence device for libvirt guests")]
     NoDevices,
     /// A specification cannot express an existing fence device.
-    #[error("a specification cannot express the fence device `{id}`: {reason}")]
+    #[error("cannot convert fence device `{id}` to a specification: {reason}")]
     NotSaid {
         /// The id of the device.
         id: String,
@@ -43,7 +43,7 @@ pub enum Problem {
         help: String,
     },
     /// A node or domain name cannot be passed to the fence agent.
-    #[error("the {what} `{name}` cannot be fenced: {reason}")]
+    #[error("{what} `{name}` cannot be fenced: {reason}")]
     Name {
         /// The kind of name: "node" or "domain".
         what: &'static str,
@@ -55,10 +55,10 @@ pub enum Problem {
         help: &'static str,
     },
     /// A node is listed twice.
-    #[error("the guest `{0}` is named twice")]
+    #[error("guest `{0}` is listed twice")]
     GuestTwice(String),
     /// Two nodes have the same domain on the same hypervisor.
-    #[error("the nodes `{first}` and `{second}` have the same domain: `{domain}` on `{uri}`")]
+    #[error("`{first}` and `{second}` both use domain `{domain}` on `{uri}`")]
     DomainTwice {
         /// The shared domain.
         domain: String,
@@ -80,7 +80,7 @@ pub enum Problem {
         reason: &'static str,
     },
     /// The value of `no-quorum-policy` is unknown.
-    #[error("Pacemaker does not support the `no-quorum-policy` `{value}`")]
+    #[error("`{value}` is not a valid `no-quorum-policy`")]
     Policy {
         /// The value as written.
         value: String,
@@ -88,7 +88,7 @@ pub enum Problem {
         known: Vec<String>,
     },
     /// The target release does not support this `no-quorum-policy` yet.
-    #[error("Pacemaker {version} does not support the `no-quorum-policy` `{value}`")]
+    #[error("Pacemaker {version} does not support `{value}` for `no-quorum-policy`")]
     PolicyTooNew {
         /// The requested policy.
         value: String,
@@ -99,7 +99,7 @@ pub enum Problem {
     },
     /// Two guests have a delay, but only one can survive a split.
     #[error(
-        "the guests `{first}` and `{second}` both have a delay: only one guest can survive a split"
+        "`{first}` and `{second}` both have a delay, but only one guest can survive a network split"
     )]
     DelayTwice {
         /// The first guest.
@@ -114,7 +114,7 @@ pub enum Problem {
     DelayAndRandom,
     /// The target release cannot delay only one target of a shared device.
     #[error(
-        "Pacemaker {version} cannot delay the fencing of `{node}` alone: `{device}` also fences other nodes"
+        "Pacemaker {version} cannot delay fencing for `{node}` alone: `{device}` also fences other nodes"
     )]
     DelayOfShared {
         /// The target Pacemaker release.
@@ -125,7 +125,7 @@ pub enum Problem {
         device: String,
     },
     /// The agent is unsuitable for fencing a hypervisor.
-    #[error("the agent `{name}` {reason}")]
+    #[error("agent `{name}` {reason}")]
     SecondLevelAgent {
         /// The agent's name.
         name: String,
@@ -135,7 +135,7 @@ pub enum Problem {
         help: String,
     },
     /// An agent parameter is not allowed, or has an invalid value.
-    #[error("the parameter `{name}` {reason}")]
+    #[error("parameter `{name}` {reason}")]
     Parameter {
         /// The parameter's name.
         name: String,
@@ -145,7 +145,7 @@ pub enum Problem {
         help: String,
     },
     /// A connection parameter with which a device is certain to fail.
-    #[error("the `{parameter}` of the fence device `{device}` {reason}")]
+    #[error("`{parameter}` on `{device}` {reason}")]
     Connection {
         /// The id of the device.
         device: String,
@@ -157,7 +157,7 @@ pub enum Problem {
         help: String,
     },
     /// Settings in the base would prevent fencing a guest.
-    #[error("the node `{node}` could not be fenced: {reason}")]
+    #[error("fencing `{node}` would fail: {reason}")]
     Unfenceable {
         /// The guest's node name.
         node: String,
@@ -167,7 +167,7 @@ pub enum Problem {
         help: String,
     },
     /// A required agent parameter is missing.
-    #[error("the fence agent `{agent}` requires {}", quoted_alternatives(names))]
+    #[error("`{agent}` requires {}", quoted_alternatives(names))]
     ParameterMissing {
         /// The agent's name.
         agent: String,
@@ -178,7 +178,7 @@ pub enum Problem {
     #[error("`pcmk_host_map` cannot contain the plug `{0}`")]
     Plug(String),
     /// One machine has two different second levels, or two machines share one.
-    #[error("the second levels of `{first}` and `{second}` {}", if first.eq_ignore_ascii_case(second) { "differ: both names are the same machine" } else { "are the same: the wrong machine would be fenced" })]
+    #[error("`{first}` and `{second}` {}", if first.eq_ignore_ascii_case(second) { "are the same machine but have different `second-level` devices" } else { "have the same `second-level` device: the wrong machine would be fenced" })]
     SecondLevels {
         /// The first hypervisor.
         first: String,
@@ -192,7 +192,7 @@ pub enum Problem {
         host: String,
     },
     /// A hypervisor with one shared device is listed twice.
-    #[error("the hypervisor `{0}` is repeated: one fence device fences all its guests")]
+    #[error("hypervisor `{0}` is listed twice, but all its guests share one fence device")]
     HypervisorTwice(String),
     /// Requests for two hypervisors would reach the same `fence_virtd`.
     #[error("`{}` sends the same request to `{first}` and `{second}`: the first to answer may not know the guest", agent.name())]
@@ -205,7 +205,7 @@ pub enum Problem {
         agent: Agent,
     },
     /// All nodes run on one hypervisor, so none would survive to fence it.
-    #[error("every node is a guest of `{host}`: no node remains to fence it")]
+    #[error("every node runs on `{host}`, so no node would be left to fence it")]
     NobodyOutside {
         /// The hypervisor's host.
         host: String,
@@ -220,7 +220,7 @@ pub enum Problem {
     #[error("`{0}` is a container and has no watchdog: SBD cannot stop it")]
     SbdInContainer(String),
     /// A guest has both SBD and a second-level device.
-    #[error("`{0}` has both SBD and the second level of its hypervisor")]
+    #[error("`{0}` cannot use both SBD and its hypervisor's `second-level`")]
     SbdBesideSecondLevel(String),
     /// According to `have-watchdog` in the base, SBD is not running.
     #[error(
@@ -248,7 +248,7 @@ pub enum Problem {
     /// New levels for a node would override levels that match by pattern or attribute. They cannot be copied, because
     /// it is unknown which ones the fencer uses.
     #[error(
-        "the fencing level `{level}` may apply to `{node}`: new levels for this node would replace it"
+        "fencing level `{level}` may apply to `{node}`: new levels for this node would replace it"
     )]
     LevelForMany {
         /// The id of the existing level.
@@ -266,7 +266,7 @@ pub enum Problem {
         node: String,
     },
     /// A guest has its own monitor settings, but shares its device with other guests.
-    #[error("`{key}` of `{node}` would have no effect: its fence device also fences other guests")]
+    #[error("`{key}` would have no effect for `{node}`: its fence device also fences other guests")]
     MonitorOfGuest {
         /// The guest's node name.
         node: String,
@@ -285,7 +285,7 @@ pub enum Problem {
         help: &'static str,
     },
     /// The base is not a complete CIB. Contains its root tag.
-    #[error("the base starts with `{0}`: it is not a complete `cib`")]
+    #[error("the base is not a complete CIB: it starts with `{0}` instead of `cib`")]
     NotWhole(String),
     /// The base has a default XML namespace, which Pacemaker does not support.
     #[error("the base has a default namespace: Pacemaker would not recognize any of its elements")]
@@ -351,7 +351,7 @@ pub enum Problem {
     #[error("corosync rejects this corosync.conf: {0}")]
     Corosync(String),
     /// A guest is not in the node list of `corosync.conf`.
-    #[error("`{name}` is not a node in the corosync.conf")]
+    #[error("`{name}` is not a node in corosync.conf")]
     NotInNodelist {
         /// The guest's node name.
         name: String,
@@ -359,7 +359,7 @@ pub enum Problem {
         known: Vec<String>,
     },
     /// A hypervisor has the name of a cluster node.
-    #[error("the hypervisor of `{guest}` is the cluster node `{node}`: both would fail together")]
+    #[error("`{guest}` has cluster node `{node}` as its hypervisor: both would fail together")]
     HypervisorIsNode {
         /// The guest that runs on this hypervisor.
         guest: String,
@@ -370,7 +370,7 @@ pub enum Problem {
     #[error("`{0}` is a guest node: Pacemaker fences it by stopping the resource that it runs in")]
     GuestNode(String),
     /// A device that cib-gen did not create already fences the guest.
-    #[error("the fence device `{id}` already fences `{node}`, and {reason}")]
+    #[error("`{id}` already fences `{node}`, but {reason}")]
     Foreign {
         /// The id of the device.
         id: String,
@@ -382,7 +382,7 @@ pub enum Problem {
         adoptable: Box<[String]>,
     },
     /// A device that cib-gen did not create already fences the guest, with the other layout.
-    #[error("the fence device `{id}` already fences `{node}` through the same hypervisor, {}", describe_layout(*layout))]
+    #[error("`{id}` already fences `{node}` through the same hypervisor, {}", describe_layout(*layout))]
     OtherLayout {
         /// The id of the device.
         id: String,
@@ -392,7 +392,7 @@ pub enum Problem {
         layout: Layout,
     },
     /// A device cannot be pruned, because another element refers to it.
-    #[error("cannot remove `{device}`: the {} `{}` refers to `{}`", by.tag, by.owner, by.id)]
+    #[error("cannot remove `{device}`: {} `{}` still refers to `{}`", by.tag, by.owner, by.id)]
     StillNamed {
         /// The id of the device.
         device: String,
@@ -400,7 +400,7 @@ pub enum Problem {
         by: Box<Mention>,
     },
     /// No node is allowed to run a fence device, except possibly its target.
-    #[error("no node can run the fence device `{device}`{}", ban_reason(constraint.as_deref()))]
+    #[error("no node can run fence device `{device}`{}", ban_reason(constraint.as_deref()))]
     NobodyMayRun {
         /// The id of the device.
         device: String,
@@ -413,10 +413,10 @@ pub enum Problem {
     #[error("a rule controls the cluster options in `{0}`, which take precedence over all others")]
     ConditionalOptions(String),
     /// Other settings in the base would override a device's new parameters.
-    #[error("other parameters would override the new ones of the fence device `{0}`")]
+    #[error("the new parameters for `{0}` would be overridden by existing ones")]
     Overridden(String),
     /// The output format cannot express a change.
-    #[error("the format `{format}` cannot express {what}")]
+    #[error("the `{format}` format cannot express {what}")]
     NoWords {
         /// The format's name.
         format: &'static str,
@@ -424,7 +424,7 @@ pub enum Problem {
         what: String,
     },
     /// Another value in the base would override a new cluster option.
-    #[error("another value would override the new value of the cluster option `{name}`")]
+    #[error("the new value for cluster option `{name}` would be overridden by an existing one")]
     OptionOverridden {
         /// The option's name.
         name: &'static str,
@@ -432,7 +432,7 @@ pub enum Problem {
         value: String,
     },
     /// A migrating guest could count as fenced while it runs.
-    #[error("the migrating guest `{node}` cannot be fenced safely: {reason}")]
+    #[error("migrating guest `{node}` cannot be fenced safely: {reason}")]
     #[non_exhaustive]
     Migration {
         /// The guest's node name.
@@ -452,7 +452,7 @@ pub enum Problem {
         reason: String,
     },
     /// A device in the result could report success without stopping a guest.
-    #[error("`{node}` could count as fenced while it runs: {reason}")]
+    #[error("`{node}` could count as fenced while it is still running: {reason}")]
     #[non_exhaustive]
     WrongMachine {
         /// The guest's node name.
@@ -471,7 +471,7 @@ pub enum Problem {
     },
     /// The specification names no domain for a guest, and the cluster has another one than the default.
     #[error(
-        "no domain is named for `{node}`, but `{device}` fences it through the domain `{domain}`"
+        "no domain is given for `{node}`, but `{device}` currently fences it as domain `{domain}`"
     )]
     #[non_exhaustive]
     DomainMissing {
@@ -506,7 +506,7 @@ pub enum Problem {
         resource: String,
     },
     /// The encoding of the base lacks a character of the result.
-    #[error("the result cannot have the encoding of {name}: {reason}")]
+    #[error("cannot write the result in the same encoding as {name}: {reason}")]
     #[non_exhaustive]
     Encoding {
         /// The name of the base.
@@ -515,10 +515,10 @@ pub enum Problem {
         reason: String,
     },
     /// The changes of a merge were requested without its base.
-    #[error("the result of a merge needs its base for this format")]
+    #[error("this format needs the base that the result was merged into")]
     BaseMissing,
     /// A guest has the name of its domain first, and that of its node second.
-    #[error("`{domain}` is not a node, but its domain `{node}` is: the two are reversed")]
+    #[error("node and domain are reversed: the node is `{node}`, not `{domain}`")]
     #[non_exhaustive]
     ReversedGuest {
         /// The node, which was given as the domain.
@@ -538,8 +538,8 @@ fn join_hazards(hazards: &[Hazard]) -> String {
 
 fn describe_layout(layout: Layout) -> &'static str {
     match layout {
-        Layout::Hypervisor => "together with its other guests",
-        Layout::Guest => "and each guest has its own device",
+        Layout::Hypervisor => "but as one device for all its guests",
+        Layout::Guest => "but with one device per guest",
     }
 }
 
@@ -554,7 +554,7 @@ fn element_suffix(element: &str, id: &str) -> String {
     match (element, id) {
         ("", _) => String::new(),
         (element, "") => format!(", in `{element}`"),
-        (element, id) => format!(", in the `{element}` `{id}`"),
+        (element, id) => format!(", in `{element}` element `{id}`"),
     }
 }
 

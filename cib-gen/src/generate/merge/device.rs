@@ -61,7 +61,7 @@ impl<'c> Merge<'_, 'c> {
             .bans
             .iter()
             .filter(|node| !ban::is_banned(cluster, device, node));
-        lacking.extend(bans.map(|node| format!("the ban from `{node}`")));
+        lacking.extend(bans.map(|node| format!("a ban from `{node}`")));
         let opt_ins = device.opt_ins.iter();
         lacking.extend(opt_ins.map(|node| format!("a location constraint for `{node}`")));
         lacking.extend(device.needs_target_role.then(|| format!("`{}`", STARTED.0)));

@@ -82,7 +82,7 @@ pub(crate) fn note_failed_starts<'d>(
         {
             notes.push(Note::StaysStopped {
                 devices: vec![id.clone()],
-                reason: format!("its start has failed; once `cib-gen probe` passes, run `crm_resource --cleanup --resource {id}`"),
+                reason: format!("it failed to start; once `cib-gen probe` passes, run `crm_resource --cleanup --resource {id}`"),
             });
         }
     }

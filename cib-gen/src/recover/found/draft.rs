@@ -76,8 +76,8 @@ pub(crate) fn misspelt_parameters(cluster: &Cluster<'_>) -> Vec<Message> {
     let warnings = libvirt_devices(cluster).filter_map(|device| {
 let mut settings = cluster.parameters_of(device).into_iter();
 let name = settings.find(|setting| check_known(device.agent(), setting.name).is_err())?.name;
-let text = format!("the specification lacks the unknown parameter {} of `{}`", quote_value(name), device.id());
-Some(Message::new(Kind::Warning, text, Some("first correct it in the configuration as cib-lint advises, and then run `cib-gen spec` again")))
+let text = format!("unknown parameter {} on `{}` was left out of the specification", quote_value(name), device.id());
+Some(Message::new(Kind::Warning, text, Some("follow cib-lint's advice to fix it in the configuration; then run `cib-gen spec` again")))
 });
     warnings.collect()
 }
@@ -93,7 +93,7 @@ impl ExistingDevice<'_, '_> {
         if let Some(list) = IntendedList::of(self.cluster, self.device) {
             list.entries?;
             let text = format!(
-                "the `{}` of `{}` is malformed: the specification has what it seems to mean",
+                "`{}` on `{}` is malformed: the specification contains a best guess",
                 list.parameter,
                 self.device.id()
             );
@@ -110,7 +110,7 @@ impl ExistingDevice<'_, '_> {
             Some(uri) => uri,
             None if self.agent == Agent::Libvirt => {
                 let text = format!(
-                    "the `hypervisor_uri` of `{}` is missing, or has a password",
+                    "`hypervisor_uri` on `{}` is missing or contains a password",
                     self.device.id()
                 );
                 let help = format!(
@@ -158,7 +158,7 @@ impl ExistingDevice<'_, '_> {
         if let (Some(error), None) = (error, known) {
             edits.push(Message::new(
                 Kind::Warning,
-                format!("{error}; correct `uri` in the specification"),
+                format!("{error}; fix `uri` in the specification"),
                 error.problem.help().as_deref(),
             ));
         }
@@ -238,7 +238,7 @@ impl ExistingDevice<'_, '_> {
                     ),
                 };
                 ask(
-                    format!("the target `{name}` of `{id}` is not a cluster node"),
+                    format!("`{id}` targets `{name}`, which is not a cluster node"),
                     help,
                 );
                 guests.push(("NODE".to_owned(), domain));

@@ -71,7 +71,7 @@ fn note_unmatched_device(spec: &Spec, device: &FenceDevice<'_>) -> Option<Note> 
         && guests.any(|guest| device.target(&guest.node).is_some());
     let problem = Problem::NotSaid {
         id: device.id().to_owned(),
-        reason: format!("no device of its guests names the host `{host}`"),
+        reason: format!("none of its guests' devices refers to host `{host}`"),
     };
     is_meant.then(|| Note::NotSaid(problem.to_string()))
 }

@@ -65,14 +65,14 @@ impl<'m> Complaint<'m> {
             Self::UnknownValue(rest) => format!("unknown value{rest}"),
             Self::WrongType { found, expected } => {
                 let remedy = match (found, expected) {
-                    (Type::Number | Type::Boolean, Type::String) => ": write it in quotes",
-                    (Type::String, Type::Array) => ": write it in square brackets",
+                    (Type::Number | Type::Boolean, Type::String) => ": put it in quotes",
+                    (Type::String, Type::Array) => ": put it in square brackets",
                     (Type::Table, Type::Array) => {
-                        ": write `[[hypervisor]]` for a hypervisor, and write guests in square brackets"
+                        ": use `[[hypervisor]]` for a hypervisor, and put guests in square brackets"
                     }
                     _ => "",
                 };
-                format!("{found} instead of {expected}{remedy}")
+                format!("expected {expected}, found {found}{remedy}")
             }
             Self::DuplicateKey | Self::Other => return None,
         })

@@ -10,7 +10,7 @@ use crate::spec::sbd;
 
 pub(super) const NO_GUESTS: &str = r#"missing key `guests`: add the nodes of this hypervisor, as in `guests = ["node1", "node2"]`"#;
 const NO_URI: &str = r#"missing key `uri`: add the libvirt URI of this hypervisor, as in `uri = "qemu+ssh://root@HOST/system"`"#;
-const LIST: &str = r#"write each name in its own quotes, as in `["a", "b"]`"#;
+const LIST: &str = r#"put each name in its own quotes, as in `["a", "b"]`"#;
 
 /// The words that other tools have for a key.
 const SYNONYMS: [(&str, &[&str]); 5] = [
@@ -116,7 +116,7 @@ fn unknown_key(key: &str, expected: &str) -> Option<String> {
 
     let remedy = match &*usual {
         "second-level" | "parameters" if is_top_level => {
-            format!("write `[hypervisor.{usual}]` below the keys of its hypervisor")
+            format!("put `[hypervisor.{usual}]` below its hypervisor's keys")
         }
         _ if has_key::<HypervisorTable>(&usual) && is_top_level => {
             "add the line `[[hypervisor]]` above it".to_owned()
@@ -124,15 +124,15 @@ fn unknown_key(key: &str, expected: &str) -> Option<String> {
         _ if has_key::<HypervisorTable>(&usual) => {
             "move it directly below its `[[hypervisor]]`".to_owned()
         }
-        "sbd" => "write `[sbd]` once, for all hypervisors".to_owned(),
+        "sbd" => "use a single `[sbd]` table for all hypervisors".to_owned(),
         _ if has_key::<File>(&usual) => {
             format!("move `{usual}` to the top of the file, above the first `[[hypervisor]]`")
         }
         _ if has_key::<Table>(&usual) => {
-            r#"write `guests = ["NODE:DOMAIN"]` below `[[hypervisor]]`"#.to_owned()
+            r#"put `guests = ["NODE:DOMAIN"]` below `[[hypervisor]]`"#.to_owned()
         }
-        _ if has_key::<sbd::Table>(&usual) => "write it below the line `[sbd]`".to_owned(),
-        _ if has_key::<second_level::Table>(&usual) => "write it in `second-level`".to_owned(),
+        _ if has_key::<sbd::Table>(&usual) => "move it below `[sbd]`".to_owned(),
+        _ if has_key::<second_level::Table>(&usual) => "move it into `second-level`".to_owned(),
         _ => return other_key(key, &usual, &known),
     };
     Some(format!("the key `{key}` is in the wrong table: {remedy}"))
@@ -143,10 +143,10 @@ fn other_key(key: &str, usual: &str, known: &[&str]) -> Option<String> {
     let remedy = match (suggest(usual, known.iter().copied()), usual) {
         (Some(meant), _) => format!("did you mean `{meant}`?"),
         (None, _) if known.contains(&"plug") => {
-            format!("if the agent has this parameter, write `parameters.{key}`")
+            format!("if the agent has this parameter, use `parameters.{key}`")
         }
         (None, "user" | "username" | "login") => {
-            "write the user into `uri`, as in `qemu+ssh://root@HOST/system`".to_owned()
+            "put the user in `uri`, as in `qemu+ssh://root@HOST/system`".to_owned()
         }
         (None, "keyfile" | "identity-file" | "ssh-key") => {
             "add `?keyfile=PATH` to `uri`".to_owned()
@@ -160,10 +160,10 @@ fn duplicate_key(position: &Position<'_>) -> &'static str {
     match position.key() {
         "uri" => "duplicate key `uri`: add the line `[[hypervisor]]` above each hypervisor",
         "guests" => {
-            "duplicate key `guests`: write one list for each hypervisor, below its own line `[[hypervisor]]`"
+            "duplicate key `guests`: give each hypervisor one list, below its own `[[hypervisor]]` line"
         }
         "[hypervisor]" | "[[hypervisor]]" => {
-            "duplicate key `hypervisor`: write `[[hypervisor]]`, with two brackets, for each hypervisor"
+            "duplicate key `hypervisor`: use `[[hypervisor]]`, with double brackets, for each hypervisor"
         }
         _ => "duplicate key: keep only one of the two",
     }
@@ -182,13 +182,13 @@ fn syntax_slip(position: &Position<'_>, message: &str) -> Option<String> {
     let value = rest.strip_prefix('=').map(str::trim_start);
 
     Some(if line.contains(['“', '”', '„', '‘', '’']) {
-        "TOML has no typographic quotes: write `\"`".to_owned()
+        "TOML does not allow typographic quotes: use `\"`".to_owned()
     } else if line.starts_with("//") || line.starts_with(';') {
         "invalid comment: start it with `#`".to_owned()
     } else if rest.starts_with(':') || line.starts_with('-') {
         r#"a specification is TOML, not YAML: write `[[hypervisor]]`, and below it `uri = "..."` and `guests = ["a", "b"]`"#.to_owned()
     } else if line.matches('"').count() % 2 == 1 {
-        "a quote is missing in this line: write `\"` before and after each value".to_owned()
+        "a quote is missing on this line: put `\"` before and after each value".to_owned()
     } else if is_list && value.is_some_and(|value| !value.starts_with('[')) {
         format!("the list has no square brackets: {LIST}")
     } else if is_list && after.starts_with([':', '=']) {
@@ -218,7 +218,7 @@ fn wrong_type(position: &Position<'_>, is_string: bool, message: &str) -> Option
         key @ ("guests" | "migrating") if is_in_parameters => {
             format!("the key `{key}` is in the wrong table: move it directly below its `[[hypervisor]]`")
         }
-        "guests" | "migrating" if is_string => format!("a string instead of an array: {LIST}"),
+        "guests" | "migrating" if is_string => format!("expected an array, found a string: {LIST}"),
         "second-level" if is_string => format!(r#"{message}: write `{{ agent = "AGENT", parameters = {{ ip = "ADDRESS" }} }}`"#),
         "hypervisor" if is_string => {
             r#"a hypervisor is a table: write the line `[[hypervisor]]`, and below it `uri = "..."`"#.to_owned()

@@ -7,8 +7,8 @@ use cib_model::xml::XmlRecovery;
 use crate::diagnostic::error::{Error, Problem};
 
 /// The help text for a domain file that was passed without `--domains`.
-pub(crate) const DOMAINS: &str = "add the URI of its hypervisor: `cib-gen --uri URI --domains FILE`, with a file of `virsh dumpxml --inactive`";
-const SHOWN: &str = "name a specification: docs/cib-gen/specification.md shows one";
+pub(crate) const DOMAINS: &str = "add the URI of its hypervisor: `cib-gen --uri URI --domains FILE`, where FILE comes from `virsh dumpxml --inactive`";
+const SHOWN: &str = "pass a specification: see docs/cib-gen/specification.md for an example";
 
 /// Returns an error that names the file's real type, if it is recognizably not a specification.
 pub(crate) fn detect_wrong_spec(text: &str) -> Option<Error> {
@@ -22,11 +22,11 @@ pub(crate) fn detect_wrong_spec(text: &str) -> Option<Error> {
         (Some(kind), _) => (kind.name(), SHOWN),
         (None, Some(FileKind::Cib)) => (
             "a cluster configuration",
-            "add `--base` before this file, and name a specification: `cib-gen SPEC --base CIB`; `cib-gen spec --from CIB` writes one",
+            "add `--base` before this file, and pass a specification: `cib-gen SPEC --base CIB`; `cib-gen spec --from CIB` writes one",
         ),
         (None, Some(FileKind::Corosync)) => (
             "a corosync.conf",
-            "add `--corosync` before this file, and name a specification: `cib-gen SPEC --corosync FILE`",
+            "add `--corosync` before this file, and pass a specification: `cib-gen SPEC --corosync FILE`",
         ),
         (None, Some(FileKind::Domain)) => ("a libvirt domain", DOMAINS),
         (None, Some(FileKind::Libvirtd)) => ("the configuration of a libvirt daemon", SHOWN),

@@ -30,7 +30,7 @@ fn check_numeric(hypervisor: &Hypervisor, name: &str) -> Result<(), Problem> {
         Some(value) if !is_address(value) => Err(Problem::Parameter {
             name: name.to_owned(),
             reason: "is not an IP address, and the agent does not resolve host names",
-            help: "write the IP address, as in `192.0.2.1`".to_owned(),
+            help: "use an IP address, such as `192.0.2.1`".to_owned(),
         }),
         _ => Ok(()),
     }
@@ -46,7 +46,7 @@ fn check_multicast(hypervisor: &Hypervisor) -> Result<(), Problem> {
     Err(Problem::Parameter {
         name: NAME.to_owned(),
         reason: "is not a multicast address: the agent cannot send its request",
-        help: "write the address at which `fence_virtd` listens, as in `225.0.0.12`".to_owned(),
+        help: "use the address that `fence_virtd` listens on, such as `225.0.0.12`".to_owned(),
     })
 }
 
@@ -61,7 +61,7 @@ fn check_host(hypervisor: &Hypervisor) -> Result<(), Problem> {
         uri: redact_uri(&hypervisor.uri),
         reason: "has a host name, and `fence_virt` connects only to IP addresses".to_owned(),
         help: format!(
-            "write the IP address of `{host}` in the URI, or beside it: `parameters = {{ {ADDRESS} = \"192.0.2.1\" }}`"
+            "replace `{host}` with its IP address in the URI, or set the address separately: `parameters = {{ {ADDRESS} = \"192.0.2.1\" }}`"
         ),
     })
 }

@@ -16,9 +16,9 @@ pub(in crate::spec) type UriRejection = (String, String);
 pub(in crate::spec) fn check_agent(uri: &LibvirtUri<'_>, agent: Agent) -> Result<(), UriRejection> {
     match uri.direct() {
         Some(direct) if agent == Agent::Virsh => Err((
-            "leads to a host without `virsh`, which `fence_virsh` requires there".to_owned(),
+            "points to a host without `virsh`, which `fence_virsh` needs".to_owned(),
             format!(
-                "write `agent = \"external/libvirt\"` for this hypervisor{}",
+                "set `agent = \"external/libvirt\"` for this hypervisor{}",
                 other_agent_hint(direct)
             ),
         )),
@@ -38,18 +38,18 @@ pub(in crate::spec) fn check_transport(
     let driver = direct.name;
     let rest = &text[written.range.end..];
     let reason = format!(
-        "has the transport `{}`: the driver `{driver}` has none and connects over HTTPS itself",
+        "uses transport `{}`, but the `{driver}` driver takes no transport: it connects directly over HTTPS",
         written.text
     );
     Err((
         reason,
-        format!("write `{driver}{rest}`{}", other_agent_hint(direct)),
+        format!("use `{driver}{rest}`{}", other_agent_hint(direct)),
     ))
 }
 
 fn other_agent_hint(direct: &DirectDriver) -> String {
     direct.agent.map_or_else(String::new, |agent| {
-        format!("; or use the agent `{agent}`, for which cib-gen writes no devices")
+        format!("; or use the agent `{agent}`, which cib-gen cannot configure")
     })
 }
 

@@ -24,9 +24,13 @@ const MANAGED_PARAMETERS: &[(&str, &[Agent], &str)] = &[
     (
         "pcmk_delay_base",
         &[],
-        "write `delay` at the top, or for the guest that must survive",
+        "set `delay` at the top of the file, or on the guest that must survive",
     ),
-    ("pcmk_delay_max", &[], "write `delay-max` at the top"),
+    (
+        "pcmk_delay_max",
+        &[],
+        "set `delay-max` at the top of the file",
+    ),
     ("pcmk_host_argument", &[], REMOVE_HELP),
     ("pcmk_host_check", &[], REMOVE_HELP),
     ("pcmk_host_list", &[], GUESTS),
@@ -95,7 +99,7 @@ pub(crate) fn check_known(agent: &str, name: &str) -> Result<Option<Note>, Probl
     let fit = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
     if name.is_empty() || !name.chars().all(fit) || name.starts_with("pcmk") {
         let help = "remove the parameter: neither Pacemaker nor the agent reads it".to_owned();
-        return refuse("is not a parameter of a fence device", help);
+        return refuse("is not a fence device parameter", help);
     }
 
     // The installed agent may be newer than the built-in metadata. A custom agent has no metadata and gets no note.
@@ -108,17 +112,14 @@ pub(crate) fn check_known(agent: &str, name: &str) -> Result<Option<Note>, Probl
 /// Rejects a parameter value that is empty, redacted or has control characters.
 pub(in crate::spec) fn check_value(agent: &str, name: &str, value: &str) -> Result<(), Problem> {
     let (reason, help) = if value.is_empty() {
-        ("has no value", "write a value, or remove the parameter")
+        ("has no value", "set a value, or remove the parameter")
     } else if value.chars().any(char::is_control) {
         // The fencer passes each parameter to the agent as one line.
-        (
-            "has a value with a control character",
-            "write the value on one line",
-        )
+        ("contains a control character", "put the value on one line")
     } else if value.bytes().all(|byte| byte == b'*') && !is_kept_password(agent, name, value) {
         (
-            "has asterisks as its value, which reports show instead of a secret",
-            "write the real value",
+            "is set to asterisks, which reports use to hide a secret",
+            "replace the asterisks with the real value",
         )
     } else {
         return Ok(());

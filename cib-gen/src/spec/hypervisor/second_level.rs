@@ -154,12 +154,12 @@ fn check_agent(name: &str) -> Result<(), Problem> {
     };
     let plain = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.');
     if !name.starts_with("fence_") || !name.chars().all(plain) {
-        let help = "use an agent of fence-agents, such as `fence_ipmilan`";
+        let help = "use an agent from the fence-agents package, such as `fence_ipmilan`";
         return refuse("is not part of fence-agents", help.to_owned());
     }
 
-    let sbd = || "write `[sbd]` instead".to_owned();
-    let machine = || "use an agent that switches a machine off, such as `fence_ipmilan`".to_owned();
+    let sbd = || "use `[sbd]` instead".to_owned();
+    let machine = || "use an agent that powers a machine off, such as `fence_ipmilan`".to_owned();
     let meant = AgentSuggestion::by(&format!("stonith:{name}"));
     if let Some(AgentSuggestion::Misspelt(meant)) = meant {
         let meant = meant.strip_prefix("stonith:").unwrap_or(meant);
@@ -189,9 +189,11 @@ fn check_name(name: &str, agent: &str) -> Result<(), Problem> {
     };
     if MANAGED_PARAMETERS.contains(&name) {
         let help = match name {
-            "plug" | "port" => "write `plug` beside `agent`",
-            "pcmk_delay_base" => "write `delay` at the top, or for the guest that must survive",
-            "pcmk_delay_max" => "write `delay-max` at the top",
+            "plug" | "port" => "set `plug` next to `agent`",
+            "pcmk_delay_base" => {
+                "set `delay` at the top of the file, or on the guest that must survive"
+            }
+            "pcmk_delay_max" => "set `delay-max` at the top of the file",
             _ => "remove the parameter",
         };
         return refuse("is set by cib-gen", help.to_owned());

@@ -34,7 +34,7 @@ pub(in crate::spec) fn check(
     };
     let uri = LibvirtUri::parse(text).map_err(|error| {
         let help = error.kind.help().unwrap_or(
-            "write it as in `lxc+ssh://root@192.168.122.1/` or `qemu+ssh://root@192.168.122.1/system`",
+            "use a URI such as `lxc+ssh://root@192.168.122.1/` or `qemu+ssh://root@192.168.122.1/system`",
         );
         refuse(error.to_string(), help.to_owned())
     })?;
@@ -106,17 +106,17 @@ fn check_driver(uri: &LibvirtUri<'_>) -> Result<(), UriRejection> {
             .iter()
             .filter(|driver| driver.supported && driver.hypervisor && !driver.pseudo);
         let names: Vec<_> = drivers.map(|driver| driver.name).collect();
-        format!("use one of the drivers of libvirt: {}", quoted_list(&names))
+        format!("use a libvirt driver: {}", quoted_list(&names))
     };
     if name == "ssh" {
         return Err((
             "has no driver".to_owned(),
-            "write the driver before the transport, as in `qemu+ssh://root@HOST/system`".to_owned(),
+            "add the driver before the transport, as in `qemu+ssh://root@HOST/system`".to_owned(),
         ));
     }
     let Some(driver) = uri.known_driver() else {
         return Err((
-            format!("has the driver `{name}`, which libvirt does not support"),
+            format!("uses unknown libvirt driver `{name}`"),
             facts::libvirt_driver_meant(name).map_or_else(known, |meant| {
                 format!("replace `{name}` with `{meant}` in the URI")
             }),
@@ -124,7 +124,7 @@ fn check_driver(uri: &LibvirtUri<'_>) -> Result<(), UriRejection> {
     };
     if !driver.hypervisor {
         let reason = format!(
-            "has the driver `{name}`, which only simulates domains: nothing would be fenced"
+            "uses the `{name}` driver, which only simulates domains: nothing would be fenced"
         );
         return Err((reason, known()));
     }
@@ -134,17 +134,18 @@ fn check_driver(uri: &LibvirtUri<'_>) -> Result<(), UriRejection> {
     }
     if !driver.supported {
         return Err((
-            format!("has the driver `{name}`, which libvirt no longer supports"),
+            format!("uses the `{name}` driver, which libvirt no longer supports"),
             known(),
         ));
     }
     if driver.pseudo {
-        let reason = format!("has the driver `{name}`, which lets the host choose the real driver");
+        let reason =
+            format!("uses the `{name}` driver, which lets the host choose the real driver");
         return Err((reason, known()));
     }
     if name != driver.name {
-        let reason = format!("has the driver `{name}` in the wrong case");
-        return Err((reason, format!("write `{}`", driver.name)));
+        let reason = format!("spells driver `{name}` in the wrong case");
+        return Err((reason, format!("change the driver to `{}`", driver.name)));
     }
     Ok(())
 }
@@ -166,7 +167,7 @@ fn suggest_uri(uri: &LibvirtUri<'_>, agent: Agent) -> String {
 fn check_ssh(uri: &LibvirtUri<'_>) -> Result<Vec<Note>, UriRejection> {
     let refuse = |reason: &str| Err((reason.to_owned(), suggest_uri(uri, Agent::Virsh)));
     if !uri.transport_name().contains("ssh") {
-        return refuse("does not use ssh, the only transport of `fence_virsh`");
+        return refuse("does not use ssh, the only transport that `fence_virsh` supports");
     }
 
     let key = |parameter: &&UriParameter<'_>| parameter.name.text == "keyfile";
@@ -176,7 +177,7 @@ fn check_ssh(uri: &LibvirtUri<'_>) -> Result<Vec<Note>, UriRejection> {
         .map(|key| key.value.text)
         .chain(uri.user.as_ref().map(|user| user.text));
     if words.any(|word| word.is_empty() || word.contains('%')) {
-        return refuse("has a user or a `keyfile` that cannot be part of a command");
+        return refuse("has a user or a `keyfile` that cannot be used on a command line");
     }
     if keys.len() > 1 {
         return refuse("has more than one `keyfile`");
@@ -184,7 +185,7 @@ fn check_ssh(uri: &LibvirtUri<'_>) -> Result<Vec<Note>, UriRejection> {
 
     let plain = |c: char| c.is_ascii_alphanumeric() || "/._-".contains(c);
     if !uri.path.text.chars().all(plain) {
-        return refuse("has a path that cannot be part of a command");
+        return refuse("has a path that cannot be used on a command line");
     }
 
     // `no_tty` needs no note: the agent always has a terminal.
@@ -206,12 +207,10 @@ fn check_host(uri: &LibvirtUri<'_>, agent: Agent) -> Result<(), UriRejection> {
     let parameters = uri.parameters.iter();
     let mut names = parameters.map(|parameter| parameter.name.text);
     if uri.password().is_some() || names.any(facts::is_secret) {
-        let reason = "contains a password: everyone who can read the specification would see it";
+        let reason = "contains a password: anyone who can read the specification can see it";
         let help = match uri.direct() {
-            Some(_) => {
-                "remove it from the URI, and write it into `/etc/libvirt/auth.conf` on every node"
-                    .to_owned()
-            }
+            Some(_) => "move the password from the URI to `/etc/libvirt/auth.conf` on every node"
+                .to_owned(),
             None => suggest_uri(uri, Agent::Virsh),
         };
         return Err((reason.to_owned(), help));
@@ -262,16 +261,10 @@ fn check_transport(
             .filter(|transport| transport.network)
             .map(|transport| transport.name)
             .collect();
-        let reason = format!(
-            "has the transport `{}`, which libvirt does not support",
-            uri.transport_name()
-        );
+        let reason = format!("uses unknown libvirt transport `{}`", uri.transport_name());
         return Err((
             reason,
-            format!(
-                "use one of the transports of libvirt: {}",
-                quoted_list(&names)
-            ),
+            format!("use a libvirt transport: {}", quoted_list(&names)),
         ));
     };
     if agent == Agent::Libvirt && uri.written_transport.is_none() {
@@ -284,12 +277,12 @@ fn check_transport(
         let driver = uri.driver.text;
         return Err((
             reason.to_owned(),
-            format!("write the transport: `{driver}+ssh` or `{driver}+tls`"),
+            format!("add a transport: `{driver}+ssh` or `{driver}+tls`"),
         ));
     }
     if !transport.network {
         let reason = format!(
-            "has the transport `{}`: cib-gen cannot tell whether it leaves the node",
+            "uses transport `{}`: cib-gen cannot tell whether it connects to another machine",
             transport.name
         );
         return Err((reason, suggest_uri(uri, agent)));
@@ -324,16 +317,16 @@ fn check_path(uri: &LibvirtUri<'_>, text: &str) -> Result<Option<Note>, UriRejec
     }
 
     let reason = if driver.session.contains(&path) {
-        format!("has the path `{path}`, which reaches only the domains of one user")
+        format!("uses path `{path}`, which reaches only one user's domains")
     } else if path.is_empty() {
-        format!("has no path, which the driver `{}` requires", driver.name)
+        format!("has no path, but the `{}` driver requires one", driver.name)
     } else {
         format!(
-            "has the path `{path}`, which the driver `{}` does not support",
+            "uses path `{path}`, which the `{}` driver does not support",
             driver.name
         )
     };
-    Err((reason, format!("write the path `{right}`")))
+    Err((reason, format!("set the URI's path to `{right}`")))
 }
 
 #[cfg(test)]

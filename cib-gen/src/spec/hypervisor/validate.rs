@@ -92,7 +92,7 @@ fn check_login(hypervisor: &Hypervisor) -> Result<(), Problem> {
             name: "ssh_options".to_owned(),
             reason: "lacks the prompt that the agent waits for",
             help: format!(
-                "write it as `{options} {}`",
+                "change it to `{options} {}`",
                 ssh_options::generate(Some(&hypervisor.local_uri()))
             ),
         }),

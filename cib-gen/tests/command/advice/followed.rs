@@ -71,7 +71,11 @@ fn suggested_values_are_accepted() {
         let (Some(place), Some(help)) = (error.place, error.problem.help()) else {
             continue;
         };
-        if !help.starts_with("did you mean") && !help.starts_with("write one of") {
+        let lists_values = matches!(
+            error.problem,
+            Problem::Policy { .. } | Problem::PolicyTooNew { .. }
+        );
+        if !help.starts_with("did you mean") && !lists_values {
             continue;
         }
         for said in code_spans(&help) {

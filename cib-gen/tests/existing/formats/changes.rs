@@ -258,7 +258,7 @@ fn error_names_inexpressible_change() {
         ),
     ] {
         let problem = emit_change(&before, &after, format).unwrap_err();
-        let expected = format!("the format `{}` cannot express {what}", format.name());
+        let expected = format!("the `{}` format cannot express {what}", format.name());
         assert_eq!(problem.to_string(), expected);
     }
 }

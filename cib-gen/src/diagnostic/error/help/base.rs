@@ -9,7 +9,7 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
     let help = match problem {
         Problem::OtherFile { help, .. } => help,
         Problem::Xml(_) | Problem::Corosync(_) => {
-            "correct the file first: `cib-lint FILE` shows all mistakes"
+            "fix the file first: `cib-lint FILE` shows all errors"
         }
         Problem::NotWhole(_) => {
             "save the complete configuration: `cibadmin --query > FILE`, without `--scope`"
@@ -22,14 +22,14 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
         Problem::Text => "remove the text: `cibadmin` can crash on it, and Pacemaker ignores it",
         Problem::Version { name, value, .. } => version_help(name, value),
         Problem::NotCorosync => {
-            "name the file that corosync reads, usually /etc/corosync/corosync.conf"
+            "pass the file that corosync reads, usually /etc/corosync/corosync.conf"
         }
         Problem::GuestNode(_) => "remove the guest node from the specification",
         Problem::NoWords { .. } => {
             "use the format `patch`, `xml` or `configuration`: they can express every change"
         }
         Problem::NoDevices => {
-            "write a specification of the guests in libvirt with `cib-gen spec --discover URI`, or of all nodes with `cib-gen spec --base FILE --uri URI`"
+            "create a specification from the libvirt domains with `cib-gen spec --discover URI`, or from the cluster nodes with `cib-gen spec --base FILE --uri URI`"
         }
         Problem::BaseMissing => "pass the base, or call `Reviewed::emit`",
         other => return help_with_names(other),
@@ -43,10 +43,10 @@ fn help_with_names(problem: &Problem) -> Option<String> {
         Problem::Invalid { others, .. } => {
             let others = match others {
                 0 => String::new(),
-                others => format!(" ({others} more)"),
+                others => format!(" (and {others} more)"),
             };
             format!(
-                "correct the base first, the cluster would reject the result: `cib-lint FILE` shows the mistake{others}"
+                "fix the base first, or the cluster would reject the result: `cib-lint FILE` shows the error{others}"
             )
         }
         Problem::NoSuchNode { name, known } => unknown_node_help(
@@ -58,10 +58,10 @@ fn help_with_names(problem: &Problem) -> Option<String> {
             unknown_node_help(name, known, "add it to `nodelist`")
         }
         Problem::ReversedGuest { node, domain } => {
-            format!("write the node first: `{node}:{domain}`")
+            format!("put the node first: `{node}:{domain}`")
         }
         Problem::NotSaid { id, .. } => format!(
-            "correct `{id}` in the configuration as cib-lint advises, or write the specification by hand: docs/cib-gen/specification.md shows one"
+            "follow cib-lint's advice to fix `{id}` in the configuration, or write the specification by hand (see docs/cib-gen/specification.md)"
         ),
         _ => return None,
     })
@@ -98,17 +98,17 @@ fn unknown_node_help(name: &str, known: &[String], if_new: &str) -> String {
         .filter(is_part)
         .max_by_key(|node| node.len())
     {
-        return format!("the node is `{node}`; if its domain is `{name}`, write `{node}:{name}`");
+        return format!("the node is `{node}`; if its domain is `{name}`, use `{node}:{name}`");
     }
 
     let nodes = quoted_list(known);
     match suggest(name, numbered_alike).filter(|_| name.len() > 2) {
         Some(node) => format!("did you mean `{node}`? The nodes are {nodes}"),
         None if known.iter().any(|node| letters(node) == letters(name)) => {
-            format!("if the node is new, {if_new}; otherwise use one of its nodes: {nodes}")
+            format!("if the node is new, {if_new}; otherwise use an existing node: {nodes}")
         }
         None => format!(
-            "if `{name}` is a domain, write `NODE:{name}` with one of the nodes: {nodes}; if the node is new, {if_new}"
+            "if `{name}` is a domain, use `NODE:{name}`, where NODE is one of {nodes}; if the node is new, {if_new}"
         ),
     }
 }
@@ -116,8 +116,8 @@ fn unknown_node_help(name: &str, known: &[String], if_new: &str) -> String {
 /// Returns help for an invalid CIB version number. Only a configuration change resets `num_updates` to 0.
 fn version_help(name: &str, value: &str) -> &'static str {
     if name == "num_updates" && value.parse::<u64>().is_ok() {
-        "change the configuration of the cluster, which resets `num_updates` to 0, and save it again with `cibadmin --query`"
+        "change the cluster configuration to reset `num_updates` to 0; then save it again with `cibadmin --query`"
     } else {
-        "save the configuration of the cluster again with `cibadmin --query`"
+        "save the cluster configuration again with `cibadmin --query`"
     }
 }

@@ -1,6 +1,7 @@
 //! Help texts for conflicts between the specification and the existing cluster.
 
 use cib_lint::hazards::{Hazard, HazardKind};
+use cib_model::text::prose_list;
 
 use super::spec::policy_help;
 use crate::diagnostic::error::problem::Problem;
@@ -11,7 +12,7 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
             "use `layout = \"guest\"`, `delay-max`, or Pacemaker 2.1.2 or later"
         }
         Problem::NobodyOutside { .. } => {
-            "remove `second-level`, or distribute the guests over several hypervisors"
+            "remove `second-level`, or spread the guests across several hypervisors"
         }
         Problem::NoWatchdog => {
             "set up SBD on every node and restart the cluster, then run cib-gen again"
@@ -19,10 +20,10 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
         Problem::NoPasswordToKeep { .. } => {
             "if the device exists, add `--live` (for a probe, run it on a node without `--base`); otherwise, replace the asterisks with the password, or use `password_script`"
         }
-        Problem::NoLevelLeft { .. } => "remove a fencing level of this node from the base",
-        Problem::HypervisorIsNode { .. } => "write the machine that runs the guest into the URI",
+        Problem::NoLevelLeft { .. } => "remove one of this node's fencing levels from the base",
+        Problem::HypervisorIsNode { .. } => "point the URI at the machine that runs the guest",
         Problem::Overridden(_) => {
-            "set the parameters in the fence device itself, without rule, template or `id-ref`"
+            "set the parameters directly on the fence device, without a rule, template or `id-ref`"
         }
         Problem::NobodyMayRun {
             constraint: None, ..
@@ -39,22 +40,22 @@ fn help_with_names(problem: &Problem) -> Option<String> {
         Problem::PolicyTooNew { known, .. } => policy_help(known),
         Problem::NoSuchOption { name, .. } => format!("remove `{name}`"),
         Problem::FencingTimeout { needed, .. } => {
-            format!("write {needed} or more, or remove `fencing-timeout`")
+            format!("set `fencing-timeout` to at least {needed}, or remove it")
         }
         Problem::LevelForMany { level, .. } => {
             format!(
-                "replace `{level}` with one level for each node, with `target`, and run cib-gen again"
+                "replace `{level}` with one level per node, using `target`; then run cib-gen again"
             )
         }
         Problem::Foreign { id, adoptable, .. } if !adoptable.is_empty() => format!(
-            "add `--adopt` to set {} in `{id}` (`--adopt --diff` shows the changes), or remove the guest from the specification",
-            adoptable.join(", ")
+            "add `--adopt` to take over `{id}` and set {} (preview with `--adopt --diff`), or remove the guest from the specification",
+            prose_list(adoptable.iter().cloned(), "and")
         ),
         Problem::Foreign { id, .. } => format!(
-            "keep `{id}` and remove the guest from the specification, or remove `{id}` and its constraints first, unless it reaches a further hypervisor"
+            "keep `{id}` and remove the guest from the specification, or remove `{id}` and its constraints first, unless it connects to an additional hypervisor"
         ),
         Problem::OtherLayout { id, layout, .. } => format!(
-            "write `layout = \"{}\"` for this hypervisor, or remove `{id}` and its constraints first",
+            "set `layout = \"{}\"` for this hypervisor, or remove `{id}` and its constraints first",
             layout.name()
         ),
         Problem::StillNamed { by, .. } => format!(
@@ -72,16 +73,16 @@ fn help_with_names(problem: &Problem) -> Option<String> {
             format!("remove the rule from `{set}`, or move its options to another set")
         }
         Problem::OptionOverridden { name, value } => {
-            format!("set `{name}` to {value} in the base, without rule or `id-ref`")
+            format!("set `{name}` to {value} in the base, without a rule or `id-ref`")
         }
         Problem::DomainMissing { node, domain, .. } => format!(
-            "write `{node}:{domain}`, or `{node}:{node}` if the domain really has the name of the node"
+            "use `{node}:{domain}`, or `{node}:{node}` if the domain really has the same name as the node"
         ),
         Problem::LintError { help, .. } => help.clone()?,
         Problem::Harmful(hazards) => {
             // The state of a node explains the other hazards, such as the stop of a service.
             let first = hazards.iter().min_by_key(|hazard| hazard.help.is_none())?;
-            format!("{}; `--force` accepts the harm", safe_way(first))
+            format!("{}; use `--force` to proceed anyway", safe_way(first))
         }
         Problem::ActionPending { .. } => {
             "use `--format patch` with `cibadmin --patch --xml-pipe`, or run `crm_resource --wait` \
@@ -108,10 +109,10 @@ pub(crate) fn safe_way(hazard: &Hazard) -> &str {
             "first remove the colocation or order between the service and a fence device, which `cib-lint` reports"
         }
         HazardKind::FenceRace | HazardKind::SurvivorChanges => {
-            "write `delay-max`, or give the survivor the longer `delay`, also in each of your own devices for it, which `cib-lint fencing` lists"
+            "set `delay-max`, or give the node that should survive the longer `delay`, including on each of your own devices for it (`cib-lint fencing` lists them)"
         }
         _ => {
-            "remove the cause first (`--diff` shows the changes and actions), or choose a time at which the service may stop"
+            "remove the cause first (`--diff` shows the changes and actions), or choose a time when the service can be stopped"
         }
     }
 }

@@ -17,7 +17,7 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
         Problem::Policy { known, .. } => return Some(policy_help(known)),
         Problem::MonitorOfGuest { key, .. } => {
             return Some(format!(
-                "set `{key}` for the hypervisor, or write `layout = \"guest\"`"
+                "set `{key}` on the hypervisor, or use `layout = \"guest\"`"
             ));
         }
         Problem::ParameterMissing { agent, .. } => {
@@ -30,32 +30,32 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
             "`fence_virsh` needs a URI such as `qemu+ssh://root@HOST/system?keyfile=/root/.ssh/id_ed25519`; or choose another `agent`"
         }
         Problem::NoGuests => {
-            "name the nodes to fence, or use `--live` with `--uri`; docs/cib-gen/specification.md shows a specification"
+            "list the nodes to fence, or use `--live` with `--uri`; see docs/cib-gen/specification.md for an example"
         }
         Problem::GuestTwice(_) => {
-            "if the guest moves between hypervisors, list it under `migrating` of each, instead of `guests`; otherwise name it once, in upper or lower case"
+            "if the guest moves between hypervisors, list it under `migrating` instead of `guests` for each one; otherwise list it only once (names are not case-sensitive)"
         }
         Problem::DomainTwice { .. } => "give each node its own domain: `node:domain`",
         Problem::DelayTwice { .. } => "keep `delay` only for the guest that must survive",
         Problem::DelayAndRandom => "remove `delay` or `delay-max`",
         Problem::NoLogin { .. } => {
-            "add `?keyfile=/root/.ssh/id_ed25519` to the URI: a private key without passphrase that every node has at this path"
+            "add `?keyfile=/root/.ssh/id_ed25519` to the URI: the private key must have no passphrase and be at this path on every node"
         }
         Problem::HypervisorTwice(_) => {
-            "list all guests of the hypervisor in one place, or write `layout = \"guest\"`"
+            "list all of the hypervisor's guests in one place, or set `layout = \"guest\"`"
         }
-        Problem::Plug(_) => "write the outlet without spaces, colons and semicolons",
+        Problem::Plug(_) => "use an outlet name without spaces, colons or semicolons",
         Problem::SecondLevels { .. } => {
-            "give each machine one `second-level`: the device that switches this machine"
+            "give each machine one `second-level`: the device that controls its power"
         }
         Problem::Sbd(_) => {
-            "write `devices = [\"/dev/disk/by-id/...\"]` or `watchdog-timeout = \"10s\"`"
+            "set `devices = [\"/dev/disk/by-id/...\"]` or `watchdog-timeout = \"10s\"`"
         }
         Problem::Disk(_) => {
-            "write a path that is the same in every guest, such as `/dev/disk/by-id/...`"
+            "use a path that is the same in every guest, such as `/dev/disk/by-id/...`"
         }
         Problem::SbdInContainer(_) => {
-            "use the `second-level` of the hypervisor, or replace the container with a virtual machine"
+            "use a `second-level` on the hypervisor, or replace the container with a virtual machine"
         }
         Problem::SbdBesideSecondLevel(_) => "remove `sbd` or `second-level`",
         _ => return None,
@@ -66,7 +66,7 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
 /// Returns help that lists the valid values of `no-quorum-policy`.
 pub(super) fn policy_help(known: &[String]) -> String {
     format!(
-        "write one of {}, or remove the option: the default is `stop`",
+        "choose one of {}, or remove the option (the default is `stop`)",
         quoted_list(known)
     )
 }

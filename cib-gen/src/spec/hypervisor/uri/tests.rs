@@ -47,22 +47,20 @@ fn rejects_malformed_and_local_uris() {
 
 #[test]
 fn rejects_unsupported_drivers_and_transports() {
-    assert!(reason("kvm+ssh://h/system").contains("libvirt does not support"));
+    assert!(reason("kvm+ssh://h/system").contains("unknown libvirt driver `kvm`"));
     assert!(reason("test+ssh://h/default").contains("only simulates"));
     assert!(reason("uml+ssh://h/system").contains("no longer"));
     assert!(reason("remote+ssh://h/").contains("lets the host choose"));
-    assert!(reason("LXC+ssh://h/").contains("write `lxc`"));
+    assert!(reason("LXC+ssh://h/").contains("`lxc`"));
     assert!(reason("lxc+http://h/").contains("`http`"));
 }
 
 #[test]
 fn direct_drivers_reject_transport_and_need_login() {
     let said = reason("esx+ssh://root@h/?no_verify=1");
-    assert!(said.contains("has the transport `ssh`: the driver `esx` has none"));
-    assert!(
-        said.contains("write `esx://root@h/?no_verify=1`; or use the agent `fence_vmware_soap`")
-    );
-    assert!(reason("hyperv+tls://h/").ends_with("write `hyperv://h/`"));
+    assert!(said.contains("the `esx` driver takes no transport"));
+    assert!(said.contains("`esx://root@h/?no_verify=1`; or use the agent `fence_vmware_soap`"));
+    assert!(reason("hyperv+tls://h/").ends_with("`hyperv://h/`"));
     assert!(reason("esx:///").contains("has no host"));
     assert!(!reason("esx://root:hunter2@h/").contains("hunter2"));
     let login = |uri: &str| check(uri, Agent::Libvirt, Encryption::Required).unwrap();
@@ -138,11 +136,11 @@ fn accepts_legacy_uris_without_transport() {
 
 #[test]
 fn suggests_correct_uri_path() {
-    assert!(reason("qemu+ssh://h/").contains("write the path `/system`"));
+    assert!(reason("qemu+ssh://h/").contains("path to `/system`"));
     assert!(reason("qemu+ssh://h").contains("has no path"));
-    assert!(reason("qemu+ssh://h/session").contains("only the domains of one user"));
-    assert!(reason("lxc+ssh://h/foo").contains("write the path `/`"));
-    assert!(reason("vmwarews+ssh://h/").contains("write the path `/session`"));
+    assert!(reason("qemu+ssh://h/session").contains("only one user's domains"));
+    assert!(reason("lxc+ssh://h/foo").contains("path to `/`"));
+    assert!(reason("vmwarews+ssh://h/").contains("path to `/session`"));
     let notes = check("lxc+ssh://h/system", Agent::Libvirt, Encryption::Required).unwrap();
     assert!(matches!(notes[..], [Note::LatePath { right: "/", .. }]));
 }

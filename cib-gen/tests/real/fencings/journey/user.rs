@@ -109,7 +109,7 @@ impl Tutorial {
             .find(|name| name.starts_with("no-quorum-policy = "))
         {
             set("no-quorum-policy", line)
-        } else if help.contains("in the `parameters` of the specification") {
+        } else if help.contains("in the specification's `parameters`") {
             spec.replace(
                 &format!("{} = \"reboot\"", names[0]),
                 &format!("{} = {:?}", names[0], names[1]),
@@ -119,7 +119,7 @@ impl Tutorial {
                 "uri = ",
                 &format!("uri = \"{}\"", uri.replace("HOST", HOST)),
             )
-        } else if help.starts_with("write the path ") {
+        } else if help.starts_with("set the URI's path to ") {
             spec.replace(&format!("{HOST}\""), &format!("{HOST}{}\"", names[0]))
         } else if help.ends_with(" in the URI") {
             spec.replace(&format!("\"{}", names[0]), &format!("\"{}", names.get(1)?))
