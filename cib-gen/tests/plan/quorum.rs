@@ -273,7 +273,7 @@ fn notes_host_with_half_the_members() {
     assert_eq!(four(Some(&tie_breaker)), []);
     assert_eq!(
         said[0].to_string(),
-        "this 4-node cluster loses quorum if `h1` or `h2` fails: distribute the nodes evenly over the hosts, with a quorum device on a further host"
+        "this 4-node cluster loses quorum if `h1` or `h2` fails: spread the nodes evenly across the hosts, and run a quorum device on a separate host"
     );
 }
 
