@@ -6,7 +6,7 @@ PATH=$PATH:${CARGO_HOME:-${HOME:-/root}/.cargo}/bin
 export CIB_REQUIRE_REAL_TOOLS=1
 # CI builds only once.
 if [[ ${CI:-} ]]; then export CARGO_INCREMENTAL=0; fi
-# The corpus is not part of the repository: see CONTRIBUTING.md. Without it, its tests report NOT CHECKED.
+# The corpus is not part of the repository: see tests/README.md. Without it, its tests report NOT CHECKED.
 default_corpus=../shared/corpus/scheduler
 if [[ -z ${CIB_CORPUS:-} && -d $default_corpus ]]; then
     CIB_CORPUS=$(realpath "$default_corpus")
