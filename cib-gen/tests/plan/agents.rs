@@ -12,7 +12,7 @@ use cib_tests::tools::{self, Tool};
 
 use crate::bases::{ON, cib, findings};
 
-const PAGE: &str = include_str!("../../../docs/reference/cib-gen-examples.md");
+const PAGE: &str = include_str!("../../../docs/cib-gen/agents.md");
 
 /// Returns the code blocks of a page that have this language.
 fn blocks<'p>(page: &'p str, language: &str) -> Vec<&'p str> {
