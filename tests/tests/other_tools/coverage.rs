@@ -1,8 +1,8 @@
-//! Maps each check of other tools to the cib-lint rules that cover it, and generates two pages: the totals in
-//! `docs/reference/coverage.md`, and every check in `coverage.md` beside this file.
+//! Maps each check of other tools to the cib-lint rules that cover it, and lists the totals in
+//! `docs/reference/accuracy.md`, and every check in `coverage.md` beside this file.
 //!
 //! The tables in `coverage/` have one entry per check, grouped by area, with the equivalent rules or the reason why
-//! there are none. `UPDATE=1` rewrites the page.
+//! there are none. `UPDATE=1` rewrites both pages.
 
 #![expect(
     clippy::unwrap_used,
@@ -16,6 +16,8 @@ use std::{env, fs};
 
 use cib_rules::{Area, find};
 use serde::Deserialize;
+
+use crate::accuracy_page::assert_section_up_to_date;
 
 /// The total number of checks in the other tools, so that an entry cannot be lost from the tables unnoticed.
 const CHECKS: usize = 535;
@@ -130,12 +132,11 @@ fn every_check_has_rules_or_a_reason() {
     assert_eq!(names.len(), CHECKS);
 }
 
-fn totals_page(tables: &[(Area, Vec<Check>)]) -> String {
+fn totals_section(tables: &[(Area, Vec<Check>)]) -> String {
     let checks = tables.iter().flat_map(|(_, checks)| checks);
     let covered = checks.filter(|check| !check.rules.is_empty()).count();
     format!(
-        "# Checks of other tools\n\n\
-         A rule of cib-lint finds the same problem as {covered} of the {CHECKS} checks in `crm_verify`, Pacemaker's daemons, crmsh, pcs, hawk,\n\
+        "A rule of cib-lint finds the same problem as {covered} of the {CHECKS} checks in `crm_verify`, Pacemaker's daemons, crmsh, pcs, hawk,\n\
          the SAP checks of Trento and Azure, and the Ansible role `ha_cluster`. The repository lists\n\
          [every check with its rules](../../tests/tests/other_tools/coverage.md), or the reason why it has none.\n"
     )
@@ -144,7 +145,7 @@ fn totals_page(tables: &[(Area, Vec<Check>)]) -> String {
 fn checks_page(tables: &[(Area, Vec<Check>)]) -> String {
     let mut page = String::from(
         "# Checks of other tools, by area\n\n\
-         This page is generated from the files in `coverage/`. The manual has the [totals](../../../docs/reference/coverage.md).\n\n",
+         This page is generated from the files in `coverage/`. The manual has the [totals](../../../docs/reference/accuracy.md#coverage).\n\n",
     );
     write_reasons(&mut page);
     for (area, checks) in tables {
@@ -190,15 +191,14 @@ fn coverage_cell(check: &Check) -> String {
 #[test]
 fn coverage_pages_are_up_to_date() {
     let tables = tables();
-    for (name, page) in [
-        ("../docs/reference/coverage.md", totals_page(&tables)),
-        ("tests/other_tools/coverage.md", checks_page(&tables)),
-    ] {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
-        if env::var_os("UPDATE").is_some() {
-            fs::write(&path, &page).unwrap();
-        }
-        let written = fs::read_to_string(&path).unwrap_or_default();
-        assert!(written == page, "{name} is out of date: run with UPDATE=1");
+    assert_section_up_to_date("Coverage", &totals_section(&tables));
+
+    let name = "tests/other_tools/coverage.md";
+    let page = checks_page(&tables);
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
+    if env::var_os("UPDATE").is_some() {
+        fs::write(&path, &page).unwrap();
     }
+    let written = fs::read_to_string(&path).unwrap_or_default();
+    assert!(written == page, "{name} is out of date: run with UPDATE=1");
 }

@@ -5,6 +5,7 @@
     reason = "the older calls must keep working, and skip work that is not needed here"
 )]
 
+mod accuracy_page;
 mod coverage;
 mod crm_text;
 mod crmsh;

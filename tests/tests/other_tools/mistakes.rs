@@ -1,6 +1,7 @@
-//! Runs other tools on the bad examples of the fencing and quorum rules, and generates `docs/reference/other-tools.md`.
+//! Runs other tools on the bad examples of the fencing and quorum rules, and reports how many they miss.
 //!
-//! `mistakes.md` records the result for each example, and the page has the totals. `UPDATE=1` rewrites both.
+//! `mistakes.md` records the result for each example, and `docs/reference/accuracy.md` has the totals.
+//! `UPDATE=1` rewrites both.
 //! `crm_verify` checks every example in each run. `crmsh` and `pcs` take a second each, so they check a sample and any
 //! new examples, or all with `CIB_FULL=1`.
 
@@ -22,6 +23,8 @@ use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::sample_size::is_full;
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
+
+use crate::accuracy_page::assert_section_up_to_date;
 
 /// The tool releases that the page describes: those of Debian 12, whose crmsh 4.4.1 reports itself as 4.4.0.
 const RELEASES: [(&str, &str); 3] = [("crm_verify", "2.1.5"), ("crm", "4.4.0"), ("pcs", "0.11.5")];
@@ -75,11 +78,11 @@ fn recorded_results_match_other_tools() {
 }
 
 #[test]
-fn other_tools_page_is_up_to_date() {
+fn other_tools_section_is_up_to_date() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
     let results = folder.join("tests/other_tools/mistakes.md");
-    let page = render_page(&fs::read_to_string(results).unwrap());
-    assert_up_to_date(&folder.join("../docs/reference/other-tools.md"), &page);
+    let section = render_section(&fs::read_to_string(results).unwrap());
+    assert_section_up_to_date("Other tools", &section);
 }
 
 /// Asserts that a file has this content. With `UPDATE` set, writes it instead.
@@ -371,13 +374,12 @@ fn misses(results: &str) -> BTreeMap<String, [bool; 3]> {
     by_rule
 }
 
-fn render_page(results: &str) -> String {
+fn render_section(results: &str) -> String {
     let by_rule = misses(results);
     let [verify, crmsh, pcs] = RELEASES.map(|(_, release)| release);
     let missed = |tool: usize| by_rule.values().filter(|it| it[tool]).count();
     format!(
-        "# Comparison with crm_verify, crmsh and pcs\n\n\
-         Of the {} fencing and quorum rules that need only the CIB, `crm_verify -V` ({verify}) misses {}, `crm configure verify` ({crmsh})\n\
+        "Of the {} fencing and quorum rules that need only the CIB, `crm_verify -V` ({verify}) misses {}, `crm configure verify` ({crmsh})\n\
          misses {}, and `pcs cluster verify` ({pcs}) misses {}. A tool misses a rule if it accepts all of cib-lint's own examples of it, without\n\
          a message about the mistake. The repository has the [result for each example](../../tests/tests/other_tools/mistakes.md).\n",
         by_rule.len(),
