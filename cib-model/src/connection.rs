@@ -9,7 +9,7 @@
 //! let defects = connection::defects("fence_virsh", &[("ip", "kvm1.example.net:2222")]);
 //! assert_eq!(defects[0].kind, DefectKind::Host);
 //! assert!(defects[0].is_fatal);
-//! assert_eq!(defects[0].help, "write `kvm1.example.net`, and set `ipport` to `2222`");
+//! assert_eq!(defects[0].help, "set `ip` to `kvm1.example.net`, and set `ipport` to `2222`");
 //! ```
 
 mod command;
@@ -46,7 +46,7 @@ pub struct Defect {
     pub kind: DefectKind,
     /// Whether the device is certain to fail.
     pub is_fatal: bool,
-    /// The mistake and its consequence, to follow the name of the parameter: "has a relative path: ...".
+    /// The mistake and its consequence, to follow the name of the parameter: "uses a relative path, so ...".
     pub problem: String,
     /// Advice on how to correct the mistake.
     pub help: String,
@@ -109,6 +109,12 @@ impl Defect {
         self
     }
 
+    /// Fills in `<parameter>` in the help. Most checks see only a value, which can have several parameter names.
+    fn naming(mut self, parameter: &str) -> Self {
+        self.help = self.help.replacen("<parameter>", parameter, 1);
+        self
+    }
+
     /// Shifts the range by `offset`, for a defect that was found in a substring of the value.
     fn shifted(mut self, offset: usize) -> Self {
         self.range = self.range.start + offset..self.range.end + offset;
@@ -127,7 +133,8 @@ pub fn defects(agent: &str, parameters: &[(&str, &str)]) -> Vec<Defect> {
 
 /// Checks the host, port, password and parameters of a libvirt URI.
 pub fn uri_defects(uri: &LibvirtUri<'_>) -> Vec<Defect> {
-    uri::check(uri)
+    let defects = uri::check(uri).into_iter();
+    defects.map(|defect| defect.naming("the URI")).collect()
 }
 
 /// Like [`defects`], but with explicit agent metadata, such as that supplied by the user. `all_names` also has the
@@ -165,7 +172,7 @@ pub(crate) fn defects_with(
         };
         defects.extend(found.into_iter().map(|it| Defect {
             parameter,
-            ..it.shifted(offset)
+            ..it.shifted(offset).naming(&quote_value(name))
         }));
     }
 

@@ -13,8 +13,8 @@ pub(super) fn check(name: &str, command: &str) -> Option<Defect> {
     };
     if facts::is_password_as_command(name, command) {
         return Some(defect(
-            "looks like a password: the agent runs it as a command, and cannot log in",
-            "write the absolute path of a program that prints the password".to_owned(),
+            "looks like a password: the agent will run it as a command and fail to log in",
+            "set <parameter> to the absolute path of a program that prints the password".to_owned(),
         ));
     }
 
@@ -25,8 +25,8 @@ pub(super) fn check(name: &str, command: &str) -> Option<Defect> {
     }
     if program == command && DATA_SUFFIXES.iter().any(|suffix| command.ends_with(suffix)) {
         return Some(defect(
-            "looks like a file with the password: the agent runs it as a command, and cannot log in",
-            "write `cat` before the absolute path of the file".to_owned(),
+            "looks like a password file: the agent will run it as a command and fail to log in",
+            "set <parameter> to `cat` followed by the file's absolute path".to_owned(),
         ));
     }
     if !program.contains('/') {

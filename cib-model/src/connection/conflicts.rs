@@ -56,7 +56,7 @@ fn check_ping_count(parameters: Parameters<'_>) -> Option<Defect> {
     (needed > sent).then(|| {
         parameters.defect(
             index,
-            format!("makes the check fail: it needs {needed} answers to {sent} packets"),
+            format!("makes the ping check fail: it needs more replies ({needed}) than it sends packets ({sent})"),
             format!("set `ping_good_count` to at most {sent}"),
         )
     })
@@ -70,9 +70,9 @@ fn check_ssh_prompt(parameters: Parameters<'_>) -> Option<Defect> {
     (!has_own_prompt && !options.contains("EXPECT")).then(|| {
         parameters.defect(
             index,
-            "replaces the default that sets the shell prompt: the agent waits for the prompt until it times out"
+            "overrides the default options, which set the shell prompt: the agent will time out waiting for that prompt"
                 .to_owned(),
-            "remove `ssh_options`, and put the options into `/root/.ssh/config` on every node"
+            "remove `ssh_options`, and put the options in `/root/.ssh/config` on every node"
                 .to_owned(),
         )
     })
@@ -88,7 +88,8 @@ fn check_forced_ip_family(parameters: Parameters<'_>) -> Option<Defect> {
     let (index, value) = parameters.find(&[flag])?;
     let is_on = ["1", "yes", "on", "true"].contains(&&*value.to_ascii_lowercase());
     is_on.then(|| {
-        let problem = "excludes the address family of the host: the agent cannot connect";
+        let problem =
+            "forces the wrong IP version for the host's address, so the agent cannot connect";
         parameters.defect(index, problem.to_owned(), format!("remove `{flag}`"))
     })
 }
@@ -102,7 +103,11 @@ fn check_multicast_family(parameters: Parameters<'_>) -> Option<Defect> {
     };
     family.eq_ignore_ascii_case(wrong).then(|| {
         let problem = "does not match `multicast_address`: the agent cannot send a request";
-        let defect = parameters.defect(index, problem.to_owned(), format!("write `{right}`"));
+        let defect = parameters.defect(
+            index,
+            problem.to_owned(),
+            format!("set `ip_family={right}`"),
+        );
         defect.with_replacement(right)
     })
 }
@@ -116,7 +121,7 @@ fn check_repeated_domain(agent: &str, parameters: Parameters<'_>) -> Option<Defe
     let ((_, first), (index, second)) = (domains.next()?, domains.next()?);
     Some(parameters.defect(
         index,
-        format!("names the domain a second time, after `{first}`: the agent refuses every action"),
+        format!("conflicts with `{first}`: both set the domain, so the agent refuses every action"),
         format!("remove `{second}`"),
     ))
 }

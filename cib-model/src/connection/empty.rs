@@ -8,7 +8,7 @@ pub(super) fn check(agent: &Agent, name: &str, filled: Option<&[&str]>) -> Optio
     let defect = |problem, help| Some(Defect::fatal(DefectKind::Value, 0..0, problem, help));
     if filled.is_some_and(|filled| is_needed(agent, name, filled)) {
         return defect(
-            "is empty: the agent cannot work without it",
+            "is empty, but the agent requires it",
             format!("give `{name}` a value"),
         );
     }
@@ -52,12 +52,12 @@ pub(super) fn check(agent: &Agent, name: &str, filled: Option<&[&str]>) -> Optio
         }
         ConnectionType::UrlPath => defect("is empty: the agent requests the wrong URL", help),
         ConnectionType::Paths(_) if agent.kind() == "fence_scsi" => defect(
-            "is empty: older releases of the agent then find no disk",
+            "is empty: older versions of the agent will not find any disks",
             help,
         )
         .map(Defect::not_fatal),
         ConnectionType::Paths(_) => defect(
-            "is empty: the agent finds no disk",
+            "is empty: the agent will not find any disks",
             format!("list the disks in `{name}`"),
         ),
         _ => None,
@@ -79,7 +79,7 @@ pub(crate) fn plug(name: &str) -> Defect {
         DefectKind::Value,
         0..0,
         "is empty: the agent does not know which machine to fence",
-        format!("set `{name}` to the machine of the target, or remove it and use `pcmk_host_map`"),
+        format!("set `{name}` to the target's machine, or remove it and use `pcmk_host_map`"),
     )
 }
 

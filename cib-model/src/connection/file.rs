@@ -9,7 +9,7 @@ pub(super) fn check_path(path: &str) -> Option<Defect> {
         return None;
     }
     let defect = |problem: &str, help: String| {
-        let problem = format!("{problem}: the file is not found");
+        let problem = format!("{problem}, so the file will not be found");
         Defect::fatal(DefectKind::File, 0..path.len(), problem, help)
     };
     let mut homes = ["~/", "~root/", "$HOME/"].into_iter();
@@ -17,10 +17,14 @@ pub(super) fn check_path(path: &str) -> Option<Defect> {
         // Pacemaker runs fence agents as root.
         Some(rest) => {
             let absolute = format!("/root/{rest}");
-            let help = format!("write {}", quote_value(&absolute));
-            defect("has a home directory that no shell expands", help).with_replacement(absolute)
+            let help = format!("use {} in <parameter>", quote_value(&absolute));
+            defect("uses a home directory shortcut that is not expanded", help)
+                .with_replacement(absolute)
         }
-        None => defect("has a relative path", "write the absolute path".to_owned()),
+        None => defect(
+            "uses a relative path",
+            "use the file's absolute path in <parameter>".to_owned(),
+        ),
     })
 }
 
@@ -30,8 +34,8 @@ pub(super) fn check_key(path: &str) -> Option<Defect> {
     let defect = Defect::fatal(
         DefectKind::File,
         0..path.len(),
-        "names a public key: ssh cannot log in with it",
-        format!("write the private key, {}", quote_value(private)),
+        "is a public key, so ssh cannot log in",
+        format!("use the private key, {}", quote_value(private)),
     );
     Some(defect.with_replacement(private))
 }
@@ -40,7 +44,7 @@ pub(super) fn check_key(path: &str) -> Option<Defect> {
 pub(super) fn check_url_path(path: &str) -> Option<Defect> {
     (!path.starts_with('/')).then(|| {
         let problem = "does not start with `/`: the agent builds an invalid URL";
-        let help = "write only the path of the URL, with its first `/`";
+        let help = "set <parameter> to just the URL's path, including the leading `/`";
         Defect::fatal(DefectKind::Value, 0..path.len(), problem, help)
     })
 }
@@ -54,8 +58,9 @@ pub(super) fn check_list(list: &str, separators: &str) -> Option<Defect> {
         return None;
     }
     let separator = separators.get(..1)?;
-    let problem = format!("is split only at `{separator}`: the agent does not find the disks");
-    let help = format!("separate the disks with `{separator}`");
+    let problem =
+        format!("uses a separator other than `{separator}`, so the agent will not find the disks");
+    let help = format!("separate the disks in <parameter> with `{separator}`");
     let defect = Defect::fatal(DefectKind::Value, 0..list.len(), problem, help);
     Some(defect.with_replacement(paths.collect::<Vec<_>>().join(separator)))
 }

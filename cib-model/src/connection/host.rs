@@ -23,9 +23,9 @@ pub(super) fn check(text: &str, syntax: HostSyntax) -> Option<Defect> {
     let bracketed = text.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
     match (bracketed, syntax) {
         (Some(address), HostSyntax::Bare) => {
-            let help = format!("write {}", quote_value(address));
+            let help = format!("set <parameter> to {}", quote_value(address));
             Some(
-                invalid_host_defect(text, "has an address in brackets", help)
+                invalid_host_defect(text, "has brackets around the address", help)
                     .with_replacement(address),
             )
         }
@@ -40,7 +40,7 @@ pub(super) fn check(text: &str, syntax: HostSyntax) -> Option<Defect> {
 fn check_brackets(text: &str, syntax: HostSyntax) -> Option<Defect> {
     let correct = in_syntax(text, syntax);
     (correct != text).then(|| {
-        let help = format!("write {}", quote_value(&correct));
+        let help = format!("set <parameter> to {}", quote_value(&correct));
         invalid_host_defect(text, "has an IPv6 address without brackets", help)
             .with_replacement(correct)
     })
@@ -82,7 +82,7 @@ pub(super) fn has_snmp_prefix(text: &str) -> bool {
 }
 
 fn invalid_host_defect(text: &str, problem: &str, help: impl Into<String>) -> Defect {
-    let problem = format!("{problem}: the agent cannot connect");
+    let problem = format!("{problem}, so the agent cannot connect");
     Defect::fatal(DefectKind::Host, 0..text.len(), problem, help)
 }
 
@@ -93,16 +93,16 @@ fn check_extra_parts(text: &str, syntax: HostSyntax) -> Option<Defect> {
     let authority = after_user.split('/').next().unwrap_or_default();
     let (host, port) = split_port(authority);
     let problem = if text.contains([',', ';', ' ']) {
-        let help = "write one host, and create a device for each of the others";
-        return Some(invalid_host_defect(text, "has more than one host", help));
+        let help = "keep one host in <parameter>, and create a fence device for each of the others";
+        return Some(invalid_host_defect(text, "lists more than one host", help));
     } else if after_scheme != text {
-        "has a URL instead of a host"
+        "is a URL instead of a host"
     } else if after_user != text {
-        "has a user name before the host"
+        "includes a user name"
     } else if authority != text {
-        "has a prefix length or path after the host"
+        "includes a prefix length or path"
     } else if port.is_some() {
-        "has a port after the host"
+        "includes a port"
     } else {
         return None;
     };
@@ -110,27 +110,31 @@ fn check_extra_parts(text: &str, syntax: HostSyntax) -> Option<Defect> {
         return Some(invalid_host_defect(
             text,
             problem,
-            "write only a host name or IP address",
+            "set <parameter> to just a host name or IP address",
         ));
     }
 
     let host = in_syntax(host, syntax);
-    let write = format!("write {}", quote_value(&host));
+    let set_host = format!("set <parameter> to {}", quote_value(&host));
     Some(match port {
         Some(port) => invalid_host_defect(
             text,
             problem,
-            format!("{write}, and set `ipport` to `{port}`"),
+            format!("{set_host}, and set `ipport` to `{port}`"),
         ),
         None if after_user != after_scheme => invalid_host_defect(
             text,
             problem,
-            format!("{write}, and set the user in `username`"),
+            format!("{set_host}, and move the user name to `username`"),
         ),
         None if may_hide_host(&after_user[authority.len()..], after_scheme != text) => {
-            invalid_host_defect(text, problem, "write one host name or IP address")
+            invalid_host_defect(
+                text,
+                problem,
+                "set <parameter> to a single host name or IP address",
+            )
         }
-        None => invalid_host_defect(text, problem, write).with_replacement(host),
+        None => invalid_host_defect(text, problem, set_host).with_replacement(host),
     })
 }
 
@@ -150,7 +154,7 @@ fn split_port(authority: &str) -> (&str, Option<u16>) {
 }
 
 fn check_bare_host(text: &str) -> Option<Defect> {
-    const HELP: &str = "write a valid host name or IP address";
+    const HELP: &str = "use a valid host name or IP address in <parameter>";
     if text.contains(':') {
         return check_ipv6(text);
     }
@@ -161,7 +165,7 @@ fn check_bare_host(text: &str) -> Option<Defect> {
         return Some(check_nonstandard_ipv4(text));
     }
     if text.contains(['$', '{', '<']) {
-        let help = "replace the placeholder with the host name or IP address";
+        let help = "replace the placeholder in <parameter> with the host name or IP address";
         return Some(invalid_host_defect(
             text,
             "has a placeholder instead of a host",
@@ -179,10 +183,12 @@ fn check_bare_host(text: &str) -> Option<Defect> {
 
 /// Checks digits and dots that are not a standard dotted quad. The resolver accepts some of these (`inet_aton(3)`).
 fn check_nonstandard_ipv4(text: &str) -> Defect {
-    const HELP: &str = "write four numbers from 0 to 255, without leading zeros";
+    const HELP: &str =
+        "give the address in <parameter> as four numbers from 0 to 255, without leading zeros";
     match short_ipv4(text) {
         Some(address) => {
-            let problem = format!("has an unusual IPv4 address: the agent connects to {address}");
+            let problem =
+                format!("has a non-standard IPv4 address: the agent will connect to {address}");
             Defect::fatal(DefectKind::Host, 0..text.len(), problem, HELP).not_fatal()
         }
         None => invalid_host_defect(text, "has an invalid IPv4 address", HELP),
@@ -192,7 +198,7 @@ fn check_nonstandard_ipv4(text: &str) -> Defect {
 fn check_ipv6(text: &str) -> Option<Defect> {
     let (address, zone) = text.split_once('%').unwrap_or((text, ""));
     let Ok(address) = address.parse::<Ipv6Addr>() else {
-        let help = "write a valid host name or IP address";
+        let help = "use a valid host name or IP address in <parameter>";
         return Some(invalid_host_defect(
             text,
             "has an invalid IPv6 address",
@@ -204,7 +210,7 @@ fn check_ipv6(text: &str) -> Option<Defect> {
         return Some(invalid_host_defect(
             text,
             problem,
-            "write a global address of the host",
+            "use one of the host's global addresses in <parameter>",
         ));
     }
     check_unicast(text, address.into())
@@ -214,6 +220,10 @@ fn check_unicast(text: &str, address: IpAddr) -> Option<Defect> {
     let is_broadcast = matches!(address, IpAddr::V4(address) if address.is_broadcast());
     (address.is_multicast() || is_broadcast).then(|| {
         let problem = "has a multicast or broadcast address";
-        invalid_host_defect(text, problem, "write the address of one host")
+        invalid_host_defect(
+            text,
+            problem,
+            "use the address of a single host in <parameter>",
+        )
     })
 }

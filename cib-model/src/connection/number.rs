@@ -12,8 +12,8 @@ pub(super) fn check_port(text: &str, default: Option<u16>) -> Option<Defect> {
         return Some(Defect::fatal(
             DefectKind::Port,
             range,
-            "has an invalid port: the agent cannot connect",
-            "write a number from 1 to 65535",
+            "specifies an invalid port, so the agent cannot connect",
+            "use a port from 1 to 65535 in <parameter>",
         ));
     };
 
@@ -23,8 +23,8 @@ pub(super) fn check_port(text: &str, default: Option<u16>) -> Option<Defect> {
     let defect = Defect::fatal(
         DefectKind::Port,
         range,
-        format!("has the port {port}, which is for {found}: the agent expects {expected} there"),
-        format!("write the port `{default}`"),
+        format!("specifies port {port}, which is for {found}, but the agent uses {expected}"),
+        format!("use port `{default}` in <parameter>"),
     );
     Some(defect.not_fatal().with_replacement(default.to_string()))
 }
@@ -38,21 +38,21 @@ pub(super) fn check_seconds(text: &str, minimum: i64) -> Option<Defect> {
     Some(match seconds.filter(|seconds| *seconds > 0) {
         Some(seconds) => rejected_value_defect(
             text,
-            "is not a number of seconds",
-            format!("write `{seconds}`"),
+            "is not a plain number of seconds",
+            format!("set <parameter> to `{seconds}`"),
         )
         .with_replacement(seconds.to_string()),
         None => rejected_value_defect(
             text,
             "is not a valid number of seconds",
-            format!("write a whole number of {minimum} or more, without a unit"),
+            format!("set <parameter> to a whole number ({minimum} or more), without a unit"),
         ),
     })
 }
 
 pub(super) fn check_count(text: &str) -> Option<Defect> {
     let is_valid = parse(text).is_some_and(|count| count > 0);
-    let help = "write a whole number of 1 or more";
+    let help = "set <parameter> to a whole number (1 or more)";
     (!is_valid).then(|| rejected_value_defect(text, "is not a positive number", help.to_owned()))
 }
 
@@ -61,13 +61,13 @@ pub(super) fn check_domain(text: &str) -> Option<Defect> {
     if !text.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
     }
-    let help = "write the name or UUID of the domain; the TCP port belongs in `ipport`";
-    let problem = "names the domain by a number: the ID of a domain changes at every start";
+    let help = "set <parameter> to the domain's name or UUID; a TCP port belongs in `ipport`";
+    let problem = "refers to the domain by number, but a domain's ID changes every time it starts";
     Some(Defect::fatal(DefectKind::Domain, 0..text.len(), problem, help).not_fatal())
 }
 
 fn rejected_value_defect(text: &str, problem: &str, help: String) -> Defect {
-    let problem = format!("{problem}: the agent refuses every action");
+    let problem = format!("{problem}, so the agent refuses every action");
     Defect::fatal(DefectKind::Value, 0..text.len(), problem, help)
 }
 

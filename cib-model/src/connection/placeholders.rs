@@ -2,6 +2,7 @@
 
 use super::{Defect, DefectKind};
 use crate::facts;
+use crate::text::quote_value;
 use crate::value::placeholder::is_leftover;
 
 /// The endings of parameter names whose values are shell commands or regular expressions.
@@ -32,8 +33,8 @@ pub(crate) fn check(name: &str, value: &str) -> Option<Defect> {
     let defect = Defect::fatal(
         DefectKind::Value,
         0..value.len(),
-        "has a placeholder: the agent receives it literally",
-        "replace the placeholder with the real value",
+        "contains a placeholder, which is passed to the agent as is",
+        "replace the placeholder in <parameter> with the real value",
     );
-    Some(defect.not_fatal())
+    Some(defect.not_fatal().naming(&quote_value(name)))
 }

@@ -46,11 +46,11 @@ fn check_part(part: &UriPart<'_>, check: impl Fn(&str) -> Option<Defect>) -> Opt
 fn check_password(uri: &LibvirtUri<'_>) -> Option<Defect> {
     let password = uri.password()?;
     let help = if uri.transport_name().contains("ssh") {
-        "remove the password from the URI, and log in with a key"
+        "remove the password from <parameter>, and log in with a key"
     } else {
-        "remove the password from the URI, and write it into `/etc/libvirt/auth.conf` on every node"
+        "remove the password from <parameter>, and put it in `/etc/libvirt/auth.conf` on every node"
     };
-    let problem = "contains a password: libvirt does not use it, and everyone who can read the configuration sees it";
+    let problem = "contains a password: libvirt ignores it, and anyone who can read the configuration can see it";
     Some(Defect::fatal(DefectKind::UriPassword, password, problem, help).not_fatal())
 }
 
@@ -78,10 +78,8 @@ fn check_parameter(uri: &LibvirtUri<'_>, parameter: &UriParameter<'_>) -> Option
         let transport = uri.transport_name();
         ignored_parameter_defect(
             &parameter.name,
-            format!(
-                "has the parameter `{name}`: libvirt ignores it with the transport `{transport}`"
-            ),
-            format!("remove `{name}` from the URI"),
+            format!("sets `{name}`, which libvirt ignores with the `{transport}` transport"),
+            format!("remove `{name}` from <parameter>"),
         )
     })
 }
@@ -110,21 +108,32 @@ fn unknown_parameter_defect(
 ) -> Defect {
     let name = &parameter.name;
     if name.text == "amp" || name.text.starts_with("amp;") {
-        let problem = "has an `&` that is escaped twice: libvirt can ignore the parameter after it";
-        return ignored_parameter_defect(name, problem.to_owned(), "remove `amp;`".to_owned());
+        let problem = "has a double-escaped `&`: libvirt may ignore the parameter after it";
+        return ignored_parameter_defect(
+            name,
+            problem.to_owned(),
+            "remove `amp;` from <parameter>".to_owned(),
+        );
     }
 
     let problem = format!(
-        "has the unknown parameter {}: libvirt ignores it",
+        "sets unknown parameter {}, which libvirt ignores",
         quote_value(name.text)
     );
     match suggest(name.text, known) {
-        Some(meant) => ignored_parameter_defect(name, problem, format!("write `{meant}`"))
-            .with_replacement(meant),
+        Some(meant) => ignored_parameter_defect(
+            name,
+            problem,
+            format!(
+                "replace {} with `{meant}` in <parameter>",
+                quote_value(name.text)
+            ),
+        )
+        .with_replacement(meant),
         None => ignored_parameter_defect(
             name,
             problem,
-            format!("remove {} from the URI", quote_value(name.text)),
+            format!("remove {} from <parameter>", quote_value(name.text)),
         ),
     }
 }
@@ -148,12 +157,17 @@ fn check_value(
 
     let at = parameter.value.range.start + at;
     let problem = format!(
-        "has a second `?`: the rest becomes part of the value of `{}`",
+        "has a second `?`: everything after it becomes part of the `{}` value",
         fact.name
     );
     let is_fatal = defect.is_some_and(|defect| defect.is_fatal);
     let kind = DefectKind::UriParameterInvalid;
-    let defect = Defect::fatal(kind, at..at + 1, problem, "write `&` between parameters");
+    let defect = Defect::fatal(
+        kind,
+        at..at + 1,
+        problem,
+        "use `&` instead of the second `?` in <parameter>",
+    );
     Some(Defect { is_fatal, ..defect }.with_replacement("&"))
 }
 
@@ -170,11 +184,11 @@ fn check_number(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Option
     } else {
         "1"
     };
-    let problem = format!("has a value of `{name}` that is not a number");
+    let problem = format!("has a non-numeric `{name}` value");
     let defect = invalid_value_defect(
         parameter,
         &problem,
-        format!("set `{name}` in the URI to `{number}`"),
+        format!("set `{name}={number}` in <parameter>"),
     );
     Some(defect.with_replacement(format!("{name}={number}")))
 }
@@ -200,8 +214,8 @@ fn check_enum_value(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Op
 
     let name = fact.name;
     let values = fact.values.join("`, `");
-    let problem = format!("has an invalid value of `{name}`");
-    let help = format!("remove `{name}` from the URI, or write one of `{values}`");
+    let problem = format!("has an invalid `{name}` value");
+    let help = format!("remove `{name}` from <parameter>, or set it to one of `{values}`");
     Some(invalid_value_defect(parameter, &problem, help))
 }
 
@@ -214,12 +228,14 @@ fn check_opened_uri(uri: &LibvirtUri<'_>, parameter: &UriParameter<'_>) -> Optio
     }
 
     let problem = match LibvirtUri::parse(&value) {
-        Err(_) => "has a `name` that is not a URI",
-        Ok(opened) if !opened.has_driver() => "has a `name` with an unknown driver",
-        Ok(opened) if opened.path_refused_by().is_some() => "has a `name` with a wrong path",
+        Err(_) => "sets `name` to something other than a URI",
+        Ok(opened) if !opened.has_driver() => "has an unknown driver in its `name` parameter",
+        Ok(opened) if opened.path_refused_by().is_some() => {
+            "has the wrong path in its `name` parameter"
+        }
         Ok(_) => return None,
     };
-    let help = "remove `name` from the URI; a domain belongs in `hostlist`";
+    let help = "remove `name` from <parameter>; a domain belongs in `hostlist`";
     Some(invalid_value_defect(parameter, problem, help.to_owned()))
 }
 
@@ -234,13 +250,13 @@ fn check_program(
     // `/opt/my tools/ssh` may exist, but `ssh -4` and `sudo nc` do not.
     let has_arguments = value.contains(" -") || (value.contains(' ') && !value.starts_with('/'));
     let problem = if has_arguments {
-        format!("has a `{name}` with arguments")
+        format!("has arguments in its `{name}` parameter")
     } else if value.is_empty() && !uri.lacks_command() {
-        format!("has an empty `{name}`")
+        format!("has an empty `{name}` parameter")
     } else {
         return None;
     };
-    let help = format!("write only the name or path of a program in `{name}`");
+    let help = format!("set `{name}` in <parameter> to just a program name or path");
     Some(invalid_value_defect(parameter, &problem, help))
 }
 
@@ -280,8 +296,11 @@ fn read_only_socket_defect(path: &UriPart<'_>) -> Defect {
     let defect = Defect::fatal(
         DefectKind::Value,
         path.range.clone(),
-        "names a read-only socket: the monitor succeeds, but libvirt refuses to stop a domain",
-        format!("write the writable socket, {}", quote_value(writable)),
+        "uses a read-only socket: the monitor succeeds, but libvirt refuses to stop a domain",
+        format!(
+            "use the read-write socket {} in <parameter>",
+            quote_value(writable)
+        ),
     );
     defect.with_replacement(writable)
 }
@@ -296,11 +315,11 @@ fn check_conflicts(uri: &LibvirtUri<'_>) -> Option<Defect> {
     if let Some(mode) = with_value("mode", "direct")
         && uri.parameter("socket").is_none()
     {
-        let problem = "has `mode=direct`, which works only with a local socket";
+        let problem = "sets `mode=direct`, which works only with a local socket";
         return Some(invalid_parameter_defect(
             &mode.value,
             problem,
-            "remove `mode` from the URI".to_owned(),
+            "remove `mode` from <parameter>".to_owned(),
         ));
     }
 
@@ -310,9 +329,8 @@ fn check_conflicts(uri: &LibvirtUri<'_>) -> Option<Defect> {
         .any(|name| uri.parameter(name).is_some())
         || with_value("proxy", "netcat").is_some();
     if uri.known_driver().is_some_and(|driver| driver.pseudo) && !avoids_helper {
-        let problem =
-            "leaves the driver open, which does not work over ssh in libvirt 6.9 and later";
-        let help = "write the driver of the guests, such as `qemu` or `lxc`";
+        let problem = "has no specific driver, which ssh connections need in libvirt 6.9 and later";
+        let help = "specify the guests' driver in <parameter>, such as `qemu` or `lxc`";
         return Some(invalid_parameter_defect(
             &uri.driver,
             problem,
@@ -321,10 +339,10 @@ fn check_conflicts(uri: &LibvirtUri<'_>) -> Option<Defect> {
     }
 
     let netcat = with_value("proxy", "native").and(uri.parameter("netcat"))?;
-    let problem = "has both `netcat` and `proxy=native`";
+    let problem = "sets both `netcat` and `proxy=native`";
     Some(invalid_parameter_defect(
         &netcat.name,
         problem,
-        "remove `netcat` from the URI".to_owned(),
+        "remove `netcat` from <parameter>".to_owned(),
     ))
 }

@@ -1,6 +1,7 @@
 //! Turns the defects in connection parameters into findings. Each rule reports the defects of one kind.
 
-use cib_model::connection::DefectKind;
+use cib_model::cib::Setting;
+use cib_model::connection::{Defect, DefectKind};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
@@ -15,12 +16,7 @@ pub(crate) fn report_defects(cx: &mut Context<'_>, kind: DefectKind) {
             continue;
         }
 
-        let message = format!(
-            "{} on {} {}",
-            quote_value(setting.name),
-            quote_value(device.id()),
-            defect.problem
-        );
+        let message = describe_defect(device.id(), setting, defect);
         let severity = if defect.is_fatal {
             Severity::Error
         } else {
@@ -43,4 +39,15 @@ pub(crate) fn report_defects(cx: &mut Context<'_>, kind: DefectKind) {
         }
         cx.report(finding);
     }
+}
+
+fn describe_defect(device: &str, setting: &Setting<'_>, defect: &Defect) -> String {
+    let (device, name) = (quote_value(device), quote_value(setting.name));
+    // `identity_file=/root/.ssh/id_rsa.pub`
+    if let Some(private_key) = setting.value.as_str().strip_suffix(".pub")
+        && defect.replacement.as_deref() == Some(private_key)
+    {
+        return format!("{device} has a public key as its {name}, so ssh cannot log in");
+    }
+    format!("{name} on {device} {}", defect.problem)
 }

@@ -16,9 +16,12 @@ use crate::finding::{Finding, Subject};
 use crate::severity::Severity;
 use crate::traits::FencingEffect;
 
-/// The help for a value that is no host.
-pub(crate) const HOST_HELP: &str =
-    "use a single valid IP address or host name, with no quotes, port or prefix length";
+/// Returns the help for a setting whose value is not a valid host.
+pub(crate) fn host_help(key: &str) -> String {
+    format!(
+        "set `{key}` to a single valid IP address or host name, with no quotes, port or prefix length"
+    )
+}
 
 /// A parsed `corosync.conf` and the id of its file.
 pub(crate) type ConfFile<'c> = InFile<CorosyncConf<'c>>;
@@ -175,16 +178,16 @@ pub(crate) fn entry_path(conf: &ConfFile<'_>, entry: &Entry<'_>) -> String {
 }
 
 /// Returns a help text that lists the values that a setting accepts.
-pub(crate) fn allowed_values_help(value: &CorosyncValue) -> String {
+pub(crate) fn allowed_values_help(key: &str, value: &CorosyncValue) -> String {
     match value {
         CorosyncValue::Number { least, most } => {
-            format!("use a whole number from {least} to {most}, with nothing after it")
+            format!("set `{key}` to a whole number from {least} to {most}, with nothing after it")
         }
         CorosyncValue::Choice { values, .. } => {
             let words = values.iter().map(|word| quote_value(word));
-            format!("use {}", prose_list(words, "or"))
+            format!("set `{key}` to {}", prose_list(words, "or"))
         }
-        CorosyncValue::Text => "specify a value".to_owned(),
+        CorosyncValue::Text => format!("give `{key}` a value"),
     }
 }
 

@@ -6,17 +6,17 @@ use cib_model::text::quote_value;
 
 use crate::finding::Finding;
 
-/// Returns a phrase such as "the address `192.0.2.1` of the resource `vip`".
+/// Returns a phrase such as "address `192.0.2.1` (resource `vip`)".
 pub(crate) fn describe_need(need: &InfrastructureNeed<'_, '_>) -> String {
     let kind = match need.kind {
         Provided::Address => "address",
         Provided::Machine => "virtual machine",
         Provided::Mount => "file system",
         Provided::Device => "device",
-        Provided::Route => "route to",
+        Provided::Route => "the route to",
     };
     format!(
-        "the {kind} {} of the resource {}",
+        "{kind} {} (resource {})",
         quote_value(&need.name),
         quote_value(need.provider.id())
     )

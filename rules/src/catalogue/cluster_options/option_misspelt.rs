@@ -1,4 +1,4 @@
-//! `option-misspelt`: the name of a cluster option is misspelt
+//! `option-misspelt`: a cluster option's name is misspelt
 
 use cib_model::cib::Attr;
 use cib_model::value::{Boolean, Scalar as _};
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "The name of a cluster option is misspelt",
+    summary: "A cluster option's name is misspelt",
     why: "Pacemaker finds its options only by their exact names. It ignores a misspelt one without a log \
           message, and `crm_verify` does not report it. The intended option keeps its default, or the value \
           that it has elsewhere.",

@@ -1,4 +1,4 @@
-//! `option-too-new`: an option that the release does not support yet
+//! `option-too-new`: a cluster option needs a newer Pacemaker release
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Attr;
@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A cluster option is newer than the Pacemaker release of the cluster",
+    summary: "A cluster option needs a newer Pacemaker release",
     why: "Pacemaker silently ignores unknown options. `fencing-enabled=\"false\"` has no effect \
           before Pacemaker 3.0.2, where the option is called `stonith-enabled`. If the nodes run \
           different releases, the effect depends on which of them is the DC. A new name is \

@@ -1,4 +1,4 @@
-//! `option-value-hidden`: another value of a cluster option always overrides this one
+//! `option-value-hidden`: a cluster option is always overridden by another value
 
 use cib_model::Version;
 use cib_model::cib::Setting;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "Another value of the cluster option always wins",
+    summary: "A cluster option is always overridden by another value",
     why: "The set `cib-bootstrap-options` always wins, whatever the scores and rules. Of the \
           others, the set with the highest score wins, and within a set the first value of a \
           name. If an option is set under its old and its new name, such as `stonith-enabled` and \

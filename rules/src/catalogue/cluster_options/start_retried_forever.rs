@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
         count => format!(" and {count} other resources have"),
     };
     let message = format!(
-        "{}{more} no `migration-threshold`: with `start-failure-is-fatal=false`, a failed start is \
+        "{}{more} an unlimited `migration-threshold`: with `start-failure-is-fatal=false`, a failed start is \
          retried on the same node forever",
         quote_value(first.id())
     );
@@ -100,7 +100,7 @@ fn check(cx: &mut Context<'_>) {
             ))
     };
     if let Some(place) = place {
-        finding = finding.related(place, "no `migration-threshold`");
+        finding = finding.related(place, "no limit on failures");
     }
     cx.report(finding);
 }

@@ -1,4 +1,4 @@
-//! `corosync-depends-on-resource`: corosync needs an address or a file that a resource provides
+//! `corosync-depends-on-resource`: corosync depends on a cluster resource
 
 use cib_model::internal::{Consumer, Provided};
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "Corosync needs an address or a file that a resource provides",
+    summary: "Corosync depends on a cluster resource",
     why: "Corosync must work before any resource starts. If a floating address is also the address of a node, a \
           stop or move of the resource removes it from that node: corosync loses the link, and the node is fenced. \
           A key or a heuristics command on a file system that the cluster mounts is missing on the other nodes, \
@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
         let finding = match (need.consumer, need.kind) {
             (Consumer::Link(node), Provided::Address) => {
                 let message = format!(
-                    "the node {} uses {} for corosync: a stop or move of the resource disconnects the node",
+                    "{} uses {} for corosync: stopping or moving that resource disconnects the node",
                     quote_value(node),
                     describe_need(need)
                 );
@@ -91,8 +91,10 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(key),
                     describe_need(need)
                 );
-                Finding::for_corosync_setting(need.file, key, need.span, message)
-                    .help("copy the file to a local disk of every node, and write that path")
+                Finding::for_corosync_setting(need.file, key, need.span, message).help(format!(
+                    "copy the file to a local disk on every node, and point {} to it",
+                    quote_value(key)
+                ))
             }
             _ => continue,
         };

@@ -1,4 +1,4 @@
-//! `corosync-files-differ`: the `corosync.conf` files of two nodes differ
+//! `corosync-files-differ`: corosync.conf differs between nodes
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "The corosync.conf files of two nodes differ",
+    summary: "corosync.conf differs between nodes",
     why: "All nodes must use the same timeouts, nodes and votes, otherwise the behavior is \
           undefined: if nodes count different votes, both partitions can have quorum after a \
           split. Corosync does not compare the files. The usual cause is a change that was not \

@@ -1,4 +1,4 @@
-//! `corosync-interface-refused`: an `interface` setting that the transport does not support
+//! `corosync-interface-refused`: an `interface` setting is invalid for the transport
 
 use std::net::IpAddr;
 
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "An `interface` setting does not fit the transport",
+    summary: "An `interface` setting is invalid for the transport",
     why: "`ttl` works only with the transport `udp`, and `knet_link_priority` only with `knet`. \
           With another transport, corosync refuses to start if the value is not 1. The transport \
           `udp` also needs a multicast address, which corosync takes from `mcastaddr` or derives \

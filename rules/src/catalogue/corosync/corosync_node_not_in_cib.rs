@@ -1,4 +1,4 @@
-//! `corosync-node-not-in-cib`: a node that is only in corosync.conf
+//! `corosync-node-not-in-cib`: a node in corosync.conf is missing from the CIB
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
@@ -10,7 +10,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A node in corosync.conf is missing in the CIB",
+    summary: "A node in corosync.conf is missing from the CIB",
     why: "Pacemaker adds a node to the CIB when it joins for the first time. Either this node has \
           never joined, or the two files belong to different clusters. Until the node joins, its \
           vote is missing, and constraints and fence devices for it have no effect.",

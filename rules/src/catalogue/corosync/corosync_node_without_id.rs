@@ -1,4 +1,4 @@
-//! `corosync-node-without-id`: a node without an id
+//! `corosync-node-without-id`: a node in corosync.conf has no valid `nodeid`
 
 use std::net::Ipv6Addr;
 
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A node in corosync.conf has no `nodeid`",
+    summary: "A node in corosync.conf has no valid `nodeid`",
     why: "With the transport `knet`, corosync refuses to start if a node has no id or the id 0. \
           With `udp` and `udpu` it derives a missing id from the IPv4 address, which is \
           impossible with an IPv6 address.",

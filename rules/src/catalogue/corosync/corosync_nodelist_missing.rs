@@ -1,4 +1,4 @@
-//! `corosync-nodelist-missing`: a corosync.conf without nodes
+//! `corosync-nodelist-missing`: corosync.conf has no node list, which corosync 3 requires
 
 use cib_model::corosync::Generation;
 use cib_model::internal::GENERATED_COROSYNC;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "corosync.conf lists no nodes: corosync 3 refuses to start",
+    summary: "corosync.conf has no node list, which corosync 3 requires",
     why: "Corosync 3 must find its own node in the `nodelist`, whatever the transport. Otherwise \
           it stops with \"No interfaces defined\" or \"No valid name found for local host\". \
           Older releases found the nodes by multicast and needed no list, so a cluster can also \

@@ -1,4 +1,4 @@
-//! `corosync-timeout-refused`: timeouts that are too short for corosync
+//! `corosync-timeout-refused`: corosync rejects a timeout setting
 
 use cib_model::corosync::{CorosyncConf, Entry};
 
@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "Corosync rejects a timeout that is too short",
+    summary: "Corosync rejects a timeout setting",
     why: "All times are in milliseconds. Corosync refuses to start if a time is below 30 (`hold`: \
           14), if `consensus` is shorter than `join`, or if `token` is too short for its \
           retransmissions: `token` / (`token_retransmits_before_loss_const` + 0.2) must be at \

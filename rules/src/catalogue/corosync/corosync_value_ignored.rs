@@ -91,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
             );
             cx.report(
                 Finding::for_corosync_value(conf, entry, message)
-                    .help(allowed_values_help(&key.kind)),
+                    .help(allowed_values_help(entry.key, &key.kind)),
             );
         }
     }
@@ -112,6 +112,9 @@ fn comment_after_name(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding>
         quote_value(name.trim_end()),
         quote_value(&path)
     );
-    let help = "put the comment on its own line, which changes the name";
+    let help = format!(
+        "move the comment after `{}` to its own line, which changes the name",
+        entry.key
+    );
     Some(Finding::for_corosync_value(conf, entry, message).help(help))
 }

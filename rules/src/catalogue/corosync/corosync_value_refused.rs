@@ -9,7 +9,7 @@ use cib_model::internal::{has_invalid_host, has_invalid_value};
 
 use crate::prelude::*;
 use crate::shared::corosync::{
-    ConfFile, HOST_HELP, allowed_values_help, confs_and_excerpts, entry_path,
+    ConfFile, allowed_values_help, confs_and_excerpts, entry_path, host_help,
 };
 
 pub(crate) const RULE: Rule = Rule {
@@ -72,6 +72,7 @@ quorum {
 pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
 
 const VERSION: &str = "totem.version";
+const VERSION_HELP: &str = "set `version: 2` in the `totem` section";
 const REFUSES_NO_COMPRESSION_SINCE: Version = Version::new(3, 1, 3);
 const LIMITS_NODE_IDS_SINCE: Version = Version::new(3, 1, 5);
 
@@ -83,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
         if let Some(totem) = totem {
             let message = "`totem.version` is missing: corosync refuses to start";
             let finding = Finding::for_corosync_setting(conf.file, VERSION, totem.span, message);
-            cx.report(finding.help("write `version: 2`"));
+            cx.report(finding.help(VERSION_HELP));
         }
 
         for entry in parsed_addresses(conf) {
@@ -118,9 +119,7 @@ fn check(cx: &mut Context<'_>) {
                     "`totem.version` is {}: corosync supports only version 2",
                     quote_value(entry.value)
                 );
-                cx.report(
-                    Finding::for_corosync_value(conf, entry, message).help("write `version: 2`"),
-                );
+                cx.report(Finding::for_corosync_value(conf, entry, message).help(VERSION_HELP));
             }
             if section.reader.is_some() || !refused || !has_invalid_value(entry, key) {
                 continue;
@@ -138,7 +137,7 @@ fn check(cx: &mut Context<'_>) {
             );
             cx.report(
                 Finding::for_corosync_value(conf, entry, message)
-                    .help(allowed_values_help(&key.kind))
+                    .help(allowed_values_help(entry.key, &key.kind))
                     // No running corosync has loaded this value.
                     .edits_votes(&[]),
             );
@@ -169,7 +168,7 @@ fn parsed_addresses<'a, 'c>(conf: &'a ConfFile<'c>) -> Vec<&'a Entry<'c>> {
 
 /// Reports a value that has the type of its key, but that corosync cannot use (tested with 3.1.7).
 fn beyond_type(cx: &Context<'_>, conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
-    const PATH_HELP: &str = "write an absolute path, without quotes";
+    const PATH: &str = "an absolute path, without quotes";
     let is_no_path =
         entry.value.is_empty() || entry.value.starts_with("\"/") || entry.value.starts_with("'/");
     let limits_ids = || {
@@ -177,16 +176,16 @@ fn beyond_type(cx: &Context<'_>, conf: &ConfFile<'_>, entry: &Entry<'_>) -> Opti
             && conf.is_read_by_corosync_3() == Some(true)
             && !runs_before(cx, conf, LIMITS_NODE_IDS_SINCE)
     };
-    let help = match entry.key {
+    let expected = match entry.key {
         "nodeid" if u32::try_from(entry.number()?).ok()? > u16::MAX.into() && limits_ids() => {
-            "write a number from 1 to 65535, as the transport `knet` requires"
+            "a number from 1 to 65535, as the `knet` transport requires"
         }
-        "keyfile" if is_no_path && conf.crypto().1 != "none" => PATH_HELP,
+        "keyfile" if is_no_path && conf.crypto().1 != "none" => PATH,
         // Corosync opens this file even with `to_logfile: no`.
-        "logfile" if is_no_path => PATH_HELP,
+        "logfile" if is_no_path => PATH,
         // The value becomes part of a name.
         "subsys" if entry.value.contains(['"', '\'', ',', ' ']) && !conf.is_for_corosync_1() => {
-            "write one subsystem, without quotes"
+            "a single subsystem, without quotes"
         }
         _ => return None,
     };
@@ -195,6 +194,7 @@ fn beyond_type(cx: &Context<'_>, conf: &ConfFile<'_>, entry: &Entry<'_>) -> Opti
         entry.key,
         quote_value(entry.value)
     );
+    let help = format!("set `{}` to {expected}", entry.key);
     Some(Finding::for_corosync_value(conf, entry, message).help(help))
 }
 
@@ -208,7 +208,7 @@ fn invalid_address(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
         quote_value(entry.value),
         quote_value(entry.key)
     );
-    Some(Finding::for_corosync_value(conf, entry, message).help(HOST_HELP))
+    Some(Finding::for_corosync_value(conf, entry, message).help(host_help(entry.key)))
 }
 
 /// Reports `ring1_addr: 192.0.2.1 # spare link`.
@@ -227,5 +227,8 @@ fn text_after_address(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding>
         quote_value(entry.key)
     );
     let finding = Finding::for_corosync_value(conf, entry, message);
-    Some(finding.help("write only the address, and put a comment on its own line"))
+    Some(finding.help(format!(
+        "keep only the address in {}, and put any comment on its own line",
+        quote_value(entry.key)
+    )))
 }

@@ -1,4 +1,4 @@
-//! `node-not-in-corosync`: a node that is only in the CIB
+//! `node-not-in-corosync`: a node in the CIB is missing from corosync.conf
 
 use cib_model::cluster::ClusterNode;
 use cib_model::corosync::Member;
@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A node in the CIB is missing in the `nodelist` of corosync.conf",
+    summary: "A node in the CIB is missing from corosync.conf",
     why: "The node cannot join, but Pacemaker still expects it: it shows the node as offline, the \
           node needs a fence device, and it may be fenced when the whole cluster starts. The \
           usual cause is a node that was removed from corosync.conf, but not from Pacemaker.",

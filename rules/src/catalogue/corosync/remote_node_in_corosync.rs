@@ -1,4 +1,4 @@
-//! `remote-node-in-corosync`: a remote node that is also a cluster node
+//! `remote-node-in-corosync`: a remote or guest node is listed in corosync.conf
 
 use cib_model::cluster::NodeKind;
 use cib_model::input::FileId;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A remote or guest node is in the `nodelist` of corosync.conf",
+    summary: "A remote or guest node is listed in corosync.conf",
     why: "A remote or guest node runs `pacemaker-remoted`, not corosync. Its vote in the list is \
           never cast, so a majority is harder to reach. If corosync does run there, a cluster \
           node and a remote node have the same name, and Pacemaker cannot tell them apart.",

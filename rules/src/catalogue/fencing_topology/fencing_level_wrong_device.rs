@@ -110,7 +110,7 @@ fn check(cx: &mut Context<'_>) {
             let mut finding = Finding::new(Subject::new("fencing-level", id), span, message)
                 .involves([&*node.name])
                 .related(device.span(), "the fence device")
-                .plural("fencing levels always fail: each uses a device that cannot fence the level's target")
+                .plural("fencing levels fail for at least one node: each uses a device that cannot fence that node")
                 .corrected_by(level.place.whole, "")
                 .help(help);
             if is_partial {

@@ -1,4 +1,4 @@
-//! `location-node-unknown`: a location constraint names a node that does not exist
+//! `location-node-unknown`: a location constraint refers to an unknown node
 
 use cib_model::change::Change;
 use cib_model::cib::{Attr, Expression, Rule as Conditions};
@@ -16,7 +16,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A location constraint names a node that does not exist",
+    summary: "A location constraint refers to an unknown node",
     why: "Pacemaker ignores a location constraint for an unknown node, and reports it only at the most \
           detailed log level. The resource can then run on a node from which it should be banned, or loses \
           its preference. In a rule, the name matches no node.",

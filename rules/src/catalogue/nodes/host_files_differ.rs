@@ -1,4 +1,4 @@
-//! `host-files-differ`: the nodes have different settings for SBD, DRBD, LVM or a unit
+//! `host-files-differ`: SBD, DRBD, LVM or systemd settings differ between nodes
 
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "The nodes have different settings for SBD, DRBD, LVM or a unit",
+    summary: "SBD, DRBD, LVM or systemd settings differ between nodes",
     why: "Nothing copies these files between the nodes. With different SBD disks or timeouts, a node can count as fenced \
           while it still runs. With different DRBD settings the nodes do not connect, and with different LVM or unit \
           settings a resource works on one node and fails after a failover.",

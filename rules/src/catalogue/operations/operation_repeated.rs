@@ -1,4 +1,4 @@
-//! `operation-repeated`: two operations that Pacemaker cannot distinguish
+//! `operation-repeated`: operations that Pacemaker cannot distinguish
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A resource has two operations with the same name and interval",
+    summary: "A resource has several operations with the same name and interval",
     why: "Pacemaker identifies the operations of a resource only by name and interval, not by role or timeout, \
           and even if they are disabled; `60s` and `1min` are the same interval. If recurring operations share \
           both, it ignores all of them: the resource is not monitored, and only `crm_verify` reports it. \
@@ -84,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
             };
 
             if reported.insert(std::ptr::from_ref(*last)) {
-                let finding = finding(primitive, interval, action, first, last);
+                let finding = finding(primitive, interval, action, group.len(), first, last);
                 let others = group.iter().filter(|it| !std::ptr::eq(**it, *last));
                 cx.report(others.fold(finding, |finding, other| {
                     finding.related(
@@ -107,13 +107,18 @@ fn finding(
     primitive: &ResolvedPrimitive<'_>,
     interval: Duration,
     action: &str,
+    count: usize,
     first: &Operation<'_>,
     last: &Operation<'_>,
 ) -> Finding {
     let id = quote_value(primitive.id());
+    let (count, all) = match count {
+        2 => ("two".to_owned(), "both"),
+        _ => (count.to_string(), "all of them"),
+    };
     if interval == Duration::ZERO {
         let message = format!(
-            "{id} has two {} operations with no interval: only {} is used",
+            "{id} has {count} {} operations with no interval: only {} is used",
             quote_value(action),
             quote_value(first.id())
         );
@@ -126,7 +131,7 @@ fn finding(
     }
 
     let message = format!(
-        "{id} has two {} operations with the same {interval} interval: Pacemaker ignores both",
+        "{id} has {count} {} operations with the same {interval} interval: Pacemaker ignores {all}",
         quote_value(action)
     );
     let longer = interval.plus(Duration::from_seconds(1)).to_string();

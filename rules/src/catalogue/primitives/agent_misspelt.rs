@@ -1,4 +1,4 @@
-//! `agent-misspelt`: an unknown agent whose name is similar to a known one
+//! `agent-misspelt`: an agent's name looks misspelt or incomplete
 
 use cib_model::cib::Attr;
 use cib_model::cluster::ResolvedPrimitive;
@@ -17,7 +17,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "The name of an agent is unknown, but similar to a known one",
+    summary: "An agent's name looks misspelt or incomplete",
     why: "Pacemaker accepts any agent name. The error appears only when Pacemaker first checks the resource on \
           a node: the resource does not start on any node, and a fence device cannot be used. Agent names are \
           file names and case-sensitive.",

@@ -1,4 +1,4 @@
-//! `agent-provider-wrong`: a resource names the wrong provider or class for its agent
+//! `agent-provider-wrong`: a resource uses the wrong provider or class for its agent
 
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::facts::AgentSuggestion;
@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A resource names the wrong provider or class for its agent",
+    summary: "A resource uses the wrong provider or class for its agent",
     why: "The provider is the directory of the agent, and Pacemaker searches only this directory. It treats \
           the agent as not installed, even if another provider has it: the resource does not start on any \
           node.",

@@ -1,4 +1,4 @@
-//! `parameter-given-twice`: one parameter under two names
+//! `parameter-given-twice`: a parameter is set under both its old and new names
 
 use cib_model::cib::Setting;
 use cib_model::cluster::KnownParameter;
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A parameter is set under its old and its new name",
+    summary: "A parameter is set under both its old and new names",
     why: "Both names mean the same parameter, and the agent uses only one value. For a fence device, this is \
           the value that Pacemaker happens to write last: a new address or password may or may not take \
           effect. Other agents may use either value.",

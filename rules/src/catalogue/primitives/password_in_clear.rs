@@ -1,4 +1,4 @@
-//! `password-in-clear`: a password in clear text
+//! `password-in-clear`: a password in plain text
 
 use cib_model::cib::{NvPair, Resource, Scope, SetKind};
 use cib_model::{Cluster, facts};
@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Security,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "The configuration contains a password in clear text",
+    summary: "The configuration contains a password in plain text",
     why: "Every member of the group `haclient` can read the configuration. It is also on the disks \
           of all nodes, in backups and in every report that is sent to a vendor. With the password \
           of a fence device, an attacker can switch off all nodes.",

@@ -3,6 +3,7 @@
 use cib_model::corosync::EvenSplit;
 use cib_model::internal::{device_faults, running_votes, voting_members};
 
+use crate::finding::with_activation;
 use crate::prelude::*;
 use crate::shared::corosync::{corosync_confs, relies_on_watchdog};
 use crate::shared::no_quorum::{QuorumRisk, quorum_risk, replace_ignore};
@@ -19,8 +20,8 @@ pub(crate) const RULE: Rule = Rule {
           partitions fence each other: healthy nodes go down, and the one that is fenced can do the same after \
           its restart. Clusters of two nodes needed this policy before corosync had `two_node`, and \
           still need it with openais, cman and heartbeat.",
-    remedy: "Remove the option, and set `two_node: 1` in the section `quorum` of corosync.conf: \
-          one of two nodes then keeps quorum when the other is lost. With a quorum device, only \
+    remedy: "With two nodes, first set `two_node: 1` in the `quorum` section of corosync.conf and load it on both, \
+          so that one node keeps quorum when the other is lost. Then remove the option. With a quorum device, only \
           remove the option.",
     references: &[references::CLUSTER_OPTIONS, references::VOTEQUORUM],
     bad: &[Example::new(
@@ -88,19 +89,18 @@ fn check(cx: &mut Context<'_>) {
                 [] => " (pass corosync.conf to get a fix)",
                 _ => "",
             };
-            let condition = match voting_members(cx.cluster) {
-                Some(_) => "",
-                None => " if the cluster has two nodes,",
+            let (condition, scope) = match voting_members(cx.cluster) {
+                Some(_) => ("", ""),
+                None => ("if the cluster has two nodes, ", ", whatever the number of nodes"),
             };
             let first = if relies_on_watchdog(cx.cluster) {
                 two_node_advice(cx.cluster)
             } else {
-                "set `two_node: 1`"
+                "set `two_node: 1` in corosync.conf"
             };
-            let help = format!("{advice}{hint}, but{condition} do this first: {first}");
-            finding
-                .help(help)
-                .edits_votes(&[two_node_setting(cx.cluster)])
+            // The policy changes last, once corosync has loaded the new votes.
+            let steps = with_activation(first, cx.cluster, &[two_node_setting(cx.cluster)]);
+            finding.help(format!("{condition}first {steps}; then {advice}{scope}{hint}"))
         }
     });
 }

@@ -2,6 +2,7 @@
 
 use cib_model::internal::Quorum;
 
+use crate::finding::with_activation;
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
 use crate::shared::no_quorum::{QuorumRisk, quorum_risk, replace_ignore};
@@ -16,7 +17,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "After a split, nothing stops the partitions: neither needs quorum, and neither fences \
           the other. Both start the same resources and write to the same data. This is a split \
           brain.",
-    remedy: "Enable fencing with a device for every node, and remove the option.",
+    remedy: "Enable fencing with a device for every node, and remove the option. With two nodes and no \
+          quorum device, set and load `two_node: 1` before you remove it.",
     references: &[references::CLUSTER_OPTIONS, references::VOTEQUORUM],
     bad: &[Example::new(
         "Quorum loss is ignored and fencing is disabled",
@@ -66,11 +68,16 @@ fn check(cx: &mut Context<'_>) {
     } else if is_larger || has_aid {
         finding.help(format!("{enable}, and {advice}"))
     } else {
-        finding
-            .help(format!(
-                "{enable}, and {advice}; a two-node cluster also needs `two_node: 1` in corosync.conf"
-            ))
-            .edits_votes(&["quorum.two_node"])
+        let (condition, scope) = match cluster.members() {
+            Some(members) if members.len() == 2 => ("", ""),
+            _ => (
+                " if the cluster has two nodes",
+                ", whatever the number of nodes",
+            ),
+        };
+        let edit = format!("set `two_node: 1` in corosync.conf{condition}");
+        let steps = with_activation(&edit, cluster, &["quorum.two_node"]);
+        finding.help(format!("{enable}; then {steps}; then {advice}{scope}"))
     };
 
     // Two nodes need `two_node` first: without it, everything stops when a node fails.

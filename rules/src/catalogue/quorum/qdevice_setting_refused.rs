@@ -5,7 +5,7 @@ use cib_model::internal::{DeviceFault, device_faults};
 
 use crate::prelude::*;
 use crate::shared::corosync::{
-    ConfFile, HOST_HELP, allowed_values_help, corosync_confs, entry_path,
+    ConfFile, allowed_values_help, corosync_confs, entry_path, host_help,
 };
 
 pub(crate) const RULE: Rule = Rule {
@@ -75,8 +75,8 @@ fn finding(conf: &ConfFile<'_>, fault: DeviceFault, entry: &Entry<'_>) -> Option
     let invalid = format!("{path} has invalid value {}", quote_value(entry.value));
     let (problem, help): (String, String) = match fault {
         DeviceFault::InvalidValue => {
-            let allowed = allowed_values_help(&conf.known_key(entry)?.kind);
-            (invalid, format!("for `{name}`, {allowed}"))
+            let help = allowed_values_help(name, &conf.known_key(entry)?.kind);
+            (invalid, help)
         }
         DeviceFault::OutOfRange(..) if name == "port" => (
             invalid,
@@ -94,7 +94,7 @@ fn finding(conf: &ConfFile<'_>, fault: DeviceFault, entry: &Entry<'_>) -> Option
             "the quorum device has no `net.host`".into(),
             "set `net.host` to the host that runs `corosync-qnetd`".into(),
         ),
-        DeviceFault::InvalidHost => (invalid, format!("for `{name}`, {HOST_HELP}")),
+        DeviceFault::InvalidHost => (invalid, host_help(name)),
         DeviceFault::NoClusterName => (
             "the quorum device needs `totem.cluster_name`, which is not set".into(),
             "set `cluster_name` in the `totem` section".into(),

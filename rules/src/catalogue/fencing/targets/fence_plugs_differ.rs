@@ -97,17 +97,23 @@ fn check(cx: &mut Context<'_>) {
                 let node = quote_value(plug.node);
                 let name = quote_value(plug.name);
                 let message = format!(
-                    "{} maps {node} to {machine} {name}, but {} maps it to {}: one of them will power off the wrong machine",
+                    "{} maps {node} to {machine} {name}, but {} maps it to {}: one of these mappings will power off the wrong machine",
                     quote_value(device.id()),
                     quote_value(other),
                     quote_value(taken.name)
                 );
+                let help = if *other == device.id() {
+                    format!(
+                        "map {node} only to the correct {machine} in {}",
+                        quote_value(other)
+                    )
+                } else {
+                    format!("map {node} to the correct {machine} in both fence devices")
+                };
                 cx.report(
                     Finding::for_device(device, plug.span, message)
                         .related(taken.span, format!("a different {machine}"))
-                        .help(format!(
-                            "map {node} to the correct {machine} in both fence devices"
-                        )),
+                        .help(help),
                 );
             }
             // Two distinct names are enough: any further name differs from one of them.

@@ -1,4 +1,4 @@
-//! `fence-delay-uses-up-timeout`: a fencing delay leaves no time to fence
+//! `fence-delay-uses-up-timeout`: a fencing delay can leave no time to fence
 
 use cib_model::Version;
 use cib_model::cluster::{RequestedAction, delay_uses_up_timeout};
@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fencing delay leaves no time to fence",
+    summary: "A fencing delay can leave no time to fence",
     why: "Before Pacemaker 2.1.6, `pcmk_delay_base` and `pcmk_delay_max` are part of the fencing timeout. A \
           delay as long as the timeout leaves no time to fence: Pacemaker considers fencing failed, although \
           the device may still switch off the node later.",
@@ -101,9 +101,15 @@ fn check(cx: &mut Context<'_>) {
         };
 
         let up_to = if most > base { "up to " } else { "" };
-        let verb = if most > timeout { "exceeds" } else { "uses up" };
+        // A random delay can be short enough, unless its fixed part is already too long.
+        let (has, verb) = match (base >= timeout, most > timeout) {
+            (true, true) => ("has", "exceeds"),
+            (true, false) => ("has", "uses up"),
+            (false, true) => ("may have", "can exceed"),
+            (false, false) => ("may have", "can use up"),
+        };
         let message = format!(
-            "{} has no time left to fence: its delay of {up_to}{most} {verb} the {timeout} fencing timeout",
+            "{} {has} no time left to fence: its delay of {up_to}{most} {verb} the {timeout} fencing timeout",
             quote_value(device.id()),
         );
         let finding =
