@@ -37,7 +37,7 @@ pub fn fault(status: i32, stdout: &str, stderr: &str) -> Option<&'static str> {
     }
 
     for (name, result, text) in stderr.lines().filter_map(check_line) {
-        let (fact, rest) = text.split_once(" [").unwrap_or((text, ""));
+        let (fact, rest) = text.rsplit_once(" (").unwrap_or((text, ""));
         if last.starts_with("Passed") && !result.starts_with("passed") && result != "does not apply"
         {
             return Some("the run passes, but a check does not");
@@ -48,8 +48,13 @@ pub fn fault(status: i32, stdout: &str, stderr: &str) -> Option<&'static str> {
         if result != "FAILED" {
             continue;
         }
-        if !rest.contains("]; ") {
-            return Some("a failed line has no finding with a remedy");
+        if !rest.contains("line") && !rest.contains(':') {
+            return Some("a failed line does not say where its finding is");
+        }
+        let is_hidden = rest.contains(": ");
+        let is_concise = !stdout.is_empty() && !stdout.starts_with("::");
+        if is_concise && !is_hidden && !stderr.contains(": help: ") {
+            return Some("a failed check has no remedy");
         }
         if status == 0 && (fact.contains("cannot be fenced") || !last.contains(name)) {
             return Some("the result hides a failed check");

@@ -165,13 +165,7 @@ impl Reason {
             Self::NoSurvivor { .. } => &format!("{nodes} cannot be fenced without quorum"),
             Self::OnlyByItself => &format!("no other node can fence {nodes}"),
             Self::QuorumNeedsNodes { is_reset: true } => "sbd resets the surviving node",
-            Self::QuorumNeedsNodes { .. } => {
-                if concerned.nodes.len() == 1 {
-                    &format!("quorum is lost if {nodes} fails")
-                } else {
-                    &format!("quorum needs each of {nodes}")
-                }
-            }
+            Self::QuorumNeedsNodes { .. } => &format!("quorum depends on {nodes}"),
             Self::Unread => "part of the input was not read",
             Self::NoCib => "there is no CIB",
             Self::Excerpt => "the file may be only a part of the configuration",
@@ -187,7 +181,7 @@ impl Reason {
             Self::UnlistedNodes { .. } => &format!("{NO_NODES} (assumed: {nodes})"),
             Self::TooLarge => "there are too many devices for each node",
             Self::RuleGaveUp { reason, .. } => reason,
-            Self::Disputed => &format!("the fencing of {nodes} may not work"),
+            Self::Disputed => &format!("fencing may fail for {nodes}"),
             Self::EnabledUnknown => "a rule or variable decides `stonith-enabled`",
             Self::Maintenance => "no node is fenced while `maintenance-mode` is on",
             Self::LevelUnknown => {

@@ -130,7 +130,7 @@ impl Record {
             proposal: None,
             suggestion: None,
             shared: None,
-            key: Key(Span::NONE, 0),
+            key: Key(Span::NONE, "", 0),
         }
     }
 
@@ -206,13 +206,14 @@ impl Record {
 
 /// Leads from a public finding to its record. A position in the report would not do: callers may edit the report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Key(Span, u64);
+struct Key(Span, &'static str, u64);
 
 impl Key {
     fn of(finding: &ReportedFinding) -> Self {
-        let content = (finding.rule.id, &finding.subject.id, &finding.message);
+        let content = (&finding.subject.id, &finding.message);
         Self(
             finding.primary.span,
+            finding.rule.id,
             FixedState::default().hash_one(content),
         )
     }

@@ -47,6 +47,10 @@ pub(super) fn explained(
         (cause.state <= record.state).then_some(cause)
     };
 
+    // The model's other reasons say more than a rule can, because they name all nodes: "`a` and `b` cannot be fenced".
+    if outcome.basis.reason == (Reason::QuorumNeedsNodes { is_reset: false }) {
+        outcome.basis.reason = Reason::Explained;
+    }
     let fact = fact_of(first, check, status);
     let mut devices = BTreeSet::new();
     let mut seen = HashSet::default();
@@ -77,7 +81,6 @@ pub(super) fn explained(
         }
     }
 
-    // Otherwise the model has a better reason, which names all nodes: "`a` and `b` cannot be fenced".
     if outcome.basis.reason == Reason::Explained {
         let clause = match (fact, devices.len()) {
             (Fact::Clause(clause), _) => as_clause(clause),

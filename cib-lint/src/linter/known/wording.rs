@@ -23,6 +23,8 @@ pub(crate) struct Wording {
     length: Option<u32>,
     /// The values that are faults, such as missing parameters. `None` for a saved message.
     faults: Option<BTreeSet<String>>,
+    /// Whether a saved message has all values that today's message about the same mistake has, whatever its words.
+    pub(crate) has_all_values: bool,
 }
 
 impl Wording {
@@ -47,6 +49,7 @@ impl Wording {
             period: period.map(str::to_owned),
             length,
             faults: None,
+            has_all_values: false,
         }
     }
 
@@ -83,7 +86,11 @@ impl Wording {
             return same_text != Some(false) && has_same_values;
         }
 
-        // The message was reworded. If the old one names one of the faults, it would have named the others too.
+        // The message was reworded.
+        if self.has_all_values && !current.values.is_subset(&self.values) {
+            return false;
+        }
+        // If the old one names one of the faults, it would have named the others too.
         let has_further_fault = current.faults.as_ref().is_some_and(|faults| {
             !faults.is_disjoint(&self.values) && !faults.is_subset(&self.values)
         });

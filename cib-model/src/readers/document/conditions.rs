@@ -171,6 +171,11 @@ impl Contents {
             .map(|(_, own)| *own)
             .or(self.corosync_calls.first().map(|setup| &setup.conditions));
         let mut common = first.cloned().unwrap_or_default();
+        // Neither do the hosts of a play that has no other command.
+        if let (None, Some((_, own))) = (first, devices.first()) {
+            let hosts = own.iter().filter(|it| matches!(it, Condition::Hosts(_)));
+            common.extend(hosts.cloned());
+        }
         common.retain(|condition| others.iter().all(|(_, own)| own.contains(condition)));
         !self.is_guide && devices.iter().any(|(_, own)| !implies(&common, own))
     }

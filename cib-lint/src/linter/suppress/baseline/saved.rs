@@ -144,6 +144,8 @@ pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
         cluster.findings = KnownFindings::new(form);
     }
 
+    // Since reports have verdicts, no rewording has added a value to a message.
+    let has_all_values = clusters.iter().any(|cluster| cluster.verdicts.is_some());
     let only = (clusters.len() == 1).then_some(0);
     let mut baseline = Baseline {
         clusters,
@@ -155,7 +157,10 @@ pub(super) fn read(text: &str) -> Result<Baseline, BaselineError> {
     for mut finding in report.findings {
         let file = std::mem::take(&mut finding.file);
         let mut indexes = std::mem::take(&mut finding.clusters);
-        let known = finding.into_known(form);
+        let mut known = finding.into_known(form);
+        if let Content::Message(wording) = &mut known.content {
+            wording.has_all_values = has_all_values;
+        }
         if is_about_settings(&known.rule, &known.kind) {
             baseline.of_settings.add(known);
             continue;
