@@ -112,7 +112,7 @@ fn reports_quorum_findings_with_location() {
     assert_eq!(beside(&two_node, &plain), "");
     assert_eq!(
         beside(&conf(""), &plain),
-        "warning: `two_node` is not set: when one of the two nodes is lost, the other has no quorum (two-node-missing); `a`, `b` cannot be fenced\n --> <stdin>:16:1\n  help: set `two_node: 1` in the section `quorum`; then copy corosync.conf to all nodes, and run `corosync-cfgtool -R`\n"
+        "warning: `two_node` is not set: if either node fails, the other loses quorum (two-node-missing); `a`, `b` cannot be fenced\n --> <stdin>:16:1\n  help: set `two_node: 1` in the `quorum` section; then copy corosync.conf to all nodes, and run `corosync-cfgtool -R`\n"
     );
     let told = beside(&without_addresses("  two_node: 1\n"), &plain);
     assert!(told.contains("(corosync-node-without-address)"), "{told}");
@@ -142,7 +142,7 @@ fn reports_quorum_findings_with_location() {
     );
     let of_old = "totem {\n  version: 2\n}\nservice {\n  name: pacemaker\n  ver: 0\n}\n";
     let told = beside(of_old, &plain);
-    assert!(told.contains("this file is for corosync 1"), "{told}");
+    assert!(told.contains("written for corosync 1"), "{told}");
 
     // An explicitly requested policy is written, but still gets the warning.
     let spec = format!(

@@ -82,7 +82,10 @@ fn warns_that_a_single_node_cannot_be_fenced() {
 #[test]
 fn refuses_uris_that_cannot_connect() {
     for (uri, reason) in [
-        ("qemu+ssh://root@h/system?no_verify=true", "not a number"),
+        (
+            "qemu+ssh://root@h/system?no_verify=true",
+            "non-numeric `no_verify`",
+        ),
         (
             "qemu+ssh://root@h/system?mode=direct",
             "only with a local socket",

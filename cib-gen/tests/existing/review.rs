@@ -128,7 +128,7 @@ fn refuses_fence_race_unless_both_delays_are_stated() {
         HazardKind::FenceRace,
     );
     let stated = reviewed(&spec(protects_a, protects_b), &base).unwrap();
-    assert!(note_text(&stated.generated).contains("both go down"));
+    assert!(note_text(&stated.generated).contains("the same 10s fencing delay"));
 }
 
 #[test]

@@ -161,7 +161,7 @@ fn rejects_invalid_parameter_values() {
     assert!(value("\"****\"").0.contains("asterisks"));
     let (message, _, place) = value("7");
     assert!(
-        message.contains("a number instead of") && place == "7",
+        message.contains("expected a string, found a number") && place == "7",
         "{message}"
     );
 }

@@ -41,7 +41,7 @@ const XML: &str = r#"<configuration>
 #[test]
 fn help_uses_syntax_of_the_input() {
     let rule = "resource-without-monitor";
-    let add = "add a recurring monitor to the operations of the resource:";
+    let add = "add a recurring monitor to `vip`:";
     let crm = "primitive vip IPaddr2 params ip=192.0.2.1\n";
     let by_crm = format!("{add}\n`crm configure monitor vip 10s:20s`");
     assert_eq!(help(rule, crm, None).as_ref(), Some(&by_crm));
@@ -88,7 +88,10 @@ fn advises_only_agents_that_the_release_has() {
         help("agent-replaced", &text, None).unwrap_or_default()
     };
     assert_eq!(advice("1.1.12"), "");
-    assert_eq!(advice("2.0.5"), "use `ocf:heartbeat:LVM-activate`");
+    assert_eq!(
+        advice("2.0.5"),
+        "switch `vg` to `ocf:heartbeat:LVM-activate`"
+    );
 }
 
 #[test]

@@ -228,10 +228,10 @@ fn problem_is_headed_by_its_consequence() {
         .unwrap();
     let (heading, rest) = card.split_once("</h3>").unwrap();
     assert!(
-        heading.contains("no fence device can fence the node"),
+        heading.contains("<code>node2</code> has no fence device"),
         "{heading}"
     );
-    let cause = "<p data-note=\"cause\"><b>cause:</b> <span>the target ";
+    let cause = "<p data-note=\"cause\"><b>cause:</b> <span><code>fence-node2</code> ";
     assert!(rest.starts_with(cause), "{rest}");
 }
 

@@ -337,12 +337,9 @@ fn every_format_but_concise_offers_the_fix() {
     );
     assert_eq!(concise(&report).lines().count(), 2);
     let shown = fancy(source, &report);
+    assert!(shown.starts_with("warning[odd-value]: [*] "), "{shown}");
     assert!(
-        shown.contains("  fix: make ␛{it} even (changes the cluster's behaviour;"),
-        "{shown}"
-    );
-    assert!(
-        shown.contains("\nTo preview the fixes, add `--diff --unsafe-fixes`.\n"),
+        shown.contains("\n1 finding has a fix [*]. Preview with `--diff --unsafe-fixes`,"),
         "{shown}"
     );
 }

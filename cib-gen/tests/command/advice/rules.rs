@@ -1,12 +1,14 @@
 //! Validates the advice of cib-lint's rules, both on their pages and in the findings for their examples.
 
 use std::collections::BTreeSet;
+use std::fs;
 
-use cib_lint::{Config, Linter, Report, Rule, Severity};
+use cib_lint::{Config, Linter, Report, Rule, Settings, Severity};
 use cib_model::{SourceFile, facts};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use cib_tests::{cases, commands};
+use tempfile::NamedTempFile;
 
 use crate::advice::code_spans;
 use crate::advice::pieces::uri;
@@ -104,10 +106,28 @@ fn validation_error(piece: &str, cases: &[Case]) -> Option<String> {
         let is_whole = !piece.ends_with("://") && !piece.starts_with("driver");
         return is_whole.then(|| uri(piece))?;
     }
+    if let Some((key @ ("rule" | "subject"), _)) = piece.split_once(" = ") {
+        return allow_error(key, piece);
+    }
     if let Some(setting) = Setting::read(piece) {
         return setting.validation_error(cases);
     }
     commands::unknown_commands_and_options(piece).unwrap().pop()
+}
+
+/// Returns why cib-lint rejects an `[[allow]]` entry that has this line.
+fn allow_error(key: &str, line: &str) -> Option<String> {
+    let entry = [
+        "[[allow]]",
+        "rule = 'fencing-disabled'",
+        "subject = 'a'",
+        "reason = 'a test cluster'",
+    ];
+    let entry = entry.map(|old| if old.starts_with(key) { line } else { old });
+    let file = NamedTempFile::new().unwrap();
+    fs::write(&file, entry.join("\n")).unwrap();
+    let config = Settings::read(&file).and_then(|settings| settings.config());
+    config.err().map(|error| error.to_string())
 }
 
 /// Names to skip: generic placeholders, the `cib-lint` comment, and a setting of a file that cib-lint does not read.
@@ -117,8 +137,8 @@ const NOT_TRIED: [&str; 4] = ["cib-lint", "name", "socket", "uri_default"];
 struct Setting<'p> {
     name: &'p str,
     value: &'p str,
-    /// The prefix and terminator that surround the setting's value in an example, in two notations.
-    around: [(String, char); 2],
+    /// The prefix and terminator that surround the setting's value in an example, in each notation.
+    around: Vec<(String, char)>,
 }
 
 impl<'p> Setting<'p> {
@@ -130,11 +150,14 @@ impl<'p> Setting<'p> {
                     .all(|c| c.is_ascii_lowercase() || "-_".contains(c))
         };
         let around = |sign: &str, name: &str| match sign {
-            "=" => [
+            // An option of a daemon, within the value of a parameter.
+            "=" if name.starts_with("--") => vec![(format!("{name}="), '"')],
+            "=" => vec![
                 (format!(" {name}=\""), '"'),
                 (format!(" name=\"{name}\" value=\""), '"'),
+                (format!("?{name}="), '"'),
             ],
-            _ => [
+            _ => vec![
                 (format!("{name}{sign}"), '\n'),
                 (format!("{name}{}", sign.trim_end()), '\n'),
             ],

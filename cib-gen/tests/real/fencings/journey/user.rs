@@ -61,14 +61,14 @@ impl Tutorial {
                 &uri.replace("HOST", HOST),
             ));
         }
-        if help.contains(" instead of `") {
+        if let Some((_, rest)) = help.split_once(", replace `")
+            && let [_, " with ", new, " in ", _, ""] = rest.split('`').collect::<Vec<_>>()[..]
+        {
             let target = finding["related"].as_array()?.last().map_or(span, range);
-            let entry = self
-                .checked_pair(names[names.len() - 3])
-                .map(|(_, pair)| pair);
+            let entry = self.checked_pair(new).map(|(_, pair)| pair);
             return Some(match entry {
                 Some(pair) => replaced(cib, enclosed(cib, target.start, '"')?, &pair),
-                None => replaced(cib, target, names[names.len() - 3]),
+                None => replaced(cib, target, new),
             });
         }
         if let Some((node, pair)) = names.iter().find_map(|name| self.checked_pair(name)) {
@@ -88,7 +88,7 @@ impl Tutorial {
             let line = enclosed(cib, cib.find(&format!("rsc=\"{device}\""))?, '\n')?;
             return Some(replaced(cib, line, &location(device, node, "-INFINITY")));
         }
-        if help.starts_with("write the domain in which") {
+        if help.starts_with("map `") && help.contains("` to the domain it runs in") {
             let (_, domain) = self.nodes.iter().find(|(node, _)| *node == names[0])?;
             return Some(replaced(cib, span, domain));
         }
