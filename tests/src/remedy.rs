@@ -21,26 +21,30 @@ impl Advice<'_> {
     /// Returns the edited text, or `None` if the remedy needs a decision, such as an address, or has other words.
     pub fn follow(&self, text: &str) -> Option<String> {
         let help = self.help.lines().next()?.trim_end_matches(':');
+        // The reader takes the example that the help offers.
+        let help = match groups(r"(remove .*) \(for example, (`[^`]*`)\).*", help) {
+            Some([step, example]) => format!("{step} {example}"),
+            None => help.to_owned(),
+        };
         // An alternative, a reason or a further step ends the remedy, except within backticks.
         let [remedy] = groups(
-            r"((?:`[^`]*`|[^`])*?)(?:(?:, or |, so |, as |, unless |, which |, the |, too|; |: |\?| \().*)?",
-            help,
+            r"((?:`[^`]*`|[^`])*?)(?:(?:, or |,? so | and let |, as |, unless |, which |, the |, too|; |: |\?| \().*)?",
+            &help,
         )?;
 
         let mut text = text.to_owned();
         for step in remedy
-            .replace(
-                ", instead of the preference",
-                ", and remove the location constraint",
-            )
+            .replace(", replacing constraint", ", and remove location constraint")
             .split(", and ")
         {
-            if let Some([value]) = groups(
-                "(?:did you mean|write|write the port|write the private key,) `([^`= ]*)`",
-                step,
-            ) {
+            if let Some(value) = new_value(step) {
                 // The class of an agent has an attribute of its own.
                 text.replace_range(self.span.clone(), value.trim_start_matches("stonith:"));
+            } else if let Some([old, new]) = groups(
+                "(?:replace|rename) `([^`]*)` (?:with|to) `([^`]*)`(?: in `[^`]*`)?",
+                step,
+            ) {
+                text = replaced_within(&text, self.span.clone(), old, new)?;
             } else if text.trim_start().starts_with('<') {
                 text = self.edit_cib(step, &text)?;
             } else {
@@ -52,7 +56,7 @@ impl Advice<'_> {
 
     fn edit_cib(&self, step: &str, text: &str) -> Option<String> {
         if let Some([name, owners, value]) = groups(
-            "set `([^`]*)`((?: of .*)?) to (?:at least )?(`[^`]*`|[0-9]+s?)",
+            "set `([^`]*)`((?: o[fn] .*)?) to (?:at least )?(`[^`]*`|[0-9]+s?)",
             step,
         ) {
             let owners = if owners.is_empty() {
@@ -70,11 +74,23 @@ impl Advice<'_> {
                 )
             });
         }
-        if let Some([name, value]) = groups("set its meta-attribute `(.*)` to `(.*)`", step) {
-            return set(text, self.subject, "meta_attributes", name, value);
+        if let Some([name, value, owner]) = groups("set `([^`=]*)=([^`]*)`((?: on `[^`]*`)?)", step)
+        {
+            let owner = names(owner).next().unwrap_or(self.subject);
+            return set(text, owner, "instance_attributes", name, value);
+        }
+        if let Some([name, value, owner]) = groups(
+            "set the meta-attribute `([^`=]*)=([^`]*)` on `([^`]*)`",
+            step,
+        ) {
+            return set(text, owner, "meta_attributes", name, value);
+        }
+        if let Some([id, old, new]) = moved_ban(step) {
+            let [old, new] = [old, new].map(|node| format!(r#""{node}""#));
+            return replaced_within(text, element(text, id)?, &old, &new);
         }
         if let Some([ids]) = groups(
-            "remove the (?:location|expired) constraints? (.*?)(?: with `.*)?",
+            "remove (?:location|the expired) constraints? (.*?)(?: with `.*)?",
             step,
         ) {
             return names(ids).try_fold(text.to_owned(), |text, id| {
@@ -87,7 +103,7 @@ impl Advice<'_> {
         }
 
         let [device, nodes, score] = groups(
-            "(?:ban|allow|add a location constraint for) `([^`]*)` (?:from|on) (.*) with the score (-INFINITY|0)",
+            "(?:ban|allow) `([^`]*)` (?:from|on) (.*) with a (?:score of )?(-INFINITY|0)(?: location constraint)?",
             step,
         )?;
         let mut text = text.replace("<constraints/>", "<constraints></constraints>");
@@ -101,6 +117,35 @@ impl Advice<'_> {
     }
 }
 
+/// Returns what a step puts in the place of the underlined bytes.
+fn new_value(step: &str) -> Option<&str> {
+    let patterns = [
+        "(?:did you mean|write) `([^`= ]*)`",
+        "use (?:port |the private key, |the read-write socket )?`([^`= ]*)`(?: in `[^`]*`)?",
+        "map `[^`]*` to its own domain, `([^`]*)`",
+    ];
+    let [value] = patterns.iter().find_map(|pattern| groups(pattern, step))?;
+    Some(value)
+}
+
+/// Returns the id of the constraint that a step moves to another node, with the old and the new node.
+fn moved_ban(step: &str) -> Option<[&str; 3]> {
+    if let Some([old, new, id]) = groups("replace `(.*)` with `(.*)` in constraint `([^`]*)`", step)
+    {
+        return Some([id, old, new]);
+    }
+    if let Some([id, new, old]) = groups(
+        "change constraint `(.*)` to ban `.*` from `(.*)` instead of `([^`]*)`",
+        step,
+    ) {
+        return Some([id, old, new]);
+    }
+    groups(
+        "change the node in constraint `(.*)` from `(.*)` to `([^`]*)`",
+        step,
+    )
+}
+
 /// Edits `corosync.conf`, or another file with one setting on each line.
 fn edit_conf(step: &str, text: &str) -> Option<String> {
     let line = |key: &str| {
@@ -111,8 +156,14 @@ fn edit_conf(step: &str, text: &str) -> Option<String> {
         return Some(replaced(text, line(key)?, ""));
     }
 
+    if let Some([key, value]) = groups("set `([a-z_]*)` to `([^`]*)`", step) {
+        let old = line(key)?;
+        let start = old.start + text[old.clone()].find([':', '='])? + 1;
+        return Some(replaced(text, start..old.end, &format!(" {value}")));
+    }
+
     let [setting, key, place] = groups(
-        "set `(([a-z_]*): [^`]*)`((?: in the section `[a-z]*`| for the quorum device)?)",
+        "set `(([a-z_]*): [^`]*)`((?: in the `[a-z]*` section| for the quorum device)?)",
         step,
     )?;
     if let Some(old) = line(key) {
@@ -173,6 +224,12 @@ fn element(text: &str, id: &str) -> Option<Range<usize>> {
 
 fn replaced(text: &str, range: Range<usize>, new: &str) -> String {
     [&text[..range.start], new, &text[range.end..]].concat()
+}
+
+/// Replaces the first `old` in a range.
+fn replaced_within(text: &str, range: Range<usize>, old: &str, new: &str) -> Option<String> {
+    let start = range.start + text.get(range)?.find(old)?;
+    Some(replaced(text, start..start + old.len(), new))
 }
 
 /// Returns the words in backticks.

@@ -35,7 +35,7 @@ enum Source {
     Fixes,
     /// Only the first remedy in the help of each finding.
     Helps,
-    /// Only the helps of the rules that the line of a check names.
+    /// Only the helps of the rules that a check lists as its causes.
     Lines,
 }
 
@@ -110,10 +110,15 @@ fn edited_cib(finding: &Value, folder: &Path) -> Option<String> {
     advice.follow(&fs::read_to_string(folder.join("cib.xml")).unwrap())
 }
 
-/// Returns whether the line of a check names the rule of a finding.
+/// Returns whether a check lists the rule of a finding as a cause.
 fn is_in_line(finding: &Value, report: &Report) -> bool {
     let mut checks = report.list("core_checks").iter();
-    checks.any(|check| check.to_string().contains(text(&finding["rule"])))
+    checks.any(|check| {
+        check["causes"]
+            .as_array()
+            .unwrap()
+            .contains(&finding["rule"])
+    })
 }
 
 /// Follows the advice of each cause, and describes what is still wrong afterwards.

@@ -18,7 +18,8 @@ impl<'h> Help<'h> {
             return Vec::new();
         };
         let step = rest.split(", and ").next().unwrap();
-        let step = step.split(", instead of ").next().unwrap();
+        let step = step.split(", replacing ").next().unwrap();
+        let step = step.split(" instead of ").next().unwrap();
         step.split('`').skip(1).step_by(2).collect()
     }
 }
@@ -38,7 +39,7 @@ pub(crate) fn follow(help: &str, cluster: &mut Cluster, healthy: &Cluster) {
 }
 
 fn change_options(help: &Help<'_>, cluster: &mut Cluster) {
-    if help.says("set `priority` to `1` in the resource defaults") {
+    if help.says("set `priority=1` in the resource defaults") {
         cluster.priority = Some(Priority::InDefaults);
     }
     let removed = help.names_after("remove ");
@@ -80,19 +81,24 @@ fn change_votes(help: &Help<'_>, cluster: &mut Cluster) {
 }
 
 fn change_locations(help: &Help<'_>, cluster: &mut Cluster) {
-    let mut removed = help.names_after("remove the location constraint");
-    removed.extend(help.names_after("instead of the preference"));
+    let mut removed = help.names_after("remove location constraint");
+    removed.extend(help.names_after("replacing constraint"));
     cluster
         .locations
         .retain(|location| !removed.contains(&location.id.as_str()));
 
-    if help.says("on each node except its target") {
+    if help.says("on every node except the one it fences") {
         let device = help.names_after("allow ")[0];
         for node in cluster.nodes() {
             if !cluster.device(device).accepts(node) {
                 cluster.locate(device, node, "0", Period::Always);
             }
         }
+    }
+
+    // "change constraint `l` to ban `f` from `node1` instead of `node2`"
+    if let [id, _, _] = help.names_after("change constraint")[..] {
+        cluster.locations.retain(|location| location.id != id);
     }
 
     // "ban `f` from `node1`", "allow `f` on `node2` and `node3`"
@@ -116,10 +122,10 @@ fn change_locations(help: &Help<'_>, cluster: &mut Cluster) {
 }
 
 fn change_devices(help: &Help<'_>, cluster: &mut Cluster, healthy: &Cluster) {
-    let adds_device = help.says("add a fence device for every node")
+    let adds_device = help.says("add a fence device (a `stonith` primitive) for every node")
         || help.says("add a fence device for `")
-        || help.says("if this device can reach it")
-        || help.says("use a device for");
+        || help.says("provided that the device can reach it")
+        || help.says("use a device that can fence");
     if adds_device {
         cluster.devices.clone_from(&healthy.devices);
         cluster.locations.clone_from(&healthy.locations);
@@ -132,22 +138,20 @@ fn change_devices(help: &Help<'_>, cluster: &mut Cluster, healthy: &Cluster) {
         if enabled.first() == Some(&device.id.as_str()) {
             device.is_stopped = false;
         }
-        if help.says("write four numbers from 0 to 255")
-            || help.says("write two slashes before the host")
-        {
+        if help.says("four numbers from 0 to 255") || help.says("two slashes before the host") {
             device.has_bad_address = false;
         }
         if help.says("give each node its own ") {
             device.on_wrong_outlet = None;
         }
-        if help.says("and a fencing delay") {
+        if help.says("add a fencing delay") {
             device.delay = Delay::Random;
         }
-        if help.says("with only this node in `pcmk_host_list`") {
+        if help.says("with only its own node in `pcmk_host_list`") {
             device.host_list = device.machine.map(|node| vec![node]);
         }
         // The instances have the names of the nodes, so a host list is as good as a map.
-        if help.says("remove `port`, and map the node")
+        if help.says("remove `port` and map the node")
             && let Some(node) = device.machine.take()
         {
             device.host_list = Some(vec![node]);

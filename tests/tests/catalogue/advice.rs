@@ -99,27 +99,22 @@ fn advice_about_uris_works() {
             ":secret",
             "",
         ),
-        (
-            "root@kvm2:16509/system",
-            "write the port `22`",
-            "16509",
-            "22",
-        ),
+        ("root@kvm2:16509/system", "port `22`", "16509", "22"),
         (
             "root@kvm2/system?no_tty=yes",
-            "set `no_tty` in the URI to `1`",
+            "set `no_tty=1`",
             "=yes",
             "=1",
         ),
         (
             "root@kvm2/system?no_verify=true",
-            "set `no_verify` in the URI to `0`",
+            "set `no_verify=0`",
             "=true",
             "=0",
         ),
         (
             "root@kvm2/system?proxy=nc",
-            "write one of `auto`, `netcat`",
+            "one of `auto`, `netcat`",
             "=nc",
             "=netcat",
         ),
@@ -166,12 +161,12 @@ fn advice_about_hosts_works() {
     let port = pair("ipport", "2222");
     assert_advice_works(
         &[("kvm1", "kvm1:2222")],
-        "write `kvm1`, and set `ipport` to `2222`",
+        "`kvm1`, and set `ipport` to `2222`",
         &[(":2222", ""), ("<!--parameter-->", &port)],
     );
     assert_advice_works(
         &[("kvm1", "root@kvm1")],
-        "write `kvm1`, and set the user in `username`",
+        "`kvm1`, and move the user name to `username`",
         &[("root@kvm1", "kvm1")],
     );
     assert_advice_works(
@@ -197,7 +192,7 @@ fn advice_about_parameters_works() {
     );
     assert_advice_works(
         &[("b:vm-b", "b:a")],
-        "write the domain in which `b` runs",
+        "map `b` to the domain it runs in",
         &[("b:a", "b:vm-b")],
     );
     let timeout = pair("stonith-timeout", "2s");
@@ -218,7 +213,7 @@ fn advice_about_fixed_plugs_works() {
             (list, ""),
             ("-INFINITY\"/></constraints>", "0\"/></constraints>"),
         ],
-        "remove `plug`, and map the node that it belongs to",
+        "remove `plug` and map the node to that plug",
         &[
             (plug, &pair("pcmk_host_map", "a:vm-a")),
             ("0\"/></constraints>", "-INFINITY\"/></constraints>"),
@@ -234,7 +229,7 @@ fn advice_about_fixed_plugs_works() {
             ("identity_file", "password_script"),
             (plug, &address_as_port),
         ],
-        "write the address in `ip`, remove `port` and `port_as_ip`",
+        "the address in `ip`, remove `port` and `port_as_ip`",
         &[(&address_as_port, &pair("ip", "192.0.2.21"))],
     );
 }
@@ -244,7 +239,7 @@ fn advice_about_constraints_works() {
     let (right, wrong) = (r#"rsc="fence-a" node="a""#, r#"rsc="fence-a" node="b""#);
     assert_advice_works(
         &[(right, wrong)],
-        "ban `fence-a` from `a`, and remove the location constraint `ban-a`",
+        "ban `fence-a` from `a`, and remove location constraint `ban-a`",
         &[(wrong, right)],
     );
 }
@@ -254,7 +249,7 @@ fn advice_names_the_ban_to_remove() {
     let second_ban = r#"<rsc_location id="extra" rsc="fence-a" node="b" score="-INFINITY"/>"#;
     assert_advice_works(
         &[("</constraints>", &format!("{second_ban}</constraints>"))],
-        "remove the location constraint `extra`",
+        "remove location constraint `extra`",
         &[(second_ban, "")],
     );
 
@@ -264,7 +259,7 @@ fn advice_names_the_ban_to_remove() {
         <expression id="e" attribute="#uname" operation="defined"/></rule></rsc_location>"##;
     assert_advice_works(
         &[(on_target, everywhere)],
-        "change the location constraint `ban-a` so that the other nodes may use `fence-a`",
+        "change location constraint `ban-a` so that the other nodes can use `fence-a`",
         &[(everywhere, on_target)],
     );
 }
@@ -278,7 +273,7 @@ fn advice_names_two_node_without_quorum_device() {
     );
     assert_advice_works(
         &[("two_node: 1", "device {\n votes: 1\n }")],
-        "remove the section `device`, and set `two_node: 1`",
+        "remove the `device` section, and set `two_node: 1`",
         &[("device {\n votes: 1\n }", "two_node: 1")],
     );
 }
@@ -296,7 +291,7 @@ fn advice_about_quorum_works() {
     let without = [("<!--option-->", &*ignore), ("two_node: 1", "# here")];
     assert_advice_works(
         &without,
-        "only after these steps: set `two_node: 1`",
+        "first set `two_node: 1`",
         &[(&ignore, ""), ("# here", "two_node: 1")],
     );
     assert_advice_works(

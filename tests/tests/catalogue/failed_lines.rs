@@ -1,4 +1,4 @@
-//! In all examples, following the line of a failed core check ends the failure that it states.
+//! In all examples, following the help of a failed core check ends the failure that it states.
 
 #![expect(clippy::print_stdout, reason = "the test prints its figures")]
 
@@ -24,25 +24,25 @@ const SECOND_MISTAKE: [(&str, &str); 2] = [
     ("qdevice-setting-refused", "An unknown model"),
 ];
 
-/// Returns the finding that a line quotes, with the index of its file.
-fn quoted<'r>(review: &'r Review, result: &CoreResult) -> Option<(usize, &'r ReportedFinding)> {
-    let (reason, help) = result
-        .outcome
-        .reason
-        .as_ref()
-        .zip(result.outcome.help.as_ref())?;
-    let is_quoted = |finding: &&ReportedFinding| {
-        let start = finding.message.split(": ").next().unwrap_or_default();
-        let advice = finding
-            .help
-            .as_deref()
-            .and_then(|help| help.lines().next()?.split(" (this ").next());
-        reason.contains(&start.replace("the fence device `", "`"))
-            && reason.contains(&format!("[{}]", finding.rule.id))
-            && advice.is_some_and(|advice| help.starts_with(advice))
-    };
-    let mut files = review.report.files.iter().enumerate();
-    files.find_map(|(index, file)| Some((index, file.findings.iter().find(is_quoted)?)))
+/// Returns the findings behind a result that have the rule of its first cause, each with the index of its file.
+fn first_causes<'r>(review: &'r Review, result: &CoreResult) -> Vec<(usize, &'r ReportedFinding)> {
+    let causes = result.causes();
+    let files = review.report.files.iter().enumerate();
+    files
+        .flat_map(|(index, file)| file.findings.iter().map(move |finding| (index, finding)))
+        .filter(|(_, finding)| {
+            causes.first() == Some(&finding.rule.id) && review.contributes_to(result, finding)
+        })
+        .collect()
+}
+
+/// Returns a help without its command and the effect of that.
+fn words(help: &str) -> Option<&str> {
+    help.lines()
+        .next()?
+        .trim_end_matches(':')
+        .split(" (this ")
+        .next()
 }
 
 #[test]
@@ -61,10 +61,13 @@ fn following_a_failed_line_ends_its_failure() {
                 }
                 failed += 1;
                 let name = format!("{}: {}: {:?}", rule.id, example.title, before.outcome);
-                let (Some((file, finding)), Some(help)) =
-                    (quoted(&review, before), &before.outcome.help)
-                else {
-                    wrong.push(format!("{name} quotes no finding"));
+                let causes = first_causes(&review, before);
+                let help = before.outcome.help.as_deref().and_then(words);
+                let cause = causes
+                    .iter()
+                    .find(|(_, finding)| finding.help.as_deref().and_then(words) == help);
+                let (Some(&(file, finding)), Some(help)) = (cause, help) else {
+                    wrong.push(format!("{name} lacks the help of its first cause"));
                     continue;
                 };
                 let advice = Advice {
@@ -80,7 +83,7 @@ fn following_a_failed_line_ends_its_failure() {
                 let mut edited = completed(example);
                 edited[file] = SourceFile::new(sources[file].name(), text);
                 let edited = linter.review(&edited);
-                let after = edited.core_checks().swap_remove(index).outcome;
+                let after = edited.core_checks().swap_remove(index);
                 let remains = |review: &Review| {
                     review
                         .report
@@ -89,18 +92,21 @@ fn following_a_failed_line_ends_its_failure() {
                         .count()
                 };
                 let is_progress = remains(&edited) < remains(&review)
-                    || !after
-                        .reason
-                        .iter()
-                        .any(|reason| reason.contains(finding.rule.id));
+                    || after.causes().first() != Some(&finding.rule.id);
+                let after = after.outcome;
+                // The second mistake can have the same rule as the first.
+                let is_gone = edited
+                    .report
+                    .findings()
+                    .all(|other| other.help != finding.help);
                 if after.status == CoreStatus::Failed
-                    && is_progress
+                    && is_gone
                     && SECOND_MISTAKE.contains(&(rule.id, example.title))
                 {
                     second_mistakes.insert((rule.id, example.title));
                     continue;
                 }
-                let announces_more = help.contains("lso correct ") && is_progress;
+                let announces_more = (before.causes().len() > 1 || causes.len() > 1) && is_progress;
                 if after.status == CoreStatus::Failed && !announces_more {
                     wrong.push(format!("{name}\n  becomes {:?}", after.reason));
                 }

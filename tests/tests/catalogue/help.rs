@@ -9,7 +9,16 @@ use cib_tests::cases::{self, unmark};
 use crate::examples::config;
 
 /// The starts of a help that asks for the name or value that follows.
-const REQUESTS: [&str; 5] = ["did you mean `", "write `", "set `", "add `", "rename `"];
+const REQUESTS: [&str; 8] = [
+    "did you mean `",
+    "write `",
+    "use `",
+    "use port `",
+    "set `",
+    "set the meta-attribute `",
+    "add `",
+    "rename `",
+];
 
 /// Returns what a single command removes, such as `notify` for `pcs resource meta db notify=`, and whether it does more.
 fn removals(command: &str) -> (Vec<&str>, bool) {
@@ -40,28 +49,45 @@ fn disagreement(advice: &str, command: &str) -> Option<&'static str> {
     let is_operation = command.contains(" op ") && !command.contains(" op defaults ");
     let is_definition = is_operation || command.starts_with("cibadmin --replace");
     if let Some(name) =
-        first_name("remove `").filter(|_| is_definition && !step.contains(", or write "))
+        first_name("remove `").filter(|_| is_definition && !step.contains(", or set it to "))
     {
         let is_kept = command.contains(name.trim_end_matches('>'));
         return is_kept.then_some("the definition keeps that name");
     }
     // With several choices, the command may follow any of them.
     if step.contains(" or ") && !only_removes {
-        let mut names = step
-            .split('`')
-            .skip(1)
-            .step_by(2)
-            .flat_map(|it| it.split('='));
-        let is_followed = !step.contains('`') || names.any(|it| command.contains(it));
+        // A step that begins with "give `db`" names a resource, and not a choice.
+        let skipped = usize::from(step.starts_with("give `"));
+        let choices: Vec<_> = step.split('`').skip(1).step_by(2).skip(skipped).collect();
+        let is_followed = choices.is_empty() || choices.iter().any(|it| has(command, it));
         return (!is_followed).then_some("the command follows none of the choices");
     }
     if let Some(name) = first_name("remove `") {
         let is_removed = parts.iter().any(|(names, _)| names.contains(&name));
         return (!is_removed).then_some("the command does not remove that name");
     }
+    if let ["replace ", _, " with ", new, ..] | ["rename ", _, " to ", new, ..] =
+        step.split('`').collect::<Vec<_>>()[..]
+        && !has(command, new)
+    {
+        return Some("the command lacks the replacement");
+    }
     let requested = REQUESTS.into_iter().find_map(first_name)?;
-    (!only_removes && !command.contains(requested))
+    // "use `node:plug` entries" describes a form.
+    let is_form = step.starts_with(&format!("use `{requested}` entries"));
+    (!only_removes && !is_form && !has(command, requested))
         .then_some("the command lacks that name or value")
+}
+
+/// Returns whether a command has a name, a value or the whole of `name=value`.
+fn has(command: &str, requested: &str) -> bool {
+    let [command, requested] = [command, requested].map(|it| it.replace(['"', '\''], ""));
+    if requested.contains('=') {
+        let command = command.replace(" --update ", "=");
+        let mut rests = command.split(&requested).skip(1);
+        return rests.any(|rest| !rest.starts_with(char::is_alphanumeric));
+    }
+    command.contains(&requested)
 }
 
 #[test]
@@ -74,6 +100,12 @@ fn detects_commands_that_contradict_their_help() {
             "remove `role`",
             "pcs resource update a op start role=Started",
         ),
+        ("replace `of` with `off`", "pcs stonith update f action=of"),
+        ("rename `ipp` to `host`", "pcs stonith update f ipp= ip=a"),
+        ("use `onoff`", "pcs stonith update f method=cycle"),
+        ("set `delay=1`", "pcs stonith update f delay=15"),
+        ("set `delay=1`", "pcs stonith update f timeout=1"),
+        ("set `a=1`, or set `b=2`", "pcs stonith update f a=2"),
         ("write `30`", "pcs stonith update f timeout=20"),
         ("set `notify`, or set `ordered`", "pcs resource meta db x=1"),
     ] {

@@ -183,15 +183,15 @@ fn advice_for_unknown_target_keeps_domain() {
     for (list, expected) in [
         (
             "vm1:node1,vm2:node2,node3",
-            "write the node first in each pair: `node1:vm1`, if `vm1` is the domain or plug of `node1`",
+            "if `vm1` is the domain or plug of `node1`, put the node first in each pair: `node1:vm1`",
         ),
         (
             "node1,node2,vm3",
-            "if `vm3` is the domain of a node, write `NODE:vm3` in `hostlist`; if it has left the cluster, remove the target",
+            "if `vm3` is the domain of a node, use `NODE:vm3` in `hostlist`; if it has left the cluster, remove the target",
         ),
         (
             "node1,node2,node3.lab",
-            "did you mean `node3`? If `node3.lab` is its name in libvirt, write `node3:node3.lab` in `hostlist`",
+            "did you mean `node3`? If `node3.lab` is its name in libvirt, put `node3:node3.lab` in `hostlist`",
         ),
         ("node1,node2,ndoe3:node3", "did you mean `node3`?"),
         (
@@ -213,7 +213,7 @@ fn leftover_device_is_not_given_to_another_node() {
     for leftover in ["node4", "node1.old.example", "nodee1"] {
         let devices = [board(1, "node1"), board(2, "node2"), board(4, leftover)].concat();
         let expected = format!(
-            "remove the fence device if `{leftover}` has left the cluster, or correct the name"
+            "remove the fence device if `{leftover}` has left the cluster, otherwise correct the name"
         );
         assert_eq!(help(&devices, "fence-target-unknown"), expected);
     }
@@ -300,7 +300,7 @@ fn utilization_advice_names_resources_that_would_stop() {
         "primitive db ocf:pacemaker:Dummy utilization cpu=2",
         "utilization-ignored",
     );
-    assert!(help.ends_with("`db` would stop"), "{help}");
+    assert!(help.ends_with("otherwise `db` will stop"), "{help}");
 }
 
 #[test]
@@ -390,19 +390,19 @@ fn advice_corrects_the_existing_device_or_ban() {
             "node1",
             "la a -inf: node3",
             "fence-device-without-ban",
-            "replace `node3` with `node1` in the ban `la`",
+            "replace `node3` with `node1` in constraint `la`",
         ),
         (
             "node1",
             "no-route-from-node3 a -inf: node3",
             "fence-device-without-ban",
-            "add a location constraint",
+            "ban `a` from `node1`",
         ),
         (
             "alpha",
             "la a -inf: node1",
             "fence-target-unknown",
-            "if `alpha` is the domain of `node1`, write `node1:alpha`",
+            "if `alpha` is the domain of `node1`, use `node1:alpha`",
         ),
     ] {
         let help = help(

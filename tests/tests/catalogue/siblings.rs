@@ -169,8 +169,8 @@ fn reports_password_that_shell_expands() {
 #[test]
 fn advises_delay_that_old_release_has() {
     for (device, expected) in [
-        (HYPERVISOR_AGENTS[0], "`pcmk_delay_max`"),
-        (HYPERVISOR_AGENTS[2], "`delay`"),
+        (HYPERVISOR_AGENTS[0], "`pcmk_delay_max="),
+        (HYPERVISOR_AGENTS[2], "`delay="),
     ] {
         let [crm, _] = cluster(device, [1, 2, 3], "");
         let text = crm
