@@ -16,7 +16,7 @@ use crate::input::encodings::gzip;
 use crate::support::sample::{healthy, tar, unfenced, with_other_nodes, zip};
 use crate::support::sandbox::{RunResult, Sandbox};
 
-/// Creates a sandbox with the saved configurations and their reports from version 0.1.0.
+/// Creates a sandbox with the saved configurations and their reports from earlier builds.
 fn sandbox_with_saved_reports() -> Sandbox {
     let sandbox = Sandbox::new(&[]);
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/baselines");
@@ -28,6 +28,8 @@ fn sandbox_with_saved_reports() -> Sandbox {
         "one-cluster.json",
         "two-clusters.json",
         "crm.json",
+        "mistakes.crm",
+        "mistakes.json",
     ] {
         sandbox.write(name, fs::read(folder.join(name)).unwrap());
     }
@@ -79,6 +81,27 @@ fn old_reports_match_with_any_wording() {
             reword_messages(&sandbox, baseline);
         }
     }
+}
+
+#[test]
+fn reworded_finding_is_known_until_a_quoted_value_changes() {
+    let sandbox = sandbox_with_saved_reports();
+    let lint = || lint_with_baseline(&sandbox, "mistakes.json", &["mistakes.crm"]);
+    let ran = lint();
+    assert_eq!(
+        (ran.code, &*ran.stdout, &*ran.other_messages()),
+        (0, "", "")
+    );
+
+    // The finding points at the id of the device, and only quotes its target.
+    replace_in_file(&sandbox, "mistakes.crm", "hostlist=n2", "hostlist=n3");
+    let ran = lint();
+    assert_eq!((ran.code, ran.stdout.lines().count()), (1, 1), "{ran:?}");
+    let start = "mistakes.crm:5:11: warning[fence-device-without-ban]";
+    assert!(
+        ran.stdout.starts_with(start) && ran.stdout.contains("`n3`"),
+        "{ran:?}"
+    );
 }
 
 #[test]

@@ -129,15 +129,17 @@ fn hidden_finding_still_fails_its_check() {
     );
     for (flag, value, reason) in [
         ("--ignore", "startup-fencing-disabled", "ignored"),
-        ("--baseline", "old.crm", "known from the baseline"),
+        ("--baseline", "old.crm", "in the baseline"),
         ("--config", "allow.toml", "accepted"),
     ] {
         let args = [flag, value, "cib.crm"];
         let check = &json(&sandbox, &args)["core_checks"][0];
         assert_eq!(check["result"], "failed");
-        let end = format!("[startup-fencing-disabled, {reason}]");
-        assert!(check["reason"].as_str().unwrap().ends_with(&end), "{check}");
-        assert_eq!(sandbox.run(&args).code, 0);
+        assert_eq!(check["causes"][0], "startup-fencing-disabled");
+        let ran = sandbox.run(&[&args[..], &["--format=text"]].concat());
+        let words = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+        let end = format!("({reason}: startup-fencing-disabled) self-fencing");
+        assert!(ran.code == 0 && words.contains(&end), "{ran:?}");
     }
 }
 
@@ -159,7 +161,7 @@ fn formats_for_people_list_what_passed() {
     for format in ["text", "markdown", "html"] {
         let text = sandbox.run(&["--format", format, "cib.crm"]).stdout;
         assert!(text.contains("both nodes can be fenced"), "{text}");
-        assert!(text.contains("also pass corosync.conf"), "{text}");
+        assert!(text.contains("add corosync.conf"), "{text}");
     }
     let page = sandbox.run(&["--format", "html", "cib.crm"]).stdout;
     let (_, areas) = page
@@ -194,7 +196,7 @@ fn strict_fails_on_undecided_core_check() {
     );
     let run = sandbox.run(&["--strict", "--quiet", "--exit-zero", "cib.crm"]);
     assert_eq!(run.code, 2);
-    assert!(run.stderr.contains("also pass corosync.conf"));
+    assert!(run.stderr.contains("add corosync.conf"));
     sandbox.write("cib-lint.toml", "strict = true\n");
     assert_eq!(sandbox.run(&["cib.crm"]).code, 2);
 }
@@ -358,7 +360,8 @@ fn accepted_risk_is_listed_and_its_check_still_fails() {
     sandbox.write("cib-lint.toml", "[[allow]]\nrule = \"no-quorum-ignored\"\nsubject = \"*\"\nreason = \"only a laboratory\"\n");
     for format in ["text", "markdown", "html"] {
         let text = sandbox.run(&["--format", format, "cib.crm"]).stdout;
-        assert!(text.contains("but the check of quorum fails"), "{text}");
+        assert!(text.contains("but the quorum check failed"), "{text}");
+        assert!(text.contains("(accepted: no-quorum-ignored)"), "{text}");
         assert_eq!(text.contains("only a laboratory"), format != "text");
     }
 }

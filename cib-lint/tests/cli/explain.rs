@@ -107,7 +107,7 @@ fn explain_shows_examples_in_the_requested_syntax() {
             .run(&["explain", "fence-race", "--syntax", tool])
             .stdout;
         assert!(
-            page.contains("^ the nodes") && !page.contains("in XML"),
+            page.contains("^ no fencing delay") && !page.contains("in XML"),
             "{page}"
         );
     }

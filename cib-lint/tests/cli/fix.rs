@@ -146,12 +146,12 @@ fn never_applies_manual_fixes() {
     let result = sandbox.run(&["--fix", "--unsafe-fixes", "--format", "fancy", "cib.xml"]);
     assert_eq!((result.code, sandbox.read("cib.xml")), (1, text.to_owned()));
     assert!(
-        !result.stdout.contains("To preview the fixes"),
+        !result.stdout.contains("[*]") && !result.stdout.contains("--diff"),
         "{}",
         result.stdout
     );
     assert!(
-        result.stdout.contains("\nTo learn more, run "),
+        result.stdout.ends_with("\nFailed: 1 error in cib.xml\n"),
         "{}",
         result.stdout
     );
@@ -430,13 +430,13 @@ fn only_text_format_advises_the_fixes() {
         result
             .stdout
             .lines()
-            .find(|line| line.starts_with("To "))
+            .find(|line| line.contains("--diff"))
             .unwrap_or_default()
             .to_owned()
     };
     assert_eq!(
         advice("Node1:vm1", "hostlist-upper-case"),
-        "To preview the fixes, add `--diff --unsafe-fixes`."
+        "1 finding has a fix [*]. Preview with `--diff --unsafe-fixes`, which changes nothing."
     );
     assert_eq!(advice("node1:vm1", "hostlist-upper-case"), "");
     let sandbox = sandbox_with_cib(&device("node1:vm1,node1:vm1"));

@@ -108,9 +108,15 @@ fn every_format_lists_unchecked_input() {
             "cannot read none.xml",
             "cib-lint status",
         ] {
+            // A terminal shows both streams, so the report does not repeat a read error.
+            let is_read_error = format == "fancy" && words.starts_with("cannot read");
+            let shown = if is_read_error { &result.stderr } else { shown };
             assert!(shown.contains(words), "{format}, {words}: {shown}");
         }
-        assert!(!result.stdout.contains("No problems"), "{format}");
+        assert!(
+            !result.stdout.contains("No problems") && !result.stdout.contains("No errors"),
+            "{format}"
+        );
         assert_eq!(result.code, 2, "{format}");
     }
 }
@@ -156,12 +162,10 @@ fn healthy_cib_leaves_only_quorum_unchecked() {
     let sandbox = Sandbox::new(&[("cib.xml", healthy().as_bytes())]);
     let result = sandbox.run(&["--format", "fancy", "cib.xml"]);
     let summary = "\
-fencing       passed          both nodes can be fenced; `alpha1` survives a split; assumes that
-                              corosync.conf has `two_node` or a quorum device
+fencing       passed          both nodes can be fenced; `alpha1` survives a split
 self-fencing  passed          each device is banned from its target
 connections   passed          the settings of 2 devices are valid
-quorum        partly checked  `no-quorum-policy` is safe (`stop`), and two nodes need `two_node` or
-                              a quorum device; for the votes, also pass corosync.conf
+quorum        partly checked  safe with `two_node` or a quorum device; add corosync.conf to check
 
 No errors or warnings in cib.xml, but the votes were not checked.
 ";

@@ -1,6 +1,7 @@
 //! Output formats, colors and destinations.
 
 mod causes;
+mod closing;
 mod endings;
 mod exit_codes;
 mod formats;

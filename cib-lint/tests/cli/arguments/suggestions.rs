@@ -108,3 +108,21 @@ fn baseline_can_be_in_git() {
     let status = |baseline| sandbox.run(&["--baseline", baseline, "cib.xml"]).code;
     assert_eq!([status("HEAD:cib.xml"), status("HEAD:other.xml")], [0, 2]);
 }
+
+#[test]
+fn output_format_points_to_format() {
+    let ran = cluster().run(&["--output-format", "json", "cib.xml"]);
+    assert!(
+        ran.code == 2 && ran.stderr.contains("tip: use `--format`"),
+        "{ran:?}"
+    );
+}
+
+#[test]
+fn ignore_info_points_to_hide_infos() {
+    let ran = cluster().run(&["--ignore", "info", "cib.xml"]);
+    assert!(
+        ran.code == 2 && ran.stderr.contains("`--hide-infos`"),
+        "{ran:?}"
+    );
+}

@@ -36,7 +36,7 @@ fn summary_has_only_the_touched_clusters() {
     for part in [
         "### cib-lint failed: `b` cannot be fenced in `db`; restarts `vip` in `web`\n",
         "#### db (new/db/cib.crm)",
-        "**New:** error, line 2: no fence device can fence the node `b`",
+        "**New:** error, line 2: `b` has no fence device",
         "(the node loses `fence-b`)",
         "| fencing | passed | **FAILED** |\n",
         "stop `fence-b`: ",

@@ -161,7 +161,7 @@ fn covered_regression_gets_a_warning_in_every_format() {
                 "{format}: {ran:?}"
             );
             assert!(
-                !words.contains("change solves") && !words.contains("fails, as before"),
+                !words.contains("change solves") && !words.contains("failed, as before"),
                 "{ran:?}"
             );
         }
@@ -180,7 +180,7 @@ fn old_failure_gets_no_warning() {
     let sandbox = change(&old, &old.replace("2.10", "2.11"));
     let ran = review(&sandbox, "text");
     assert!(
-        ran.code == 0 && ran.stdout.contains("fails, as before"),
+        ran.code == 0 && ran.stdout.contains("failed, as before"),
         "{ran:?}"
     );
     assert!(!ran.stdout.contains("after this change"), "{ran:?}");
@@ -235,7 +235,7 @@ fn new_object_gets_its_own_words_and_line() {
     let ran = review(&change(&old, CLUSTER), "concise");
     assert!(
         ran.stdout.starts_with("new/cib.crm:5:")
-            && ran.stdout.contains("the node `b` can be fenced only"),
+            && ran.stdout.contains("[fenced-by-own-board-only] `b` can "),
         "{ran:?}"
     );
 }

@@ -1,7 +1,8 @@
-//! The line of each core check states a fact about the cluster, and what to do.
+//! The line of each core check states a fact about the cluster, and the log says what to do.
 
 use cib_tests::ending::check_line;
 
+use super::json;
 use crate::support::small_cluster::{files, nodes, with_bmcs};
 
 /// Lints a CIB without `corosync.conf`, and expects each part in the line of one check, written as "result: text".
@@ -14,6 +15,26 @@ fn assert_line(cib: &str, check: &str, parts: &[&str]) {
     assert!(parts.iter().all(|part| line.contains(part)), "{line}");
 }
 
+/// Expects a check to fail with this text in its help, and the log to give that help once.
+#[track_caller]
+fn assert_help(cib: &str, check: &str, help: &str) {
+    let sandbox = files(cib, 0, "");
+    let report = json(&sandbox, &["cib.crm"]);
+    let mut results = report["core_checks"].as_array().unwrap().iter();
+    let result = results.find(|result| result["check"] == check).unwrap();
+    assert_eq!(result["result"], "failed");
+    assert!(result["help"].as_str().unwrap().contains(help), "{result}");
+    let log = sandbox.run(&["cib.crm"]).stderr;
+    assert_eq!(log.matches(help).count(), 1, "{log}");
+}
+
+/// Expects a text among the findings of a log.
+#[track_caller]
+fn assert_finding(cib: &str, text: &str) {
+    let stdout = files(cib, 0, "").run(&["cib.crm"]).stdout;
+    assert!(stdout.contains(text), "{stdout}");
+}
+
 fn with_device(size: usize, agent_and_parameters: &str) -> String {
     nodes(size, "")
         + &format!("primitive st stonith:{agent_and_parameters} op monitor interval=60s\n")
@@ -24,16 +45,11 @@ fn quorum_says_what_the_cib_shows() {
     assert_line(
         &with_bmcs(3, "no-quorum-policy=freeze"),
         "quorum",
-        &[
-            "partly checked: `no-quorum-policy` is safe (`freeze`)",
-            "corosync.conf",
-        ],
+        &["partly checked: the policy is safe", "corosync.conf"],
     );
-    assert_line(
-        &with_bmcs(3, "no-quorum-policy=ignroe"),
-        "quorum",
-        &["FAILED: ", "; remove `no-quorum-policy`"],
-    );
+    let invalid = with_bmcs(3, "no-quorum-policy=ignroe");
+    assert_line(&invalid, "quorum", &["FAILED: `no-quorum-policy`"]);
+    assert_help(&invalid, "quorum", "remove `no-quorum-policy`");
 }
 
 #[test]
@@ -41,10 +57,7 @@ fn pass_names_its_risk_and_its_means() {
     assert_line(
         &with_bmcs(2, ""),
         "fencing",
-        &[
-            "passed, at risk: both nodes can be fenced, but",
-            "fence each other",
-        ],
+        &["passed, at risk: ", "power each other off", "(line 4)"],
     );
     let watchdog = nodes(3, "have-watchdog=true stonith-watchdog-timeout=10");
     assert_line(&watchdog, "fencing", &["passed: all 3 nodes", "watchdog"]);
@@ -85,57 +98,45 @@ fn undecided_fencing_names_its_one_reason() {
 }
 
 #[test]
-fn failed_line_has_a_remedy_for_this_cluster() {
+fn failed_check_has_a_remedy_for_this_cluster() {
     let banned = with_device(2, "fence_xvm") + "location ban st -inf: n2\n";
     for check in ["fencing", "self-fencing"] {
-        assert_line(
-            &banned,
-            check,
-            &["use `st`", "; remove the location constraint `ban`"],
-        );
+        assert_help(&banned, check, "remove location constraint `ban`");
     }
+    assert_finding(&banned, "use `st`");
     let shared = with_device(3, "fence_xvm params pcmk_host_map=\"n1:vm1;n2:vm2\"");
-    assert_line(
+    assert_help(
         &shared,
         "fencing",
-        &["add `n3` to the `pcmk_host_map` of `st`, with its domain"],
+        "add `n3` to `pcmk_host_map` on `st`, with its domain",
     );
-    assert_line(
+    assert_help(
         &(with_bmcs(2, "") + "node 3: n3\n"),
         "fencing",
-        &["add a fence device for `n3`, like `st1`"],
+        "add a fence device for `n3`, similar to `st1`",
     );
     let dump =
         "primitive dump stonith:fence_kdump params pcmk_host_list=n3\nfencing_topology n3: dump\n";
-    assert_line(
-        &(shared + dump),
-        "fencing",
-        &["the levels of `n3` have only `dump`", "add a later level"],
-    );
+    let only_dump = shared + dump;
+    assert_finding(&only_dump, "`n3` is fenced only by `dump`");
+    assert_help(&only_dump, "fencing", "add a later fencing level");
     let forgotten = with_device(
         2,
         "external/libvirt params hostlist=n1 hypervisor_uri=qemu+ssh://kvm/system",
     );
-    assert_line(&forgotten, "self-fencing", &["unless you add another node"]);
+    assert_help(&forgotten, "self-fencing", "unless you add another node");
 }
 
 #[test]
-fn failed_line_counts_the_other_findings() {
+fn failed_line_locates_the_other_findings() {
     let cib = with_bmcs(3, "startup-fencing=false") + "node 4: n4\n";
-    assert_line(
-        &cib,
-        "fencing",
-        &[
-            "`n4`",
-            "also correct 1 more finding (`startup-fencing-disabled`)",
-        ],
-    );
+    assert_line(&cib, "fencing", &["`n4`", "(line 11; see also line 1)"]);
 }
 
 #[test]
 fn finding_that_changes_or_is_excused_is_no_consequence() {
     let unprotected = with_bmcs(3, "stonith-enabled=false no-quorum-policy=ignore");
-    assert_line(&unprotected, "quorum", &["remove `no-quorum-policy`"]);
+    assert_help(&unprotected, "quorum", "remove `no-quorum-policy`");
     let laboratory = with_bmcs(3, "")
         + "primitive db ocf:pacemaker:Stateful\nclone dbs db meta promotable=true\n\
         primitive vip IPaddr2 params ip=192.0.2.100\norder first Mandatory: dbs:promote vip:start\n";
@@ -155,10 +156,10 @@ fn race_says_if_corosync_conf_could_settle_it() {
     for (path, is_open) in [("cib.crm", true), (".", false)] {
         let report = sandbox.run(&["--format=json", path]).stdout;
         assert!(
-            report.contains("set `pcmk_delay_base` of `st1` to `10s`"),
+            report.contains("set `pcmk_delay_base=10s` on `st1`"),
             "{report}"
         );
-        assert_eq!(report.contains("if a quorum device decides"), is_open);
+        assert_eq!(report.contains("if you use a quorum device"), is_open);
     }
 }
 
@@ -191,15 +192,13 @@ fn copied_device_gets_one_remedy() {
         )
     };
     let cib = nodes(2, "") + &device(1) + &device(2);
-    assert_line(
-        &cib,
-        "fencing",
-        &[
-            "if `st2` is meant for `n2`",
-            "write `n2` instead of `n1` in its `hostlist`",
-        ],
-    );
-    assert_line(&cib, "self-fencing", &["same remedy as for fencing"]);
+    for check in ["fencing", "self-fencing"] {
+        assert_help(
+            &cib,
+            check,
+            "if `st2` is meant for `n2`, replace `n1` with `n2` in `hostlist`",
+        );
+    }
 }
 
 #[test]
@@ -216,17 +215,17 @@ fn remedy_takes_the_other_settings_into_account() {
     let copied = with_bmcs(2, "")
         .replace("list=n2", "list=n1")
         .replace("st2", "second");
-    assert_line(&copied, "fencing", &["if `second` switches `n2`"]);
+    assert_help(&copied, "fencing", "if `second` controls `n2`");
     let unchecked = with_bmcs(3, "").replace("list=n2", "list=n2 pcmk_host_check=none");
-    assert_line(&unchecked, "fencing", &["; remove `pcmk_host_check`"]);
+    assert_help(&unchecked, "fencing", "remove `pcmk_host_check`");
     let disabled = with_bmcs(2, "stonith-enabled=false") + "node 3: n3\n";
-    assert_line(&disabled, "fencing", &["configure a fence device for `n3`"]);
+    assert_help(&disabled, "fencing", "configure a fence device for `n3`");
 }
 
 #[test]
 fn third_node_is_never_advised_together_with_two_node() {
     for (quorum, advice) in [
-        ("", "only if you add no third node"),
+        ("", "unless you are adding a third node"),
         ("two_node: 1", "instead, and remove `two_node`"),
     ] {
         let report = files(&with_bmcs(3, ""), 2, quorum)

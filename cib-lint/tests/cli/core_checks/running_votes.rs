@@ -69,7 +69,7 @@ fn every_command_uses_the_running_votes() {
     let loaded = node(TWO_NODE, &votes(2, "2Node Quorate WaitForAll", PAIR));
     let unloaded = node(TWO_NODE, &votes(2, "Quorate", PAIR));
     for (command, words) in [
-        (&[][..], "`two_node` is on in the file, but off in corosync"),
+        (&[][..], "`two_node` is on in the file but off at runtime"),
         (&["fencing"], "2 CANNOT BE FENCED"),
         (&["drill"], "Result: an outage"),
         (&["status"], "the cluster loses quorum"),
@@ -87,7 +87,7 @@ fn file_decides_if_it_is_worse() {
     assert_eq!(run_live(&sandbox, &["fencing"], &[]).code, 1);
     let report = run_live(&sandbox, &["--format", "json"], &[]).stdout;
     assert!(
-        report.contains("correct the votes in the file before corosync loads it"),
+        report.contains("correct the votes in corosync.conf before loading it"),
         "{report}"
     );
 }

@@ -75,3 +75,18 @@ fn selected_check_leaves_other_findings_alone() {
     let ran = sandbox.run(&["--select=quorum,allow-without-effect", "cib.crm"]);
     assert_eq!((ran.code, &*ran.stdout), (0, ""), "{ran:?}");
 }
+
+#[test]
+fn stonith_finds_all_fencing_rules() {
+    let list = |argument| {
+        Sandbox::new(&[])
+            .run(&["rules", "--format=json", argument])
+            .stdout
+    };
+    let (found, fencing) = (list("stonith"), list("--area=fencing,fencing-topology"));
+    assert!(fencing.contains(r#""id": "fence-race""#), "{fencing}");
+    for id in fencing.lines().filter(|line| line.contains(r#""id": "#)) {
+        assert!(found.contains(id), "{id}");
+    }
+    assert!(!found.contains(r#""id": "duplicate-id""#));
+}

@@ -145,7 +145,7 @@ fn moved_ban_gets_the_advised_score() {
 
 #[test]
 fn no_ban_for_device_that_service_depends_on() {
-    let order = "remove the orders that wait for `f2`, then";
+    let order = "remove the ordering constraints that wait for `f2`, then";
     let separation = "separate `f2` from its group, clone or colocations, then";
     for (relation, preparation) in [
         ("order o Optional: f2 vip", None),
@@ -195,7 +195,7 @@ fn shared_location_is_not_reversed() {
     ] {
         let text = lint(device, &format!("\n{location}"));
         assert!(
-            text.contains("give `f2` a location constraint of its own"),
+            text.contains("give `f2` its own location constraint"),
             "{text}"
         );
         assert!(!text.contains("run: cibadmin --modify"), "{text}");

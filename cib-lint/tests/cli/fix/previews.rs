@@ -297,7 +297,7 @@ fn disruptive_safe_fix_needs_unsafe_fixes() {
 fn diff_ends_with_the_effect_of_all_fixes() {
     let text = cib(&[IGNORED_ACTION, NETMASK]);
     for (args, effect) in [
-        (&["--diff"][..], "this starts, stops and moves no service"),
+        (&["--diff"][..], "no services are affected"),
         (
             &["--diff", "--unsafe-fixes", "--select=parameter-deprecated"],
             "this restarts `vip` and `db`",

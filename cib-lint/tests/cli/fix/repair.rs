@@ -53,7 +53,7 @@ fn constraints_have_commands_in_each_syntax() {
             [
                 "run: echo 'order o Mandatory: disk:promote data:start' | crm configure load update -",
                 "run: pcs constraint order promote disk then start data kind=Mandatory && pcs constraint remove o",
-                r#"start `data`: `first-action="promote" then-action="start"`"#,
+                r#"starting `data`: `first-action="promote" then-action="start"`"#,
             ],
         ),
         (

@@ -53,7 +53,7 @@ fn flag_overrides_setting() {
 fn file_for_corosync_1_has_one_finding() {
     let text = "totem {\n  version: 2\n  secauth: on\n}\nservice {\n  name: pacemaker\n}\n";
     let sandbox = Sandbox::new(&[("corosync.conf", text.as_bytes())]);
-    let found = "[quorum-provider-missing] this file is for corosync 1";
+    let found = "[quorum-provider-missing] this file was written for corosync 1";
     let unknown = sandbox.run(&["corosync.conf"]).stdout;
     assert!(unknown.contains(&format!("warning{found}")), "{unknown}");
     assert_eq!(unknown.matches("corosync.conf:").count(), 1, "{unknown}");
@@ -63,7 +63,7 @@ fn file_for_corosync_1_has_one_finding() {
             .stdout
     };
     assert!(with("1.4").contains(&format!("info{found}")));
-    assert!(with("2.4").contains("the quorum provider is missing"));
+    assert!(with("2.4").contains("no quorum provider is set"));
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! The notes on a folder: one for all its fragments, and the hint at `exclude`.
 
+use cib_tests::ending::check_line;
+
 use crate::support::sandbox::Sandbox;
 
 const SCRIPT: &[u8] = b"#!/bin/sh\npcs resource create vip IPaddr2 ip=192.0.2.300\n";
@@ -12,9 +14,11 @@ fn fragments_share_one_note() {
         let text = ran.stdout + &ran.stderr;
         assert!(text.contains("3 partial configurations"), "{text}");
         // The lines of the checks, which can be wrapped, are no notes.
-        let notes = text
-            .lines()
-            .filter(|line| !line.contains("3 of 3 clusters") && !line.starts_with(&" ".repeat(20)));
+        let notes = text.lines().filter(|line| {
+            check_line(line).is_none()
+                && !line.contains(": **not checked**: ")
+                && !line.starts_with(&" ".repeat(20))
+        });
         assert_eq!(
             notes.collect::<String>().matches("--query").count(),
             1,

@@ -117,7 +117,7 @@ fn mistakes_get_their_true_reason() {
         (
             "a.sh",
             "pcs stonith create f fence_ipmilan ip=192.0.2.1 pcmk_host_list=a",
-            "lacks `lanplus`",
+            "does not set `lanplus`",
         ),
         (
             "a.crm",

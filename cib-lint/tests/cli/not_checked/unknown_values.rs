@@ -32,7 +32,11 @@ fn sibling_elements_are_a_part_of_a_cib() {
         ran.stdout.contains("parameter-missing") && !ran.stdout.contains("xml-syntax"),
         "{ran:?}"
     );
-    assert!(!ran.stdout.contains("does not exist"), "{ran:?}");
+    assert!(
+        !ran.stdout.contains("does not exist")
+            && !ran.stdout.contains("[constraint-about-nothing]"),
+        "{ran:?}"
+    );
 }
 
 #[test]

@@ -65,25 +65,25 @@ fn each_outcome_has_its_line() {
             "no-quorum-policy=stpo",
             "--strict",
             1,
-            format!("Failed: 1 warning in {both}; the check of quorum fails"),
+            format!("Failed: 1 warning in {both}"),
         ),
         (
             "no-quorum-policy=stpo",
             "--fail-on=error",
             0,
-            format!("No errors in {both} (1 warning), but the check of quorum fails."),
+            format!("No errors in {both} (1 warning), but the quorum check failed."),
         ),
         (
             "no-quorum-policy=stpo",
             "--exit-zero",
             0,
-            format!("Not enforced (`--exit-zero`): 1 warning in {both}; the check of"),
+            format!("Not enforced (`--exit-zero`): 1 warning in {both}; the quorum check"),
         ),
         (
             "stonith-enabled=false",
             "--exit-zero",
             0,
-            format!("Not enforced (`--exit-zero`): 1 error in {both}; the check of"),
+            format!("Not enforced (`--exit-zero`): 1 error in {both}; the fencing check"),
         ),
     ] {
         let sandbox = files(&with_bmcs(3, options), 3, "");
@@ -141,7 +141,7 @@ fn finding_that_breaks_a_node_is_an_error() {
             &["--fail-on=error", &format!("--severity={rule}=warning")],
         );
         assert!(
-            own.code == 0 && last_line(&own.stderr).contains("of fencing"),
+            own.code == 0 && last_line(&own.stderr).contains("but the fencing "),
             "{own:?}"
         );
     }
@@ -370,7 +370,7 @@ fn ignored_level_after_kdump_fails_the_run() {
     let cib = completed(example.unwrap()).remove(0);
     let ran = Sandbox::new(&[]).feed(&["--fail-on=error", "-"], cib.text().as_bytes());
     assert!(
-        ran.code == 1 && ran.stderr.contains("give the ignored level `l2`"),
+        ran.code == 1 && ran.stderr.contains("give fencing level `l2` its own index"),
         "{ran:?}"
     );
 }

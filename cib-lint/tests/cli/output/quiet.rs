@@ -74,7 +74,9 @@ fn missing_backslash_hides_no_other_mistake() {
     let text = "primitive vip IPaddr2 \\\n  params ip=192.0.2.1\n  op monitor interval=10s\nprimitive other IPaddr2 op monitor interval=10s\n";
     let result = Sandbox::new(&[("a", text.as_bytes())]).run(&["a"]);
     assert!(
-        result.stdout.contains("`other` has no `ip`"),
+        result
+            .stdout
+            .contains("[parameter-missing] `other` is missing `ip`"),
         "{}",
         result.stdout
     );

@@ -62,13 +62,13 @@ fn legacy_cluster_reports_only_changes_after_init() {
         };
         assert_eq!((result.code, &**rule), (1, "parameter-unknown"), "{format}");
         assert!(
-            message.starts_with("nick of vip-rep "),
+            message.starts_with("vip-rep ") && message.contains(" nick"),
             "{format}: {message}"
         );
     }
     let result = sandbox.run(&["cib.xml", "--format", "fancy"]);
     assert!(
-        result.stdout.contains("\nFailed: 1 warning in cib.xml;"),
+        result.stdout.contains("\nFailed: 1 warning in cib.xml\n"),
         "{}",
         result.stdout
     );

@@ -76,16 +76,27 @@ impl Sandbox {
 }
 
 impl RunResult {
-    /// Returns stderr without the "not checked" notes that partial CIBs cause, the count of files, and the closing lines.
+    /// Returns stderr without the "not checked" notes that partial CIBs cause, the count of files, and the closing lines
+    /// with their helps.
     pub(crate) fn other_messages(&self) -> String {
         let is_unjudged = |line: &str| {
             line.strip_prefix("cib-lint: ")
                 .is_some_and(|it| it.contains(": not checked: ") || it.contains(" fully"))
         };
+        let is_help = |line: &str| {
+            let place = line
+                .split_once(": help: ")
+                .and_then(|(place, _)| place.rsplit_once(':'));
+            place.is_some_and(|(_, number)| number.parse::<u32>().is_ok())
+                || line.starts_with("for the other remedies, ")
+        };
         self.stderr
             .split_inclusive('\n')
             .filter(|it| {
-                !is_unjudged(it) && check_line(it).is_none() && stated_status(it).is_none()
+                !is_unjudged(it)
+                    && !is_help(it)
+                    && check_line(it).is_none()
+                    && stated_status(it).is_none()
             })
             .collect()
     }

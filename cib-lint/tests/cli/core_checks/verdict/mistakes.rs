@@ -141,8 +141,9 @@ fn working_setup_passes_with_its_warnings() {
     let checks = core_checks(&cluster(&[("+ssh", "+tcp"), ("10s", "0s")]), &["cib.xml"]);
     for (check, rule) in [(0, "fence-race"), (2, "hypervisor-uri-unencrypted")] {
         assert_eq!(checks[check]["result"], "passed");
-        let reason = checks[check]["reason"].as_str().unwrap();
-        assert!(reason.contains(&format!(" [{rule}]")), "{reason}");
+        assert!(checks[check]["reason"].is_string());
+        let causes = checks[check]["causes"].as_array().unwrap();
+        assert!(causes.contains(&json!(rule)), "{causes:?}");
     }
 }
 
@@ -153,7 +154,10 @@ fn every_format_says_what_two_nodes_need() {
         let report = sandbox
             .run(&["--format", format, "--verbose", "cib.xml"])
             .stdout;
-        assert!(report.contains("two nodes need"), "{report}");
+        assert!(
+            report.contains("safe with `two_node` or a quorum device"),
+            "{report}"
+        );
     }
 }
 
@@ -171,7 +175,7 @@ fn names_the_ban_that_confines_a_shared_device() {
     ]);
     let report = sandbox.run(&["--format=json", "cib.xml"]).stdout;
     assert!(
-        report.contains("the location constraint `ban-a`"),
+        report.contains("remove location constraint `ban-a`"),
         "{report}"
     );
 }

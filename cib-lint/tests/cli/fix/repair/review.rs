@@ -108,7 +108,7 @@ fn advice_corrects_what_exists_instead_of_adding() {
             ("interval=22s", "interval=22s enabled=false"),
             "remove `enabled`",
         ),
-        (("inf: shop", "100: shop"), "the score `INFINITY`"),
+        (("inf: shop", "100: shop"), "raise the score to `INFINITY`"),
         (
             ("disk:promote shop:start", "shop:start disk:promote"),
             "reverse the order",

@@ -143,7 +143,7 @@ fn fills_in_values_but_no_secrets() {
         sandbox
             .run(&["."])
             .stdout
-            .contains("can fence the node `p3`")
+            .contains("[node-without-fencing] `p3`")
     );
 }
 
