@@ -83,7 +83,7 @@ impl FencingCheck {
         )
     }
 
-    /// Like [`new`](Self::new), and also asks each fence device about its nodes, as `--probe` does. Nothing is switched.
+    /// Like [`new`](Self::new), and also asks each fence device about its nodes, as `--probe` does. Nothing is powered off.
     ///
     /// This runs the agents that the CIB names. Call it as root on a cluster node, with the output of `cibadmin --query`.
     #[cfg(feature = "cli")]

@@ -232,7 +232,7 @@ impl ClusterArgs {
 pub(in crate::cli) struct FencingArgs {
     #[command(flatten)]
     pub(in crate::cli) cluster: ClusterArgs,
-    /// Ask each fence device for the state of its nodes, from this node. Nothing is switched
+    /// Ask each fence device for the state of its nodes, from this node. Nothing is powered off
     #[arg(long, requires = "live", conflicts_with = "paths")]
     pub(in crate::cli) probe: bool,
     /// Stop asking devices after this time; the rest is not checked [default: 120]

@@ -18,7 +18,7 @@ pub(in crate::cli) struct StatusArgs {
     #[command(flatten)]
     pub(in crate::cli) cluster: ClusterArgs,
 
-    /// Also ask each fence device for the state of its nodes, from this node. Nothing is switched
+    /// Also ask each fence device for the state of its nodes, from this node. Nothing is powered off
     #[arg(long, requires = "live", conflicts_with_all = ["paths", "history"])]
     pub(in crate::cli) probe: bool,
 

@@ -11,7 +11,7 @@ use super::NodeSummary;
 use crate::report::core_outcome::CoreOutcome;
 use crate::text::phrases::count;
 
-/// Counts the nodes that can be fenced, names the survivor of a pair, and states what is assumed.
+/// Counts the nodes that can be fenced, and states what is assumed, or else which node of a pair survives a split.
 pub(super) fn fencing(
     cluster: &Cluster<'_>,
     quorum: &Quorum<'_, '_>,
@@ -33,34 +33,38 @@ pub(super) fn fencing(
             count(guests, "guest node")
         ),
     };
-    if let Some(survivor) = describe_survivor(cluster, quorum) {
-        evidence = format!("{evidence}; {survivor}");
-    }
 
     let mut assumptions: Vec<_> = nodes
         .conditions
         .iter()
         .copied()
-        .map(|condition| describe_condition(condition).to_owned())
+        .map(describe_condition)
         .collect();
     if quorum.assumes_different_priorities() {
-        assumptions.push("the total priorities of the nodes differ".to_owned());
+        assumptions.push("different total priorities on the nodes");
+    }
+
+    // The line has room for one addition, and an assumption matters more.
+    if assumptions.is_empty()
+        && let Some(survivor) = describe_survivor(cluster, quorum)
+    {
+        evidence = format!("{evidence}; {survivor}");
     }
 
     let mut outcome = CoreOutcome::passed(evidence);
     outcome.basis.assumed_aid = quorum.assumed_aid();
     outcome.write_reason();
     if !assumptions.is_empty() {
-        outcome.set_condition(format!("assumes that {}", assumptions.join(", and ")));
+        outcome.set_condition(format!("assumes {}", assumptions.join(", and ")));
     }
     outcome
 }
 
 fn describe_condition(condition: TargetCondition) -> &'static str {
     match condition {
-        TargetCondition::SbdSlot => "each node has a slot on the SBD disk",
-        TargetCondition::DiskKey => "each node has its key on the shared disks",
-        _ => "the cloud has an instance with the name of each node",
+        TargetCondition::SbdSlot => "an SBD disk slot for each node",
+        TargetCondition::DiskKey => "a key for each node on the shared disks",
+        _ => "a cloud instance named after each node",
     }
 }
 
@@ -77,7 +81,10 @@ fn describe_survivor(cluster: &Cluster<'_>, quorum: &Quorum<'_, '_>) -> Option<S
         }
         SplitOutcome::Either if delays.any(is_random) => "a random delay decides",
         SplitOutcome::ByPriority => "priorities decide",
-        SplitOutcome::Undecided if quorum.aid() == Some(QuorumAid::Device) => {
+        // A quorum device that is only assumed is no fact about this cluster.
+        SplitOutcome::Undecided
+            if quorum.aid() == Some(QuorumAid::Device) && quorum.assumed_aid().is_none() =>
+        {
             "the quorum device decides"
         }
         _ => return None,

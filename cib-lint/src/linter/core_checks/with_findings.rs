@@ -165,6 +165,11 @@ impl Review {
 }
 
 impl Record {
+    pub(crate) fn fails_a_check(&self) -> bool {
+        let mut checks = CoreCheck::ALL.into_iter();
+        checks.any(|check| self.impact_on(check) == Some(Impact::Fails))
+    }
+
     /// Returns what the finding does to a core check. `None` if it does not concern that check.
     pub(crate) fn impact_on(&self, check: CoreCheck) -> Option<Impact> {
         self.classification.concerns(check).then(|| {

@@ -98,8 +98,17 @@ impl Wording {
         match same_text {
             Some(is_same) => is_same && !has_further_fault,
             // The oldest reports have no fingerprints, and some had one finding for each fault.
-            None => has_same_length || has_same_values,
+            None => (has_same_length && !self.has_replaced_value(current)) || has_same_values,
         }
+    }
+
+    /// Returns whether each message has a value that the other lacks, and that is as long as the wrong one: `100s` and `10ms`.
+    fn has_replaced_value(&self, current: &Self) -> bool {
+        let has_own_value = |one: &Self, other: &Self| {
+            let mut own = one.values.difference(&other.values);
+            own.any(|value| u32::try_from(value.len()).ok() == self.length)
+        };
+        has_own_value(self, current) && has_own_value(current, self)
     }
 }
 

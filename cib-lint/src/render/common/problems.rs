@@ -44,6 +44,7 @@ pub(crate) struct Entry<'r> {
     pub(crate) is_fix_unverified: bool,
     plural: Option<&'r str>,
     breaks_fencing: bool,
+    fails_check: bool,
     pub(crate) suggestion: Option<&'r Suggestion>,
     shared: Option<&'r SharedBy>,
 }
@@ -110,6 +111,7 @@ pub(crate) fn entries<'r>(report: &'r Report, file_infos: &'r [FileInfo]) -> Vec
                 has_own_severity: record.is_some_and(|record| record.has_own_severity),
                 is_fix_unverified: record.is_some_and(|record| record.is_fix_unverified),
                 breaks_fencing: record.is_some_and(Record::breaks_fencing),
+                fails_check: record.is_some_and(Record::fails_a_check),
                 suggestion: record.and_then(|record| record.suggestion.as_deref()),
                 shared: record.and_then(|record| record.shared.as_deref()),
                 plural: record.and_then(|record| record.plural.as_deref()),
@@ -286,10 +288,10 @@ pub(crate) fn merge_similar<'r>(problems: Vec<Problem<'r>>) -> Vec<Problem<'r>> 
     merge_by_key(problems, 2, infos, Problem::merge)
 }
 
-/// Sorts the problems by [urgency](Problem::urgency), and keeps those about the same value together. Broken fence devices come
-/// before the advice to enable fencing.
+/// Sorts the problems by [urgency](Problem::urgency), then those that fail a core check first. Problems about the same value
+/// stay together, and broken fence devices come before the advice to enable fencing.
 pub(crate) fn by_urgency(mut problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
-    problems.sort_by_cached_key(Problem::urgency);
+    problems.sort_by_cached_key(|problem| (problem.urgency(), !problem.first.fails_check));
     let value = |problem: &Problem<'_>| {
         (
             problem.first.file,
@@ -373,10 +375,12 @@ impl<'r> Problem<'r> {
         }
     }
 
-    /// Returns a note on the members that the message leaves out, such as " (and 2 more)". It may be empty.
+    /// Returns a note on the members that the message leaves out, such as " (and 2 similar findings)". It may be empty.
     pub(crate) fn remainder(&self) -> String {
         match self.others.len() {
-            more @ 1.. if self.plural().is_none() => format!(" (and {more} more)"),
+            more @ 1.. if self.plural().is_none() => {
+                format!(" (and {})", count(more, "similar finding"))
+            }
             _ => String::new(),
         }
     }

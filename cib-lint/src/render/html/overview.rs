@@ -20,7 +20,7 @@ use crate::report::core_outcome::Status;
 use crate::show;
 use crate::status::{self, StatusReport};
 use crate::text::html::inline_markup;
-use crate::text::phrases::name;
+use crate::text::phrases::{count, name};
 use crate::text::sanitize::{TOOL, plain};
 
 /// The maximum number of findings to fix first.
@@ -213,7 +213,7 @@ pub(super) fn priorities(
                         li {
                             span class=(severity) { (severity) } " "
                             a href={ "#finding-" (rank) } { (inline_markup(&heading)) }
-                            @if let more @ 1.. = count_of_rule(problem) - 1 { " (and " (more) " more)" }
+                            @if let more @ 1.. = count_of_rule(problem) - 1 { " (and " (count(more, "similar finding")) ")" }
                             @if names_files { " (" (plain(problem.first.file_name)) ")" }
                             @for (label, cause) in notes.iter().filter(|(label, _)| *label == CAUSE) {
                                 p { (label) ": " (inline_markup(cause)) }

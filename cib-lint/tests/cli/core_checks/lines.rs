@@ -178,7 +178,7 @@ fn html_colours_results_and_counts_similar_findings() {
         r#"<b class="error">FAILED"#,
         "\nb.error,",
         "\nb.warning,",
-        "</a> (and 1 more)",
+        "</a> (and 1 similar finding)",
     ] {
         assert!(page.contains(part), "{part}");
     }

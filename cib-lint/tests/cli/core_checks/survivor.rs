@@ -59,6 +59,20 @@ fn sbd_does_not_ignore_lost_quorum() {
 }
 
 #[test]
+fn assumed_quorum_device_is_not_stated_as_a_fact() {
+    let states_device = |cib: &str, paths: &[&str]| {
+        let arguments = [&["--format=text"], paths].concat();
+        let text = files(cib, 2, DEVICE).run(&arguments).stdout;
+        text.contains("the quorum device decides")
+    };
+    assert!(states_device(
+        &with_bmcs(2, ""),
+        &["cib.crm", "corosync.conf"]
+    ));
+    assert!(!states_device(&nodes(2, WATCHDOG), &["cib.crm"]));
+}
+
+#[test]
 fn repeated_watchdog_timeout_fences_no_node() {
     let cib = nodes(3, WATCHDOG);
     assert_eq!(verdicts(&files(&cib, 3, "")), ["fenceable"; 3]);

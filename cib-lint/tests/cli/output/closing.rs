@@ -40,6 +40,18 @@ Failed: 1 error in cib.xml
 }
 
 #[test]
+fn pair_with_sbd_disk_states_its_assumption_on_one_line() {
+    let cib = include_str!("../../../../tests/fixtures/healthy/hana-suse-sbd.xml");
+    let text = lint(cib, &["--format=text"]).stdout;
+    let line = text.lines().find(|line| line.starts_with("fencing  "));
+    assert!(
+        line.unwrap()
+            .ends_with("assumes an SBD disk slot for each node"),
+        "{text}"
+    );
+}
+
+#[test]
 fn log_has_the_remedy_only_above_the_checks() {
     let ran = lint(TYPO, &[]);
     let result = "Failed: 1 error (and 1 that follows from it) in cib.xml";
@@ -76,6 +88,22 @@ fn shared_hypervisor_is_a_risk_that_the_advised_allow_accepts() {
     );
     let ran = sandbox.run(&["cib.xml"]);
     assert_eq!((ran.code, &*ran.stdout), (0, ""), "{ran:?}");
+}
+
+#[test]
+fn warning_that_fails_a_check_precedes_a_risk() {
+    let cib = TYPO
+        .replace("shh://root@192.168.122.1", "ssh://root@192.168.122.2")
+        .replace(r#"node2" score="-INFINITY"#, r#"node2" score="INFINITY"#);
+    let text = lint(&cib, &["--format=text"]).stdout;
+    let rules = text.lines().filter_map(|line| {
+        let (rule, _) = line.strip_prefix("warning[")?.split_once(']')?;
+        Some(rule)
+    });
+    assert_eq!(
+        rules.collect::<Vec<_>>(),
+        ["fence-device-prefers-target", "fence-shared-hypervisor"]
+    );
 }
 
 #[test]

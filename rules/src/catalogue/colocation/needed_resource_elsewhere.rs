@@ -216,7 +216,7 @@ fn finding_by_kind<'c>(
             )
         }
         _ => format!(
-            "IP address {dependent} and {provider} can run on different nodes: the address is not tied to any service, and {provider} is not tied to any address"
+            "{dependent} and {provider} can run on different nodes: the IP address is not tied to any service, and {provider} is not tied to any address"
         ),
     };
     Finding::for_resource(ends[0], span, message)

@@ -14,8 +14,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker adds a node to the CIB when it joins for the first time. Either this node has \
           never joined, or the two files belong to different clusters. Until the node joins, its \
           vote is missing, and constraints and fence devices for it have no effect.",
-    remedy: "Start the cluster on that node. If the node has another name in the CIB, write that \
-          name in corosync.conf. If it was removed from the cluster, remove its entry on all nodes: corosync \
+    remedy: "Start the cluster on that node. If the node has another name in the CIB, use that \
+          name in corosync.conf, and restart the whole cluster: a reload ignores a new name. If it was removed from the cluster, remove its entry on all nodes: corosync \
           still expects its vote.",
     references: &[references::COROSYNC_CONF, references::CLUSTER_OPTIONS],
     bad: &[Example::with_files(
@@ -90,7 +90,10 @@ fn check(cx: &mut Context<'_>) {
             );
             let mut finding = Finding::for_corosync_node(conf, &member, name.value_span, message);
             if let Some(node) = namesake {
-                let help = format!("write the name {} in both files", quote_value(&node.name));
+                let help = format!(
+                    "use the name {} in both files; renaming a node needs a restart of the whole cluster, which stops all services",
+                    quote_value(&node.name)
+                );
                 // Pacemaker takes the name from corosync, and no host list has that one.
                 finding = finding
                     .classified_as(CoreCheck::Fencing, FencingEffect::NodeUnfenced)
@@ -107,7 +110,7 @@ fn check(cx: &mut Context<'_>) {
                     None => two_node_suffix(cx, conf, nodes.len()),
                 };
                 finding = finding.help(format!(
-                    "start the cluster on that node, or write the name that it has in the CIB; if the node was removed, remove its entry{two_node}"
+                    "start the cluster on that node; if the node was removed, remove its entry{two_node}"
                 ));
                 let setting = if two_node.is_empty() {
                     "nodelist"

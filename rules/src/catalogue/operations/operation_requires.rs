@@ -171,9 +171,16 @@ impl OperationWithRequires<'_> {
             "the operation {} has its own `requires`: {then}",
             quote_value(self.id())
         );
+        let help = match self.fate {
+            UpgradeOutcome::Moved => "set the meta-attribute `requires` on the resource instead",
+            UpgradeOutcome::Overridden => "remove `requires` from the operation",
+            UpgradeOutcome::NeverRead | UpgradeOutcome::Ignored => {
+                "remove `requires` from the operation; if the resource needs it, set it as a meta-attribute"
+            }
+        };
         Finding::new(Subject::new("op", self.id()), span, message)
             .severity(severity)
-            .help("set the meta-attribute `requires` of the resource")
+            .help(help)
     }
 
     /// Builds a fix that makes the same change as the upgrade. `edits` already removes the value from the operation.

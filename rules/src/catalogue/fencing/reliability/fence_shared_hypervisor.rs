@@ -70,9 +70,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
-    fact: Some(Fact::Clause(
-        "every node can be fenced, unless its hypervisor fails",
-    )),
+    fact: Some(Fact::Clause("fencing works unless a hypervisor fails")),
     needs_working_devices: true,
     ..Traits::NOT_CORE
 };

@@ -91,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
         });
         if let Some(need) = need {
             let message = format!(
-                "SBD disk {path} depends on {}: the disk is unavailable while that resource is stopped",
+                "the SBD disk {path} depends on {}: the disk is unavailable while that resource is stopped",
                 describe_need(need)
             );
             findings.push(
@@ -102,7 +102,7 @@ fn check(cx: &mut Context<'_>) {
         } else if let Some(name) = DiskName::parse(disk.path)
             && let Some(other) = used.iter().find(|other| other.name.overlaps(&name))
         {
-            let message = format!("SBD disk {path} is also used by {}", other.conflict);
+            let message = format!("the SBD disk {path} is also used by {}", other.conflict);
             let (file, span) = other.place;
             findings.push(
                 Finding::for_disk(disk, message)

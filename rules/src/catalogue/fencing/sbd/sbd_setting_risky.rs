@@ -137,7 +137,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
         .find(|word| DiskName::parse(word.text).is_some_and(|name| name.is_unstable()))
         .map(|word| {
             let message = format!(
-                "SBD disk {} may get a different name after a reboot",
+                "the SBD disk {} may get a different name after a reboot",
                 quote_value(word.text)
             );
             at(
