@@ -110,7 +110,7 @@ fn check(cx: &mut Context<'_>) {
                     None => two_node_suffix(cx, conf, nodes.len()),
                 };
                 finding = finding.help(format!(
-                    "start the cluster on that node; if the node was removed, remove its entry{two_node}"
+                    "start the cluster on that node; if the CIB has another name for it, use that name in corosync.conf and restart the whole cluster; if the node was removed, remove its entry{two_node}"
                 ));
                 let setting = if two_node.is_empty() {
                     "nodelist"
