@@ -1,7 +1,7 @@
 //! Runs the command in a temporary folder, and captures its output.
 
 use std::fs;
-use std::io::Write as _;
+use std::io::{ErrorKind, Write as _};
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
@@ -52,7 +52,10 @@ impl Sandbox {
             .stdout(Stdio::piped())
             .stderr(Stdio::piped());
         let mut child = command.spawn().unwrap();
-        child.stdin.take().unwrap().write_all(stdin).unwrap();
+        // A command that refuses its arguments can exit before it reads anything.
+        if let Err(error) = child.stdin.take().unwrap().write_all(stdin) {
+            assert_eq!(error.kind(), ErrorKind::BrokenPipe);
+        }
         child.wait_with_output().unwrap().into()
     }
 
