@@ -175,6 +175,10 @@ pub(super) fn follow(cluster: &Containers, help: &str, gone: Option<&str>) {
                 cluster.is_whole().unwrap()
             });
         }
+        // No node of these clusters has two names.
+        if step.starts_with("if the CIB has another name") {
+            continue;
+        }
         has_acted |= take_step(cluster, step, gone);
     }
     assert!(has_acted, "no step to take in: {help}");

@@ -40,11 +40,9 @@ pub(crate) struct Entry<'r> {
     direct_severity: Severity,
     /// The worst severity of the finding and its open consequences, unless the user has set one.
     pub(crate) severity: Severity,
-    has_own_severity: bool,
     pub(crate) is_fix_unverified: bool,
     plural: Option<&'r str>,
-    breaks_fencing: bool,
-    fails_check: bool,
+    record: Option<&'r Record>,
     pub(crate) suggestion: Option<&'r Suggestion>,
     shared: Option<&'r SharedBy>,
 }
@@ -108,10 +106,8 @@ pub(crate) fn entries<'r>(report: &'r Report, file_infos: &'r [FileInfo]) -> Vec
                 cause: None,
                 direct_severity: severity,
                 severity,
-                has_own_severity: record.is_some_and(|record| record.has_own_severity),
                 is_fix_unverified: record.is_some_and(|record| record.is_fix_unverified),
-                breaks_fencing: record.is_some_and(Record::breaks_fencing),
-                fails_check: record.is_some_and(Record::fails_a_check),
+                record,
                 suggestion: record.and_then(|record| record.suggestion.as_deref()),
                 shared: record.and_then(|record| record.shared.as_deref()),
                 plural: record.and_then(|record| record.plural.as_deref()),
@@ -123,7 +119,8 @@ pub(crate) fn entries<'r>(report: &'r Report, file_infos: &'r [FileInfo]) -> Vec
     for at in 0..entries.len() {
         for cause in iter::successors(cause_of(&at), cause_of) {
             entries[at].cause = Some(cause);
-            if !entries[cause].has_own_severity {
+            let record = entries[cause].record;
+            if !record.is_some_and(|record| record.has_own_severity) {
                 entries[cause].severity = entries[cause].severity.max(entries[at].direct_severity);
             }
         }
@@ -291,7 +288,10 @@ pub(crate) fn merge_similar<'r>(problems: Vec<Problem<'r>>) -> Vec<Problem<'r>> 
 /// Sorts the problems by [urgency](Problem::urgency), then those that fail a core check first. Problems about the same value
 /// stay together, and broken fence devices come before the advice to enable fencing.
 pub(crate) fn by_urgency(mut problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
-    problems.sort_by_cached_key(|problem| (problem.urgency(), !problem.first.fails_check));
+    problems.sort_by_cached_key(|problem| {
+        let fails_a_check = problem.first.record.is_some_and(Record::fails_a_check);
+        (problem.urgency(), !fails_a_check)
+    });
     let value = |problem: &Problem<'_>| {
         (
             problem.first.file,
@@ -345,8 +345,9 @@ impl<'r> Problem<'r> {
     }
 
     fn breaks_fencing(&self) -> bool {
-        let mut entries = self.members().chain(&self.consequences);
-        self.first.finding.subject.kind != "option" && entries.any(|entry| entry.breaks_fencing)
+        let entries = self.members().chain(&self.consequences);
+        let mut records = entries.filter_map(|entry| entry.record);
+        self.first.finding.subject.kind != "option" && records.any(Record::breaks_fencing)
     }
 
     fn merge(&mut self, other: Self) {
