@@ -70,11 +70,14 @@ fn help_lines(review: &Review, causes: &[Problem<'_>]) -> Vec<String> {
     let of_checks = results
         .iter()
         .flat_map(|result| &result.outcome.basis.causes);
-    let of_checks: HashSet<_> = of_checks.map(|cause| Some(cause.id)).collect();
-    let (mut shown, mut others): (Vec<_>, Vec<_>) = causes
-        .iter()
-        .map(|cause| cause.first)
-        .partition(|entry| entry.severity == Severity::Error || of_checks.contains(&entry.id));
+    let of_checks: HashSet<_> = of_checks.map(|cause| cause.id).collect();
+    let (mut shown, mut others): (Vec<_>, Vec<_>) =
+        causes.iter().map(|cause| cause.first).partition(|entry| {
+            let decides_check = entry
+                .record
+                .is_some_and(|record| of_checks.contains(&record.id));
+            entry.severity == Severity::Error || decides_check
+        });
     if shown.is_empty() && review.stated_outcome() == Outcome::Failed {
         others.retain(|entry| entry.severity > Severity::Info);
         shown = others;

@@ -13,7 +13,7 @@ use foldhash::HashMap;
 use super::consequence::Consequence;
 use super::group::{merge_by_key, names, wording};
 use crate::linter::review::{FileInfo, Review};
-use crate::report::record::{FindingId, Record, SharedBy};
+use crate::report::record::{Record, SharedBy};
 use crate::report::suggestion::Suggestion;
 use crate::report::{Counts, Report, ReportedFinding};
 use crate::text::phrases::{count, first_clause};
@@ -33,7 +33,6 @@ pub(crate) struct Entry<'r> {
     pub(crate) file: usize,
     pub(crate) file_name: &'r str,
     pub(crate) finding: &'r ReportedFinding,
-    pub(crate) id: Option<FindingId>,
     /// The index of the entry that this one follows from, directly or not. That entry has no cause itself.
     pub(crate) cause: Option<usize>,
     /// The severity without the consequences. It is an error if the finding leaves a node broken.
@@ -42,7 +41,7 @@ pub(crate) struct Entry<'r> {
     pub(crate) severity: Severity,
     pub(crate) is_fix_unverified: bool,
     plural: Option<&'r str>,
-    record: Option<&'r Record>,
+    pub(crate) record: Option<&'r Record>,
     pub(crate) suggestion: Option<&'r Suggestion>,
     shared: Option<&'r SharedBy>,
 }
@@ -102,7 +101,6 @@ pub(crate) fn entries<'r>(report: &'r Report, file_infos: &'r [FileInfo]) -> Vec
                 file: at,
                 file_name: &file.name,
                 finding,
-                id: record.map(|record| record.id),
                 cause: None,
                 direct_severity: severity,
                 severity,
