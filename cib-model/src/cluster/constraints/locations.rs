@@ -138,10 +138,10 @@ impl Cluster<'_> {
     }
 }
 
+#[cfg(feature = "simulation")]
 impl<'c> Cluster<'c> {
     /// Returns the top-level resources that an `rsc-pattern` matches, or `None` if the pattern cannot be evaluated
     /// here.
-    #[cfg(feature = "simulation")]
     pub(crate) fn matched_by(&self, pattern: &str) -> Option<Vec<&ClusterResource<'c>>> {
         let pattern = Pattern::from_rsc_pattern(pattern);
         if matches!(pattern, Pattern::Unsupported) {
