@@ -212,9 +212,8 @@ fn output_formats_are_not_quadratic() {
         ));
     }
     // A preview runs the scheduler, which scores each resource on each node, within the budget of the report.
-    // `settle_observed` does nothing but call it. The callers of that, and the total, are still checked.
+    // Its callers, and the total, are still checked.
     exempt(&mut wrong, "::drill::scheduler::");
-    exempt(&mut wrong, "::Drill::settle_observed");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 

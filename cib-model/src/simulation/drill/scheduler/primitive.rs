@@ -80,9 +80,11 @@ impl Scheduler<'_, '_> {
             return rank(one).cmp(&rank(other));
         }
         self.has_compared_load.set(true);
-        let key = |node: NodeId| (self.load[node], current != Some(node), rank(node));
+        let is_elsewhere = |node: NodeId| current != Some(node);
         self.compare_free_capacity(one, other)
-            .then_with(|| key(one).cmp(&key(other)))
+            .then_with(|| self.load[one].cmp(&self.load[other]))
+            .then_with(|| is_elsewhere(one).cmp(&is_elsewhere(other)))
+            .then_with(|| rank(one).cmp(&rank(other)))
     }
 
     /// Records why the chosen node won against each node with the same score. Does nothing unless the resource is
@@ -122,15 +124,25 @@ impl Scheduler<'_, '_> {
     fn best_node(&self, unit: UnitId, preferred: Option<NodeId>) -> Option<NodeId> {
         let scores = &self.scores[unit];
         let current = self.state.running[unit].map(|it| it.node);
-        let usable = || scores.entries().filter(|(node, _)| self.is_up(*node));
-        let best = usable().map(|(_, score)| score).max();
-        let best = best.filter(|it| *it >= Score::ZERO)?;
-        let is_best = |node: &NodeId| self.is_up(*node) && scores[*node] == Some(best);
+        let best = self.best_score(unit).filter(|it| *it >= Score::ZERO)?;
+        let is_best = |node: &NodeId| scores[*node] == Some(best) && self.is_up(*node);
         let stays = best > Score::ZERO && !self.model.units[unit].is_unique;
         let kept = [preferred, current.filter(|_| stays)];
         kept.into_iter().flatten().find(is_best).or_else(|| {
             let nodes = self.model.nodes.ids().filter(is_best);
             nodes.min_by(|one, other| self.compare_equal_nodes(*one, *other, current))
         })
+    }
+
+    /// Returns the highest score of a resource on a node that is up.
+    fn best_score(&self, unit: UnitId) -> Option<Score> {
+        let mut best = None;
+        for (node, score) in self.scores[unit].entries() {
+            // This runs for each resource on each node, so the cheaper test comes first.
+            if Some(score) > best && self.is_up(node) {
+                best = Some(score);
+            }
+        }
+        best
     }
 }
