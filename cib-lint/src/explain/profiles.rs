@@ -10,15 +10,24 @@ A profile contains the recommendations of a vendor for one kind of cluster. `cib
 
     cib-lint --profile sap-hana,azure cib.xml corosync.conf
 
-A cluster has at most one profile of each layer. For two profiles of the same layer, run `cib-lint` twice: together they \
+Each profile belongs to a *layer*: `fencing`, `workload` or `platform`. A cluster has at most one profile of each layer. \
+For two profiles of the same layer, run `cib-lint` twice: together they \
 are an error (exit status 2).
 
 If several recommendations apply to the same setting, the layer `platform` has priority over `workload`, and `workload` \
 over `fencing`. Within a profile, the recommendation with more conditions has priority.
 
 The values come from the checks of [Trento](https://github.com/trento-project/checks) and from the tables of \
-[SAP on Azure](https://github.com/Azure/sap-automation-qa). Each finding names its source. A setting that is missing is \
-reported only if it is required and its default differs from the recommended value.
+[SAP on Azure](https://github.com/Azure/sap-automation-qa). Each finding names its source.
+
+A setting that is missing is reported only if the column \"required\" says \"yes\", and its default differs from the \
+recommended value.
+
+A recommendation can have conditions:
+
+- \"`azure` with `sap-hana`\": both profiles are selected.
+- \"if\": the cluster uses all of these agents. `two-nodes` means that it has two nodes.
+- \"unless\": the cluster uses none of these agents.
 ";
 
 /// The topics in page order, each with its heading.
@@ -90,7 +99,9 @@ pub fn profiles() -> String {
 
     page.push_str(
         "\n`ascs` and `ers` are the `SAPInstance` resources of the central services and of their replication. `cib-lint` \
-         recognizes them by `InstanceName`.\n",
+         recognizes them by `InstanceName`.\n\n\
+         The recommendation is the score of the constraint, or the `kind` of an order. `Promoted` is the role of the resource \
+         under \"with\". For a location, that column has the beginning of the node attribute that the rule tests.\n",
     );
     page
 }
@@ -101,9 +112,12 @@ fn format_conditions(given: &Given) -> String {
     if let Some(other) = given.with {
         let _ = write!(words, " with `{other}`");
     }
-    for (conditions, word) in [(given.when, "if"), (given.unless, "unless")] {
+    for (conditions, word, between) in [
+        (given.when, "if", " and "),
+        (given.unless, "unless", " or "),
+    ] {
         if !conditions.is_empty() {
-            let _ = write!(words, ", {word} {}", join_as_code(conditions, " and "));
+            let _ = write!(words, ", {word} {}", join_as_code(conditions, between));
         }
     }
     words
