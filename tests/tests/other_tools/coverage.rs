@@ -136,8 +136,9 @@ fn totals_section(tables: &[(Area, Vec<Check>)]) -> String {
     let checks = tables.iter().flat_map(|(_, checks)| checks);
     let covered = checks.filter(|check| !check.rules.is_empty()).count();
     format!(
-        "A rule of cib-lint finds the same problem as {covered} of the {CHECKS} checks in `crm_verify`, Pacemaker's daemons, crmsh, pcs, hawk,\n\
-         the SAP checks of Trento and Azure, and the Ansible role `ha_cluster`. The repository lists\n\
+        "Together, `crm_verify`, Pacemaker's daemons, crmsh, pcs, hawk, the SAP checks of Trento and Azure, and the Ansible role \
+         `ha_cluster` have {CHECKS} checks.\n\
+         For {covered} of them, cib-lint has a rule that finds the same problem. The repository lists\n\
          [every check with its rules](../../tests/tests/other_tools/coverage.md), or the reason why it has none.\n"
     )
 }
