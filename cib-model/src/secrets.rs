@@ -22,6 +22,7 @@ mod keywords;
 mod lines;
 mod logins;
 mod messages;
+mod misnamed;
 mod misplaced;
 mod prefilter;
 #[cfg(feature = "readers")]
@@ -116,7 +117,8 @@ fn extend_to_secret(
 /// Returns the text of `source` with each byte of a secret replaced by `*`, so that every [`Span`]
 /// stays valid.
 ///
-/// Secrets are the values of parameters with a secret name ([`facts::is_secret`]), and passwords in URIs. Placeholders
+/// Secrets are the values of parameters with a secret name ([`facts::is_secret`]), also if it is misspelt or only ends
+/// their id, and passwords in URIs. Placeholders
 /// for secrets (`****`, `lrm://`) are kept. In XML that is not well-formed, anything that might be a secret is masked.
 /// In a script or guide with crm or pcs commands, all text that was not read as configuration is masked too.
 ///
@@ -209,6 +211,7 @@ fn xml_secrets(text: &str) -> Vec<Range<usize>> {
         search.scan_chunk(chunk);
     }
     search.found.extend(misplaced::passwords(text));
+    search.found.extend(misnamed::secrets(text));
     let found = merge_ranges(search.found);
     let repeated = exit_reasons::repeated_secrets(text, &found);
     merge_ranges([found, repeated].concat())
@@ -348,8 +351,10 @@ impl<'t> Search<'t> {
     fn scan_well_formed_tag(&mut self, tag: &Tag, end: usize) {
         let names = NameCheck::new(self.text, tag, &self.cache);
         let element = &self.text[tag.name.clone()];
-        let is_secret =
-            names.secret || self.cache.is_secret(element) || self.is_referenced_as_secret(tag);
+        let is_secret = names.secret
+            || self.cache.is_secret(element)
+            || self.is_referenced_as_secret(tag)
+            || self.has_id_of_secret(tag);
         if is_secret || names.may_be_secret(&self.text[tag.name.start..tag.end]) {
             let values = tag.values(self.text);
             self.found
@@ -382,6 +387,24 @@ impl<'t> Search<'t> {
         } else {
             self.scan_text(rest);
         }
+    }
+
+    /// Returns whether an nvpair was probably copied without changing its name: `id="bmc-passwd" name="login"`.
+    fn has_id_of_secret(&self, tag: &Tag) -> bool {
+        let attribute = |name| {
+            tag.value(self.text, name)
+                .map_or("", |range| &self.text[range])
+        };
+        let Some(word) = self.cache.secret_in_id(attribute("id")) else {
+            return false;
+        };
+
+        // A name that has the word, such as `passwd_method`, decides by itself. A path only locates a secret.
+        &self.text[tag.name.clone()] == "nvpair"
+            && !attribute("name")
+                .to_ascii_lowercase()
+                .contains(&word.to_ascii_lowercase())
+            && !attribute("value").starts_with(['/', '~'])
     }
 
     /// Returns whether an nvpair with a secret name refers to this tag through `id-ref`.

@@ -24,6 +24,15 @@ impl<'t> CheckCache<'t> {
         *names.entry(name).or_insert_with(|| facts::is_secret(name))
     }
 
+    /// Returns the last word of an id, if it denotes a secret. Tools append a number to make an id unique.
+    pub(super) fn secret_in_id(&self, id: &'t str) -> Option<&'t str> {
+        let is_separator = |c: char| matches!(c, '-' | '_' | '.');
+        let id = id.trim_end_matches(|c: char| c.is_ascii_digit() || is_separator(c));
+        id.rsplit(is_separator)
+            .next()
+            .filter(|word| self.is_secret(word))
+    }
+
     /// Returns whether an attribute value, which may contain entities, is the name of a secret. A name that cannot be
     /// decoded counts as one.
     pub(super) fn is_encoded_secret_name(&self, encoded: &'t str) -> bool {

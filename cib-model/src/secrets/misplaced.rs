@@ -22,12 +22,7 @@ pub(super) fn passwords(text: &str) -> Vec<Range<usize>> {
         let chunk = chunk_at(text, searched + start);
         searched = chunk.end;
         let tag = Tag::read(text, chunk);
-        let attribute = |name| {
-            let mut attributes = tag.attributes.iter();
-            let named = attributes.find(|attribute| attribute.is_named(text, name))?;
-            Some(named.value.clone())
-        };
-        if let (Some(name), Some(value)) = (attribute("name"), attribute("value"))
+        if let (Some(name), Some(value)) = (tag.value(text, "name"), tag.value(text, "value"))
             && let Some(password) = facts::password_in_script(&text[name], &text[value.clone()])
         {
             found.push(value.start + password.start..value.start + password.end);

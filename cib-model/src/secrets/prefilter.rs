@@ -95,6 +95,9 @@ impl<'t> Scanner<'t> {
             if cache.is_secret(name) || (names && cache.is_encoded_secret_name(value)) {
                 return None;
             }
+            if self.may_be_pair && name == "id" && cache.secret_in_id(value).is_some() {
+                return None;
+            }
             has_name |= is_name;
         }
     }

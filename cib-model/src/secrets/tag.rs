@@ -54,6 +54,13 @@ impl Tag {
         tag
     }
 
+    /// Returns the range of an attribute's value.
+    pub(super) fn value(&self, text: &str, name: &str) -> Option<Range<usize>> {
+        let mut attributes = self.attributes.iter();
+        let named = attributes.find(|attribute| attribute.is_named(text, name))?;
+        Some(named.value.clone())
+    }
+
     /// Returns the ranges of all attribute values except ids and names. These are masked if the tag has a secret name.
     pub(super) fn values(&self, text: &str) -> impl Iterator<Item = Range<usize>> {
         let about = |attribute: &&Attribute| {

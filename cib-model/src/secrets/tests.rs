@@ -473,3 +473,52 @@ fn masks_secret_that_ends_its_own_tag() {
         ));
     }
 }
+
+/// Returns a fence device with this agent and nvpair.
+fn device(agent: &str, id: &str, name: &str, value: &str) -> String {
+    format!(
+        r#"<primitive id="f" class="stonith" type="{agent}"><instance_attributes id="f-params">
+<nvpair id="{id}" name="{name}" value="{value}"/></instance_attributes></primitive>"#
+    )
+}
+
+#[test]
+fn masks_values_whose_name_would_be_corrected_to_a_secret() {
+    for (agent, name) in [
+        ("fence_ipmilan", "passsswd"),
+        ("fence_ibm_vpc", "apiky"),
+        ("fence_ibm_powervs", "tokn"),
+    ] {
+        let known = facts::agent(&format!("stonith:{agent}")).unwrap();
+        assert!(known.meant_by(name).is_some_and(facts::is_secret), "{name}");
+        assert_hides_marker(&device(agent, "p", name, "MARKER"));
+    }
+
+    let inherited = device("", "p", "passsswd", "MARKER")
+        .replace(r#"class="stonith" type="""#, r#"template="t""#);
+    assert_hides_marker(&format!(
+        r#"<template id="t" class="stonith" type="fence_ipmilan"/>{inherited}"#
+    ));
+}
+
+#[test]
+fn masks_values_whose_id_ends_in_a_secret() {
+    for id in ["f-passwd", "f_password", "f-instance_attributes-passwd-0"] {
+        assert_hides_marker(&device("fence_ipmilan", id, "login", "MARKER"));
+    }
+}
+
+#[test]
+fn shows_paths_and_other_misspelt_parameters() {
+    for (id, name, value) in [
+        ("f-key", "identity_file", "/root/.ssh/fence"),
+        ("f-passwd", "passwd_script", "get-password.sh"),
+        ("f-password-server-ip", "ip", "192.0.2.1"),
+        ("p", "identity_fiel", "/root/.ssh/fence"),
+        ("p", "usrname", "admin"),
+        ("p", "colour", "green"),
+    ] {
+        let text = device("fence_virsh", id, name, value);
+        assert_masked_as(&text, &text);
+    }
+}
