@@ -6,7 +6,7 @@ mod common;
 mod constraints;
 pub(super) mod definitions;
 mod nodes;
-mod options;
+pub(in crate::readers) mod options;
 pub(super) mod raw;
 pub(super) mod resources;
 mod topology;

@@ -3,6 +3,7 @@
 use super::builder::ConfigBuilder;
 use super::edit::Level;
 use super::lex::commands::{Commands, split_commands};
+use super::parse::options::Delivery;
 use super::references;
 use super::{AclSyntax, Context, CrmText, Cursor, Section, Trust, is_prose, parse, parse_monitor};
 use crate::cib::gap::Gap;
@@ -261,6 +262,11 @@ impl Reader<'_> {
             return Ok(());
         }
 
+        let delivery = match (words, &self.origin) {
+            (Some(_), _) => Delivery::Command,
+            (None, Origin::Dump) => Delivery::Dump,
+            (None, Origin::Guide | Origin::Other) => Delivery::File,
+        };
         let mut words = if let Some(words) = words {
             words.to_vec()
         } else {
@@ -274,7 +280,7 @@ impl Reader<'_> {
         }
         match self.apply_words(
             &words,
-            command,
+            (command, delivery),
             open.is_some(),
             !is_optional && self.origin != Origin::Guide,
         ) {
@@ -286,7 +292,7 @@ impl Reader<'_> {
     fn apply_words(
         &mut self,
         words: &[SpannedText],
-        command: &SpannedText,
+        (command, delivery): (&SpannedText, Delivery),
         is_open: bool,
         is_certain: bool,
     ) -> Result<(), SyntaxError> {
@@ -312,6 +318,9 @@ impl Reader<'_> {
                 parse::definitions::parse(&keyword, &mut cursor, span, &context)
         {
             let mut definition = definition?;
+            if definition.section.has_nvsets() {
+                parse::options::check_pairs(&definition, delivery)?;
+            }
             if self.origin == Origin::Dump {
                 let is_fence_device = definition.element.text("class") == Some("stonith");
                 let is_literal = if is_fence_device {
