@@ -11,6 +11,7 @@ use super::{read_table, variant_name, version_code};
 #[serde(deny_unknown_fields)]
 struct Corosync {
     needs_restart: Vec<String>,
+    same_on_all_nodes: Vec<String>,
     section: Vec<Section>,
 }
 
@@ -49,6 +50,11 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         code,
         "static COROSYNC_NEEDS_RESTART: &[&str] = &{:?};",
         table.needs_restart
+    )?;
+    writeln!(
+        code,
+        "static COROSYNC_SAME_ON_ALL_NODES: &[&str] = &{:?};",
+        table.same_on_all_nodes
     )?;
     writeln!(code, "static COROSYNC_SECTIONS: &[CorosyncSection] = &[")?;
     for section in table.section {

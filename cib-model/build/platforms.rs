@@ -31,6 +31,7 @@ struct Platform {
     old_glib: bool,
     #[serde(default = "yes")]
     cluster_glue: bool,
+    sbd_needs_devices: Option<bool>,
     #[serde(default)]
     without_classes: Vec<String>,
     #[serde(default)]
@@ -94,12 +95,13 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             .collect();
         writeln!(
             details,
-            "platforms::Details {{ aliases: &{:?}, minors: &[{}], pcs: {}, has_corosync_2: {}, has_old_glib: {} }},",
+            "platforms::Details {{ aliases: &{:?}, minors: &[{}], pcs: {}, has_corosync_2: {}, has_old_glib: {}, sbd_needs_devices: {:?} }},",
             platform.aliases,
             minors?,
             optional_version_code(platform.pcs.as_deref())?,
             platform.corosync_2,
-            platform.old_glib
+            platform.old_glib,
+            platform.sbd_needs_devices
         )?;
     }
     writeln!(code, "static PLATFORMS: &[Platform] = &[{majors}];")?;

@@ -58,7 +58,7 @@ pub(crate) mod platform;
 pub(crate) mod quorum;
 pub(crate) mod release;
 pub(crate) mod replication;
-mod resources;
+pub(crate) mod resources;
 pub(crate) mod rules;
 mod settings;
 mod start_order;

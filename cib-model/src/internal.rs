@@ -40,6 +40,7 @@ pub use crate::cluster::machines::{
 pub use crate::cluster::management::{Management, ManagementSwitch, management};
 pub use crate::cluster::node_files::{with_files_of, with_votes, with_votes_of};
 pub use crate::cluster::nodes::corosync::link_address;
+pub use crate::cluster::options::effective_option_name;
 pub use crate::cluster::options::repeated_watchdog_timeout;
 pub use crate::cluster::platform::set_corosync_release;
 #[cfg(feature = "readers")]
@@ -56,12 +57,16 @@ pub use crate::cluster::quorum::{
 pub use crate::cluster::recorded_failures::ignored_failures;
 pub use crate::cluster::release::{ReleaseOrigin, known_release, release_of};
 pub use crate::cluster::replication::{broken_replication, doubtful_drbd_score};
+pub use crate::cluster::resources::sbd_devices::lacks_sbd_devices;
 pub use crate::cluster::shared_storage::dlm;
 pub use crate::cluster::shipping::{
     MissingAgent, missing_agent, missing_cluster_glue, unlisted_agents,
 };
 pub use crate::cluster::status::fencing_history::{FencingResult, fencing_results};
 pub use crate::cluster::status::history::has_run_agent;
+pub use crate::cluster::status::pending_fencing::{
+    failed_fencings, nodes_awaiting_fencing, with_fencing_history,
+};
 pub use crate::cluster::status::promotion_scores::{PromotionScores, ScoreOwner, promotion_scores};
 pub use crate::cluster::tickets::is_held_by_other_site;
 pub use crate::connection::empty::is_needed;
@@ -75,7 +80,7 @@ pub use crate::facts::agent::corrections::tolerates_frequent_monitors;
 pub use crate::facts::agent::suggestion::similar_fence_agents;
 #[cfg(feature = "readers")]
 pub use crate::facts::command_forms::ToolReleases;
-pub use crate::facts::corosync::corosync_needs_restart;
+pub use crate::facts::corosync::{corosync_needs_restart, corosync_needs_same_value};
 pub use crate::facts::fence_parameters::{
     later_release_of_fence_parameter, node_parameter, plug_names,
 };

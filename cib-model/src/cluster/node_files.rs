@@ -1,8 +1,8 @@
 //! What the files of the nodes add to a CIB for a simulation: the votes, and the settings of SBD.
 
-use super::Cluster;
 #[cfg(feature = "simulation")]
 use super::quorum::Quorum;
+use super::{Cluster, FencingHistory};
 use crate::corosync::CorosyncConf;
 use crate::corosync::running::RunningVotes;
 use crate::corosync::votes::Votes;
@@ -19,6 +19,8 @@ pub(crate) struct NodeFiles {
     /// The votes of each different `corosync.conf`.
     pub(super) votes: Vec<Votes>,
     pub(super) running_votes: Option<RunningVotes>,
+    /// The recent attempts to fence a node, if the fencer was asked.
+    pub(super) fencing_history: Option<FencingHistory>,
     /// The platform that the user has stated.
     pub(super) platform: Option<&'static Platform>,
 }

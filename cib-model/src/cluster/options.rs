@@ -57,6 +57,31 @@ pub struct OptionSetting<'c> {
     pub hidden_by: Option<(Setting<'c>, &'c AttributeSet<'c>)>,
 }
 
+/// Returns the name under which a value of an option takes effect in this cluster, given any of its names.
+///
+/// Pacemaker 3.0.2 ignores `stonith-timeout` beside `fencing-timeout`. An option that is not set gets its new name only if
+/// the cluster already uses such names, because all releases read the old one.
+pub fn effective_option_name<'n>(cluster: &Cluster<'n>, name: &'n str) -> &'n str {
+    if let Some(setting) = cluster.option(name) {
+        return setting.name;
+    }
+
+    let names: Vec<_> = facts::spellings(name, cluster.version)
+        .map(|it| it.name)
+        .collect();
+    let uses_new_names = || {
+        let mut new_names = facts::cluster_options()
+            .iter()
+            .filter_map(|it| it.renamed_to);
+        new_names.any(|new| cluster.option(new).is_some_and(|it| it.name == new))
+    };
+    match names[..] {
+        [] => name,
+        [new, _] if uses_new_names() => new,
+        [.., old] => old,
+    }
+}
+
 /// # Cluster options
 impl<'c> Cluster<'c> {
     /// Returns the configured `no-quorum-policy` with its setting.

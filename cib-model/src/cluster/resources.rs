@@ -11,6 +11,7 @@ pub(super) mod parameters;
 pub(crate) mod paths;
 pub(super) mod requirements;
 pub(super) mod sap;
+pub(crate) mod sbd_devices;
 pub(crate) mod shared_storage;
 mod tags;
 pub(super) mod tree;
@@ -47,6 +48,8 @@ pub struct ResolvedPrimitive<'c> {
     /// The agent name, cached because many rules query it for every primitive.
     name: AgentName<'c>,
     known_agent: Option<Arc<Agent>>,
+    /// Whether the user has supplied the metadata of `known_agent`.
+    has_own_metadata: bool,
     copied_agent: Option<Arc<Agent>>,
     facts: AgentFacts,
     parameters: PossibleSettings<'c>,
@@ -135,6 +138,9 @@ impl<'c> AgentCache<'c, '_> {
             agent.or_else(|| facts::agent(&name)).map(Arc::new)
         });
         of.known_agent.clone_from(known);
+        of.has_own_metadata = known
+            .as_ref()
+            .is_some_and(|known| own.iter().any(|agent| agent.name == known.name));
         if of.known_agent.is_none() && of.class() == "ocf" {
             let original = self.originals.entry(of.name);
             let original =
@@ -213,6 +219,7 @@ impl<'c> ResolvedPrimitive<'c> {
             inner_group: parents.inner_group,
             name: AgentName::default(),
             known_agent: None,
+            has_own_metadata: false,
             copied_agent: None,
             facts: AgentFacts::NONE,
             parameters: parents.with_inherited(

@@ -8,6 +8,7 @@ pub(crate) mod history;
 mod migration;
 mod node_conditions;
 mod on_fail;
+pub(crate) mod pending_fencing;
 pub(crate) mod promotion_scores;
 pub(crate) mod recorded_failures;
 mod replay;

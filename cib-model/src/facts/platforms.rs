@@ -27,6 +27,7 @@ pub(super) struct Details {
     pub(super) pcs: Option<Version>,
     pub(super) has_corosync_2: bool,
     pub(super) has_old_glib: bool,
+    pub(super) sbd_needs_devices: Option<bool>,
 }
 
 impl Platform {
@@ -38,6 +39,11 @@ impl Platform {
     /// Returns whether the platform has a `GLib` before 2.60 in all its minor releases.
     pub(crate) fn has_old_glib(&self) -> bool {
         self.details().is_some_and(|details| details.has_old_glib)
+    }
+
+    /// Returns whether `fence_sbd` requires `devices`, if all minor releases agree.
+    pub(crate) fn sbd_needs_devices(&self) -> Option<bool> {
+        self.details()?.sbd_needs_devices
     }
 
     /// Returns the release of pcs, unless that of Pacemaker implies it.

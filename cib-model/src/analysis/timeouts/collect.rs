@@ -2,6 +2,7 @@
 
 use super::{TimeoutChain, TimerOrigin, TimerValue};
 use crate::cib::{Attr, Setting};
+use crate::cluster::options::effective_option_name;
 use crate::cluster::{Cluster, FenceDevice, ResolvedPrimitive, WatchdogTimeout};
 use crate::corosync::Entry;
 use crate::facts::{FenceAgent, Timer};
@@ -288,7 +289,7 @@ impl<'c> Collector<'_, 'c> {
         );
         if let Some(timeout) = cluster.fencing_timeout() {
             let option = cluster.option("fencing-timeout");
-            let name = option.map_or("stonith-timeout", |it| it.name);
+            let name = effective_option_name(cluster, "fencing-timeout");
             self.add(
                 Timer::ClusterFencing,
                 quote_value(name),
@@ -306,7 +307,10 @@ impl<'c> Collector<'_, 'c> {
         if let Some(requested) = cluster.uniform_requested_action(device)
             && let Some(timeout) = requested.timeout
         {
-            let name = requested.limit.map_or("stonith-timeout", |it| it.name);
+            let name = requested.limit.map_or_else(
+                || effective_option_name(cluster, "fencing-timeout"),
+                |it| it.name,
+            );
             let name = if name.starts_with("pcmk_") {
                 own(name)
             } else {

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{TimeoutChain, TimeoutLink, TimerValue, needed_for};
+use crate::facts::Harm;
 use crate::text::sort::StableSort as _;
 use crate::value::Duration;
 
@@ -56,6 +57,10 @@ impl<'c> TimeoutRepair<'c> {
             Duration::from_seconds(milliseconds.div_ceil(1000)),
         );
 
+        // A delay that is off and only advisable is no reason to wait with another timeout.
+        if link.longer.value == Duration::ZERO && link.inequality.harm == Harm::Advice {
+            return;
+        }
         for term in &link.terms {
             if self.raised.contains_key(&term.name) {
                 let dependents = self.dependents.entry(term.name.clone()).or_default();

@@ -131,7 +131,11 @@ impl<'c> Cluster<'c> {
         if self.hides_parameters(of) {
             return Vec::new();
         }
-        agent.missing(of.all_parameters().iter().map(|setting| setting.name))
+        let mut missing = agent.missing(of.all_parameters().iter().map(|setting| setting.name));
+        if super::sbd_devices::lacks_sbd_devices(self, of) == Some(true) {
+            missing.push(vec!["devices"]);
+        }
+        missing
     }
 
     /// Returns whether a primitive probably has parameters that pcs has not printed: the set that it has printed has
