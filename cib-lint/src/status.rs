@@ -432,6 +432,16 @@ impl Problem {
         name.unwrap_or("cluster")
     }
 
+    /// Returns the state of one of the problem's rows as a table shows it.
+    fn label(&self, state: State, is_alarm: bool) -> String {
+        match (self.state, state) {
+            // Another partition may run the service.
+            (State::NoQuorum, State::Down) if is_alarm => "NOT HERE".to_owned(),
+            (State::NoQuorum, State::Down) => "not here".to_owned(),
+            _ => state.label(is_alarm),
+        }
+    }
+
     /// Returns the resources of each row, and their consequence. Many with the same state and message share one row.
     fn consequence_rows(&self) -> impl Iterator<Item = (Vec<String>, &Consequence)> {
         const MAX_EQUAL_ROWS: usize = 4;

@@ -75,7 +75,11 @@ pub struct Finding {
     /// The safety of the fix that the changes become. `None` if they are a decision, which has only a command.
     pub(crate) safety_of_changes: Option<Safety>,
     /// The settings of `corosync.conf` that the help changes. `None` stands for the subject.
-    pub(crate) edited_votes: Option<Vec<String>>,
+    pub(crate) edited_settings: Option<Vec<String>>,
+    /// Whether the help may only make the `corosync.conf` of one node match that of the others.
+    pub(crate) may_concern_one_node: bool,
+    /// Whether the help asks for another change first, which a command would skip.
+    pub(crate) has_first_step: bool,
     pub(crate) faults: faults::Faults,
 }
 
@@ -121,7 +125,9 @@ impl Finding {
             classification: None,
             is_uncertain: None,
             safety_of_changes: None,
-            edited_votes: None,
+            edited_settings: None,
+            may_concern_one_node: false,
+            has_first_step: false,
             faults: faults::Faults::default(),
         }
     }
@@ -345,15 +351,6 @@ pub(crate) fn quote_masked(name: &str, value: &str) -> String {
         "`****`".to_owned()
     } else {
         shown_uri(value)
-    }
-}
-
-/// Returns the help for a setting that its fix only removes. `instead` is what the user must do first, if anything.
-pub(crate) fn removal_help(name: &str, instead: Option<&str>) -> String {
-    match instead {
-        Some(removal) if removal.starts_with("remove ") => removal.to_owned(),
-        Some(first) => format!("{first}; then remove {}", quote_value(name)),
-        None => format!("remove {}", quote_value(name)),
     }
 }
 

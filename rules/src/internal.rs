@@ -13,7 +13,7 @@ pub use crate::host_lists::intent::{node_of_copy, node_of_domain, unlisted_nodes
 pub use crate::host_lists::reading::IntendedList;
 use crate::rule::Rule;
 pub use crate::shared::absent_nodes::{
-    absent_node_advice, confirmation_advice, wait_for_all_advice,
+    absent_node_advice, confirmation_advice, split_warning, wait_for_all_advice,
 };
 pub use crate::shared::failures::PROBE_ADVICE;
 pub use crate::shared::quorum_advice::distribution_advice;
@@ -22,6 +22,11 @@ pub use crate::traits::{Classification, CoreCheck, Fact, FencingEffect, Impact, 
 /// Returns the traits of a rule. A rule that declares none, such as a team's own check, has [`Traits::NOT_CORE`].
 pub fn traits(rule: &Rule) -> &'static Traits {
     declared_traits(rule).unwrap_or(&Traits::NOT_CORE)
+}
+
+/// Returns whether the help of a finding asks for a change that its fix and its commands would skip.
+pub fn has_first_step(finding: &crate::finding::Finding) -> bool {
+    finding.has_first_step
 }
 
 /// Returns the share of the report's budget that the rules have used.

@@ -19,6 +19,7 @@ use values::{category, now, parse_severity_override, profile, selector, target};
 
 use super::stream::Stream;
 use crate::input::UNPACK_LIMIT;
+use crate::linter::config::FencerAnswer;
 use crate::linter::selector::RuleSelector;
 use crate::report::hints;
 use crate::settings::values::{platform, schema};
@@ -318,6 +319,9 @@ pub(super) struct SettingsArgs {
     /// A time without an offset is in UTC.
     #[arg(long, value_name = "DATE", value_parser = now, help_heading = CLUSTER)]
     pub(super) now: Option<DateTime>,
+    /// The fencing history that was found with the input.
+    #[arg(skip)]
+    pub(super) fencer: FencerAnswer,
     #[command(flatten)]
     pub(super) agents: AgentArgs,
     /// Read the settings from this file [default: the nearest `cib-lint.toml` in or above the folder of each cluster]

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::io::{self, Write};
 
 use cib_model::SourceFile;
+use cib_rules::internal::ids;
 
 use super::table::{details, verdict_style};
 use super::{FencingReport, ListDetail, Timeouts, labels};
@@ -250,6 +251,10 @@ impl FencingCheck {
         }
         if probe.is_some_and(has_unprobed_node) {
             return Some("the probe has not checked every node");
+        }
+        let has_failed = |node: &NodeVerdict| node.rules.contains(&ids::NODE_UNCLEAN);
+        if probe.is_none() && self.nodes.iter().any(has_failed) {
+            return Some("the last fencing has failed (`--live --probe` tests the devices)");
         }
         self.not_checked
             .iter()

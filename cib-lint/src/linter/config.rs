@@ -7,9 +7,12 @@ use super::document::is_placeholder;
 use crate::linter::allow::Allow;
 use crate::linter::selector::RuleSelection;
 use crate::linter::selector::RuleSelector;
+use cib_model::cluster::FencingHistory;
 use cib_model::facts::{Agent, Platform, Profile, Schema};
 use cib_model::input::Companions;
-use cib_model::internal::{ReleaseOrigin, release_of, set_corosync_release, with_votes};
+use cib_model::internal::{
+    ReleaseOrigin, release_of, set_corosync_release, with_fencing_history, with_votes,
+};
 use cib_model::text::Language;
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Parsed, Version};
@@ -61,12 +64,27 @@ pub struct Config {
     pub(crate) local_node: Option<String>,
     /// Whether the CIB is that of the running cluster.
     pub(crate) is_live: bool,
+    /// What the fencer knows about the nodes that wait to be fenced.
+    pub(crate) fencer: FencerAnswer,
     /// The patterns of the values that a comparison treats as state.
     pub(crate) ignored_values: Vec<String>,
     /// The team's own checks. One runs if [`rules`](Self::rules) has its rule.
     pub(crate) checks: Vec<checks::Check>,
     /// The team's replacements for values of the profiles.
     pub(crate) overrides: Vec<ProfileOverride>,
+}
+
+/// The result of asking the fencer for its history.
+#[derive(Debug, Clone, Default)]
+#[cfg_attr(
+    not(feature = "cli"),
+    expect(dead_code, reason = "only the command asks the fencer")
+)]
+pub(crate) enum FencerAnswer {
+    #[default]
+    NotAsked,
+    Unreadable,
+    History(FencingHistory),
 }
 
 impl Default for Config {
@@ -91,6 +109,7 @@ impl Default for Config {
             has_whole_crm_files: false,
             local_node: None,
             is_live: false,
+            fencer: FencerAnswer::NotAsked,
             shipped_agents: Vec::new(),
             ignored_values: Vec::new(),
             checks: Vec::new(),
@@ -164,9 +183,14 @@ impl Config {
         parsed: &'c Parsed<'c>,
         companions: &Companions<'_>,
     ) -> Cluster<'c> {
-        let cluster = Cluster::with_agents(parsed, self.pacemaker, &self.agents)
+        let mut cluster = Cluster::with_agents(parsed, self.pacemaker, &self.agents)
             .at(self.now)
             .with_platform(self.current_platform);
+        if let FencerAnswer::History(history) = &self.fencer
+            && self.checks_status()
+        {
+            cluster = with_fencing_history(cluster, history);
+        }
         for conf in &companions.corosync {
             set_corosync_release(conf, self.corosync, &cluster);
         }

@@ -60,6 +60,7 @@ pub(super) fn add_proposals(found: &mut [Diagnostics], document: Document) {
                     advice: finding.help.clone(),
                     changes: std::mem::take(&mut finding.changes),
                     fix: finding.fix.clone(),
+                    has_first_step: cib_rules::internal::has_first_step(finding),
                     is_rejected: found.record.rule.category == Category::Schema,
                 }));
             }

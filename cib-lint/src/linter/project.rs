@@ -87,10 +87,10 @@ impl Project<'_> {
         let status = unjudged::status(file, self.cluster, self.config.now);
         let agents = unjudged::agents(file, self.cluster, agent_classes);
         let assumed = unjudged::assumed(file, self.cluster);
-        let plug_order =
-            unjudged::plug_order(file, self.cluster).filter(|_| agent_classes.contains(&"stonith"));
+        let [plug_order, sbd_devices] = [unjudged::plug_order, unjudged::sbd_devices]
+            .map(|entry| entry(file, self.cluster).filter(|_| agent_classes.contains(&"stonith")));
         let time_zone = unjudged::time_zone(file, self.cluster);
-        [status, agents, assumed, plug_order, time_zone]
+        [status, agents, assumed, plug_order, sbd_devices, time_zone]
             .into_iter()
             .flatten()
             .collect()

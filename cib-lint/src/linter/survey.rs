@@ -131,6 +131,7 @@ impl CibInfo {
         }
         self.unjudged.extend(unjudged::assumed(file, cluster));
         self.unjudged.extend(unjudged::plug_order(file, cluster));
+        self.unjudged.extend(unjudged::sbd_devices(file, cluster));
         self.unjudged.extend(unjudged::time_zone(file, cluster));
         self.unjudged.extend(unjudged::script(file, cluster));
         self.unjudged.extend(unjudged::constraints(file, cluster));

@@ -119,7 +119,18 @@ impl Linter {
     }
 }
 
-impl Original<'_, '_> {
+impl<'o, 'c> Original<'o, 'c> {
+    /// Returns the trial of a copy that several rounds of edits have made.
+    pub(crate) fn compared_with<'t, 'e>(self, copy: &'t Cluster<'e>) -> Trial<'t, 'c, 'e>
+    where
+        'o: 't,
+    {
+        Trial {
+            original: self,
+            copy,
+        }
+    }
+
     /// Calls `judge` with an edited copy. Returns `None` if that is not well-formed.
     pub(crate) fn try_edits<T>(
         self,
@@ -127,10 +138,7 @@ impl Original<'_, '_> {
         judge: impl FnOnce(&Trial<'_, '_, '_>) -> Option<T>,
     ) -> Option<T> {
         with_edits(self.cluster, &self.linter.config, edits, |copy| {
-            judge(&Trial {
-                original: self,
-                copy,
-            })
+            judge(&self.compared_with(copy))
         })
     }
 

@@ -59,6 +59,8 @@ pub(crate) enum Reason {
     NoDevice,
     OnlyWatchdog,
     NoConnection,
+    /// The device connects to the nodes themselves, by their names.
+    OnlyTargets,
 
     // Failed.
     FencingDisabled,
@@ -68,6 +70,8 @@ pub(crate) enum Reason {
         is_reset: bool,
     },
     OnlyByItself,
+    /// The device works only while the node that it fences does.
+    NeedsTarget,
     /// The cluster does not survive the failure of one of the nodes.
     QuorumNeedsNodes {
         is_reset: bool,
@@ -98,6 +102,8 @@ pub(crate) enum Reason {
     AgentUnknown(String),
     RunnerUnknown,
     FailedStart,
+    /// The nodes wait to be fenced, and the fencer does not tell whether attempts have failed.
+    HistoryUnread,
     /// The device lacks a host list, which would be this parameter.
     NoHostList(&'static str),
     /// This parameter of the device is masked or computed.
@@ -134,13 +140,16 @@ impl Reason {
     pub(super) fn status(&self) -> Status {
         match self {
             Self::OnlyUpgrade | Self::OtherRules => Status::NotSelected,
-            Self::OneNode | Self::NoDevice | Self::OnlyWatchdog | Self::NoConnection => {
-                Status::NotApplicable
-            }
+            Self::OneNode
+            | Self::NoDevice
+            | Self::OnlyWatchdog
+            | Self::NoConnection
+            | Self::OnlyTargets => Status::NotApplicable,
             Self::FencingDisabled
             | Self::NoWorkingDevice
             | Self::NoSurvivor { .. }
             | Self::OnlyByItself
+            | Self::NeedsTarget
             | Self::QuorumNeedsNodes { .. } => Status::Failed,
             _ => Status::NotChecked,
         }
@@ -158,6 +167,8 @@ impl Reason {
             Self::NoDevice => "there is no fence device",
             Self::OnlyWatchdog => "the watchdog needs no fence device",
             Self::NoConnection => "no fence device connects to a host",
+            Self::OnlyTargets => &format!("{device} connects only to the nodes, by their names"),
+            Self::NeedsTarget => &format!("{device} must log in to the node that it fences"),
             Self::FencingDisabled => "fencing is disabled",
             Self::NoWorkingDevice | Self::NoSurvivor { is_reset: true } => {
                 &format!("{nodes} cannot be fenced")
@@ -195,6 +206,9 @@ impl Reason {
                 &format!("the file does not show whether another node can use {device}")
             }
             Self::FailedStart => &format!("{device} has failed to start on {nodes}"),
+            Self::HistoryUnread => {
+                &format!("{nodes} must be fenced, and the fencing history cannot be read")
+            }
             Self::NoHostList(_) => &format!("{device} has no host list"),
             Self::TargetsHidden(name) => {
                 &format!("the {} of {device} is not known", quote_value(name))
@@ -243,7 +257,8 @@ impl Reason {
             | Self::OneNode
             | Self::NoDevice
             | Self::OnlyWatchdog
-            | Self::NoConnection => return None,
+            | Self::NoConnection
+            | Self::OnlyTargets => return None,
             Self::Excerpt
             | Self::UnlistedNodes { .. }
             | Self::EnabledUnknown
@@ -262,6 +277,7 @@ impl Reason {
             Self::FencingDisabled => "set up fence devices, then enable it",
             Self::NoWorkingDevice => "give each node a fence device that another node can use",
             Self::OnlyByItself => "allow each fence device on a node other than its target",
+            Self::NeedsTarget => "fence through the hypervisor, a BMC, a power supply, or SBD",
             Self::Unread => "correct the input, or check the output of `cibadmin --query`",
             Self::NoCib => "also pass the CIB of the cluster",
             Self::TooLarge => "name the targets of each device in `pcmk_host_list`",
@@ -269,6 +285,7 @@ impl Reason {
             Self::Disputed => "check that the CIB and corosync.conf have the same nodes",
             Self::Maintenance => "check again afterwards",
             Self::FailedStart => &format!("{PROBE_ADVICE} there"),
+            Self::HistoryUnread => &format!("as root, {PROBE_ADVICE}"),
             Self::NoHostList(name) => &format!("add `{name}`, or {PROBE_ADVICE}"),
             Self::SbdDiskUnknown => "also pass /etc/sysconfig/sbd",
             Self::ScoreInvalid => {

@@ -15,7 +15,7 @@ use serde::Serialize;
 const MAX_NAMED: usize = 5;
 
 /// What the cluster does when a command or a fix is applied. Fence devices do not count as services.
-#[derive(Debug, Clone, Default, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Effect {
     /// A phrase that can follow "this", such as "restarts `vip` and `db`". `None` if nothing happens.
     pub(crate) summary: Option<String>,
@@ -200,6 +200,23 @@ impl Effect {
             is_disruptive,
             ..Self::default()
         }
+    }
+
+    /// Returns the part of this effect that takes services down, if there is one.
+    pub(crate) fn of_stopped_services(&self) -> Option<Self> {
+        let mut actions = self.actions.clone();
+        actions.retain(|it| it.action == ActionKind::Stop.name());
+        let stopped: Vec<_> = actions.iter().map(|it| it.resource.clone()).collect();
+        let summary = self
+            .unintended_outage
+            .clone()
+            .or_else(|| clause("stops", &stopped, ""))?;
+        Some(Self {
+            summary: Some(summary),
+            actions,
+            is_disruptive: true,
+            ..Self::default()
+        })
     }
 
     /// Records why the effect was not simulated.

@@ -41,6 +41,8 @@ pub(crate) struct Proposal {
     pub(crate) fix: Option<Fix>,
     /// Whether Pacemaker rejects the document. No cluster has it then, and crm and pcs cannot load it.
     pub(crate) is_rejected: bool,
+    /// Whether the advice asks for another change first, which a command would skip.
+    pub(crate) has_first_step: bool,
 }
 
 /// The parts of a finding's help.

@@ -89,6 +89,11 @@ fn unavailable_state(
         NodeCondition::Maintenance(_) => "in maintenance mode",
         NodeCondition::Joining => "still joining",
         NodeCondition::ShuttingDown => "shutting down",
+        NodeCondition::Offline | NodeCondition::Unclean(_)
+            if investigator.snapshot.lacks_quorum() =>
+        {
+            "offline or unreachable"
+        }
         NodeCondition::Offline | NodeCondition::Unclean(_) => "offline",
         _ if judgement?.is_in_standby(&node.name) => "in standby after a failure",
         _ if judgement?.is_unhealthy(&node.name) => {

@@ -5,7 +5,7 @@ use maud::{Markup, PreEscaped, html};
 
 use super::history::{MAX_DETAILED, picture};
 use super::wording::readable_time;
-use super::{State, StatusReport, Step};
+use super::{Problem, State, StatusReport, Step};
 use crate::text::html::inline_markup;
 use crate::text::sanitize::plain;
 
@@ -18,11 +18,11 @@ pub(crate) fn section(report: &StatusReport) -> (Markup, Markup) {
     }
     @for problem in &report.problems {
         table {
-            (row(problem.subject(), (problem.state, problem.alarm), &problem.message, problem.step.as_ref()))
+            (row(problem.subject(), (problem, problem.state), &problem.message, problem.step.as_ref()))
             @for line in &problem.log {
                 tr { th scope="row" { "log" } td { (plain(&line.describe())) } }
             }
-            @for (names, first) in problem.consequence_rows() { (row(&names.join(", "), (first.state, problem.alarm), &first.message, None)) }
+            @for (names, first) in problem.consequence_rows() { (row(&names.join(", "), (problem, first.state), &first.message, None)) }
         }
     }
     table {
@@ -56,7 +56,7 @@ pub(crate) fn history_title(report: &StatusReport) -> Option<String> {
 
 fn row(
     subject: &str,
-    (state, is_alarm): (State, bool),
+    (problem, state): (&Problem, State),
     message: &str,
     step: Option<&Step>,
 ) -> Markup {
@@ -64,7 +64,7 @@ fn row(
         tr {
             th scope="row" { (plain(subject)) }
             td {
-                p { span class=(if is_alarm { "error" } else { "warning" }) { (state.label(false)) } ": " (inline_markup(message)) }
+                p { span class=(if problem.alarm { "error" } else { "warning" }) { (problem.label(state, false)) } ": " (inline_markup(message)) }
                 @if let Some(step) = step {
                     p { (inline_markup(&step.advice)) @if !step.commands.is_empty() { ":" } }
                     @for command in &step.commands { p.nested { code { (plain(command)) } } }

@@ -8,7 +8,7 @@ use cib_model::cluster::{FailureBan, MissingTicket, NodeKind, SlowOperation};
 use cib_model::facts::left_by;
 use cib_model::internal::{cannot_join, is_drbd_constraint, is_in_membership};
 use cib_model::text::{Edit, Language, quote_value, shell_word};
-use cib_rules::internal::{PROBE_ADVICE, absent_node_advice, confirmation_advice};
+use cib_rules::internal::{PROBE_ADVICE, absent_node_advice, confirmation_advice, split_warning};
 
 use super::fencing::{DeviceFault, Outlook};
 use super::snapshot::{Service, Snapshot};
@@ -229,9 +229,19 @@ impl<'v> Remedies<'_, 'v> {
 
     /// Starts the cluster on nodes that are offline.
     pub(super) fn start_nodes(&self, nodes: &[&str]) -> Remedy {
-        let advice = match self.commands.language() {
-            Language::Pcs => "to start the cluster there, run".to_owned(),
-            Language::Xml | Language::Crm => format!("on {}, run", names(nodes)),
+        let warning = split_warning(self.snapshot.cluster, nodes);
+        let advice = match (warning, self.commands.language()) {
+            (None, Language::Pcs) => "to start the cluster there, run".to_owned(),
+            (None, _) => format!("on {}, run", names(nodes)),
+            (Some(warning), Language::Pcs) => {
+                format!("{warning}; if the cluster is stopped there, run")
+            }
+            (Some(warning), _) => {
+                format!(
+                    "{warning}; if the cluster is stopped on {}, run there",
+                    names(nodes)
+                )
+            }
         };
         let effect = "Pacemaker then starts what can run".to_owned();
         Remedy::with_effect(advice, self.commands.start_cluster(nodes), effect)
@@ -279,15 +289,18 @@ impl<'v> Remedies<'_, 'v> {
                 return Some(Remedy::advice(if is_lost {
                     absent_node_advice(cluster, name)
                 } else {
-                    confirmation_advice(name)
+                    confirmation_advice(cluster, name)
                 }));
             }
             (_, Some(node)) => format!(
-                "read the messages of `pacemaker-fenced` in the system log of {}, fix the cause, then run",
+                "on {}, {PROBE_ADVICE} or read the messages of `pacemaker-fenced` in the system log; fix the cause, then run",
                 quote_value(node)
             ),
             (Some(DeviceFault::Failed(_)), _) => {
                 format!("{PROBE_ADVICE}, repair the fence device, then run")
+            }
+            _ if !outlook.failed.is_empty() => {
+                format!("{PROBE_ADVICE}, fix the cause, then run")
             }
             _ if outlook.is_pending => {
                 "wait; if the attempt does not finish, check the fence device, then run".to_owned()
@@ -299,7 +312,7 @@ impl<'v> Remedies<'_, 'v> {
         };
         let effect = format!(
             "this reboots {quoted}; if that is impossible, {}",
-            confirmation_advice(name)
+            confirmation_advice(cluster, name)
         );
         let fence = self.commands.action(Action::Fence, name);
         Some(Remedy::with_effect(advice, fence, effect))

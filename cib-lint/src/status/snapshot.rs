@@ -7,7 +7,7 @@ use cib_model::cluster::{
     ActiveInstance, ClusterNode, ClusterResource, FailureBan, FencingHistory, NoQuorumPolicy,
     NodeCondition, NodeKind, RecordedFailure, Replica, ResolvedPrimitive, UncleanReason,
 };
-use cib_model::internal::{exceeded_timeout, is_drbd_constraint};
+use cib_model::internal::{cannot_join, exceeded_timeout, is_drbd_constraint};
 use cib_model::value::{DateTime, Score};
 use cib_model::{Cluster, Span};
 use foldhash::HashMap;
@@ -381,6 +381,30 @@ impl<'v> Snapshot<'v> {
             && !matches!(policy, Some((NoQuorumPolicy::Ignore, _)))
     }
 
+    /// Returns the missing cluster nodes of a partition without quorum. They may run the services in another partition.
+    pub(super) fn unreachable_nodes(&self) -> Vec<&'v str> {
+        if !self.lacks_quorum() {
+            return Vec::new();
+        }
+        let mut missing = self.members_that(is_absent);
+        missing.retain(|name| !cannot_join(self.cluster, name));
+        missing
+    }
+
+    /// Returns the cluster nodes for which the report speaks, if other nodes are [unreachable](Self::unreachable_nodes).
+    pub(super) fn visible_nodes(&self) -> Option<Vec<&'v str>> {
+        let visible = self.members_that(|condition| !is_absent(condition));
+        (!visible.is_empty() && !self.unreachable_nodes().is_empty()).then_some(visible)
+    }
+
+    fn members_that(&self, matches: fn(NodeCondition<'_>) -> bool) -> Vec<&'v str> {
+        self.nodes
+            .iter()
+            .filter(|(node, condition)| node.kind == NodeKind::Member && matches(*condition))
+            .map(|(node, _)| &*node.name)
+            .collect()
+    }
+
     /// Returns the seconds in which an agent may have logged about a failure.
     pub(super) fn period_of(&self, failure: &RecordedFailure<'v>) -> Option<(i64, i64)> {
         let operation = failure.failure.operation;
@@ -432,4 +456,11 @@ fn services<'v>(cluster: &'v Cluster<'v>) -> Vec<Service<'v>> {
         probed_on: Vec::new(),
     });
     services.collect()
+}
+
+fn is_absent(condition: NodeCondition<'_>) -> bool {
+    matches!(
+        condition,
+        NodeCondition::Offline | NodeCondition::Unclean(_)
+    )
 }

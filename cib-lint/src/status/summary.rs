@@ -113,7 +113,11 @@ pub(super) fn of_cluster(
     });
     let all = count(total, "service");
     if let Some(cause) = cause.as_ref().filter(|_| down > 0) {
-        return format!("{down} of {all} {} down: {cause}", verb(down, "is", "are"));
+        let state = match investigator.snapshot.visible_nodes() {
+            Some(nodes) => format!("{} not run on {}", verb(down, "does", "do"), names(nodes)),
+            None => format!("{} down", verb(down, "is", "are")),
+        };
+        return format!("{down} of {all} {state}: {cause}");
     }
 
     let stopping = groups
@@ -190,11 +194,15 @@ pub(super) fn of_resource<'v>(
     });
     if let Some((own, root)) = outage {
         let cause = &root.explanation.summary;
-        return match own.state {
-            State::Stopped if is_side_effect(root, own) => format!("{id} is down as a side effect"),
-            State::Stopped => format!("{id} is stopped on purpose"),
-            State::Unpromoted => format!("{id} is not promoted: {cause}"),
-            _ => format!("{id} is down: {cause}"),
+        return match (own.state, snapshot.visible_nodes().map(names)) {
+            (State::Stopped, _) if is_side_effect(root, own) => {
+                format!("{id} is down as a side effect")
+            }
+            (State::Stopped, _) => format!("{id} is stopped on purpose"),
+            (State::Unpromoted, Some(nodes)) => format!("{id} is not promoted on {nodes}: {cause}"),
+            (State::Unpromoted, None) => format!("{id} is not promoted: {cause}"),
+            (_, Some(nodes)) => format!("{id} does not run on {nodes}: {cause}"),
+            (_, None) => format!("{id} is down: {cause}"),
         };
     }
 

@@ -101,7 +101,7 @@ fn add_problem(page: &mut Page, problem: &Problem, (names, states): (usize, usiz
         } else {
             Style::Doubtful
         };
-        let state = page.paint(&pad(&state.label(is_alarm), states), style);
+        let state = page.paint(&pad(&problem.label(state, is_alarm), states), style);
         add_row(
             page,
             &format!("{subject:names$}  {state}  "),

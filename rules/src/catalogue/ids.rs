@@ -21,6 +21,7 @@ pub const HYPERVISOR_URI_UNENCRYPTED: &str =
 pub const MAINTENANCE_MODE_LEFT_ON: &str = cluster_options::maintenance_mode_left_on::RULE.id;
 pub const NO_FENCE_DEVICE: &str = fencing::missing::no_fence_device::RULE.id;
 pub const NODE_NOT_IN_COROSYNC: &str = corosync::node_not_in_corosync::RULE.id;
+pub const NODE_UNCLEAN: &str = status::node_unclean::RULE.id;
 pub const NODE_WITHOUT_FENCING: &str = fencing::missing::node_without_fencing::RULE.id;
 pub const PARAMETER_UNKNOWN: &str = primitives::parameter_unknown::RULE.id;
 pub const PASSWORD_IN_CLEAR: &str = primitives::password_in_clear::RULE.id;

@@ -1,9 +1,10 @@
-//! Completes advice about the votes with the steps that put the edit of `corosync.conf` into effect.
+//! Completes advice with the steps that put an edit of `corosync.conf` into effect without splitting the cluster.
 
 use cib_model::Cluster;
 use cib_model::input::{Companions, HostFiles};
 use cib_model::internal::{
-    GENERATED_COROSYNC, Unloaded, corosync_needs_restart, reload_endangers_sbd, running_votes,
+    GENERATED_COROSYNC, Unloaded, corosync_needs_restart, corosync_needs_same_value,
+    reload_endangers_sbd, running_votes,
 };
 
 use super::Finding;
@@ -13,6 +14,9 @@ const RELOAD_WITHOUT_SBD: &str =
     "run `corosync-cfgtool -R` (not if sbd runs without a disk: then restart the cluster instead)";
 const RESTART: &str = "restart the whole cluster, which stops all services (restarting only corosync can get a node fenced)";
 const RESTART_FOR_SBD: &str = "restart the whole cluster, which stops all services (after a reload, sbd without a disk can reset every node)";
+const ON_ALL_NODES: &str = "make this change on all nodes while the whole cluster is stopped, because nodes that differ cannot communicate";
+const ON_ONE_OR_ALL_NODES: &str = "to make one node match the running nodes, restart the cluster software only there; \
+    otherwise make the change on all nodes while the whole cluster is stopped";
 const DEVICE: &str =
     "a quorum device also needs `corosync-qdevice` started or restarted on each node";
 
@@ -31,6 +35,10 @@ pub(crate) fn with_activation(advice: &str, cluster: &Cluster<'_>, settings: &[&
         "; then"
     };
     let text = format!("{advice}{joint} copy corosync.conf to all nodes, and {step}");
+    with_device_step(text, settings)
+}
+
+fn with_device_step(text: String, settings: &[&str]) -> String {
     if settings
         .iter()
         .any(|name| name.starts_with("quorum.device"))
@@ -42,14 +50,21 @@ pub(crate) fn with_activation(advice: &str, cluster: &Cluster<'_>, settings: &[&
 
 impl Finding {
     /// Declares the settings of `corosync.conf` that the help changes, if that is not just the subject of the finding.
-    /// Only `quorum.*` gets further steps, and `nodelist`, which stands for the voters.
+    /// Only `quorum.*` gets further steps, `nodelist`, which stands for the voters, and what must be the same on all nodes.
     #[must_use]
-    pub(crate) fn edits_votes(mut self, settings: &[&str]) -> Self {
-        self.edited_votes = Some(settings.iter().map(|name| (*name).to_owned()).collect());
+    pub(crate) fn edits_settings(mut self, settings: &[&str]) -> Self {
+        self.edited_settings = Some(settings.iter().map(|name| (*name).to_owned()).collect());
         self
     }
 
-    /// Appends to the help the steps that put its change of the votes into effect.
+    /// Declares that the running nodes may have a correct file: corosync refuses this one, or the copies differ.
+    #[must_use]
+    pub(crate) fn may_concern_one_node(mut self) -> Self {
+        self.may_concern_one_node = true;
+        self
+    }
+
+    /// Appends to the help the steps that put its change into effect.
     pub(crate) fn add_activation(
         &mut self,
         cluster: &Cluster<'_>,
@@ -58,14 +73,34 @@ impl Finding {
     ) {
         let mut confs = companions.corosync.iter();
         let conf = confs.find(|conf| conf.file == self.primary.file);
-        let mut settings = match &self.edited_votes {
+        let mut settings: Vec<_> = match &self.edited_settings {
             Some(settings) => settings.iter().map(String::as_str).collect(),
             None if conf.is_some() && self.subject.kind == "setting" => vec![&*self.subject.id],
             None => return,
         };
-        settings.retain(|name| name.starts_with("quorum.") || *name == "nodelist");
         // pcs, crm and Ansible write and load a generated file themselves.
-        if settings.is_empty() || self.primary.file == GENERATED_COROSYNC {
+        let Some(help) = self
+            .help
+            .as_mut()
+            .filter(|_| self.primary.file != GENERATED_COROSYNC)
+        else {
+            return;
+        };
+
+        // A stop of the whole cluster also loads any change of the votes.
+        if settings.iter().copied().any(corosync_needs_same_value) {
+            let step = if self.may_concern_one_node {
+                ON_ONE_OR_ALL_NODES
+            } else {
+                ON_ALL_NODES
+            };
+            let joint = if help.ends_with('?') { " If so," } else { ";" };
+            *help = with_device_step(format!("{help}{joint} {step}"), &settings);
+            return;
+        }
+
+        settings.retain(|name| name.starts_with("quorum.") || *name == "nodelist");
+        if settings.is_empty() {
             return;
         }
 
@@ -77,8 +112,6 @@ impl Finding {
                 }
             }
         }
-        if let Some(help) = &mut self.help {
-            *help = with_activation(help, cluster, &settings);
-        }
+        *help = with_activation(help, cluster, &settings);
     }
 }

@@ -56,6 +56,25 @@ impl Finding {
         ))
     }
 
+    /// Sets the help for a setting that its fix only removes. `instead` is what the user must do first, if anything.
+    #[must_use]
+    pub(crate) fn removal_help(self, name: &str, instead: Option<&str>) -> Self {
+        match instead {
+            Some(removal) if removal.starts_with("remove ") => self.help(removal),
+            Some(first) => self
+                .help(format!("{first}; then remove {}", quote_value(name)))
+                .after_first_step(true),
+            None => self.help(format!("remove {}", quote_value(name))),
+        }
+    }
+
+    /// Leaves out the command, if another change must come first.
+    #[must_use]
+    pub(crate) fn after_first_step(mut self, has_first_step: bool) -> Self {
+        self.has_first_step = has_first_step;
+        self
+    }
+
     /// Attaches a fix that removes the `nvpair`, unless another element refers to it.
     #[must_use]
     pub(crate) fn fix_by_removing(

@@ -3,7 +3,8 @@
 use cib_model::cluster::{ClusterNode, NodeKind};
 use cib_model::input::Companions;
 use cib_model::internal::{
-    Quorum, QuorumAid, cannot_join, is_blocked_by_wait_for_all, is_in_membership, voting_members,
+    Quorum, QuorumAid, cannot_join, is_blocked_by_wait_for_all, is_in_membership, lacks_quorum,
+    voting_members,
 };
 use cib_model::text::{prose_list, quote_value, shell_word};
 use cib_model::{Cluster, Version};
@@ -30,26 +31,78 @@ pub fn absent_node_advice(cluster: &Cluster<'_>, node: &str) -> String {
         return leftover_node_advice(cluster, node);
     }
 
+    let start = start_advice(cluster, &[node]);
     if let Some(otherwise) = wait_for_all_advice(cluster) {
-        return format!("start the cluster on {name}; {otherwise}");
+        return format!("{start}; {otherwise}");
     }
 
     let otherwise = match expected_state(cluster, node) {
         Some("down") => "if it is gone for good,".to_owned(),
-        _ => format!(
-            "if it stays down, {}; if it is gone for good, then also",
-            confirmation_advice(node)
-        ),
+        _ => {
+            let condition = if lacks_quorum(cluster) {
+                ""
+            } else {
+                "if it stays down, "
+            };
+            let confirmation = confirmation_advice(cluster, node);
+            format!("{condition}{confirmation}; if it is gone for good, then also")
+        }
     };
     format!(
-        "start the cluster on {name} first; {otherwise} {}; finally, {}",
+        "{start}; {otherwise} {}; finally, {}",
         removal_from_corosync(cluster),
         removal_from_pacemaker(cluster, node)
     )
 }
 
+/// Returns the advice to bring missing cluster nodes back.
+pub(crate) fn start_advice(cluster: &Cluster<'_>, nodes: &[&str]) -> String {
+    match split_warning(cluster, nodes) {
+        Some(warning) => format!("{warning}; if the cluster is stopped there, start it"),
+        None => format!("start the cluster on {} first", list_nodes(nodes)),
+    }
+}
+
+/// Returns the first step of any advice about missing nodes, if this partition has no quorum.
+///
+/// Such a partition cannot tell a node that is off from one that serves on the other side of a network split.
+pub fn split_warning(cluster: &Cluster<'_>, nodes: &[&str]) -> Option<String> {
+    let consoles = match nodes {
+        [] => return None,
+        [_] => "its console",
+        _ => "their consoles",
+    };
+    lacks_quorum(cluster).then(|| {
+        format!(
+            "{} may still be running the services: first check {consoles} and the network",
+            list_nodes(nodes)
+        )
+    })
+}
+
+/// Puts the [`split_warning`] before the advice about a node, if it applies.
+pub(crate) fn after_split_warning(cluster: &Cluster<'_>, node: &str, advice: String) -> String {
+    match split_warning(cluster, &[node]) {
+        Some(warning) => format!("{warning}; {advice}"),
+        None => advice,
+    }
+}
+
+/// Returns the cluster nodes that could join, but are not members of this partition.
+pub(crate) fn missing_members<'v>(cluster: &'v Cluster<'_>) -> Vec<&'v str> {
+    let members = voting_members(cluster).unwrap_or_default();
+    let names = members.into_iter().map(|node| &*node.name);
+    names
+        .filter(|name| !is_in_membership(cluster, name))
+        .collect()
+}
+
+fn list_nodes(nodes: &[&str]) -> String {
+    prose_list(nodes.iter().map(|node| quote_value(node)), "and")
+}
+
 /// Returns the advice to continue without the nodes that `wait_for_all` waits for, if that blocks the cluster. It has a
-/// condition, so it is never offered as a command.
+/// condition, so it is never offered as a command, and must follow the [`split_warning`].
 pub fn wait_for_all_advice(cluster: &Cluster<'_>) -> Option<String> {
     const CANCEL: &str =
         "cancel `wait_for_all` with `corosync-cmapctl -s quorum.cancel_wait_for_all u8 1`";
@@ -62,11 +115,12 @@ pub fn wait_for_all_advice(cluster: &Cluster<'_>) -> Option<String> {
         .partition(|node| is_in_membership(cluster, &node.name));
     let here = quote_value(&online.first()?.name);
     let names = prose_list(missing.iter().map(|node| quote_value(&node.name)), "and");
-    let verb = match missing.len() {
-        0 => return None,
-        1 => "is",
-        _ => "are",
-    };
+    if missing.is_empty() {
+        return None;
+    }
+    // Working fencing is not enough: after a split, it would reset the node that runs the services.
+    let cancel =
+        format!("only if you find {names} off and unable to start, {CANCEL} on {here} only");
 
     // Pacemaker does not fence a node that it believes to be down.
     let is_unclean = |node: &ClusterNode<'_>| {
@@ -77,14 +131,10 @@ pub fn wait_for_all_advice(cluster: &Cluster<'_>) -> Option<String> {
     // Watchdog fencing only assumes that a node without quorum has reset itself.
     let is_fenced = |node: &&ClusterNode<'_>| is_unclean(node) && !lacks_fencing(node);
     if missing.iter().all(is_fenced) && !relies_on_watchdog(cluster) {
-        return Some(format!(
-            "if that is impossible, make sure that fencing works or that {names} {verb} off, and only then {CANCEL} on {here} only: Pacemaker then fences {names}"
-        ));
+        return Some(format!("{cancel}: Pacemaker then fences {names}"));
     }
 
-    let advice = format!(
-        "if that is impossible, make sure that {names} {verb} off, and only then {CANCEL} on {here} only (otherwise resources can run twice, which can corrupt data)"
-    );
+    let advice = format!("{cancel} (otherwise resources can run twice, which can corrupt data)");
     // No service starts while Pacemaker waits for a fencing that cannot succeed.
     let confirmations: Vec<_> = missing
         .iter()
@@ -113,10 +163,11 @@ pub(crate) fn leftover_node_advice(cluster: &Cluster<'_>, node: &str) -> String 
     }
 
     // Without the confirmation, a lost node can return as unclean at the next failure, and block the recovery.
-    match expected_state(cluster, node) {
-        Some("member") => format!("{}; then {removal}", confirmation_advice(node)),
-        _ => removal,
+    if expected_state(cluster, node) != Some("member") {
+        return removal;
     }
+    let advice = format!("{}; then {removal}", confirmation_advice(cluster, node));
+    after_split_warning(cluster, node, advice)
 }
 
 /// Returns `member` for a lost node, `down` for one that has left or was fenced, and `None` for one never seen.
@@ -145,10 +196,16 @@ fn removal_from_pacemaker(cluster: &Cluster<'_>, node: &str) -> String {
 }
 
 /// Returns the advice to tell Pacemaker that a node is off. It has a condition, so it is never offered as a command.
-pub fn confirmation_advice(node: &str) -> String {
+pub fn confirmation_advice(cluster: &Cluster<'_>, node: &str) -> String {
+    let name = quote_value(node);
+    // With quorum, the user may power the node off. Without, it may be the one that serves.
+    let condition = if lacks_quorum(cluster) {
+        format!("only if you find {name} off,")
+    } else {
+        format!("make sure that {name} is off, and only then")
+    };
     format!(
-        "make sure that {} is off, and only then run `stonith_admin --confirm {}` (if it is still on, its resources run twice, which can corrupt data)",
-        quote_value(node),
+        "{condition} run `stonith_admin --confirm {}` (if it is still on, its resources run twice, which can corrupt data)",
         shell_word(node)
     )
 }
@@ -156,6 +213,7 @@ pub fn confirmation_advice(node: &str) -> String {
 /// Returns the advice to remove one voter from `corosync.conf`, with the votes that the other nodes then need.
 fn removal_from_corosync(cluster: &Cluster<'_>) -> String {
     let quorum = Quorum::new(cluster, &Companions::default());
+    let for_two_nodes = two_node_advice(cluster);
     let mut steps = vec!["remove it from `nodelist`"];
     let mut settings = Vec::new();
     if quorum.has_fixed_expected_votes() {
@@ -171,7 +229,7 @@ fn removal_from_corosync(cluster: &Cluster<'_>) -> String {
                 steps.push("remove `auto_tie_breaker`");
                 settings.push("quorum.auto_tie_breaker");
             }
-            steps.push(two_node_advice(cluster));
+            steps.push(&for_two_nodes);
             settings.push(two_node_setting(cluster));
         }
         _ => {}

@@ -5,18 +5,21 @@ use cib_model::text::{prose_list, quote_value};
 
 use crate::context::Context;
 use crate::shared::corosync::{ConfFile, relies_on_watchdog};
+use crate::shared::watchdog::{DEFAULT_SYNC_TIMEOUT, WATCHDOG_VARIABLE, WatchdogTimes};
 
 /// Returns the step that lets one of two nodes keep quorum, with the delay that it makes necessary.
-pub(crate) fn two_node_advice(cluster: &Cluster<'_>) -> &'static str {
-    // With `two_node`, sbd resets the survivor. Corosync waits 30 seconds for a device, which the watchdog must outlast.
-    if relies_on_watchdog(cluster) && !cluster.sets_watchdog_timeout() {
-        "add a quorum device and set `SBD_WATCHDOG_TIMEOUT=35` or higher"
-    } else if relies_on_watchdog(cluster) {
-        "add a quorum device and set `SBD_WATCHDOG_TIMEOUT=35`, `stonith-watchdog-timeout=70` and `stonith-timeout=84` or higher"
+pub(crate) fn two_node_advice(cluster: &Cluster<'_>) -> String {
+    // With `two_node`, sbd resets the survivor. Corosync waits for a device, which the watchdog must outlast.
+    if relies_on_watchdog(cluster) {
+        let times = WatchdogTimes::outlasting(DEFAULT_SYNC_TIMEOUT);
+        format!(
+            "add a quorum device, with a longer watchdog timeout ({})",
+            times.raising_steps(cluster, WATCHDOG_VARIABLE)
+        )
     } else if lacks_delay(cluster) {
-        "set `two_node: 1` in the `quorum` section, and add a fencing delay"
+        "set `two_node: 1` in the `quorum` section, and add a fencing delay".to_owned()
     } else {
-        "set `two_node: 1` in the `quorum` section"
+        "set `two_node: 1` in the `quorum` section".to_owned()
     }
 }
 

@@ -8,13 +8,14 @@ use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Setting;
 use cib_model::cluster::{FenceDevice, delay_uses_up_timeout};
 use cib_model::facts::{self, Timer, Topic};
-use cib_model::internal::TimeoutRepair;
-use cib_model::text::{quote_value, truncated_list};
+use cib_model::internal::{TimeoutRepair, effective_option_name};
+use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::{Duration, Scalar as _, Timeout};
 
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::shared::profiles::Recommendations;
+use crate::shared::watchdog::{WATCHDOG_VARIABLE, WatchdogTimes, watchdog_option};
 
 /// The time that Pacemaker gives a fence agent by default.
 pub(crate) const USUAL_FENCING_TIME: Duration = Duration::from_seconds(60);
@@ -35,9 +36,14 @@ impl<'c> TimeoutAdvice<'c> {
     pub(crate) fn new(cx: &Context<'c>) -> Self {
         let chain = analysis::timeout_chain(cx.cluster, cx.companions, cx.hosts);
         let minimums = recommended_timeouts(cx);
+        let mut least = minimums.clone();
+        for (name, value) in minimums_for_quorum_device(&chain) {
+            let known = least.entry(name).or_insert(value);
+            *known = value.max(*known);
+        }
         Self {
             cluster: cx.cluster,
-            repair: TimeoutRepair::new(&chain, &minimums),
+            repair: TimeoutRepair::new(&chain, &least),
             chain,
             minimums,
             usual_limit: USUAL_FENCING_TIME.plus(counted_delay(cx.cluster)),
@@ -66,10 +72,66 @@ impl<'c> TimeoutAdvice<'c> {
             && self.repair.dependents(name).is_empty()
     }
 
+    /// Returns the one plan for a watchdog that expires while corosync waits this long for the quorum device.
+    pub(crate) fn watchdog_plan(&self, sync_timeout: Duration) -> String {
+        let raised = |timer, least| {
+            let names = self.chain.values.iter().filter(|it| it.timer == timer);
+            names.fold(least, |least, it| self.value(&it.name, least))
+        };
+        let usual = WatchdogTimes::outlasting(sync_timeout);
+        let times = WatchdogTimes {
+            watchdog: usual.watchdog,
+            wait: raised(Timer::WatchdogWait, usual.wait),
+            limit: raised(Timer::ClusterFencing, usual.limit),
+        };
+        let watchdogs = self
+            .chain
+            .values
+            .iter()
+            .filter(|it| it.timer == Timer::Watchdog);
+        let setting = match watchdogs.min_by_key(|it| it.value) {
+            // Only the options are too short, which needs no restart.
+            Some(shortest) if shortest.value > sync_timeout => {
+                return format!(
+                    "set {}",
+                    prose_list(times.options_to_raise(self.cluster), "and")
+                );
+            }
+            Some(shortest) => &shortest.name,
+            None => WATCHDOG_VARIABLE,
+        };
+        let mut plan = times.raising_steps(self.cluster, setting);
+
+        // A delay of sbd that is on must keep up with the wait, and systemd with that delay.
+        let mut on_nodes = self.repair.dependents(&watchdog_option(self.cluster));
+        on_nodes.retain(|it| matches!(it.timer, Timer::StartDelay | Timer::SbdStart));
+        if !on_nodes.is_empty() {
+            let settings = on_nodes
+                .iter()
+                .map(|it| format!("{} to {}", it.name, it.value));
+            plan = format!("{plan}, and raise {} there", prose_list(settings, "and"));
+        }
+        format!(
+            "{plan}; finally, restart the cluster software on each node, which interrupts the services there"
+        )
+    }
+
     /// Puts the settings that must be raised first before the advice for a timeout.
-    ///
-    /// The order matters: Pacemaker shuts down if `SBD_WATCHDOG_TIMEOUT` exceeds `stonith-watchdog-timeout`.
     pub(crate) fn help(&self, name: &str, own: String) -> String {
+        let first = self.first_steps(name);
+        if first.is_empty() {
+            return own;
+        }
+        let first = truncated_list(first.into_iter(), MAX_LISTED);
+        format!("first raise {first}; then {own}")
+    }
+
+    /// Returns whether other settings must be raised before this timeout. A command for it alone would skip them.
+    pub(crate) fn has_first_steps(&self, name: &str) -> bool {
+        !self.first_steps(name).is_empty()
+    }
+
+    fn first_steps(&self, name: &str) -> Vec<String> {
         let dependents = self.repair.dependents(name).into_iter();
         // Unless it is set, `consensus` follows `token`.
         let dependents =
@@ -78,11 +140,7 @@ impl<'c> TimeoutAdvice<'c> {
         first.extend(
             dependents.map(|it| format!("{} to {}", it.name, in_own_unit(it.timer, it.value))),
         );
-        if first.is_empty() {
-            return own;
-        }
-        let first = truncated_list(first.into_iter(), MAX_LISTED);
-        format!("first raise {first}; then {own}")
+        first
     }
 
     /// Describes the settings that depend on a timeout of SBD, but are in a file that was not passed.
@@ -99,16 +157,12 @@ impl<'c> TimeoutAdvice<'c> {
         };
         let lacks_cib = !self.cluster.knows_options();
         let mut found = Vec::new();
-        match raised.timer {
-            Timer::Watchdog if lacks_cib => found.push(format!(
-                "`stonith-watchdog-timeout` to {} (if it is set)",
-                needed(Timer::WatchdogWait, Timer::Watchdog)
-            )),
-            Timer::MessageWait if lacks_cib => found.push(format!(
-                "`stonith-timeout` to {}",
+        if raised.timer == Timer::MessageWait && lacks_cib {
+            found.push(format!(
+                "{} to {}",
+                quote_value(limit_name(self.cluster, None)),
                 needed(Timer::DeviceFencing, Timer::Delivery)
-            )),
-            _ => {}
+            ));
         }
         if raised.timer == Timer::MessageWait && self.chain.missing.contains(&"/etc/sysconfig/sbd")
         {
@@ -117,17 +171,14 @@ impl<'c> TimeoutAdvice<'c> {
         found
     }
 
-    /// Adds the changes that raise a timeout of the CIB and those that depend on it. They are a fix unless one of the
-    /// dependents is in another file.
+    /// Adds the fix that raises a timeout of the CIB and those that depend on it, unless one of them is in another file.
     pub(crate) fn add_changes(&self, finding: Finding, name: &str) -> Finding {
-        let Some(own) = self.repair.setting(name).and_then(|it| self.change(it)) else {
+        let Some(own) = self.repair.setting(name) else {
             return finding;
         };
-        let dependents = self.repair.dependents(name).into_iter();
-        let changes: Vec<_> = dependents.map(|it| self.change(it)).collect();
-        let is_complete = changes.iter().all(Option::is_some);
-        let changes = changes.into_iter().flatten().chain([own]);
-        changes.fold(finding, |finding, it| finding.fix_if(is_complete, it))
+        let raised = self.repair.dependents(name).into_iter().chain([own]);
+        let changes: Option<Vec<_>> = raised.map(|it| self.change(it)).collect();
+        finding.fix_by_all(changes.unwrap_or_default())
     }
 
     fn change(&self, raised: &TimerValue<'c>) -> Option<Change> {
@@ -142,12 +193,15 @@ impl<'c> TimeoutAdvice<'c> {
                 let seconds = value.seconds_rounded_up();
                 Some(Change::set(options, setting.name, seconds.to_string()))
             }
-            Timer::ClusterFencing => {
-                Some(set_limit(None, cluster.option("fencing-timeout"), value))
-            }
+            Timer::ClusterFencing => Some(set_limit(
+                cluster,
+                None,
+                cluster.option("fencing-timeout"),
+                value,
+            )),
             Timer::DeviceFencing => {
                 let limit = cluster.uniform_requested_action(device()?)?.limit;
-                Some(set_limit(device(), limit, value))
+                Some(set_limit(cluster, device(), limit, value))
             }
             Timer::AgentLimit => Some(set_seconds(device()?, "power_timeout", value)),
             _ => None,
@@ -162,14 +216,14 @@ impl<'c> TimeoutAdvice<'c> {
         limit: Option<Setting<'c>>,
         least: Duration,
     ) -> Finding {
-        let mut name = quote_value(limit_name(limit));
+        let mut name = quote_value(limit_name(self.cluster, limit));
         if let Some(device) = device.filter(|_| is_own_limit(limit)) {
             name = format!("{name} of {}", quote_value(device.id()));
         }
         let value = self.value(&name, least);
         finding
             .help(format!("set {name} to at least {value}"))
-            .fix_by(set_limit(device, limit, value))
+            .fix_by(set_limit(self.cluster, device, limit, value))
     }
 }
 
@@ -180,27 +234,53 @@ pub(crate) fn set_seconds(device: &FenceDevice<'_>, name: &str, value: Duration)
     Change::set(parameters, name, seconds.to_string())
 }
 
-fn set_limit(
+fn set_limit<'c>(
+    cluster: &Cluster<'c>,
     device: Option<&FenceDevice<'_>>,
-    limit: Option<Setting<'_>>,
+    limit: Option<Setting<'c>>,
     value: Duration,
 ) -> Change {
+    let name = limit_name(cluster, limit);
     match device.filter(|_| is_own_limit(limit)) {
-        Some(device) => set_seconds(device, limit_name(limit), value),
-        None => Change::set(
-            ChangeTarget::ClusterOptions,
-            limit_name(limit),
-            value.to_string(),
-        ),
+        Some(device) => set_seconds(device, name, value),
+        None => Change::set(ChangeTarget::ClusterOptions, name, value.to_string()),
     }
 }
 
-fn limit_name(limit: Option<Setting<'_>>) -> &str {
-    limit.map_or("stonith-timeout", |it| it.name)
+fn limit_name<'c>(cluster: &Cluster<'c>, limit: Option<Setting<'c>>) -> &'c str {
+    limit.map_or_else(
+        || effective_option_name(cluster, "fencing-timeout"),
+        |it| it.name,
+    )
 }
 
 fn is_own_limit(limit: Option<Setting<'_>>) -> bool {
-    limit_name(limit).starts_with("pcmk_")
+    limit.is_some_and(|it| it.name.starts_with("pcmk_"))
+}
+
+/// Returns the values of the [`WatchdogTimes`] by their names in the chain, if the watchdog does not outlast the quorum device.
+fn minimums_for_quorum_device(chain: &TimeoutChain<'_>) -> Vec<(String, Duration)> {
+    let Some(sync) = chain.longest(Timer::QuorumDevice) else {
+        return Vec::new();
+    };
+    let is_too_short = |it: &TimerValue<'_>| {
+        matches!(it.timer, Timer::Watchdog | Timer::WatchdogWait) && it.value <= sync.value
+    };
+    if !chain.values.iter().any(is_too_short) {
+        return Vec::new();
+    }
+
+    let times = WatchdogTimes::outlasting(sync.value);
+    let minimum = |it: &TimerValue<'_>| {
+        let value = match it.timer {
+            Timer::Watchdog => times.watchdog,
+            Timer::WatchdogWait => times.wait,
+            Timer::ClusterFencing => times.limit,
+            _ => return None,
+        };
+        Some((it.name.clone(), value))
+    };
+    chain.values.iter().filter_map(minimum).collect()
 }
 
 /// Returns the longest delay of a device, if the release counts it against the timeout.
@@ -229,9 +309,9 @@ pub(crate) fn chain_name(cluster: &Cluster<'_>, recommended: &'static str) -> Op
     let name = match recommended {
         "totem.token" => "token",
         "totem.consensus" => "consensus",
-        "stonith-timeout" | "stonith-watchdog-timeout" => cluster
-            .option(recommended)
-            .map_or(recommended, |it| it.name),
+        "stonith-timeout" | "stonith-watchdog-timeout" => {
+            effective_option_name(cluster, recommended)
+        }
         _ => return None,
     };
     Some(quote_value(name))

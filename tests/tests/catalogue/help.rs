@@ -79,6 +79,20 @@ fn disagreement(advice: &str, command: &str) -> Option<&'static str> {
         .then_some("the command lacks that name or value")
 }
 
+/// Returns whether the advice asks to change a setting before its last step, and the command does not.
+fn skipped_step(advice: &str, command: &str) -> Option<&'static str> {
+    let (earlier, _) = [", and set ", " then "]
+        .iter()
+        .find_map(|joint| advice.rsplit_once(joint))?;
+    let settings = ["set `", "raise `", "add `", "use `"]
+        .iter()
+        .flat_map(|verb| earlier.split(verb).skip(1));
+    let mut names = settings.filter_map(|rest| rest.split(['`', '=']).next());
+    names
+        .any(|name| !has(command, name))
+        .then_some("the command skips an earlier step")
+}
+
 /// Returns whether a command has a name, a value or the whole of `name=value`.
 fn has(command: &str, requested: &str) -> bool {
     let [command, requested] = [command, requested].map(|it| it.replace(['"', '\''], ""));
@@ -126,7 +140,9 @@ fn commands_do_what_their_help_advises() {
             let helps = report.findings().filter_map(|it| it.help.as_deref());
             for (words, command) in helps.filter_map(|it| it.split_once('\n')) {
                 let advice = words.split(" (this ").next().unwrap_or(words);
-                let reason = disagreement(advice, command.trim_matches('`'));
+                let command = command.trim_matches('`');
+                let reason =
+                    disagreement(advice, command).or_else(|| skipped_step(advice, command));
                 wrong.extend(reason.map(|it| format!("{}: {it}: {advice} {command}", rule.id)));
                 checked += 1;
             }

@@ -210,7 +210,7 @@ pub(in crate::cli) struct InitArgs {
 }
 
 /// Which cluster a command is about.
-#[derive(Debug, clap::Args)]
+#[derive(Debug, Clone, clap::Args)]
 pub(in crate::cli) struct ClusterArgs {
     /// The CIB, a folder that contains it, or a support archive; `-` reads standard input
     #[arg(value_name = "PATH", required_unless_present = "live")]

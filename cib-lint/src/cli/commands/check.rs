@@ -14,7 +14,7 @@ use reports::{cluster_reports, write_reports};
 use super::coverage::Coverage;
 use super::fix;
 use crate::cli::args::{Color, Format, LintArgs};
-use crate::cli::input::{self, Input, InputError, InputFile, Inputs};
+use crate::cli::input::{self, Input, InputError, InputFile, Inputs, fencing_history};
 use crate::cli::output::{self, ReportData, Stream, overwrite};
 use crate::cli::results::lint_all;
 use crate::cli::settings::scope::{self, ClusterJob};
@@ -31,6 +31,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     overwrite::check_read_files(&args.report.output, &inputs.paths())?;
     let mut args = args.clone();
     args.settings.agents.shipped = std::mem::take(&mut inputs.agents);
+    args.settings.fencer = fencing_history::of_inputs(&inputs);
     let coverage = Coverage::new(&inputs);
     let mut not_checked = inputs.not_checked();
     let (scopes, jobs) = scope::assign(&args, inputs.clusters)?;

@@ -8,7 +8,7 @@ use clap::ValueEnum;
 use crate::cli::args::ClusterArgs;
 use crate::cli::args::report::ReportArgs;
 use crate::cli::args::{Color, SettingsArgs};
-use crate::cli::input::Inputs;
+use crate::cli::input::{Inputs, fencing_history};
 use crate::cli::output::{Stream, overwrite};
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR, input, output};
@@ -37,7 +37,9 @@ pub(super) fn run_with_settings(
     if !inputs.is_complete() {
         return Ok(EXIT_ERROR);
     }
-    load(args, inputs, |project, not_checked, scope| {
+    let mut args = args.clone();
+    args.settings.fencer = fencing_history::of_inputs(&inputs);
+    load(&args, inputs, |project, not_checked, scope| {
         Ok(exit_status(
             report(project, not_checked, scope)?,
             &project.unread,

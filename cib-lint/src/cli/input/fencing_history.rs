@@ -4,10 +4,13 @@ use std::path::Path;
 use std::time::Duration;
 
 use cib_model::cluster::FencingHistory;
+use cib_model::internal::nodes_awaiting_fencing;
+use cib_model::{Cluster, SourceFile, parse};
 
-use super::Input;
+use super::{Input, Inputs};
 use crate::cli::CommandResult;
 use crate::input;
+use crate::linter::config::FencerAnswer;
 use crate::system::identity;
 use crate::system::process;
 use crate::text::sanitize::plain;
@@ -34,4 +37,30 @@ pub(in crate::cli) fn from_cluster() -> Option<Result<FencingHistory, String>> {
         let history = FencingHistory::parse(&String::from_utf8_lossy(&answer.stdout));
         history.ok_or_else(|| "reports an error".to_owned())
     })
+}
+
+/// Returns the history that belongs to the only cluster of the inputs: from its archive, or from the running fencer if a
+/// node waits to be fenced.
+pub(in crate::cli) fn of_inputs(inputs: &Inputs) -> FencerAnswer {
+    let [files] = &inputs.clusters[..] else {
+        return FencerAnswer::NotAsked;
+    };
+    if let Some(history) = &inputs.fencing_history {
+        return FencerAnswer::History(history.clone());
+    }
+
+    let mut live = files.iter().filter(|file| file.input == Input::Live);
+    if !live.any(|file| awaits_fencing(&file.source)) {
+        return FencerAnswer::NotAsked;
+    }
+    match from_cluster() {
+        Some(Ok(history)) => FencerAnswer::History(history),
+        Some(Err(_)) => FencerAnswer::Unreadable,
+        None => FencerAnswer::NotAsked,
+    }
+}
+
+fn awaits_fencing(source: &SourceFile) -> bool {
+    parse(source)
+        .is_ok_and(|parsed| !nodes_awaiting_fencing(&Cluster::new(&parsed, None)).is_empty())
 }

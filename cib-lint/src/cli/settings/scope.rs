@@ -204,6 +204,7 @@ fn with_flags<'r>(
         shipped_agents: args.settings.agents.shipped.clone(),
         drill: args.drill,
         is_live: args.live,
+        fencer: args.settings.fencer.clone(),
         rules: select::rules(args, &config.checks),
         selected: args.select.clone(),
         severities: [config.severities, args.severity.clone()].concat(),

@@ -8,7 +8,9 @@ use cib_model::internal::{Quorum, QuorumAid, is_blocked_by_wait_for_all, voting_
 use cib_model::text::quote_value;
 
 use super::NodeSummary;
+use super::verdict::failed_starts;
 use crate::report::core_outcome::CoreOutcome;
+use crate::report::not_checked::unjudged::list;
 use crate::text::phrases::count;
 
 /// Counts the nodes that can be fenced, and states what is assumed, or else which node of a pair survives a split.
@@ -44,6 +46,9 @@ pub(super) fn fencing(
         assumptions.push("different total priorities on the nodes");
     }
 
+    let repair = repair_of_failed_starts(cluster);
+    assumptions.extend(repair.as_deref());
+
     // The line has room for one addition, and an assumption matters more.
     if assumptions.is_empty()
         && let Some(survivor) = describe_survivor(cluster, quorum)
@@ -58,6 +63,16 @@ pub(super) fn fencing(
         outcome.set_condition(format!("assumes {}", assumptions.join(", and ")));
     }
     outcome
+}
+
+/// Returns what a pass assumes if the status section has devices that failed to start, as a phrase that can follow "assumes".
+fn repair_of_failed_starts(cluster: &Cluster<'_>) -> Option<String> {
+    let devices: BTreeSet<_> = failed_starts(cluster)
+        .into_keys()
+        .map(str::to_owned)
+        .collect();
+    (!devices.is_empty())
+        .then(|| format!("that the failed start of {} is repaired", list(&devices)))
 }
 
 fn describe_condition(condition: TargetCondition) -> &'static str {
@@ -126,7 +141,9 @@ pub(super) fn connections(cluster: &Cluster<'_>, devices: &[&FenceDevice<'_>]) -
     let mut settings = devices
         .iter()
         .flat_map(|device| cluster.parameters_of(device));
-    if settings.any(|setting| setting.is_hidden() && !setting.name.starts_with("pcmk_")) {
+    if let Some(repair) = repair_of_failed_starts(cluster) {
+        outcome.set_condition(format!("assumes {repair}"));
+    } else if settings.any(|setting| setting.is_hidden() && !setting.name.starts_with("pcmk_")) {
         outcome.set_condition("hidden passwords were not checked".to_owned());
     }
     outcome

@@ -144,6 +144,10 @@ fn self_fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> CoreOutcome {
     if let Some(reason) = without_devices(cluster) {
         return reason.into();
     }
+    if let Some(device) = device_that_logs_in_to_target(cluster).filter(|_| !cluster.has_one_node())
+    {
+        return CoreOutcome::about_device(Reason::NeedsTarget, device);
+    }
     if !cluster.knows_constraints() {
         return Reason::Excerpt.into();
     }
@@ -159,6 +163,16 @@ fn self_fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> CoreOutcome {
         return Reason::TooLarge.into();
     }
     evidence::self_fencing(cluster)
+}
+
+/// Returns a device that fences a node by running a command on it.
+fn device_that_logs_in_to_target<'c>(cluster: &Cluster<'c>) -> Option<&'c str> {
+    let mut devices = cluster.fence_devices().iter();
+    let device = devices.find(|device| {
+        matches!(device.agent(), "external/ssh" | "ssh")
+            && cluster.is_stopped(&device.resource).is_none()
+    })?;
+    Some(device.id())
 }
 
 /// Returns whether the constraints of a device may tie it to its target, and the file does not show that.

@@ -20,7 +20,7 @@ use cib_model::text::{quote_value, truncated_list};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use findings::FencingFindings;
-pub(in crate::linter) use judge::Judge;
+pub(in crate::linter) use judge::{Judge, failed_starts};
 
 use crate::report::core_outcome::CoreOutcome;
 

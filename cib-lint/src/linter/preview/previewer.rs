@@ -54,11 +54,19 @@ impl<'p, 'c> Previewer<'p, 'c> {
             }
             _ => proposal.changes.clone(),
         };
-        let mut command = self.commands.of(&changes).filter(|_| !proposal.is_rejected);
+        let has_command = !proposal.is_rejected && !proposal.has_first_step;
+        let mut command = self.commands.of(&changes).filter(|_| has_command);
         let is_runnable = command.is_some() && language != Language::Xml;
         let mut effect = match safe_fix {
             _ if is_runnable => Some(self.preview(&changes, None, Some(severity))),
             Some(fix) => Some(self.preview(&changes, Some(&fix.edits), None)),
+            // `verify_fixes` tries the other fixes. An info is not worth a simulation.
+            None if proposal.fix.is_none()
+                && !proposal.is_rejected
+                && severity > Severity::Info =>
+            {
+                self.outage(&changes)
+            }
             None => None,
         };
         let mut is_unsafe = false;
@@ -123,6 +131,15 @@ impl<'p, 'c> Previewer<'p, 'c> {
         edits
             .and_then(|edits| original.try_edits(&edits, judge))
             .unwrap_or_else(|| implied.because(INCOMPLETE))
+    }
+
+    /// Returns the services that changes without a command would stop, as far as the budget lets a simulation show.
+    fn outage(&mut self, changes: &[Change]) -> Option<Effect> {
+        self.implied(changes).summary?;
+        let effect = self.preview(changes, None, None);
+        effect
+            .is_simulated()
+            .then(|| effect.of_stopped_services())?
     }
 
     fn implied(&self, changes: &[Change]) -> Effect {

@@ -8,7 +8,7 @@ use cib_model::facts::{self, Platform};
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::internal::{
     Quorum, assumes_current_glib, assumption, depends_on_time_zone, fencing_members,
-    hides_set_order, lacks_quorum, sets_up_cluster, status_line,
+    hides_set_order, lacks_quorum, lacks_sbd_devices, sets_up_cluster, status_line,
 };
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::DateTime;
@@ -94,6 +94,25 @@ pub(crate) fn plug_order(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked
         list(&names)
     );
     let help = "use `--platform`, or move the plug into `pcmk_host_map`";
+    Some(entry(file, cluster, Cause::Assumed, message, help).about(Topic::Fencing))
+}
+
+/// Returns an entry for the `fence_sbd` devices that work only with a new agent, on an unknown system.
+pub(crate) fn sbd_devices(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    let devices = cluster.fence_devices().iter();
+    let names: BTreeSet<_> = devices
+        .filter(|device| lacks_sbd_devices(cluster, &device.resource).is_none())
+        .map(|device| device.id().to_owned())
+        .collect();
+    if names.is_empty() {
+        return None;
+    }
+
+    let message = format!(
+        "`fence_sbd` reads `SBD_DEVICE`, as in fence-agents 4.17 and on SLES 16: otherwise, {} cannot fence without `devices`",
+        list(&names)
+    );
+    let help = "set `devices`, or check with `--installed-agents` on a node";
     Some(entry(file, cluster, Cause::Assumed, message, help).about(Topic::Fencing))
 }
 

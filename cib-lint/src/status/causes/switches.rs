@@ -11,7 +11,7 @@ use super::{Explanation, Investigator, Subject};
 use crate::status::Cause;
 use crate::status::remedy::Remedy;
 use crate::status::snapshot::Service;
-use crate::status::wording::source;
+use crate::status::wording::{names, source};
 
 impl<'v> Investigator<'_, 'v> {
     /// Returns a setting as a source, such as " (`target-role`, line 12)", and its line.
@@ -120,12 +120,12 @@ impl<'v> Investigator<'_, 'v> {
             .certain_meta(service.resource, "requires");
         let is_exempt = requires.is_some_and(|it| it.value.as_str() == "nothing");
         (self.snapshot.lacks_quorum() && !is_exempt).then(|| {
-            Explanation::new(
-                Cause::Quorum,
-                "the cluster has no quorum",
-                "it needs quorum",
-            )
-            .caused_by(Subject::Cluster)
+            let message = match &self.snapshot.unreachable_nodes()[..] {
+                [] => "it needs quorum".to_owned(),
+                others => format!("it needs quorum, and may be running on {}", names(others)),
+            };
+            Explanation::new(Cause::Quorum, "the cluster has no quorum", message)
+                .caused_by(Subject::Cluster)
         })
     }
 

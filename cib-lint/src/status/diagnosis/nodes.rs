@@ -1,7 +1,6 @@
 //! The states of the cluster and its nodes: lost quorum, pending fencing, and the services on a lost node.
 
 use cib_model::cluster::{ActiveInstance, ClusterNode, NodeCondition, NodeKind};
-use cib_model::internal::cannot_join;
 use cib_model::text::quote_value;
 use cib_model::value::Role;
 use cib_rules::internal::wait_for_all_advice;
@@ -20,20 +19,7 @@ impl<'v> Investigator<'_, 'v> {
             return None;
         }
 
-        let missing: Vec<_> = self
-            .snapshot
-            .nodes
-            .iter()
-            .filter(|(node, condition)| {
-                node.kind == NodeKind::Member
-                    && matches!(
-                        condition,
-                        NodeCondition::Offline | NodeCondition::Unclean(_)
-                    )
-            })
-            .map(|(node, _)| &*node.name)
-            .filter(|name| !cannot_join(self.snapshot.cluster, name))
-            .collect();
+        let missing = self.snapshot.unreachable_nodes();
         let consequence = "without quorum, Pacemaker starts no resource";
         let check = "check the network and the votes with `corosync-quorumtool -s`";
         let (message, remedy) = if missing.is_empty() {
@@ -44,7 +30,7 @@ impl<'v> Investigator<'_, 'v> {
             let mut effect = format!("if the cluster already runs there, {check}");
             if let Some(otherwise) = wait_for_all_advice(self.snapshot.cluster) {
                 cause += ", and `wait_for_all` withholds quorum until all nodes have joined";
-                effect = format!("{otherwise}; {effect}");
+                effect = format!("{effect}; {otherwise}");
             }
             remedy.effect = Some(effect);
             (format!("{cause}; {consequence}"), remedy)
@@ -155,8 +141,13 @@ impl<'v> Investigator<'_, 'v> {
                 Some(NodeCondition::Unclean(_))
             )
         {
-            let message =
-                format!("it {verb} on {place}, and is recovered only after {name} is fenced");
+            let message = if self.snapshot.unreachable_nodes().contains(&node) {
+                format!(
+                    "it {verb} on {place}, and may still run there; this partition recovers it only after {name} is fenced"
+                )
+            } else {
+                format!("it {verb} on {place}, and is recovered only after {name} is fenced")
+            };
             let explanation = Explanation::new(Cause::Fencing, format!("{name} is lost"), message);
             let origin = Subject::Node(node.to_owned());
             return (State::Lost, explanation.caused_by(origin));

@@ -245,7 +245,7 @@ fn lone_node_is_told_about_wait_for_all() {
             let report = run_live(&sandbox, &[command, "--format=json"], &[]).stdout;
             assert_eq!(report.contains(CANCEL), is_advised, "{report}");
             assert_eq!(
-                report.contains("make sure that fencing works"),
+                report.contains("Pacemaker then fences `n2`"),
                 is_fenced,
                 "{report}"
             );
@@ -260,6 +260,150 @@ fn lone_node_is_told_about_wait_for_all() {
             "{}",
             report.stdout
         );
+    }
+}
+
+#[test]
+fn node_without_quorum_first_doubts_that_its_peer_is_off() {
+    const WARNING: &str =
+        "`n2` may still be running the services: first check its console and the network";
+    const OFFLINE: &str = r#"<node_state id="2" uname="n2" in_ccm="false" crmd="offline" join="down" expected="down"/>"#;
+    let unseen = crate::support::running_cib::running("primitive vip Dummy\n", &[("n1", "")]);
+    let offline = unseen.replace("</status>", &format!("{OFFLINE}</status>"));
+    let lost = offline.replace(r#"expected="down""#, r#"expected="member""#);
+
+    for (quorum, flags) in [(TWO_NODE, "2Node WaitForAll"), (DEVICE, "Qdevice")] {
+        let sandbox = node(quorum, &votes(2, flags, "1 1 n1 (local)"));
+        let json = |command| -> serde_json::Value {
+            serde_json::from_str(&run_live(&sandbox, &[command, "--format=json"], &[]).stdout)
+                .unwrap()
+        };
+        for cib in [&unseen, &offline, &lost] {
+            sandbox.write(
+                "live.txt",
+                cib.replace(r#"have-quorum="1""#, r#"have-quorum="0""#),
+            );
+            let lint = json("check");
+            let mut findings = lint["findings"].as_array().unwrap().clone();
+            findings.retain(|it| {
+                ["quorum-lost", "node-unclean", "node-offline"]
+                    .contains(&it["rule"].as_str().unwrap())
+            });
+            assert_eq!(findings.len(), 2, "{lint}");
+            for help in findings.iter().map(|it| it["help"].as_str().unwrap()) {
+                assert!(help.starts_with(WARNING), "{help}");
+                let is_harmful =
+                    |step: &&str| step.contains("cancel_wait") || step.contains("--confirm");
+                let mut harmful = help.split("; ").filter(is_harmful);
+                assert!(
+                    harmful.all(|step| step.starts_with("only if you find `n2` off")),
+                    "{help}"
+                );
+            }
+
+            assert!(json("status").to_string().contains(WARNING));
+            let status = run_live(&sandbox, &["status"], &[]).stdout;
+            assert!(
+                status.starts_with("1 of 1 service does not run on n1: "),
+                "{status}"
+            );
+            assert!(
+                status.contains("NOT HERE") && !status.contains("DOWN"),
+                "{status}"
+            );
+
+            // With quorum, no other partition can serve.
+            sandbox.write("live.txt", cib);
+            for command in ["check", "status"] {
+                assert!(!json(command).to_string().contains("may still be running"));
+            }
+        }
+    }
+}
+
+#[test]
+fn failed_fencing_counts_only_while_the_node_waits() {
+    const FAILED: &str = r#"status="failed" completed="2026-06-01 10:00:10Z""#;
+    const SUCCEEDED: &str = r#"status="success" completed="2026-06-01 10:00:20Z""#;
+    const PENDING: &str = r#"status="pending""#;
+    const ONLINE: &str =
+        r#"uname="n2" in_ccm="true" crmd="online" join="member" expected="member""#;
+    let online = crate::support::running_cib::running(
+        "primitive vip Dummy\n",
+        &[("n1", "sbd"), ("n2", "vip")],
+    );
+    let lost = online.replace(
+        ONLINE,
+        r#"uname="n2" in_ccm="false" crmd="offline" join="down" expected="member""#,
+    );
+    let fenced = crate::support::running_cib::running("", &[("n1", "sbd"), ("n2", "")]).replace(
+        ONLINE,
+        r#"uname="n2" in_ccm="false" crmd="offline" join="down" expected="down""#,
+    );
+    let failed_stop = online.replace(
+        r#"vip_start_0" operation="start" call-id="2" rc-code="0""#,
+        r#"vip_stop_0" operation="stop" call-id="2" rc-code="1""#,
+    );
+    // The node has started a service one day after the failed attempt.
+    let lost_again = lost.replace(
+        r#"vip_start_0" operation="start""#,
+        r#"vip_start_0" operation="start" last-rc-change="1780394400""#,
+    );
+
+    let sandbox = node(TWO_NODE, &votes(2, "2Node Quorate WaitForAll", PAIR));
+    let verdicts = || {
+        let lint: serde_json::Value =
+            serde_json::from_str(&run_live(&sandbox, &["--format=json"], &[]).stdout).unwrap();
+        (
+            lint["core_checks"][0]["result"].clone(),
+            run_live(&sandbox, &["fencing"], &[]),
+        )
+    };
+
+    // The stand-in for `stonith_admin` fails.
+    sandbox.write("live.txt", &lost);
+    let (result, report) = verdicts();
+    assert_eq!(
+        (result.as_str(), report.code),
+        (Some("not-checked"), 0),
+        "{report:?}"
+    );
+
+    for (cib, attempts, is_broken) in [
+        (&lost, &[FAILED][..], true),
+        (&lost, &[PENDING, FAILED], true),
+        (&failed_stop, &[FAILED], true),
+        (&lost, &[PENDING], false),
+        (&lost_again, &[PENDING, FAILED], false),
+        (&lost, &[PENDING, SUCCEEDED, FAILED], false),
+        (&online, &[FAILED], false),
+        (&fenced, &[FAILED], false),
+    ] {
+        let events = attempts
+            .iter()
+            .map(|attempt| format!(r#"<fence_event action="reboot" target="n2" {attempt}/>"#));
+        let history = format!(
+            "<pacemaker-result>{}</pacemaker-result>",
+            events.collect::<String>()
+        );
+        sandbox.write("stonith_admin", format!("#!/bin/sh\necho '{history}'\n"));
+        sandbox.write("live.txt", cib);
+
+        let (result, report) = verdicts();
+        assert_eq!(
+            result,
+            if is_broken { "failed" } else { "passed" },
+            "{attempts:?}"
+        );
+        assert_eq!(report.code, i32::from(is_broken), "{report:?}");
+        assert_eq!(report.stdout.contains("--probe"), is_broken, "{report:?}");
+        for command in ["check", "status"].into_iter().filter(|_| is_broken) {
+            let report = run_live(&sandbox, &[command, "--format=json"], &[]).stdout;
+            assert!(
+                report.contains("cib-lint fencing --live --probe"),
+                "{report}"
+            );
+        }
     }
 }
 
@@ -287,6 +431,22 @@ fn lone_node_confirms_a_peer_without_fencing() {
                 "{report}"
             );
         }
+    }
+}
+
+#[test]
+fn saved_start_failure_qualifies_the_passed_lines() {
+    const DEVICE: &str = "primitive xvm stonith:fence_xvm params pcmk_host_list=n1,n2\n";
+    for (state, lines) in [("xvm!", 2), ("xvm", 0)] {
+        let cib = crate::support::running_cib::running(DEVICE, &[("n1", state), ("n2", "sbd")]);
+        let log = Sandbox::new(&[("cib.xml", cib.as_bytes())])
+            .run(&["cib.xml"])
+            .stderr;
+        assert_eq!(
+            log.matches("the failed start of `xvm` is repaired").count(),
+            lines,
+            "{log}"
+        );
     }
 }
 

@@ -41,7 +41,7 @@ fn sbd_without_disk_resets_the_survivor() {
         .run(&["--format=json", "cib.crm", "corosync.conf", "sbd"])
         .stdout;
     assert!(
-        text.contains("or higher; then copy corosync.conf to all nodes, and restart"),
+        text.contains("or more on every node); then copy corosync.conf to all nodes, and restart"),
         "{text}"
     );
 

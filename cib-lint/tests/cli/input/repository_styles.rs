@@ -4,7 +4,7 @@ use crate::support::sandbox::Sandbox;
 
 const DISABLE: &str = "pcs property set stonith-enabled=false";
 const WHOLE: &str =
-    "node 1: a\nnode 2: b\nnode 3: c\nprimitive sbd stonith:fence_sbd op monitor interval=60
+    "node 1: a\nnode 2: b\nnode 3: c\nprimitive sbd stonith:fence_sbd params devices=/dev/mapper/sbd op monitor interval=60
 primitive vip IPaddr2 params ip=192.0.2.20 op monitor interval=20
 property cib-bootstrap-options: cluster-infrastructure=corosync dc-version=2.1.5\n";
 

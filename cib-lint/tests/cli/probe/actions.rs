@@ -115,6 +115,10 @@ fn valid_parameters(agent: &Agent, number: usize) -> Vec<(String, String)> {
         _ => "2",
     };
     parameters.push(("pcmk_host_map".to_owned(), format!("node2:{plug}")));
+    // The metadata of newer releases does not require it.
+    if agent.kind() == "fence_sbd" {
+        parameters.push(("devices".to_owned(), "/dev/mapper/sbd".to_owned()));
+    }
     parameters
 }
 

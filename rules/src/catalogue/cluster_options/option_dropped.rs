@@ -3,7 +3,7 @@
 use cib_model::Version;
 use cib_model::analysis::UpgradeEffect;
 
-use crate::finding::{Finding, Subject, removal_help};
+use crate::finding::{Finding, Subject};
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -82,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::new(subject, option.name.span(), message)
                 .severity(severity)
-                .help(removal_help(option.name.as_str(), option.retired.instead))
+                .removal_help(option.name.as_str(), option.retired.instead)
                 .fix(Fix::new(Safety::Unsafe, format!("remove {old}"), edits)),
         );
     }

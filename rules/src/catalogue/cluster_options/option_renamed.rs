@@ -2,9 +2,12 @@
 
 use cib_model::analysis::{RetiredOption, UpgradeEffect};
 use cib_model::cib::NvPair;
+use cib_model::value::Duration;
 use cib_model::{Version, facts};
 
 use crate::prelude::*;
+use crate::shared::timeouts::TimeoutAdvice;
+use crate::shared::watchdog::watchdog_option;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-renamed",
@@ -134,7 +137,15 @@ fn finding(cx: &Context<'_>, option: &RetiredOption<'_>, new: &str) -> Finding {
     if let Some(name) = overtaken.and_then(|pair| pair.name.as_ref()) {
         finding = finding.related(name.span(), "this value is used until the upgrade");
     }
-    add_help_and_fix(cx, option, new, finding)
+    // A command would bring back today's value after the user has raised it, and Pacemaker would exit.
+    let must_be_raised = new == "fencing-watchdog-timeout" && {
+        let name = watchdog_option(cx.cluster);
+        let least = Duration::from_seconds(0);
+        let timeouts = TimeoutAdvice::new(cx);
+        let mut values = timeouts.chain.values.iter();
+        values.any(|it| it.name == name && timeouts.value(&name, least) > it.value)
+    };
+    add_help_and_fix(cx, option, new, finding).after_first_step(must_be_raised)
 }
 
 /// Returns the pair with the new name, if it follows the old name in the same set.

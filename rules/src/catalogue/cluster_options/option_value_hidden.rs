@@ -96,10 +96,15 @@ fn check(cx: &mut Context<'_>) {
             ),
             (true, false) => format!("{what} has no effect: the set {} wins", quote_value(id)),
         };
+        let help = if is_same_name {
+            format!("keep only one value of {name}")
+        } else {
+            format!("keep only one value, as {}", quote_value(winner.name))
+        };
         cx.report(
             Finding::for_option(&value.setting, message)
                 .related(winner.value.span(), "this value is used")
-                .help(format!("keep only one value of {name}")),
+                .help(help),
         );
     }
 }

@@ -3,6 +3,7 @@
 use cib_model::change::ChangeTarget;
 use cib_model::cib::Attr;
 use cib_model::facts::Topic;
+use cib_model::internal::effective_option_name;
 use cib_model::{Cluster, Span};
 
 use crate::prelude::*;
@@ -74,7 +75,8 @@ fn check(cx: &mut Context<'_>) {
         let recommended = advice.row.name;
         let setting = cluster.option(recommended);
         let setting = setting.or_else(|| cluster.private_option(recommended));
-        let name = setting.map_or(recommended, |it| it.name);
+        let name =
+            setting.map_or_else(|| effective_option_name(cluster, recommended), |it| it.name);
         let timeout = chain_name(cluster, recommended);
         if let Some(timeout) = &timeout {
             advice.raised = timeouts.above_recommended(timeout).map(|it| it.to_string());
@@ -93,11 +95,12 @@ fn check(cx: &mut Context<'_>) {
         };
         let change = advice.change(ChangeTarget::ClusterOptions, name);
         cx.report(match timeout {
-            // `timeout-chain-broken` has the fix for a timeout that is too short for the chain too.
-            Some(timeout) => {
+            Some(timeout) if timeouts.has_first_steps(&timeout) => {
                 finding.help = finding.help.map(|own| timeouts.help(&timeout, own));
-                finding.fix_if(timeouts.is_independent(&timeout), change)
+                finding
             }
+            // `timeout-chain-broken` has the fix for a timeout that is too short for the chain too.
+            Some(timeout) => finding.fix_if(timeouts.is_independent(&timeout), change),
             // Enabling fencing is a decision.
             None => finding.fix_if(recommended != "stonith-enabled", change),
         });

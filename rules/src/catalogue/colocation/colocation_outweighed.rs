@@ -142,7 +142,10 @@ fn follower_stickiness<'c>(cluster: &Cluster<'c>, of: &ClusterResource<'c>) -> O
     {
         return None;
     }
+    total_stickiness(cluster, of)
+}
 
+fn total_stickiness<'c>(cluster: &Cluster<'c>, of: &ClusterResource<'c>) -> Option<Score> {
     let members = cluster.primitives_within(of).into_iter();
     let scores = members.filter_map(|member| {
         Score::read(
@@ -209,7 +212,7 @@ fn check_negative_scores(cx: &mut Context<'_>) {
                 && is_true_for_all_scores(&drill, &event, are_together)
         });
         if let Some(node) = event {
-            cx.report(finding(&pair, node));
+            cx.report(finding(&pair, node).help(negative_score_help(cluster, &pair)));
         }
     }
 }
@@ -245,5 +248,26 @@ fn finding(pair: &ColocatedPair<'_, '_>, node: &str) -> Finding {
         score.map_or_else(|| quote_value(id), |it| quote_value(it.as_str()))
     );
     Finding::new(Subject::new("rsc_colocation", id), place, message)
-        .help("use a score that outweighs the stickiness, such as `-5000` for a stickiness of 1000; nothing outweighs `INFINITY`")
+}
+
+fn negative_score_help<'c>(cluster: &Cluster<'c>, pair: &ColocatedPair<'_, 'c>) -> String {
+    let ends = [pair.dependent.resource, pair.primary.resource];
+    let sums = ends.map(|end| total_stickiness(cluster, &cluster.outermost(end)));
+    let weight = pair.score.map_or(0, |score| score.number().abs());
+    let Some(stickiness) = sums
+        .into_iter()
+        .flatten()
+        .max()
+        .filter(|it| it.number() >= weight)
+    else {
+        return "use a score that outweighs the stickiness and the location scores together, or lower those".to_owned();
+    };
+
+    let doubled = stickiness.plus(stickiness);
+    if doubled == Score::INFINITY {
+        return format!(
+            "lower the stickiness of {stickiness}, which leaves no room for a finite score that outweighs it"
+        );
+    }
+    format!("use a score that outweighs the stickiness of {stickiness}, such as `-{doubled}`")
 }

@@ -13,7 +13,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker takes the name from corosync.conf only if `cluster-name` is not set in the \
           CIB. With two names, alerts, rules and agents use one, while the quorum device and file \
           systems such as GFS2 use the other. Or the two files belong to different clusters.",
-    remedy: "Write the same name in both files.",
+    remedy: "Set `cluster-name` in the CIB to the name in corosync.conf. That needs no restart, while a new name in \
+          corosync.conf needs a stop of the whole cluster.",
     references: &[references::COROSYNC_CONF, references::CLUSTER_OPTIONS],
     bad: &[Example::with_files(
         "Different names",
@@ -76,6 +77,9 @@ fn check(cx: &mut Context<'_>) {
     cx.report(
         Finding::for_option(&setting, message)
             .related_in(conf.file, entry.value_span, "the name in corosync.conf")
-            .help("write the same name in both files"),
+            .help(format!(
+                "if both files are from one cluster, set `cluster-name` in the CIB to {}, which needs no restart",
+                quote_value(entry.value)
+            )),
     );
 }

@@ -94,7 +94,11 @@ fn check(cx: &mut Context<'_>) {
         if let Some(written) = written {
             finding = finding.related(written.value_span, "the allowed IP version");
         }
-        cx.report(finding);
+        cx.report(
+            finding
+                .edits_settings(&["totem.ip_version"])
+                .may_concern_one_node(),
+        );
     }
 }
 

@@ -73,7 +73,9 @@ fn check(cx: &mut Context<'_>) {
             );
             cx.report(
                 Finding::for_corosync_key(conf, entry, message)
-                    .help(format!("remove {}", quote_value(entry.key))),
+                    .help(format!("remove {}", quote_value(entry.key)))
+                    // The line has no effect.
+                    .edits_settings(&[]),
             );
         }
     }

@@ -67,7 +67,9 @@ fn check(cx: &mut Context<'_>) {
         let (cipher, hash) = conf.crypto();
         let value = |key: &str| conf.value(&format!("totem.{key}"));
         let finding = |entry, message: &str, help: &str| {
-            Finding::for_corosync_value(conf, entry, message).help(help)
+            Finding::for_corosync_value(conf, entry, message)
+                .help(help)
+                .may_concern_one_node()
         };
         if cipher != "none" && hash == "none" {
             let Some(entry) = value("crypto_hash").or_else(|| value("crypto_cipher")) else {

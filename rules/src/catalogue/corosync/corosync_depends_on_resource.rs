@@ -91,10 +91,14 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(key),
                     describe_need(need)
                 );
-                Finding::for_corosync_setting(need.file, key, need.span, message).help(format!(
+                let help = format!(
                     "copy the file to a local disk on every node, and point {} to it",
                     quote_value(key)
-                ))
+                );
+                // Only the path of a key changes, and not the key.
+                Finding::for_corosync_setting(need.file, key, need.span, message)
+                    .help(help)
+                    .edits_settings(&[])
             }
             _ => continue,
         };

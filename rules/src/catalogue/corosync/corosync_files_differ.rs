@@ -20,7 +20,8 @@ pub(crate) const RULE: Rule = Rule {
           undefined: if nodes count different votes, both partitions can have quorum after a \
           split. Corosync does not compare the files. The usual cause is a change that was not \
           copied to all nodes.",
-    remedy: "Copy the correct file to all nodes.",
+    remedy: "Copy the correct file to all nodes. If only one node differs from the running nodes, only that node needs \
+          a restart.",
     references: &[references::COROSYNC_CONF, references::VOTEQUORUM],
     bad: &[Example::with_files(
         "Different token timeouts",
@@ -96,7 +97,7 @@ fn check(cx: &mut Context<'_>) {
                     name
                 });
             }
-            cx.report(finding.edits_votes(&settings));
+            cx.report(finding.edits_settings(&settings).may_concern_one_node());
         }
     }
 }

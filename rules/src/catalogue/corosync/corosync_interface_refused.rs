@@ -105,7 +105,7 @@ fn check(cx: &mut Context<'_>) {
         }
 
         if let (Transport::Udp, Some(finding)) = (transport, check_multicast(conf)) {
-            cx.report(finding);
+            cx.report(finding.may_concern_one_node());
         }
     }
 }

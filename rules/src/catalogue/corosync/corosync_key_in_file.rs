@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
           every support report. An attacker who has the key can send messages in the name of any \
           node. The manual page advises against it.",
     remedy: "Remove the key from the file, and create a new one with `corosync-keygen`. It writes \
-          /etc/corosync/authkey, which only root can read.",
+          /etc/corosync/authkey, which only root can read. Replace the key on all nodes while the cluster is stopped.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "The key is in corosync.conf",
@@ -52,7 +52,8 @@ fn check(cx: &mut Context<'_>) {
         if let Some(key) = conf.value("totem.key") {
             let message =
                 "corosync.conf contains the cluster key: all users of the node can read it";
-            let help = "remove `key`, and create a new key with `corosync-keygen`";
+            let help =
+                "remove `key`, create a new key with `corosync-keygen`, and copy it to all nodes";
             cx.report(Finding::for_corosync_key(conf, key, message).help(help));
         }
     }

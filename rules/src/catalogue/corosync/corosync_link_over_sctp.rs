@@ -12,7 +12,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A corosync link uses SCTP, which is deprecated",
     why: "Kronosnet will remove SCTP, and pcs warns about it. SCTP has very few users, and the \
           link does not come up if the kernel module is missing.",
-    remedy: "Remove `knet_transport`: the default is UDP.",
+    remedy: "Remove `knet_transport` on all nodes while the cluster is stopped. The default is UDP.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "A link over SCTP",

@@ -72,6 +72,10 @@ fn check(cx: &mut Context<'_>) {
         };
         let message = "the nodes communicate by multicast or broadcast, which many networks drop";
         let help = "use the transport `knet` (`udpu` with corosync 2) and a `nodelist` with the `name`, `nodeid` and address of each node";
-        cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
+        cx.report(
+            Finding::for_corosync_value(conf, entry, message)
+                .help(help)
+                .edits_settings(&["totem.transport"]),
+        );
     }
 }

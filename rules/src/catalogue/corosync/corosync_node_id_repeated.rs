@@ -84,7 +84,9 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(other.label())
             );
             let mut finding = Finding::for_corosync_node(conf, member, id.value_span, message)
-                .help("give every node a unique `nodeid`");
+                .help("give every node a unique `nodeid`")
+                .edits_settings(&["nodelist.node.nodeid"])
+                .may_concern_one_node();
             if let Some(first) = other.value("nodeid") {
                 finding = finding.related(first.value_span, "also used here");
             }

@@ -92,7 +92,9 @@ fn check(cx: &mut Context<'_>) {
             cx.report(
                 Finding::for_corosync_node(conf, member, name.value_span, message)
                     .related(first.value_span, "also used here")
-                    .help("give every node its own name"),
+                    .help("give every node its own name")
+                    .edits_settings(&["nodelist.node.name"])
+                    .may_concern_one_node(),
             );
         }
     }

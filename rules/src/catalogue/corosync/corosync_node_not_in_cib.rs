@@ -117,7 +117,7 @@ fn check(cx: &mut Context<'_>) {
                 } else {
                     two_node_setting(cluster)
                 };
-                finding = finding.edits_votes(&[setting]);
+                finding = finding.edits_settings(&[setting]);
             }
             cx.report(finding);
         }

@@ -81,7 +81,9 @@ fn check(cx: &mut Context<'_>) {
                 if is_ipv6 { "corosync" } else { "corosync 3" }
             );
             let finding = Finding::for_corosync_node(conf, &member, span, message)
-                .help("set `nodeid` to a unique number, starting at 1");
+                .help("set `nodeid` to a unique number, starting at 1")
+                .edits_settings(&["nodelist.node.nodeid"])
+                .may_concern_one_node();
             if is_ipv6 {
                 cx.report(finding);
             } else {

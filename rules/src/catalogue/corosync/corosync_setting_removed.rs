@@ -1,5 +1,6 @@
 //! `corosync-setting-removed`: settings that corosync no longer supports
 
+use cib_model::corosync::Transport;
 use cib_model::{Version, facts};
 
 use crate::prelude::*;
@@ -117,11 +118,16 @@ fn check(cx: &mut Context<'_>) {
                 message.push_str(", and the section applies to link 0");
                 severity = Severity::Warning;
             }
-            cx.report(
-                Finding::for_corosync_key(conf, entry, message)
-                    .severity(severity)
-                    .help(help),
-            );
+            let finding = Finding::for_corosync_key(conf, entry, message)
+                .severity(severity)
+                .help(help);
+            cx.report(match entry.key {
+                "crypto_type" => finding.edits_settings(&["totem.crypto_cipher"]),
+                "rrp_mode" if conf.transport() != Transport::Knet => {
+                    finding.edits_settings(&["totem.transport"])
+                }
+                _ => finding,
+            });
         }
     }
 }

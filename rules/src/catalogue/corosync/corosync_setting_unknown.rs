@@ -114,6 +114,17 @@ fn unknown_section(conf: &ConfFile<'_>, section: &Section<'_>) -> Option<Finding
     );
     let finding =
         Finding::for_corosync_setting(conf.file, section.path.as_str(), section.span, message);
+    // With the right name, the settings of `interface` take effect.
+    let mut settings = vec![section.path.clone()];
+    if meant == Some("interface") {
+        let own = conf.entries().iter();
+        let own = own.filter(|entry| {
+            conf.section_of(entry)
+                .is_some_and(|it| it.span == section.span)
+        });
+        settings.extend(own.map(|entry| format!("totem.interface.{}", entry.key)));
+    }
+    let finding = finding.edits_settings(&settings.iter().map(String::as_str).collect::<Vec<_>>());
     let is_needed = meant == Some("totem") && conf.section("totem").is_none();
     Some(with_consequence(finding.help(help), is_needed))
 }
@@ -163,7 +174,7 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
     );
     let finding = Finding::for_corosync_key(conf, entry, message)
         .help(help)
-        .edits_votes(meant.as_deref().as_slice())
+        .edits_settings(meant.as_deref().as_slice())
         .severity(severity);
     let is_needed =
         meant.is_some_and(|name| name == "quorum.provider" && conf.value(&name).is_none());

@@ -110,7 +110,12 @@ fn check(cx: &mut Context<'_>) {
             });
         }
 
-        if let Some((_, finding)) = beyond {
+        if let Some((_, mut finding)) = beyond {
+            if last != LAST_LINK {
+                finding = finding
+                    .edits_settings(&["totem.transport"])
+                    .may_concern_one_node();
+            }
             // Without `rrp_mode`, corosync 2 ignores the addresses of a ring that has no `interface`.
             if last == 0 && conf.section("totem.interface").is_some() {
                 cx.report_for_corosync_3(conf, finding);

@@ -17,8 +17,8 @@ pub(crate) const RULE: Rule = Rule {
           configuration and so run commands as root on every node. This is acceptable only on a \
           network without other users.",
     remedy: "Set `crypto_cipher: aes256` and `crypto_hash: sha256`, with the transport `knet`, \
-          and copy the same key to all nodes (`corosync-keygen`). Most builds of corosync 3.1 can reload \
-          this; with older ones, change it while the cluster is stopped.",
+          and copy the same key to all nodes (`corosync-keygen`). Change it on all nodes while the \
+          cluster is stopped: nodes with different settings cannot communicate.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "No encryption",

@@ -125,7 +125,12 @@ fn check_nodes(conf: &ConfFile<'_>, udp: Option<&Entry<'_>>) -> Option<Finding> 
         quote_value(member.label())
     );
     let finding = Finding::for_corosync_node(conf, member, member.span(), message);
-    Some(finding.help(format!("give every node a `{key}`")))
+    let setting = format!("nodelist.node.{key}");
+    Some(
+        finding
+            .help(format!("give every node a `{key}`"))
+            .edits_settings(&[&setting]),
+    )
 }
 
 fn check_crypto(conf: &ConfFile<'_>, udp: Option<&Entry<'_>>) -> Option<Finding> {

@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use cib_model::Version;
 use cib_model::corosync::{Entry, Generation, Transport};
 use cib_model::facts::{CorosyncValue, Otherwise};
-use cib_model::internal::{has_invalid_host, has_invalid_value};
+use cib_model::internal::{corosync_needs_same_value, has_invalid_host, has_invalid_value};
 
 use crate::prelude::*;
 use crate::shared::corosync::{
@@ -88,11 +88,12 @@ fn check(cx: &mut Context<'_>) {
         }
 
         for entry in parsed_addresses(conf) {
-            cx.report_if(text_after_address(conf, entry).or_else(|| invalid_address(conf, entry)));
+            let finding = text_after_address(conf, entry).or_else(|| invalid_address(conf, entry));
+            cx.report_if(finding.map(Finding::may_concern_one_node));
         }
 
         for entry in conf.entries().iter().filter(|entry| !entry.is_hidden()) {
-            cx.report_if(beyond_type(cx, conf, entry));
+            cx.report_if(beyond_type(cx, conf, entry).map(Finding::may_concern_one_node));
         }
 
         // The keywords of corosync 2 are not fully known, so only its numbers are checked.
@@ -135,12 +136,14 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(&entry_path(conf, entry)),
                 quote_value(entry.value)
             );
-            cx.report(
-                Finding::for_corosync_value(conf, entry, message)
-                    .help(allowed_values_help(entry.key, &key.kind))
-                    // No running corosync has loaded this value.
-                    .edits_votes(&[]),
-            );
+            let mut finding = Finding::for_corosync_value(conf, entry, message)
+                .help(allowed_values_help(entry.key, &key.kind))
+                .may_concern_one_node();
+            // No running corosync has loaded this value, so there is nothing to reload.
+            if !corosync_needs_same_value(&entry_path(conf, entry)) {
+                finding = finding.edits_settings(&[]);
+            }
+            cx.report(finding);
         }
     }
 }

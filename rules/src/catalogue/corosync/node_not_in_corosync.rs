@@ -105,7 +105,7 @@ fn check(cx: &mut Context<'_>) {
         let mut finding =
             Finding::new(Subject::new("node", node.name.as_ref()), node.span, message)
                 .help(help)
-                .edits_votes(&[setting]);
+                .edits_settings(&[setting]);
         if let Some(list) = conf.section("nodelist") {
             finding = finding.related_in(conf.file, list.span, "the node is missing here");
         }

@@ -3,7 +3,7 @@
 use cib_model::cib::{Scope, SetKind};
 use cib_model::{Version, facts};
 
-use crate::finding::{Finding, describe_scope, removal_help};
+use crate::finding::{Finding, describe_scope};
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -92,7 +92,7 @@ fn check(cx: &mut Context<'_>) {
             );
             let instead = "set `migration-threshold` to the number of failures after which the resource moves";
             let mut finding = Finding::for_nvset(held, name.span(), message)
-                .help(removal_help(name.as_str(), Some(instead)));
+                .removal_help(name.as_str(), Some(instead));
             let threshold = held.set.pair("migration-threshold");
             let repeated = threshold.and_then(|pair| pair.name.as_ref());
             if let Some(repeated) = repeated.filter(|_| rewritten && first_failure) {
@@ -103,7 +103,8 @@ fn check(cx: &mut Context<'_>) {
                 let mut edits = cx.cluster.edits();
                 edits.set(name, "migration-threshold");
                 edits.set(value, "1");
-                finding = finding.fix(Fix::new(
+                // This does both steps.
+                finding = finding.after_first_step(false).fix(Fix::new(
                     Safety::Unsafe,
                     "write `migration-threshold=\"1\"`",
                     edits,

@@ -5,7 +5,7 @@ use cib_model::analysis::Upgrade;
 use cib_model::cib::{Attr, Scope, SetKind};
 use cib_model::facts::{self, MetaOf, OldMeta};
 
-use crate::finding::{Finding, Subject, describe_scope, removal_help};
+use crate::finding::{Finding, Subject, describe_scope};
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -98,7 +98,7 @@ fn check(cx: &mut Context<'_>) {
             let (severity, message) = severity_and_message(old, &of, upgrade);
             let finding = Finding::for_pair_name(held, pair, message)
                 .severity(severity)
-                .help(removal_help(old.name, old.instead));
+                .removal_help(old.name, old.instead);
             cx.report(finding.fix_by_removing(cx.cluster, pair, Safety::Unsafe));
         }
     }
@@ -124,7 +124,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::new(Subject::new("op", id), attr.name_span(), message)
                 .severity(severity)
-                .help(removal_help(old.name, old.instead))
+                .removal_help(old.name, old.instead)
                 .fix_by_removing_attribute(cx.cluster, attr, Safety::Unsafe),
         );
     }

@@ -116,7 +116,7 @@ fn check(cx: &mut Context<'_>) {
         } else {
             finding
                 .help(format!("remove `expected_votes`{two_node}"))
-                .edits_votes(&[two_node_setting(cx.cluster)])
+                .edits_settings(&[two_node_setting(cx.cluster)])
         };
         if let Some(list) = conf.section("nodelist") {
             finding = finding.related(list.span, "the nodes that corosync counts");

@@ -94,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
                 None => ("if the cluster has two nodes, ", ", whatever the number of nodes"),
             };
             let first = if relies_on_watchdog(cx.cluster) {
-                two_node_advice(cx.cluster)
+                &two_node_advice(cx.cluster)
             } else {
                 "set `two_node: 1` in corosync.conf"
             };

@@ -91,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
                 Finding::for_corosync_value(conf, entry, message)
                     .severity(Severity::Error)
                     .help(help)
-                    .edits_votes(&["quorum.device.votes"]),
+                    .edits_settings(&["quorum.device.votes"]),
             );
         }
         cx.report_if(check_lms(conf));

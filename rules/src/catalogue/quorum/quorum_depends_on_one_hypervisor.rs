@@ -119,7 +119,7 @@ fn check(cx: &mut Context<'_>) {
             Some((file, span)) => finding(&host, guests, Some("the quorum device"))
                 .related_in(file, span, "the quorum device runs here")
                 .help("run `corosync-qnetd` on a machine that hosts no cluster node, and point `host` at it")
-                .edits_votes(&["quorum.device.net.host"]),
+                .edits_settings(&["quorum.device.net.host"]),
 None => finding(&host, guests, None).help(distribution_advice(members.len())),
         });
     }

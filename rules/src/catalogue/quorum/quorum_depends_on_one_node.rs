@@ -126,11 +126,11 @@ fn check_node_votes(
                 "remove `quorum_votes`, and {}",
                 two_node_advice(cx.cluster)
             ))
-            .edits_votes(&[two_node_setting(cx.cluster)])
+            .edits_settings(&[two_node_setting(cx.cluster)])
     } else {
         finding
             .help("remove `quorum_votes` so that every node has one vote")
-            .edits_votes(&["nodelist"])
+            .edits_settings(&["nodelist"])
     })
 }
 
@@ -157,5 +157,5 @@ fn check_auto_tie_breaker(
         two_node_advice(cx.cluster)
     );
     let finding = Finding::for_corosync_value(conf, entry, message).help(help);
-    Some(finding.edits_votes(&["quorum.auto_tie_breaker", two_node_setting(cx.cluster)]))
+    Some(finding.edits_settings(&["quorum.auto_tie_breaker", two_node_setting(cx.cluster)]))
 }

@@ -116,7 +116,7 @@ fn corosync_1_finding(cx: &Context<'_>, conf: &ConfFile<'_>, span: Span) -> Find
             Severity::Warning
         })
         .help(help)
-        .edits_votes(&[])
+        .edits_settings(&[])
 }
 
 fn has_misspelt_provider_key(conf: &ConfFile<'_>) -> bool {

@@ -65,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
                 cx.report(
                     Finding::for_corosync_value(conf, entry, message)
                         .help(help)
-                        .edits_votes(&[]),
+                        .edits_settings(&[]),
                 );
             }
         }
@@ -83,7 +83,7 @@ fn check_two_node(cx: &Context<'_>, conf: &ConfFile<'_>) -> Option<Finding> {
         if conf.members().len() == 2 && !relies_on_watchdog(cx.cluster) {
             finding
                 .help("remove `auto_tie_breaker`")
-                .edits_votes(&["quorum.auto_tie_breaker"])
+                .edits_settings(&["quorum.auto_tie_breaker"])
         } else {
             finding.help("remove `two_node`")
         },

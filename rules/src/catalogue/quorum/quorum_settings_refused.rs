@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
                         .involves(["quorum.device"])
                         .related(device.model.value_span, "the quorum device")
                         .help(format!("remove `{key}`"))
-                        .edits_votes(&[&path, "quorum.device"]),
+                        .edits_settings(&[&path, "quorum.device"]),
                 );
             }
 
@@ -86,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
                 cx.report(
                     Finding::for_corosync_value(conf, entry, message)
                         .help(help)
-                        .edits_votes(&["quorum.device"]),
+                        .edits_settings(&["quorum.device"]),
                 );
             }
         } else if let Some(entry) = conflicting_tie_breaker(conf) {

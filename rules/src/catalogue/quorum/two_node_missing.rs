@@ -140,7 +140,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn advise(cx: &Context<'_>, finding: Finding) -> Finding {
-    let mut help = two_node_advice(cx.cluster).to_owned();
+    let mut help = two_node_advice(cx.cluster);
     // With a third node in the list, `two_node` would give quorum to both sides of a split.
     if cx
         .cluster
@@ -151,7 +151,7 @@ fn advise(cx: &Context<'_>, finding: Finding) -> Finding {
     }
     finding
         .help(help)
-        .edits_votes(&[two_node_setting(cx.cluster)])
+        .edits_settings(&[two_node_setting(cx.cluster)])
 }
 
 /// Returns a finding for a running pair whose file is unknown. `corosync-not-reloaded` compares it with a known one.

@@ -18,8 +18,8 @@ pub(crate) const RULE: Rule = Rule {
           waits for it. With `wait_for_all: 0` it has quorum at once, and fences the other node \
           before it starts any resource. If the network is down, the nodes fence each other again \
           after every boot.",
-    remedy: "Remove `wait_for_all: 0`. To start only one node on purpose, run `corosync-quorumtool -e 1` or \
-          `pcs quorum unblock` on it.",
+    remedy: "Remove `wait_for_all: 0`. To start only one node on purpose, first check on their consoles that the \
+          others are off. Only then run `corosync-quorumtool -e 1` or `pcs quorum unblock` on it.",
     references: &[references::VOTEQUORUM],
     bad: &[Example::with_files(
         "`wait_for_all` is off",

@@ -105,13 +105,13 @@ fn check(cx: &mut Context<'_>) {
         // With `auto_tie_breaker`, a pair does not survive the failure of the node that wins the tie.
         let mut finding = finding.help(match (conf.members().len(), two_node) {
             (2, Some(_)) => format!("remove `two_node`, and {}", two_node_advice(cx.cluster)),
-            (2, None) => two_node_advice(cx.cluster).to_owned(),
+            (2, None) => two_node_advice(cx.cluster),
             _ => format!(
                 "set `auto_tie_breaker: 1`, or {}",
                 two_node_advice(cx.cluster)
             ),
         });
-        finding = finding.edits_votes(match conf.members().len() {
+        finding = finding.edits_settings(match conf.members().len() {
             2 => &["quorum.device"],
             _ => &["quorum.device", "quorum.auto_tie_breaker"],
         });

@@ -1,14 +1,12 @@
 //! `watchdog-timeout-below-sync-timeout`: the watchdog can expire before the quorum device votes
 
 use cib_model::cluster::WatchdogTimeout;
-use cib_model::corosync::Entry;
 use cib_model::value::Duration;
 
 use crate::prelude::*;
 use crate::shared::corosync::{corosync_confs, effect_of_early_watchdog};
-
-/// The default time in milliseconds that corosync waits for the quorum device (corosync.conf(5)).
-const DEFAULT_SYNC_TIMEOUT: u64 = 30_000;
+use crate::shared::timeouts::TimeoutAdvice;
+use crate::shared::watchdog::DEFAULT_SYNC_TIMEOUT;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-timeout-below-sync-timeout",
@@ -20,8 +18,9 @@ pub(crate) const RULE: Rule = Rule {
     why: "When a node is lost, corosync waits for the vote of the quorum device, up to `sync_timeout` (30s by default). \
           If the watchdog timeout is shorter, SBD can reset the remaining nodes in the meantime: the loss of one \
           node stops the cluster. crmsh therefore sets a longer watchdog timeout when it adds a quorum device.",
-    remedy: "Set `SBD_WATCHDOG_TIMEOUT` on all nodes to more than `sync_timeout`, for example 35, and \
-             `stonith-watchdog-timeout` to twice that value, with a longer `stonith-timeout`. Or make `sync_timeout` shorter.",
+    remedy: "The watchdog timeout must exceed `sync_timeout`. For 35 seconds, first set `stonith-timeout` to 84 and \
+             `stonith-watchdog-timeout` to 70. Then set `SBD_WATCHDOG_TIMEOUT=35` on every node, and restart the cluster \
+             software on each. Or make `sync_timeout` shorter.",
     references: &[references::QDEVICE, references::SBD_TIMEOUTS],
     bad: &[Example::with_files(
         "10 seconds, and a quorum device with the default timeout",
@@ -69,8 +68,10 @@ fn check(cx: &mut Context<'_>) {
     let slow = corosync_confs(cx).into_iter().find_map(|conf| {
         conf.quorum_device()?;
         let entry = conf.value("quorum.device.sync_timeout");
-        let waits = entry.map_or(Some(DEFAULT_SYNC_TIMEOUT), Entry::number)?;
-        let waits = Duration::from_milliseconds(waits);
+        let waits = match entry {
+            Some(entry) => Duration::from_milliseconds(entry.number()?),
+            None => DEFAULT_SYNC_TIMEOUT,
+        };
         (given <= waits).then_some((conf, entry, waits))
     });
     let Some((conf, entry, waits)) = slow.filter(|_| !setting.conditional) else {
@@ -81,16 +82,9 @@ fn check(cx: &mut Context<'_>) {
         "the watchdog resets a node in less than {given}, but corosync waits up to {waits} for the quorum device"
     );
 
-    // Each timeout must grow with the one before it, or the fencer gives up before the watchdog has acted.
-    let seconds = waits.milliseconds().div_ceil(1000) + 5;
-    let help = format!(
-        "set `SBD_WATCHDOG_TIMEOUT` to {seconds}, `stonith-watchdog-timeout` to {}, and `stonith-timeout` to at least {}",
-        seconds * 2,
-        (seconds * 12).div_ceil(5)
-    );
     let mut finding = Finding::for_option(&setting, message)
         .falls_short(given, waits)
-        .help(help)
+        .help(TimeoutAdvice::new(cx).watchdog_plan(waits))
         .classified_as(CoreCheck::Quorum, effect_of_early_watchdog(cx.cluster));
     if let Some(entry) = entry {
         finding = finding.related_in(conf.file, entry.value_span, "the longer timeout");

@@ -3,6 +3,7 @@
 use cib_model::cluster::Membership;
 
 use crate::prelude::*;
+use crate::shared::absent_nodes::after_split_warning;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-offline",
@@ -58,10 +59,10 @@ fn check(cx: &mut Context<'_>) {
         let name = status.state.uname.as_ref();
         let place = name.map_or(status.state.place.tag, cib_model::cib::Attr::span);
         let message = format!("the node {} is offline", quote_value(status.name));
+        let help = "start the cluster on the node again, or remove the node if it will not return";
         cx.report(
-            Finding::new(Subject::new("node_state", status.name), place, message).help(
-                "start the cluster on the node again, or remove the node if it will not return",
-            ),
+            Finding::new(Subject::new("node_state", status.name), place, message)
+                .help(after_split_warning(cluster, status.name, help.to_owned())),
         );
     }
 }

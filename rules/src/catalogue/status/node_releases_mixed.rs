@@ -92,7 +92,7 @@ fn check(cx: &mut Context<'_>) {
         )
         .related(newest.1.value.span(), "the newest feature set")
         .help(format!(
-            "upgrade Pacemaker on {}",
+            "upgrade Pacemaker on {} before you restart it: an older node that leaves the cluster may be unable to rejoin",
             quote_value(oldest.0.name)
         )),
     );

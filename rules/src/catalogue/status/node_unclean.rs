@@ -1,10 +1,12 @@
 //! `node-unclean`: a node that must be fenced
 
 use cib_model::Span;
-use cib_model::cluster::{Membership, UncleanReason};
+use cib_model::cluster::{ClusterNode, Membership, UncleanReason};
+use cib_model::internal::{cannot_join, failed_fencings};
 
 use crate::prelude::*;
-use crate::shared::absent_nodes::absent_node_advice;
+use crate::shared::absent_nodes::{absent_node_advice, after_split_warning, confirmation_advice};
+use crate::shared::failures::PROBE_ADVICE;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-unclean",
@@ -15,9 +17,11 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A node is lost and has not been fenced yet",
     why: "Pacemaker does not know the state of a lost node. Until the node is fenced, resources \
           that may still run there do not start on other nodes. If this lasts, fencing fails, or \
-          the cluster has no quorum for it.",
+          the cluster has no quorum for it. With `--live`, a node whose last attempt has failed counts as \
+          one that cannot be fenced, even during a retry.",
     remedy: "Find out why the node was not fenced: `cib-lint status --live` shows the failed \
-             attempts, `cib-lint fencing` the devices that can fence it. Run `stonith_admin \
+             attempts, and `cib-lint fencing --live --probe` tests its devices. Without quorum, first check its \
+             console and the network: it may still be running the services. Run `stonith_admin \
              --confirm NODE` only if you are sure that the node is off.",
     references: &[references::FENCING, references::NODES],
     bad: &[Example::new(
@@ -52,24 +56,58 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::NodeUnfenced);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
+    let failed = failed_fencings(cluster);
+    for &(node, attempts) in &failed {
+        report_failure(cx, node, attempts);
+    }
+    let has_failed = |name: &str| failed.iter().any(|(node, _)| node.is_named(name));
+
     for (status, membership) in cluster.memberships() {
-        let Membership::Unclean(lost) = membership else {
-            continue;
-        };
-        let name = status.state.uname.as_ref();
-        let place = name.map_or(status.state.place.tag, cib_model::cib::Attr::span);
-        report(cx, status.name, place, lost);
+        if let Membership::Unclean(lost) = membership
+            && !has_failed(status.name)
+        {
+            let name = status.state.uname.as_ref();
+            let place = name.map_or(status.state.place.tag, cib_model::cib::Attr::span);
+            report(cx, status.name, place, lost);
+        }
     }
 
     if cluster.fencing_enabled() == Some(true) && cluster.fences_unseen() {
         for node in cluster.unseen_members() {
-            report(cx, &node.name, node.span, UncleanReason::Unseen);
+            if !has_failed(&node.name) {
+                report(cx, &node.name, node.span, UncleanReason::Unseen);
+            }
         }
     }
 }
 
+/// Reports a node that is still not fenced after failed attempts.
+fn report_failure(cx: &mut Context<'_>, node: &ClusterNode<'_>, attempts: usize) {
+    let cluster = cx.cluster;
+    let failures = match attempts {
+        1 => "the last attempt has failed".to_owned(),
+        _ => format!("the last {attempts} attempts have failed"),
+    };
+    let message = format!(
+        "{} must be fenced, but {failures}: its resources will not fail over",
+        quote_value(&node.name)
+    );
+    let help = if cannot_join(cluster, &node.name) {
+        absent_node_advice(cluster, &node.name)
+    } else {
+        let confirmation = confirmation_advice(cluster, &node.name);
+        let advice =
+            format!("{PROBE_ADVICE}, and fix the cause; if that is impossible, {confirmation}");
+        after_split_warning(cluster, &node.name, advice)
+    };
+    cx.report(Finding::new(Subject::new("node", &*node.name), node.span, message).help(help));
+}
+
+/// Reports a node whose fencing may still succeed.
 fn report(cx: &mut Context<'_>, name: &str, place: Span, reason: UncleanReason) {
     let words = describe_reason(reason);
     let message = format!("the node {} must be fenced: {words}", quote_value(name));
@@ -80,7 +118,8 @@ fn report(cx: &mut Context<'_>, name: &str, place: Span, reason: UncleanReason) 
                 .to_owned()
         }
     };
-    cx.report(Finding::new(Subject::new("node_state", name), place, message).help(help));
+    let finding = Finding::new(Subject::new("node_state", name), place, message);
+    cx.report(finding.help(help).not_core());
 }
 
 fn describe_reason(lost: UncleanReason) -> &'static str {

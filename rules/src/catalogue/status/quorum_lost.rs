@@ -3,7 +3,7 @@
 use cib_model::internal::lacks_quorum;
 
 use crate::prelude::*;
-use crate::shared::absent_nodes::wait_for_all_advice;
+use crate::shared::absent_nodes::{missing_members, start_advice, wait_for_all_advice};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-lost",
@@ -15,7 +15,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Without quorum, Pacemaker fences no node and, unless `no-quorum-policy` is set otherwise, \
           stops all resources. This is expected if the other nodes were shut down. With `wait_for_all`, \
           which `two_node` turns on, a cluster that starts has no quorum until all nodes have joined.",
-    remedy: "Start the other nodes, or find out why they cannot be reached (`corosync-quorumtool -s`).",
+    remedy: "The other nodes may still be running the services, on the other side of a network split. First check \
+          their consoles and the network (`corosync-quorumtool -s`). If the cluster is stopped there, start it.",
     references: &[references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "No quorum",
@@ -56,15 +57,18 @@ fn check(cx: &mut Context<'_>) {
     if !lacks_quorum(cluster) {
         return;
     }
+    let start = match &missing_members(cluster)[..] {
+        [] => "other nodes may still be running the services: first check their consoles and the network; \
+               if the cluster is stopped there, start it"
+            .to_owned(),
+        missing => start_advice(cluster, missing),
+    };
     let (cause, help) = match wait_for_all_advice(cluster) {
         Some(otherwise) => (
             " until all nodes have joined (`wait_for_all`)",
-            format!("start the other nodes; {otherwise}"),
+            format!("{start}; {otherwise}"),
         ),
-        None => (
-            "",
-            "start the other nodes, or find out why they cannot be reached".to_owned(),
-        ),
+        None => ("", start),
     };
     let message =
         format!("the cluster has no quorum{cause}: it fences no node and starts no resource");

@@ -7,7 +7,7 @@ use cib_model::cluster::FenceDevice;
 use cib_model::facts::{self, Through};
 use cib_model::internal::{is_connection_parameter, is_stand_in};
 
-use super::without_devices;
+use super::{device_that_logs_in_to_target, without_devices};
 use crate::linter::core_checks::evidence;
 use crate::report::core_outcome::CoreOutcome;
 use crate::report::core_reason::Reason;
@@ -23,7 +23,10 @@ pub(super) fn outcome(cluster: &Cluster<'_>) -> CoreOutcome {
         .filter(|device| may_connect(device))
         .collect();
     if devices.is_empty() {
-        return Reason::NoConnection.into();
+        return match device_that_logs_in_to_target(cluster) {
+            Some(device) => CoreOutcome::about_device(Reason::OnlyTargets, device),
+            None => Reason::NoConnection.into(),
+        };
     }
 
     let mut unknown_agents = Gaps::default();

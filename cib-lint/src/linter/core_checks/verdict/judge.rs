@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cluster::{NodeFencing, NodeKind};
 use cib_model::input::Companions;
-use cib_model::internal::Quorum;
+use cib_model::internal::{Quorum, nodes_awaiting_fencing};
 use cib_rules::Rule;
 use cib_rules::finding::Finding;
 use cib_rules::internal::{Classification, Impact, traits};
@@ -13,7 +13,9 @@ use super::faults::Faults;
 use super::scopes::Scope;
 use super::{Fenceability, NodeVerdict, doubt};
 use crate::linter::Config;
+use crate::linter::config::FencerAnswer;
 use crate::report::core_outcome::CoreOutcome;
+use crate::report::core_reason::Reason;
 use crate::report::record::NodeHarm;
 
 /// The votes and the findings of a cluster, from which the verdict on each node follows.
@@ -37,6 +39,8 @@ pub(in crate::linter) struct Judge<'v, 'c> {
     harm_of_votes: Option<NodeHarm>,
     /// For each device with an uncleared start failure, a node on which it failed. Empty unless the status is checked.
     failed_starts: HashMap<&'c str, &'c str>,
+    /// The nodes that wait to be fenced, if the fencer has not told whether its attempts fail.
+    waiting_without_history: Vec<&'v str>,
 }
 
 impl<'v, 'c> Judge<'v, 'c> {
@@ -62,6 +66,13 @@ impl<'v, 'c> Judge<'v, 'c> {
                 failed_starts(cluster)
             } else {
                 HashMap::default()
+            },
+            waiting_without_history: match config.fencer {
+                FencerAnswer::Unreadable => {
+                    let waiting = nodes_awaiting_fencing(cluster).into_iter();
+                    waiting.map(|node| &*node.name).collect()
+                }
+                FencerAnswer::NotAsked | FencerAnswer::History(_) => Vec::new(),
             },
         }
     }
@@ -177,8 +188,17 @@ impl<'v, 'c> Judge<'v, 'c> {
         result
     }
 
-    /// Returns a doubt if every way to fence the node needs a device that has failed to start.
+    /// Returns a doubt if the node's fencing may be failing now, or if every way to fence it needs a device that has failed
+    /// to start.
     fn doubt_from_status(&self, fencing: &NodeFencing<'_, '_>) -> Option<CoreOutcome> {
+        let node = &*fencing.node.name;
+        if self.waiting_without_history.contains(&node) {
+            return Some(CoreOutcome::about_nodes(
+                Reason::HistoryUnread,
+                [node.to_owned()].into(),
+            ));
+        }
+
         let devices = fencing.steps.iter().flat_map(|step| &step.devices);
         let failed: Vec<_> = devices
             .map(|device| device.name)
@@ -205,7 +225,8 @@ fn explains_lost_quorum(rule: &Rule, classification: Classification) -> bool {
     traits(rule).explains_lost_quorum && classification.impact != Impact::Warns
 }
 
-fn failed_starts<'c>(cluster: &Cluster<'c>) -> HashMap<&'c str, &'c str> {
+/// Returns each fence device with an uncleared start failure, and a node on which it failed.
+pub(in crate::linter) fn failed_starts<'c>(cluster: &Cluster<'c>) -> HashMap<&'c str, &'c str> {
     let mut failed = HashMap::default();
     for history in cluster.histories() {
         if cluster.fence_device(history.id).is_some()

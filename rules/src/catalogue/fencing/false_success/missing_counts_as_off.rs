@@ -1,10 +1,11 @@
 //! `missing-counts-as-off`: a fence device treats a missing machine as powered off
 
-use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
-use cib_model::facts::Through;
+use foldhash::HashSet;
 
 use crate::prelude::*;
+use crate::shared::joint_devices::joint_devices_advice;
+use crate::shared::migration::covers_migration;
 
 pub(crate) const RULE: Rule = Rule {
     id: "missing-counts-as-off",
@@ -61,6 +62,7 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
+    let mut reported = HashSet::default();
     for device in cluster.fence_devices() {
         let flag = cluster.missing_as_off(device);
         let Some(flag) = flag.filter(|_| device.agent().starts_with("fence_")) else {
@@ -68,7 +70,9 @@ fn check(cx: &mut Context<'_>) {
         };
 
         let id = quote_value(device.id());
+        // Migrating guests need `missing_as_off` on the hosts that do not have the domain.
         if covers_migration(cluster, device) {
+            report_targets_without_level(cx, device, &mut reported);
             let message = format!(
                 "{id} skips domains that are not on its host, so a misspelt domain would count as fenced"
             );
@@ -89,22 +93,36 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Returns whether the device is used only in levels that span several hypervisors. Migrating guests are fenced this
-/// way, and need `missing_as_off` on the hosts that do not have the domain.
-fn covers_migration<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
-    let hypervisor = |device: &FenceDevice<'c>| {
-        let endpoint = cluster.endpoint(device)?;
-        (endpoint.through == Through::Hypervisor).then_some(endpoint.host)
-    };
-    let Some(own) = hypervisor(device) else {
-        return false;
-    };
-    let levels = cluster.levels_with(device);
-    !levels.is_empty()
-        && levels.iter().all(|level| {
-            let others = level
-                .device_names()
-                .filter_map(|(name, _)| cluster.fence_device(name));
-            others.filter_map(hypervisor).any(|host| host != own)
-        })
+/// Reports the targets that have no fencing level. Pacemaker then needs only one device to succeed, and this one does so
+/// wherever the guest runs.
+fn report_targets_without_level<'c>(
+    cx: &mut Context<'c>,
+    device: &FenceDevice<'c>,
+    reported: &mut HashSet<&'c str>,
+) {
+    let cluster = cx.cluster;
+    for target in device.known_targets() {
+        let Some(node) = cluster.node(target.name) else {
+            continue;
+        };
+        let steps = cluster.fencing_of(node).steps;
+        if steps.is_empty()
+            || steps.iter().any(|step| step.level.is_some())
+            || !reported.insert(target.name)
+        {
+            continue;
+        }
+
+        let message = format!(
+            "{} has no fencing level, so {} alone can report it as fenced while it runs on another hypervisor",
+            quote_value(target.name),
+            quote_value(device.id())
+        );
+        let mut finding = Finding::for_device(device, target.span, message)
+            .involves([target.name])
+            .severity(Severity::Warning)
+            .classified_as(CoreCheck::Fencing, FencingEffect::FalseSuccess);
+        finding.help = joint_devices_advice(cluster, device, target.name);
+        cx.report(finding);
+    }
 }

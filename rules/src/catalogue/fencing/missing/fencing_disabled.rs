@@ -91,7 +91,8 @@ fn check(cx: &mut Context<'_>) {
     }
     let mut preparation = preparation(cx.cluster);
     // `fence-race` reports this only once fencing is enabled.
-    if Quorum::new(cx.cluster, cx.companions).would_race_if_enabled() {
+    let needs_delay = Quorum::new(cx.cluster, cx.companions).would_race_if_enabled();
+    if needs_delay {
         preparation =
             format!("set `pcmk_delay_base` for one node to avoid a fence race, {preparation}");
     }
@@ -102,6 +103,10 @@ fn check(cx: &mut Context<'_>) {
     // The fix would become a command, which stops all resources where the script has skipped the devices.
     if has_uncertain_devices(cx.cluster.parsed()) {
         return cx.report(finding);
+    }
+    // The command would skip the delay, and only the user knows which node should survive.
+    if needs_delay {
+        return cx.report(finding.corrected_by(setting.value.span(), "true"));
     }
 
     let mut edits = cx.cluster.edits();

@@ -1,10 +1,11 @@
 //! `no-fence-device`: fencing is enabled, but there is no fence device
 
 use cib_model::change::Change;
-use cib_model::internal::{repeated_watchdog_timeout, voting_members};
+use cib_model::internal::{effective_option_name, repeated_watchdog_timeout, voting_members};
 
 use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
+use crate::shared::watchdog::{enabling_advice, watchdog_option};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-fence-device",
@@ -75,15 +76,7 @@ fn check(cx: &mut Context<'_>) {
         place,
         format!("fencing is enabled, but there is no fence device: {effect}"),
     )
-    .help(if cluster.has_watchdog() && repeated_watchdog_timeout(cluster).is_some() {
-        "set `stonith-watchdog-timeout` only once: if it is repeated, the fencer ignores it and does not use the watchdog"
-    } else if cluster.has_watchdog() {
-        "if SBD has a disk, add an SBD fence device; otherwise, set `stonith-watchdog-timeout` to twice the watchdog timeout"
-    } else if is_single_node(cx) {
-        "add a fence device, or set `stonith-enabled` to `false` until a second node joins"
-    } else {
-        "add a fence device (a `stonith` primitive) for every node"
-    });
+    .help(help(cx));
     // The command is for a BMC, which a cluster with SBD does not need.
     if !cluster.has_watchdog()
         && let Some(node) = cluster
@@ -101,4 +94,26 @@ fn check(cx: &mut Context<'_>) {
         finding = finding.related(unread.value.span(), words);
     }
     cx.report(finding);
+}
+
+fn help(cx: &Context<'_>) -> String {
+    let cluster = cx.cluster;
+    if cluster.has_watchdog() && repeated_watchdog_timeout(cluster).is_some() {
+        format!(
+            "set {} only once: if it is repeated, the fencer ignores it and does not use the watchdog",
+            watchdog_option(cluster)
+        )
+    } else if cluster.has_watchdog() {
+        format!(
+            "if SBD has a disk, add an SBD fence device; otherwise, {}",
+            enabling_advice(cluster)
+        )
+    } else if is_single_node(cx) {
+        format!(
+            "add a fence device, or set `{}` to `false` until a second node joins",
+            effective_option_name(cluster, "fencing-enabled")
+        )
+    } else {
+        "add a fence device (a `stonith` primitive) for every node".to_owned()
+    }
 }

@@ -19,6 +19,7 @@ use crate::prelude::*;
 use crate::shared::absent_nodes::leftover_node_advice;
 use crate::shared::agents::plug_noun;
 use crate::shared::device_access::Exclusions;
+use crate::shared::joint_devices::joint_devices_advice;
 use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {
@@ -295,6 +296,9 @@ fn missing_device_help(cluster: &Cluster<'_>, node: &str) -> String {
         [first, _, ..]
             if !has_one_machine(cluster, model) && cluster.fixed_plug(model).is_none() =>
         {
+            if let Some(advice) = joint_devices_advice(cluster, model, node) {
+                return advice;
+            }
             let list = first.parameter;
             let plug = match first.plug {
                 None => String::new(),

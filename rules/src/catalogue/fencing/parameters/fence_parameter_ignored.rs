@@ -3,7 +3,7 @@
 use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::{FenceDevice, ResolvedPrimitive};
 use cib_model::facts::{self, FenceAction};
-use cib_model::internal::later_release_of_fence_parameter;
+use cib_model::internal::{effective_option_name, later_release_of_fence_parameter};
 use cib_model::{Cluster, Version};
 
 use crate::prelude::*;
@@ -83,7 +83,9 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(device.id());
         let name = quote_value(setting.name);
         let message = format!("{id} sets {name}, which has no effect on this fence device");
-        let help = format!("remove {name}; instead, {}", ignored.instead);
+        let option = effective_option_name(cluster, "fencing-action");
+        let instead = ignored.instead.replace("stonith-action", option);
+        let help = format!("remove {name}; instead, {instead}");
         // `reboot` is the default anyway, unless `stonith-action` is set.
         let is_default = setting.name == "action" && setting.value.as_str() == "reboot";
         let severity = if is_default {

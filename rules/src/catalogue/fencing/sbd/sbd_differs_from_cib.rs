@@ -8,6 +8,7 @@ use cib_model::host::SbdConfig;
 use cib_model::input::{FileId, OnHost};
 
 use crate::prelude::*;
+use crate::shared::watchdog::{enabling_advice, watchdog_option};
 
 pub(crate) const RULE: Rule = Rule {
     id: "sbd-differs-from-cib",
@@ -156,21 +157,22 @@ fn naming_schemes<'p>(paths: &BTreeSet<&'p str>) -> BTreeSet<(&'p str, &'p str)>
 
 fn without_fence_device(cluster: &Cluster<'_>, config: &Config<'_>) -> Option<Finding> {
     let has_others = !cluster.fence_devices().is_empty();
+    let name = watchdog_option(cluster);
     let (span, message, help) = match (config.devices().first(), cluster.sets_watchdog_timeout()) {
         (Some(disk), true) => (
             disk.span,
-            "sbd has a disk, but the cluster relies on `stonith-watchdog-timeout`: a node that can read the disk may keep running",
-            "add a `fence_sbd` device, and remove `stonith-watchdog-timeout`",
+            format!("sbd has a disk, but the cluster relies on {name}: a node that can read the disk may keep running"),
+            format!("add a `fence_sbd` device, and remove {name}"),
         ),
         (Some(disk), false) => (
             disk.span,
-            "sbd has a disk, but no fence device writes to it: the cluster does not fence through SBD",
-            "add a `fence_sbd` device for the disks in `SBD_DEVICE`",
+            "sbd has a disk, but no fence device writes to it: the cluster does not fence through SBD".to_owned(),
+            "add a `fence_sbd` device for the disks in `SBD_DEVICE`".to_owned(),
         ),
         (None, false) if !has_others => (
             config.start,
-            "sbd has no disk, and `stonith-watchdog-timeout` is not set: the cluster never considers a lost node fenced",
-            "set `stonith-watchdog-timeout` to twice `SBD_WATCHDOG_TIMEOUT`",
+            format!("sbd has no disk, and {name} is not set: the cluster never considers a lost node fenced"),
+            enabling_advice(cluster),
         ),
         (None, _) => return None,
     };

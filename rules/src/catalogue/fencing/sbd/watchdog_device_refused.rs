@@ -1,6 +1,7 @@
 //! `watchdog-device-refused`: a watchdog fence device, or its reserved id, is misused
 
 use crate::prelude::*;
+use crate::shared::watchdog::{enabling_advice, watchdog_option};
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-device-refused",
@@ -13,8 +14,8 @@ pub(crate) const RULE: Rule = Rule {
           `stonith-watchdog-timeout` is set. Pacemaker rejects any other. In Pacemaker 2.1.5, it then aborts \
           and restarts until the node gives up: no device can fence.",
     remedy: "Give the `fence_watchdog` primitive the id `watchdog`, and no other device that id. \
-          Set `stonith-watchdog-timeout` to twice `SBD_WATCHDOG_TIMEOUT`, and run SBD on every \
-          node.",
+          Run SBD on every node, and only then set `stonith-watchdog-timeout` to twice \
+          `SBD_WATCHDOG_TIMEOUT`.",
     references: &[references::FENCING, references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "Another id",
@@ -65,18 +66,18 @@ fn check(cx: &mut Context<'_>) {
         let (cause, help) = match (device.agent() == "fence_watchdog", id == ID) {
             (true, false) => (
                 format!("a `fence_watchdog` device must be named `{ID}`"),
-                "rename the device to `watchdog` (a cluster can have only one)",
+                "rename the device to `watchdog` (a cluster can have only one)".to_owned(),
             ),
             (false, true) => (
                 format!(
                     "it uses {}, but its name is reserved for `fence_watchdog`",
                     quote_value(device.agent())
                 ),
-                "rename the device to something other than `watchdog`",
+                "rename the device to something other than `watchdog`".to_owned(),
             ),
             (true, true) if cluster.knows_options() && !cluster.sets_watchdog_timeout() => (
-                "`stonith-watchdog-timeout` is not set".to_owned(),
-                "set `stonith-watchdog-timeout` to twice `SBD_WATCHDOG_TIMEOUT`, or remove the device",
+                format!("{} is not set", watchdog_option(cluster)),
+                format!("{}, or remove the device", enabling_advice(cluster)),
             ),
             _ => continue,
         };

@@ -87,6 +87,6 @@ fn check(cx: &mut Context<'_>) {
     cx.report(
         Finding::for_option(&setting, message)
             .help(format!("unless corosync.conf has a quorum device or `auto_tie_breaker`, add an SBD disk, or {}", two_node_advice(cluster)))
-            .edits_votes(&["quorum.device"]),
+            .edits_settings(&["quorum.device"]),
     );
 }

@@ -16,8 +16,8 @@ pub(crate) const RULE: Rule = Rule {
           3.0.2), the cluster expects SBD to stop a lost node in that time. On a node without \
           SBD, Pacemaker ends with a fatal error when it reads such a value, and cannot start \
           again while it is set. The cluster itself writes to `have-watchdog` whether SBD runs.",
-    remedy: "Set up SBD on every node, or remove the option. `cib-lint --fix --unsafe-fixes` removes the \
-          option.",
+    remedy: "Remove the option, as `cib-lint --fix --unsafe-fixes` does. To use SBD, enable it on every node, \
+          restart the cluster software there, and only then set the option again.",
     references: &[
         references::CLUSTER_OPTIONS,
         "https://github.com/ClusterLabs/crmsh/issues/1922",
@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
         Finding::for_option(&setting, message)
             .related(watchdog.value.span(), "SBD is not running")
             .help(format!(
-                "set up SBD on every node, or remove `{}`",
+                "remove `{}`; to use SBD, set the option again only after sbd runs on every node",
                 setting.name
             ))
             .fix_by_removing(cluster, setting.pair, Safety::Unsafe),

@@ -126,9 +126,7 @@ fn check(cx: &mut Context<'_>) {
 
         // With `ip=bmc2 pcmk_host_list=node1`, the constraint may be right and the host list wrong. A ban would then make
         // `node2` switch itself off, so there is no command.
-        let may_switch_other_machine = device.known.is_some_and(FenceAgent::is_onboard)
-            || cx.cluster.plug(device, target.name).is_some();
-        if may_switch_other_machine {
+        if may_switch_other_machine(cx, device, target.name) {
             cx.report(finding.help(format!(
                 "check that {id} controls {name} and no other machine; if so, {help}; otherwise correct its target"
             )));
@@ -141,7 +139,8 @@ fn check(cx: &mut Context<'_>) {
         {
             let is_evident = match relation {
                 OnOwnTarget::Preferred(_) => exclusions.is_none(),
-                _ => ban_to_correct(cx.cluster, device, target.name).is_some(),
+                _ => ban_to_correct(cx.cluster, device, target.name)
+                    .is_some_and(|(_, wrong)| !keeps_swapped_ban(cx, wrong.as_str())),
             };
             finding = finding.fix_if(is_evident, ban);
 
@@ -155,6 +154,21 @@ fn check(cx: &mut Context<'_>) {
         }
         cx.report(finding);
     }
+}
+
+fn may_switch_other_machine(cx: &Context<'_>, device: &FenceDevice<'_>, target: &str) -> bool {
+    device.known.is_some_and(FenceAgent::is_onboard) || cx.cluster.plug(device, target).is_some()
+}
+
+/// Returns whether the device of this node has the other one of two swapped bans, and no fix corrects that.
+fn keeps_swapped_ban(cx: &Context<'_>, node: &str) -> bool {
+    cx.single_target_devices()
+        .any(|(device, target, relation)| {
+            target.is(node)
+                && matches!(relation, OnOwnTarget::Confined(_))
+                && (may_switch_other_machine(cx, device, target.name)
+                    || ban_to_correct(cx.cluster, device, target.name).is_none())
+        })
 }
 
 fn finding(

@@ -1,7 +1,7 @@
 //! `fence-board-shared`: a BMC is not limited to fencing its own node
 
 use cib_model::Cluster;
-use cib_model::cluster::{Endpoint, FenceDevice, Targets, host_name};
+use cib_model::cluster::{ClusterNode, Endpoint, FenceDevice, Targets, host_name};
 use cib_model::facts::{FenceAction, FenceAgent};
 use cib_model::internal::switched_machines;
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
@@ -72,7 +72,12 @@ fn check(cx: &mut Context<'_>) {
         let target = match targets[..] {
             [target] => target,
             // This is the BMC of a host, which stops all its guests.
-            [first, ..] if cluster.are_guests_of_one_host(&targets) => first,
+            [first, ..] if cluster.are_guests_of_one_host(&targets) => {
+                if stops_whole_cluster(cluster, device, &targets) {
+                    cx.report(whole_cluster_finding(device, &endpoint));
+                }
+                first
+            }
             _ => {
                 report_multiple_targets(cx, device, &endpoint, targets.len());
                 continue;
@@ -84,7 +89,8 @@ fn check(cx: &mut Context<'_>) {
         let taken = seen.iter().find(|(other, taken, _)| {
             other.is_same_as(&endpoint)
                 && host_name(taken) != host_name(target)
-                && !cluster.are_guests_of_one_host(&[taken, target])
+                && (!cluster.are_guests_of_one_host(&[taken, target])
+                    || stops_whole_cluster(cluster, device, &[taken, target]))
         });
         if let Some((other, taken, other_device)) = taken {
             let message = format!(
@@ -109,6 +115,38 @@ fn check(cx: &mut Context<'_>) {
             seen.push((endpoint, target, device.id()));
         }
     }
+}
+
+/// Returns whether these guests of one host are all cluster nodes, and Pacemaker may try the BMC first for one of them.
+/// The BMC of that host would then leave no survivor.
+fn stops_whole_cluster<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    guests: &[&str],
+) -> bool {
+    let Some(members) = cluster.members().filter(|members| members.len() > 1) else {
+        return false;
+    };
+    let is_guest = |node: &&ClusterNode<'_>| guests.iter().any(|guest| node.is_named(guest));
+    let is_tried_first = |node: &&ClusterNode<'c>| {
+        let steps = cluster.fencing_of(node).steps;
+        let first = steps.iter().take(1).flat_map(|step| &step.devices);
+        first
+            .into_iter()
+            .any(|tried| tried.name == device.id() && tried.is_usable() != Some(false))
+    };
+    members.iter().all(is_guest) && members.iter().any(is_tried_first)
+}
+
+fn whole_cluster_finding(device: &FenceDevice<'_>, endpoint: &Endpoint<'_>) -> Finding {
+    let id = quote_value(device.id());
+    let message = format!(
+        "{id} can be tried first, but its BMC powers off either the hypervisor of all nodes or the wrong machine"
+    );
+    Finding::for_device(device, endpoint.span(), message).help(format!(
+        "if the BMC belongs to the hypervisor, remove {id} and any fencing level for it, because it would leave no node running; \
+         otherwise create one fence device per node"
+    ))
 }
 
 /// Reports a device that is used for more than one machine.

@@ -249,6 +249,36 @@ fn cloud_account<'c>(
     Some(account)
 }
 
+/// Identifies the `fence_virtd` that a device reaches, by the settings that can select another one. `None` for other
+/// agents, and if a value is unknown.
+fn virt_daemon<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Vec<&'c str>> {
+    // The defaults are from `fence_xvm -h` and `fence_virt -h`. For `fence_virt`, a value also selects the kind of channel.
+    const KEY: (&str, &str) = ("key_file", "/etc/cluster/fence_xvm.key");
+    const PORT: (&str, &str) = ("ipport", "1229");
+    let settings: &[_] = match device.agent() {
+        "fence_xvm" => &[KEY, PORT, ("multicast_address", "225.0.0.12")],
+        "fence_virt" => &[
+            KEY,
+            PORT,
+            ("ipaddr", ""),
+            ("vsock", ""),
+            ("channel_address", ""),
+            ("serial_device", "/dev/ttyS1"),
+        ],
+        _ => return None,
+    };
+
+    let mut values = vec![device.agent()];
+    for &(name, default) in settings {
+        values.push(match cluster.device_parameter(device, name) {
+            Some(setting) if setting.conditional || setting.is_hidden() => return None,
+            Some(setting) => setting.value.as_str(),
+            None => default,
+        });
+    }
+    Some(values)
+}
+
 /// The namespace of a device's plugs. Equal plug names conflict only within the same one.
 #[derive(Clone, PartialEq, Eq, Hash)]
 enum PlugNamespace<'c> {
@@ -258,6 +288,7 @@ enum PlugNamespace<'c> {
     Endpoint(Through, String, Vec<&'c str>),
     /// A cloud account and region, identified by all parameters except the plug.
     Account(Vec<(&'c str, &'c str)>),
+    VirtDaemon(Vec<&'c str>),
 }
 
 fn plug_namespaces<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<PlugNamespace<'c>> {
@@ -271,7 +302,8 @@ fn plug_namespaces<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<P
     // Each host of a Proxmox cluster switches the machines of all.
     let agent = matches!(device.agent(), "fence_aws" | "fence_pve")
         .then(|| PlugNamespace::Agent(device.agent()));
-    [Some(own), endpoint, account, agent]
+    let daemon = virt_daemon(cluster, device).map(PlugNamespace::VirtDaemon);
+    [Some(own), endpoint, account, agent, daemon]
         .into_iter()
         .flatten()
         .collect()

@@ -1,5 +1,7 @@
 //! `fence-list-timeout-too-long`: a fence device may report its targets too late
 
+use cib_model::internal::effective_option_name;
+
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -85,7 +87,8 @@ fn check(cx: &mut Context<'_>) {
         );
         cx.report(
             Finding::for_device(device, setting.value.span(), message).help(format!(
-                "lower `{name}` to {limit} or less, so that it fits within `stonith-timeout`"
+                "lower `{name}` to {limit} or less, so that it fits within `{}`",
+                effective_option_name(cluster, "fencing-timeout")
             )),
         );
     }

@@ -86,10 +86,12 @@ fn check(cx: &mut Context<'_>) {
         {
             let name = &link.longer.name;
             let value = in_own_unit(link.longer.timer, advice.value(name, link.needed));
-            let own = format!("set {name} to at least {value}");
-            let finding = finding(cx, link, location)
-                .severity(severity)
-                .help(advice.help(name, own));
+            let help = match link.longer.timer {
+                // Only the quorum device makes the watchdog too short.
+                Timer::Watchdog => advice.watchdog_plan(link.needed),
+                _ => advice.help(name, format!("set {name} to at least {value}")),
+            };
+            let finding = finding(cx, link, location).severity(severity).help(help);
             // The edits of a fix belong to the file of its finding.
             found.push(match location.0 {
                 FileId::Cib => advice.add_changes(finding, name),
