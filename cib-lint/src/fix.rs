@@ -1,13 +1,14 @@
 //! Applies the fixes of findings to a text until none is left. Does no I/O.
 //!
 //! Each of the `rounds` takes a `candidate` for each finding, selects those without `overlap`, and has `verify` try them on
-//! a copy.
+//! a copy, if necessary together with the fixes of the findings that they leave `uncovered`.
 
 mod attempt;
 mod candidate;
 mod offers;
 mod overlap;
 mod rounds;
+mod uncovered;
 mod verify;
 
 use attempt::Problem;
@@ -87,7 +88,8 @@ impl Linter {
     /// All fixes that do not overlap are applied at once. The result is then linted and fixed again, up to ten times.
     ///
     /// A fix is kept only if the text stays well-formed, its finding is gone, and it causes only milder findings, of any
-    /// rule of the catalogue. It must not fence a node, take a service down, or cost a node its fencing or a service its
+    /// rule of the catalogue. If the fixes of its further findings may be applied too, all are judged and applied together.
+    /// It must not fence a node, take a service down, or cost a node its fencing or a service its
     /// failover. If the simulation does not cover a whole configuration, a fix that can act on a service is rejected.
     /// With [`Safety::Safe`], the fixes together must also leave every service alone, and so must the fix of
     /// an info whose rule is not in [`Config::selected`](crate::Config::selected).

@@ -6,6 +6,7 @@ use cib_rules::Rule;
 use serde::{Serialize, Serializer};
 
 use crate::report::ReportedFinding;
+use crate::report::effect::Effect;
 
 /// A fix that was tried.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -27,6 +28,9 @@ pub struct Attempt {
     pub(crate) edited_line: u32,
     #[serde(skip)]
     pub(super) problem: Problem,
+    /// The services that a rejected fix would stop.
+    #[serde(skip)]
+    pub(super) outage: Option<Box<Effect>>,
 }
 
 fn rule_id<S: Serializer>(rule: &Rule, serializer: S) -> Result<S::Ok, S::Error> {
@@ -48,6 +52,22 @@ impl Problem {
             subject: finding.subject.id.clone(),
             message: finding.message.clone(),
         }
+    }
+}
+
+/// A reason not to apply a fix, with what the fix would do.
+#[derive(Clone)]
+pub(super) struct Rejection {
+    pub(super) reason: FixRejection,
+    /// A phrase that can follow "this".
+    pub(super) effect: Option<String>,
+    /// The services that the fix would stop.
+    pub(super) outage: Option<Box<Effect>>,
+}
+
+impl From<FixRejection> for Rejection {
+    fn from(reason: FixRejection) -> Self {
+        reason.with_effect(None)
     }
 }
 
@@ -84,6 +104,16 @@ pub enum FixRejection {
     EffectUnknown,
 }
 
+impl FixRejection {
+    pub(super) fn with_effect(self, effect: Option<String>) -> Rejection {
+        Rejection {
+            reason: self,
+            effect,
+            outage: None,
+        }
+    }
+}
+
 impl fmt::Display for FixRejection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
@@ -95,7 +125,7 @@ impl fmt::Display for FixRejection {
             Self::MoreFindings(rule) => {
                 return write!(
                     f,
-                    "`{rule}` would then report a problem too; correct both by hand"
+                    "it would cause `{rule}`, which this run cannot fix; correct both by hand"
                 );
             }
             Self::NotVerified => {

@@ -156,6 +156,7 @@ impl Candidate<'_> {
             effect: effect.map(masked),
             command: None,
             problem: Problem::of(self.finding),
+            outage: None,
         }
     }
 }

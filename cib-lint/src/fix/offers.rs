@@ -1,5 +1,6 @@
 //! Corrects the fixes that a report offers, by what `--fix` would do with them.
 
+use cib_model::text::Language;
 use cib_model::{Cluster, SourceFile};
 use cib_rules::{Safety, Severity};
 use foldhash::HashMap;
@@ -9,6 +10,10 @@ use super::related_files;
 use super::rounds::Rounds;
 use crate::linter::Linter;
 use crate::linter::review::Review;
+use crate::report::ReportedFinding;
+use crate::report::effect::Effect;
+use crate::report::record::Record;
+use crate::report::suggestion::Suggestion;
 
 impl Linter {
     /// Tries the fixes of a [review](Self::review) of these sources on a copy, as the command does before it shows them.
@@ -93,34 +98,53 @@ impl Linter {
     }
 }
 
-/// The findings whose fixes were not applied, each with the reason.
-pub(crate) struct Refusals(HashMap<Problem, FixRejection>);
+/// The findings whose fixes were not applied, each with the reason, and the services that the fix would stop.
+pub(crate) struct Refusals(HashMap<Problem, (FixRejection, Option<Box<Effect>>)>);
 
 impl Refusals {
     pub(super) fn new(refused: &[(Attempt, FixRejection)]) -> Self {
         Self(
             refused
                 .iter()
-                .map(|(attempt, reason)| (attempt.problem.clone(), *reason))
+                .map(|(attempt, reason)| {
+                    (attempt.problem.clone(), (*reason, attempt.outage.clone()))
+                })
                 .collect(),
         )
     }
 
     pub(crate) fn mark(&self, review: &mut Review, file: usize) {
         for finding in &mut review.report.files[file].findings {
-            match self.0.get(&Problem::of(finding)) {
-                None | Some(FixRejection::Disruptive) => {}
-                Some(FixRejection::NotVerified) => {
-                    if let Some(record) = review.file_infos[file].records.of_mut(finding) {
+            let Some((reason, outage)) = self.0.get(&Problem::of(finding)) else {
+                continue;
+            };
+            let record = review.file_infos[file].records.of_mut(finding);
+            match (reason, &mut finding.fix) {
+                (FixRejection::Disruptive, _) | (_, None) => {}
+                (FixRejection::NotVerified, _) => {
+                    if let Some(record) = record {
                         record.is_fix_unverified = true;
                     }
                 }
-                Some(_) => {
-                    if let Some(fix) = &mut finding.fix {
-                        fix.safety = Safety::Manual;
+                (_, Some(fix)) => {
+                    fix.safety = Safety::Manual;
+                    if let (Some(record), Some(outage)) = (record, outage) {
+                        warn_of_outage(finding, record, outage);
                     }
                 }
             }
         }
+    }
+}
+
+/// Adds the outage to a help that has no command, and so no preview. The user can still make the edit by hand.
+fn warn_of_outage(finding: &mut ReportedFinding, record: &mut Record, outage: &Effect) {
+    if record.suggestion.is_some() {
+        return;
+    }
+    if let Some(help) = &mut finding.help {
+        let suggestion = Suggestion::new(help.clone(), None, Language::Xml, Some(outage.clone()));
+        *help = suggestion.help();
+        record.suggestion = Some(Box::new(suggestion));
     }
 }

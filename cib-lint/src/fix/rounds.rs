@@ -8,7 +8,7 @@ use cib_model::secrets::Secrets;
 use cib_model::{Cluster, SourceFile};
 use cib_rules::{Safety, Severity};
 
-use super::attempt::{Attempt, FixRejection};
+use super::attempt::{Attempt, FixRejection, Problem};
 use super::candidate::{Candidate, candidates};
 use super::overlap::partition_disjoint;
 use super::verify::{FixVerifier, Verdicts};
@@ -110,6 +110,7 @@ impl<'r> Rounds<'r> {
                     });
             let Verdicts {
                 accepted,
+                uncovered,
                 refused,
                 result,
             } = verdicts.unwrap_or_default();
@@ -118,14 +119,21 @@ impl<'r> Rounds<'r> {
             let secrets = Secrets::of(&files);
             outcome.refused = refused
                 .into_iter()
-                .map(|(fix, (reason, effect))| (fix.attempt(effect, &secrets), reason))
+                .map(|(fix, rejection)| {
+                    let mut attempt = fix.attempt(rejection.effect, &secrets);
+                    attempt.outage = rejection.outage.map(|it| Box::new(it.redacted(&secrets)));
+                    (attempt, rejection.reason)
+                })
                 .collect();
 
             let Some(result) = result else {
                 break;
             };
 
-            let attempts = accepted.iter().map(|fix| fix.attempt(None, &secrets));
+            let attempts = accepted
+                .iter()
+                .map(|fix| fix.attempt(None, &secrets))
+                .chain(uncovered);
             if round == MAX_ROUNDS {
                 log::debug!("limit: fixes remain after {MAX_ROUNDS} rounds");
                 outcome
@@ -155,6 +163,8 @@ impl<'r> Rounds<'r> {
             budget: self
                 .budget
                 .get_or_init(|| RefCell::new((self.initial_budget)(original.cluster))),
+            least: self.least,
+            known: open.iter().map(|fix| Problem::of(fix.finding)).collect(),
             total_effect: (self.least == Safety::Safe).then_some(&total_effect),
         };
 

@@ -9,19 +9,17 @@ use cib_model::internal::{Budget, StableSort as _, has_too_many_instances, liter
 use cib_model::text::{Edit, Language, apply_edits};
 use cib_model::xml::Root;
 use cib_model::{Cluster, SourceFile, Span};
-use cib_rules::internal::FencingEffect;
+use cib_rules::internal::{FencingEffect, traits};
 use cib_rules::{Category, Safety, Severity};
 use foldhash::{HashMap, HashSet};
 
-use super::attempt::FixRejection;
+use super::attempt::{Attempt, FixRejection, Problem, Rejection};
 use super::candidate::{Candidate, Purpose};
 use crate::hazards::{ChangeReview, HazardKind};
 use crate::linter::diagnostic::Diagnostic;
 use crate::linter::trial::{Original, Trial};
 use crate::report::effect::Effect;
 
-/// A reason, with what the fix would do.
-type Rejection = (FixRejection, Option<String>);
 /// Returns the effect of all rounds, if they end with this configuration.
 type TotalEffect<'e> = &'e dyn Fn(&Cluster<'_>) -> Option<Effect>;
 
@@ -31,6 +29,10 @@ pub(super) struct FixVerifier<'v, 'c> {
     pub(super) text: Option<(&'v SourceFile, &'v Translation)>,
     pub(super) related: &'v [SourceFile],
     pub(super) budget: &'v RefCell<Budget>,
+    /// The lowest safety that this run applies.
+    pub(super) least: Safety,
+    /// The findings that had a fix at the start of the round.
+    pub(super) known: HashSet<Problem>,
     /// Is set if the fixes must not act on the cluster.
     pub(super) total_effect: Option<TotalEffect<'v>>,
 }
@@ -38,6 +40,8 @@ pub(super) struct FixVerifier<'v, 'c> {
 #[derive(Default)]
 pub(super) struct Verdicts<'f> {
     pub(super) accepted: Vec<Candidate<'f>>,
+    /// The fixes of the findings that the accepted ones uncover, and without which they would not pass.
+    pub(super) uncovered: Vec<Attempt>,
     pub(super) refused: Vec<(Candidate<'f>, Rejection)>,
     /// The text after all accepted fixes.
     pub(super) result: Option<SourceFile>,
@@ -54,14 +58,14 @@ impl FixVerifier<'_, '_> {
                 let effect =
                     Effect::implied(changes.iter().filter_map(|change| commands.impact(change)));
                 if effect.is_disruptive {
-                    return Some((FixRejection::NotSelected, effect.summary));
+                    return Some(FixRejection::NotSelected.with_effect(effect.summary));
                 }
             }
 
             let (source, translation) = self.text?;
             literal_edits(source, translation, edits)
                 .is_none()
-                .then_some((FixRejection::NotLiteral, None))
+                .then(|| FixRejection::NotLiteral.into())
         };
 
         for candidate in std::mem::take(fixes) {
@@ -77,60 +81,107 @@ impl FixVerifier<'_, '_> {
         if !self.budget.borrow_mut().pay_fixes() {
             let rejected = fixes
                 .iter()
-                .map(|fix| (*fix, (FixRejection::NotVerified, None)));
+                .map(|fix| (*fix, FixRejection::NotVerified.into()));
             return verdicts.refused.extend(rejected);
         }
 
         let together = [&verdicts.accepted, fixes].concat();
-        match (self.try_apply(&together), fixes) {
-            (Ok(result), _) => {
+        let rejection = match self.try_with_uncovered(&together) {
+            Ok((result, uncovered)) => {
                 verdicts.accepted = together;
+                verdicts.uncovered = uncovered;
                 verdicts.result = Some(result);
+                return;
             }
-            (Err(rejection), [one]) => verdicts.refused.push((*one, rejection)),
-            (Err(_), _) => {
-                let (first, second) = fixes.split_at(fixes.len() / 2);
-                self.bisect(first, verdicts);
-                self.bisect(second, verdicts);
+            Err(rejection) => rejection,
+        };
+
+        let (first, second): (Vec<_>, Vec<_>) = if needs_working_devices(&rejection) {
+            // Correcting one of two swapped bans would pass, but only because the other device stays broken.
+            fixes
+                .iter()
+                .partition(|fix| fix.finding.rule == fixes[0].finding.rule)
+        } else {
+            let (first, second) = fixes.split_at((fixes.len() / 2).max(1));
+            (first.to_vec(), second.to_vec())
+        };
+        if second.is_empty() {
+            return verdicts
+                .refused
+                .extend(fixes.iter().map(|fix| (*fix, rejection.clone())));
+        }
+        self.bisect(&first, verdicts);
+        self.bisect(&second, verdicts);
+    }
+
+    /// Tries fixes on their own. If they cause further findings, tries them together with the fixes of those.
+    fn try_with_uncovered(
+        &self,
+        fixes: &[Candidate<'_>],
+    ) -> Result<(SourceFile, Vec<Attempt>), Rejection> {
+        match self.try_apply(fixes) {
+            Ok(result) => Ok((result, Vec::new())),
+            Err(rejection) if matches!(rejection.reason, FixRejection::MoreFindings(_)) => {
+                self.complete(fixes).ok_or(rejection)
             }
+            Err(rejection) => Err(rejection),
         }
     }
 
     fn try_apply(&self, fixes: &[Candidate<'_>]) -> Result<SourceFile, Rejection> {
-        let mut edits: Vec<Edit> = fixes
-            .iter()
-            .flat_map(|candidate| candidate.fix.edits.clone())
-            .collect();
-        edits.stable_sort_by_key(|edit| edit.span);
-        if !are_valid_edits(&edits, self.original.cluster.parsed().source.text()) {
-            return Err((FixRejection::Misplaced, None));
-        }
-
+        let edits = edits_of(fixes, self.original).ok_or(FixRejection::Misplaced)?;
         let verify = |trial: &Trial<'_, '_, '_>| {
-            if root_and_version(self.original.cluster) != root_and_version(trial.copy) {
-                return Err((FixRejection::OtherDocument, None));
-            }
-
-            if has_too_many_instances(trial.copy) {
-                return Err((FixRejection::NotVerified, None));
-            }
-
-            let effect = trial.effect();
-            if let Some(harm) = trial.immediate_harm(effect.as_ref()) {
-                return Err((FixRejection::Harmful, Some(harm.to_string())));
-            }
-
-            self.check_findings(trial, fixes)?;
-            if !effect.as_ref().is_some_and(only_changes_operations) {
-                self.check_hazards(trial, fixes[0].purpose)?;
-            }
-            self.check_disruption(trial, effect, fixes[0].purpose)?;
-            self.fixed_text(trial, &edits)
-                .ok_or((FixRejection::NotLiteral, None))
+            self.check(trial, fixes)?;
+            Ok(self
+                .fixed_text(self.text, trial, &edits)
+                .ok_or(FixRejection::NotLiteral)?)
         };
         self.original
             .try_edits(&edits, |trial| Some(verify(trial)))
-            .unwrap_or(Err((FixRejection::Malformed, None)))
+            .unwrap_or_else(|| Err(FixRejection::Malformed.into()))
+    }
+
+    /// Checks a copy in which these fixes are applied.
+    pub(super) fn check(
+        &self,
+        trial: &Trial<'_, '_, '_>,
+        fixes: &[Candidate<'_>],
+    ) -> Result<(), Rejection> {
+        if root_and_version(self.original.cluster) != root_and_version(trial.copy) {
+            return Err(FixRejection::OtherDocument.into());
+        }
+
+        if has_too_many_instances(trial.copy) {
+            return Err(FixRejection::NotVerified.into());
+        }
+
+        let effect = trial.effect();
+        let checked = self.check_harm(trial, effect.as_ref(), fixes);
+        checked.map_err(|rejection| Rejection {
+            outage: effect
+                .as_ref()
+                .and_then(Effect::of_stopped_services)
+                .map(Box::new),
+            ..rejection
+        })?;
+        self.check_disruption(trial, effect, fixes[0].purpose)
+    }
+
+    fn check_harm(
+        &self,
+        trial: &Trial<'_, '_, '_>,
+        effect: Option<&Effect>,
+        fixes: &[Candidate<'_>],
+    ) -> Result<(), Rejection> {
+        if let Some(harm) = trial.immediate_harm(effect) {
+            return Err(FixRejection::Harmful.with_effect(Some(harm.to_string())));
+        }
+
+        self.check_findings(trial, fixes)?;
+        if effect.is_some_and(only_changes_operations) {
+            return Ok(());
+        }
+        self.check_hazards(trial, fixes[0].purpose)
     }
 
     /// Checks that the fixes remove their findings, cause only milder ones, and suspend nothing.
@@ -164,13 +215,13 @@ impl FixVerifier<'_, '_> {
         };
         if let Some(new) = trial.further_finding(is_caused) {
             let effect = format!("leads to: {}", new.finding.message);
-            return Err((FixRejection::MoreFindings(new.rule().id), Some(effect)));
+            return Err(FixRejection::MoreFindings(new.rule().id).with_effect(Some(effect)));
         }
 
         // The setting may be years old, and has never had an effect.
         if trial.suspends_something() {
             let effect = "would stop a resource or end its management, which is your decision";
-            return Err((FixRejection::Harmful, Some(effect.to_owned())));
+            return Err(FixRejection::Harmful.with_effect(Some(effect.to_owned())));
         }
 
         // A rule may report its next finding only once the first is gone, so its total says nothing.
@@ -182,7 +233,7 @@ impl FixVerifier<'_, '_> {
             .map(content)
             .any(|content| new.get(&content) >= old.get(&content))
         {
-            return Err((FixRejection::NoEffect, None));
+            return Err(FixRejection::NoEffect.into());
         }
         Ok(())
     }
@@ -208,7 +259,7 @@ impl FixVerifier<'_, '_> {
         });
         if let Some(harm) = harm {
             let effect = format!("is your decision: {}", harm.message);
-            return Err((FixRejection::Harmful, Some(effect)));
+            return Err(FixRejection::Harmful.with_effect(Some(effect)));
         }
 
         let cluster = self.original.cluster;
@@ -223,7 +274,7 @@ impl FixVerifier<'_, '_> {
                 "was not verified: {}; try it with `crm_simulate`",
                 unknown.message
             );
-            return Err((FixRejection::EffectUnknown, Some(effect)));
+            return Err(FixRejection::EffectUnknown.with_effect(Some(effect)));
         }
         Ok(())
     }
@@ -239,20 +290,25 @@ impl FixVerifier<'_, '_> {
             && let Some(effect) = effect
             && effect.is_disruptive
         {
-            return Err((FixRejection::NotSelected, effect.summary));
+            return Err(FixRejection::NotSelected.with_effect(effect.summary));
         }
         if let Some(total_effect) = self.total_effect
             && let Some(effect) = total_effect(trial.copy)
             && effect.is_disruptive
         {
-            return Err((FixRejection::Disruptive, effect.summary));
+            return Err(FixRejection::Disruptive.with_effect(effect.summary));
         }
         Ok(())
     }
 
     /// Returns the user's text with the edits, or `None` if that would not mean what the trial has verified.
-    fn fixed_text(&self, trial: &Trial<'_, '_, '_>, edits: &[Edit]) -> Option<SourceFile> {
-        let Some((source, translation)) = self.text else {
+    pub(super) fn fixed_text(
+        &self,
+        text: Option<(&SourceFile, &Translation)>,
+        trial: &Trial<'_, '_, '_>,
+        edits: &[Edit],
+    ) -> Option<SourceFile> {
+        let Some((source, translation)) = text else {
             return Some(trial.copy.parsed().source.clone());
         };
 
@@ -269,6 +325,24 @@ impl FixVerifier<'_, '_> {
                 })?;
         is_same.then_some(result)
     }
+}
+
+/// Returns the sorted edits of fixes for a cluster, or `None` if they overlap or lie outside its text.
+pub(super) fn edits_of(fixes: &[Candidate<'_>], original: Original<'_, '_>) -> Option<Vec<Edit>> {
+    let mut edits: Vec<Edit> = fixes
+        .iter()
+        .flat_map(|candidate| candidate.fix.edits.clone())
+        .collect();
+    edits.stable_sort_by_key(|edit| edit.span);
+    are_valid_edits(&edits, original.cluster.parsed().source.text()).then_some(edits)
+}
+
+/// Returns whether fixes were rejected for a problem that shows only while all fence devices work, such as a fence race.
+fn needs_working_devices(rejection: &Rejection) -> bool {
+    let FixRejection::MoreFindings(id) = rejection.reason else {
+        return false;
+    };
+    cib_rules::find(id).is_some_and(|rule| traits(rule).needs_working_devices)
 }
 
 /// Returns whether a finding only says how to complete an option whose name the fixes correct. For example,

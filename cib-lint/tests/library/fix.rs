@@ -261,11 +261,18 @@ fn rejects_harmful_fix_but_applies_others() {
 
 #[test]
 fn rejects_fix_that_causes_new_findings() {
-    let text = cib_with_values(&["spawns", "risky"]);
-    let fixed = fix(&text, Safety::Unsafe);
-    assert_eq!(fixed.source.text(), cib_with_values(&["spawns", "even"]));
-    let refusal = FixRejection::MoreFindings("odd");
-    assert_eq!(refusals(&fixed), [("spawns", 2, refusal)]);
+    // The fix of the new finding is manual.
+    let fixed = fix(&cib_with_values(&["equal", "risky"]), Safety::Unsafe);
+    assert_eq!(fixed.source.text(), cib_with_values(&["equal", "even"]));
+    let refusal = FixRejection::MoreFindings("mild");
+    assert_eq!(refusals(&fixed), [("equal", 2, refusal)]);
+}
+
+#[test]
+fn completes_fix_with_that_of_the_new_finding() {
+    let fixed = fix(&cib_with_values(&["spawns", "risky"]), Safety::Unsafe);
+    assert_eq!(fixed.source.text(), cib_with_values(&["even", "even"]));
+    assert_eq!((fixed.applied.len(), refusals(&fixed)), (3, vec![]));
 }
 
 #[test]

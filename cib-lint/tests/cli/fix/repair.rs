@@ -6,6 +6,7 @@ mod in_place;
 mod later;
 mod pairs;
 mod review;
+mod whole_job;
 
 use crate::support::sandbox::Sandbox;
 

@@ -1,0 +1,121 @@
+//! A fix or command does all that its finding needs, or nothing, and a harmful edit is named in every syntax.
+
+use cib_model::SourceFile;
+use cib_model::input::Translation;
+
+use crate::support::sandbox::Sandbox;
+
+const PAIR: &str = r#"node 1: n1
+node 2: n2
+primitive f1 stonith:external/libvirt params hostlist=n1 hypervisor_uri="qemu+ssh://root@kvm1/system" op monitor interval=60s
+primitive f2 stonith:external/libvirt params hostlist=n2 hypervisor_uri="qemu+ssh://root@kvm1/system" op monitor interval=60s
+primitive web systemd:nginx op monitor interval=60s timeout=100s
+location l1 f1 -inf: n1
+location l2 f2 -inf: n2
+property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync stonith-enabled=true
+"#;
+
+fn swapped() -> String {
+    PAIR.replace("f1 -inf: n1", "f1 -inf: n2")
+        .replace("f2 -inf: n2", "f2 -inf: n1")
+}
+
+fn with_delay(crm: &str) -> String {
+    crm.replace("hostlist=n1", "hostlist=n1 pcmk_delay_base=10s")
+}
+
+fn xml(crm: &str) -> String {
+    let translation = Translation::of(&SourceFile::new("cib.crm", crm)).unwrap();
+    translation.source().text().to_owned()
+}
+
+/// Returns the text after `--fix --unsafe-fixes` with further flags.
+fn fixed(text: &str, flags: &[&str]) -> String {
+    let args = [&["--fix", "--unsafe-fixes", "-"], flags].concat();
+    Sandbox::new(&[]).feed(&args, text.as_bytes()).stdout
+}
+
+/// Returns the help of the first finding of a rule.
+fn help(text: &str, rule: &str) -> String {
+    let ran = Sandbox::new(&[]).feed(&["--format=json", "-"], text.as_bytes());
+    let report: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
+    let mut findings = report["findings"].as_array().unwrap().iter();
+    findings.find(|it| it["rule"] == rule).unwrap()["help"]
+        .as_str()
+        .unwrap()
+        .to_owned()
+}
+
+#[test]
+fn swapped_bans_are_corrected_with_the_delay() {
+    let result = fixed(&xml(&swapped()), &[]);
+    assert!(result.contains("pcmk_delay_base"), "{result}");
+    let ran = Sandbox::new(&[]).feed(&["-"], result.as_bytes());
+    assert_eq!(ran.code, 0, "{ran:?}");
+}
+
+#[test]
+fn swapped_bans_stay_if_no_delay_may_be_added() {
+    let text = xml(&swapped());
+    assert_eq!(fixed(&text, &["--ignore=fence-race"]), text);
+    // In crm syntax, a fix only replaces words.
+    assert_eq!(fixed(&swapped(), &[]), swapped());
+    assert_eq!(fixed(&with_delay(&swapped()), &[]), with_delay(PAIR));
+}
+
+#[test]
+fn swapped_bans_stay_if_the_result_takes_a_service_down() {
+    let text = xml(&format!(
+        "{}colocation c inf: web f1\nlocation l3 web -inf: n2\n",
+        swapped()
+    ));
+    assert!(
+        fixed(&text, &[]).contains(r#"rsc="f1" score="-INFINITY" node="n2""#),
+        "{text}"
+    );
+}
+
+#[test]
+fn bans_stay_if_the_targets_are_in_doubt() {
+    let text = xml(&swapped()
+        .replace("hostlist=n1", "hostlist=n1:vm-a")
+        .replace("hostlist=n2", "hostlist=n2:vm-b"));
+    assert_eq!(fixed(&text, &[]), text);
+
+    let one_in_doubt = xml(&swapped().replace("hostlist=n2", "hostlist=n2:vm-b"));
+    assert_eq!(fixed(&one_in_doubt, &[]), one_in_doubt);
+}
+
+#[test]
+fn command_does_not_enable_fencing_before_the_delay() {
+    let disabled = PAIR.replace("stonith-enabled=true", "stonith-enabled=false");
+    let racing = help(&disabled, "fencing-disabled");
+    assert!(
+        racing.contains("pcmk_delay_base") && !racing.contains("crm configure"),
+        "{racing}"
+    );
+    let delayed = help(&with_delay(&disabled), "fencing-disabled");
+    assert!(
+        delayed.ends_with("`crm configure property stonith-enabled=true`"),
+        "{delayed}"
+    );
+}
+
+#[test]
+fn outage_of_an_edit_is_named_in_every_syntax() {
+    let harmless = format!(
+        "{}location ban web -inf: n2.example.com\n",
+        with_delay(PAIR)
+    );
+    let harmful = format!("{harmless}location other web -inf: n1\n");
+    for (crm, is_outage) in [(harmless, false), (harmful, true)] {
+        for text in [xml(&crm), crm] {
+            let help = help(&text, "location-node-unknown");
+            assert_eq!(
+                help.contains("would leave `web` running nowhere"),
+                is_outage,
+                "{help}"
+            );
+        }
+    }
+}
