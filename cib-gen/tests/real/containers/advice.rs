@@ -164,10 +164,33 @@ fn detached(script: &str) -> String {
 /// alternatives.
 #[track_caller]
 pub(super) fn follow(cluster: &Containers, help: &str, gone: Option<&str>) {
+    follow_on(cluster, "a", help, gone);
+}
+
+/// Like [`follow`], and runs the commands on this node.
+#[track_caller]
+pub(super) fn follow_on(cluster: &Containers, here: &str, help: &str, gone: Option<&str>) {
     let (help, _) = help.split_once("; if it should be").unwrap_or((help, ""));
     let mut has_acted = false;
+    // The node whose console the user has checked.
+    let mut checked = None;
     for step in help.split("; ").flat_map(|part| part.split(", and ")) {
-        if let Some(node) = quoted_after(step, "start the cluster on ")
+        if step.contains("first check its console") {
+            checked = quoted_after(step, "");
+            has_acted = true;
+        }
+        if quoted_after(step, "only if you find ")
+            .is_some_and(|node| cluster.life(node).unwrap().is_some())
+        {
+            continue;
+        }
+        let is_stopped = |node: &&str| {
+            step == "if the cluster is stopped there, start it"
+                && (cluster.life(node).unwrap().is_none()
+                    || !running_members(cluster).contains(node))
+        };
+        if let Some(node) =
+            quoted_after(step, "start the cluster on ").or(checked.filter(is_stopped))
             && gone.is_none()
         {
             cluster.restart(node).unwrap();
@@ -179,13 +202,13 @@ pub(super) fn follow(cluster: &Containers, help: &str, gone: Option<&str>) {
         if step.starts_with("if the CIB has another name") {
             continue;
         }
-        has_acted |= take_step(cluster, step, gone);
+        has_acted |= take_step(cluster, here, step, gone);
     }
     assert!(has_acted, "no step to take in: {help}");
 }
 
 /// Returns whether the text is a step.
-fn take_step(cluster: &Containers, step: &str, gone: Option<&str>) -> bool {
+fn take_step(cluster: &Containers, here: &str, step: &str, gone: Option<&str>) -> bool {
     const PROGRAMS: [&str; 6] = [
         "cibadmin ",
         "corosync-cfgtool ",
@@ -197,7 +220,7 @@ fn take_step(cluster: &Containers, step: &str, gone: Option<&str>) -> bool {
     let is_command = |part: &&str| PROGRAMS.iter().any(|program| part.starts_with(program));
 
     if let Some(command) = step.split('`').find(is_command) {
-        run(cluster, &format!("{command}; sleep 2"));
+        run_on(cluster, here, &format!("{command}; sleep 2"), "");
     } else if step.contains("set `two_node: 1`") {
         edit_conf(cluster, |conf| {
             conf.replace("votequorum\n", "votequorum\ntwo_node: 1\n")

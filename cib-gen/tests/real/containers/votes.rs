@@ -6,11 +6,11 @@ use cib_tests::cluster::{Containers, Site};
 use serde_json::Value;
 
 use super::advice::{
-    DEVICE, assert_fails_over, copy_conf, edit_conf, follow, restart_software, run, run_on, start,
-    start_qdevice, start_qnetd, wait_for_service, with_quorum, without_node,
+    DEVICE, assert_fails_over, copy_conf, edit_conf, follow, follow_on, restart_software, run,
+    run_on, start, start_qdevice, start_qnetd, wait_for_service, with_quorum, without_node,
 };
 use super::refusals::{SPEC, apply, spec_with};
-use super::user::{require_cib_lint, shell, wait_for};
+use super::user::{require_cib_lint, shell, wait_for, wait_for_all};
 use crate::common::CIB_GEN;
 
 /// The rules about the test site itself: plain TCP, one hypervisor, and a service without a monitor.
@@ -37,7 +37,16 @@ impl Lab {
 
     /// Returns the rule and the help of each warning and error that has no other cause.
     fn alarms(&self) -> Vec<[String; 2]> {
-        let ran = shell(&self.cluster, "a", &format!("{} {LINT}", self.cib_lint), "");
+        self.alarms_on("a")
+    }
+
+    fn alarms_on(&self, node: &str) -> Vec<[String; 2]> {
+        let ran = shell(
+            &self.cluster,
+            node,
+            &format!("{} {LINT}", self.cib_lint),
+            "",
+        );
         let report: Value = serde_json::from_str(&ran.stdout).unwrap();
         let findings = report["findings"].as_array().unwrap().iter();
         findings
@@ -274,7 +283,7 @@ fn lone_node_cancels_the_wait_and_fences_its_peer() {
         "crm_attribute --type rsc_defaults --name resource-stickiness --update 100",
     );
     restart_software(&lab.cluster, &["b", "a"], &["a"]);
-    let life = lab.cluster.life("b").unwrap();
+    lab.cluster.virsh("destroy", "b").unwrap();
 
     let alarms = lab.alarms();
     let [_, help] = alarms
@@ -285,9 +294,101 @@ fn lone_node_cancels_the_wait_and_fences_its_peer() {
         help.ends_with("on `a` only: Pacemaker then fences `b`"),
         "{help}"
     );
-    follow(&lab.cluster, help, None);
+    follow(&lab.cluster, help, Some("b"));
     wait_for_service(&lab.cluster, "a");
-    assert_ne!(lab.cluster.life("b").unwrap(), life);
+    assert!(
+        lab.cluster.life("b").unwrap().is_some(),
+        "`b` was not rebooted"
+    );
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn advice_in_a_lasting_split_spares_the_serving_node() {
+    let Some(lab) = Lab::pair("two_node: 1") else {
+        return;
+    };
+    let cluster = &lab.cluster;
+    assert_fails_over(cluster);
+    wait_for_all(cluster, "a", 2);
+    wait_for_service(cluster, "b");
+
+    // The route is on `a`, which the delay protects, so it outlasts the reboot of `b`.
+    let [serving, before] = ["a", "b"].map(|node| cluster.life(node).unwrap());
+    let peer = "$(corosync-cmapctl -g nodelist.node.1.ring0_addr | sed 's/.* = //')";
+    run(cluster, &format!("ip route add blackhole {peer}"));
+    wait_for(cluster, "`b` is back, without quorum", |cluster| {
+        cluster
+            .life("b")
+            .unwrap()
+            .is_some_and(|life| Some(life) != before)
+            && cluster
+                .status("b")
+                .is_ok_and(|status| status.contains("WITHOUT quorum"))
+    });
+    wait_for_service(cluster, "a");
+
+    let status = shell(cluster, "b", &format!("{} status --live", lab.cib_lint), "").stdout;
+    assert!(
+        status.starts_with("1 of 1 service does not run on b: "),
+        "{status}"
+    );
+    let on_rebooted = lab.alarms_on("b");
+    assert!(
+        on_rebooted.iter().any(|[rule, _]| rule == "quorum-lost"),
+        "{on_rebooted:?}"
+    );
+    for [_, help] in on_rebooted {
+        assert!(
+            help.starts_with("`a` may still be running the services"),
+            "{help}"
+        );
+        follow_on(cluster, "b", &help, None);
+    }
+    // The serving node advises to start the cluster on `b`, where it already runs.
+    let on_serving = lab.alarms();
+    assert!(
+        matches!(&on_serving[..], [[rule, _]] if rule == "node-offline"),
+        "{on_serving:?}"
+    );
+    run_on(cluster, "b", "pgrep --exact pacemakerd", "");
+
+    // A fencing would take the delay of 10 seconds.
+    run(cluster, "sleep 20");
+    assert_eq!(cluster.life("a").unwrap(), serving);
+    run(cluster, &format!("ip route delete blackhole {peer}"));
+    wait_for_all(cluster, "a", 2);
+    assert_eq!(cluster.life("a").unwrap(), serving);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn failing_fencing_is_reported_until_it_is_repaired() {
+    let Some(lab) = Lab::pair("two_node: 1") else {
+        return;
+    };
+    let cluster = &lab.cluster;
+    apply(cluster, &SPEC.replace("'b'", "'b:renamed'"));
+    wait_for_service(cluster, "b");
+    run_on(cluster, "b", "pkill -KILL --exact corosync", "");
+    let report = || {
+        shell(
+            cluster,
+            "a",
+            &format!("{} fencing --live", lab.cib_lint),
+            "",
+        )
+    };
+    wait_for(cluster, "the report fails", |_| report().code == 1);
+    assert!(
+        report().stdout.contains("CANNOT BE FENCED (b)"),
+        "{:?}",
+        report()
+    );
+
+    apply(cluster, &SPEC.replace("'b'", "'b:b'"));
+    wait_for_all(cluster, "a", 2);
+    assert_eq!(report().code, 0, "{:?}", report());
 }
 
 #[test]
