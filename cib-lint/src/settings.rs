@@ -11,12 +11,13 @@ use std::path::{Path, PathBuf};
 
 use checks::Standard;
 use cib_model::input::SourceError;
-use cib_model::internal::StableSort as _;
+use cib_model::internal::{StableSort as _, special_space_in_toml};
 use cib_model::{SourceFile, Span};
 use cib_rules::{Rule, Severity};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use toml::Spanned;
+use toml::de::DeTable;
 use values::pattern;
 pub(crate) use values::{exclusion, selector, severity};
 
@@ -350,12 +351,19 @@ impl AllowTable {
 
 /// Converts an error of the TOML parser, and replaces serde's terms with those of TOML.
 fn toml_error(source: &SourceFile, error: &toml::de::Error) -> SettingsError {
+    let range = error.span().unwrap_or_default();
+    if let Some(message) = special_space_in_toml(source.text(), range.start)
+        && DeTable::parse(source.text()).is_err()
+    {
+        return invalid_setting(source, &range, &message);
+    }
+
     let message = error
         .message()
         .replace("invalid type: map", "invalid type: table")
         .replace("expected a map", "expected a table")
         .replace("expected a sequence", "expected an array");
-    invalid_setting(source, &error.span().unwrap_or_default(), &message)
+    invalid_setting(source, &range, &message)
 }
 
 fn span(range: &std::ops::Range<usize>) -> Span {

@@ -153,6 +153,7 @@ pub use crate::simulation::priorities::with_priorities;
 pub use crate::text::quote::escape_unprintable;
 pub use crate::text::sort::StableSort;
 pub use crate::text::source::renamed;
+pub use crate::text::spaces::special_space_in_toml;
 pub use crate::text::suggest::suggest_name;
 pub use crate::value::placeholder::{is_description, is_omission, is_stand_in, is_unknown};
 pub use crate::xml::recovery::without_surrounding_text;

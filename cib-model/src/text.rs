@@ -22,6 +22,7 @@ pub(crate) mod quote;
 pub(crate) mod shell;
 pub(crate) mod sort;
 pub(crate) mod source;
+pub(crate) mod spaces;
 pub(crate) mod span;
 pub(crate) mod suggest;
 pub(crate) mod syntax_error;

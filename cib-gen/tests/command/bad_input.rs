@@ -17,7 +17,7 @@ use proptest::prelude::*;
 use proptest::sample::{Index, select};
 
 use crate::bases::{ON, cib, nodes};
-use crate::common::{CIB_GEN, URI};
+use crate::common::{CIB_GEN, URI, cib_gen, refused};
 
 const SPEC: &str = "delay = \"5s\"\nno-quorum-policy = \"freeze\"\n[[hypervisor]]\nuri = \"lxc+ssh://root@h1/\"\nguests = [\"a\", { node = \"b\", domain = \"vm-b\", monitor-timeout = \"90s\" }]\n";
 
@@ -301,5 +301,21 @@ proptest! {
         let source = SourceFile::new("t", text);
         let context = ClusterContext { base: Some(&source), corosync: Some(&source), pacemaker: None };
         prop_assert!(generate(&whole, &context).is_err());
+    }
+}
+
+#[test]
+fn no_break_space_is_named_only_if_it_is_the_mistake() {
+    let spec = format!("[[hypervisor]]\nuri = '{URI}'\nguests = ['a', 'b']\n");
+    for (old, new, is_named) in [
+        ("uri = ", "uri =\u{a0}", true),
+        ("uri = ", "\u{a0}\u{a0}uri = ", true),
+        ("'b']", "'b']\u{a0}", true),
+        ("'b']", "b] # a\u{a0}note", false),
+        ("['a', 'b']", "'a\u{a0}b'", false),
+    ] {
+        let ran = cib_gen(&["-"], &spec.replace(old, new));
+        refused(&ran, &[]);
+        assert_eq!(ran.stderr.contains("no-break space"), is_named, "{ran:?}");
     }
 }

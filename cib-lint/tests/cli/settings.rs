@@ -146,6 +146,14 @@ fn invalid_settings_are_reported_with_position() {
         ),
         ("colour = true", "cib-lint.toml:1:1: unknown field `colour`"),
         ("a = ", "cib-lint.toml:1:5: "),
+        (
+            "fail-on =\u{a0}\"info\"",
+            "cib-lint.toml:1:10: TOML does not allow the no-break space",
+        ),
+        (
+            "colour = \"a\u{a0}b\"",
+            "cib-lint.toml:1:1: unknown field `colour`",
+        ),
     ] {
         let result = lint(settings, &[]);
         assert_eq!(result.code, 2, "{settings}");

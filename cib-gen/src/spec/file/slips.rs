@@ -1,5 +1,6 @@
 //! Describes an error of the TOML parser by the likely slip. No description repeats a value, which can be a secret.
 
+use cib_model::internal::special_space_in_toml;
 use cib_model::text::suggest;
 use serde::de::DeserializeOwned;
 
@@ -32,12 +33,15 @@ pub(super) fn describe(error: &toml::de::Error, text: &str) -> String {
     let original = error.message().trim().replace('\n', "; ");
     let complaint = Complaint::parse(&original);
     let message = complaint.reword().unwrap_or_else(|| original.clone());
-    let position = Position::new(text, error.span().map_or(0, |span| span.start));
+    let offset = error.span().map_or(0, |span| span.start);
+    let position = Position::new(text, offset);
     let slip = match complaint {
         Complaint::UnknownKey { key, expected } => unknown_key(key, expected),
         Complaint::MissingKey("uri") => Some(NO_URI.to_owned()),
         Complaint::DuplicateKey => Some(duplicate_key(&position).to_owned()),
-        _ if text.parse::<toml::Table>().is_err() => syntax_slip(&position, &message),
+        _ if text.parse::<toml::Table>().is_err() => {
+            special_space_in_toml(text, offset).or_else(|| syntax_slip(&position, &message))
+        }
         _ => {
             let is_string = matches!(
                 complaint,

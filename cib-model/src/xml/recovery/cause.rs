@@ -1,5 +1,7 @@
 //! The known causes of XML syntax errors, each with a message and advice.
 
+use crate::text::spaces::special_space_name;
+
 /// A known reason why a text is not well-formed XML.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Cause {
@@ -49,13 +51,8 @@ impl Cause {
                 );
             }
             Self::SpecialSpace(blank) => {
-                let name = match blank {
-                    '\u{a0}' | '\u{202f}' => "no-break space",
-                    '\u{200b}'..='\u{200d}' | '\u{2060}' | '\u{feff}' => "invisible character",
-                    _ => "special space",
-                };
-                let code = blank as u32;
-                return format!("{name} (U+{code:04X}) in a tag: Pacemaker cannot read the tag");
+                let name = special_space_name(blank);
+                return format!("{name} in a tag: Pacemaker cannot read the tag");
             }
             Self::MissingSpace => "no space between two attributes: Pacemaker cannot read the tag",
             Self::TextBefore => "text before the configuration: Pacemaker refuses the file",

@@ -2,11 +2,11 @@
 
 use std::ops::Range;
 
+use crate::text::spaces::is_special_space;
 use crate::xml::XML_WHITESPACE;
 use crate::xml::recovery::cause::Cause;
 use crate::xml::recovery::findings::Findings;
 use crate::xml::recovery::reader::Reader;
-use crate::xml::recovery::words::is_special_space;
 use crate::xml::recovery::{quoted, tag};
 use crate::xml::root::start_of_root;
 

@@ -1,10 +1,11 @@
 //! Scans start tags, tolerating common mistakes.
 
+use crate::text::spaces::is_special_space;
 use crate::xml::XML_WHITESPACE;
 use crate::xml::recovery::cause::Cause;
 use crate::xml::recovery::quoted;
 use crate::xml::recovery::reader::Reader;
-use crate::xml::recovery::words::{is_special_space, name_length};
+use crate::xml::recovery::words::name_length;
 
 /// The way in which a start tag ends.
 pub(super) enum TagEnd {

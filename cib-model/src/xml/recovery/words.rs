@@ -1,15 +1,7 @@
 //! Helpers for scanning the names and whitespace in a start tag.
 
+use crate::text::spaces::is_special_space;
 use crate::xml::XML_WHITESPACE;
-
-/// Returns whether `c` is a special space or an invisible character that XML does not treat as whitespace.
-pub(super) fn is_special_space(c: char) -> bool {
-    matches!(
-        c,
-        '\u{b}' | '\u{c}' | '\u{85}' | '\u{a0}' | '\u{1680}' | '\u{2000}'..='\u{200f}' | '\u{2028}'..='\u{202f}'
-        | '\u{205f}' | '\u{2060}' | '\u{3000}' | '\u{feff}'
-    )
-}
 
 /// Returns whether `text` is what may follow an attribute value: the end of the tag, or another attribute.
 pub(super) fn continues_tag(text: &str) -> bool {
