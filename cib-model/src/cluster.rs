@@ -279,7 +279,7 @@ impl<'c> Cluster<'c> {
         let known_version = release::release_of(parsed, version).map(|(release, _)| release);
         let version = known_version.unwrap_or_else(facts::newest_release);
         let primitives = resources::resolve_primitives(cib, &references, agents);
-        let mut nodes = Nodes::new(cib, &primitives);
+        let mut nodes = Nodes::new(cib, &primitives, Vec::new());
         nodes.are_listed &= !parsed.has_gap(Gap::Nodes);
         let mut devices = fencing::collect_devices(&primitives, version);
         if !nodes.are_listed {

@@ -39,7 +39,7 @@ pub use crate::cluster::machines::{
 };
 pub use crate::cluster::management::{Management, ManagementSwitch, management};
 pub use crate::cluster::node_files::{with_files_of, with_votes, with_votes_of};
-pub use crate::cluster::nodes::corosync::link_address;
+pub use crate::cluster::nodes::corosync::{corosync_nodes, link_address};
 pub use crate::cluster::options::repeated_watchdog_timeout;
 pub use crate::cluster::platform::set_corosync_release;
 #[cfg(feature = "readers")]

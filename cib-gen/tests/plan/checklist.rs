@@ -287,9 +287,11 @@ fn sample_corosync_conf_is_valid() {
         let findings: Vec<_> = report
             .findings()
             .filter(|finding| finding.severity > Severity::Info)
-            .map(|f| f.message.clone())
+            .map(|finding| finding.rule.id)
             .collect();
-        assert_eq!(findings, Vec::<String>::new(), "{nodes:?}");
+        // A single node has no peer to run its device, as cib-gen warns too.
+        let expected = Vec::from_iter((nodes.len() == 1).then_some("node-without-fencing"));
+        assert_eq!(findings, expected, "{nodes:?}");
     }
 }
 

@@ -1,12 +1,13 @@
 //! Parses the files that accompany a CIB.
 
-use cib_model::corosync::Entry;
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
-use cib_model::internal::{CrmContext, GeneratedFiles, generated_files, translate_in_context};
+use cib_model::internal::{
+    CrmContext, GeneratedFiles, corosync_nodes, generated_files, translate_in_context,
+};
 use cib_model::{SourceFile, Span};
 use cib_rules::Label;
 use cib_rules::finding::Finding;
-use foldhash::{HashMap, HashSet};
+use foldhash::HashMap;
 
 use super::Config;
 
@@ -35,34 +36,16 @@ impl<'c> RelatedFiles<'c> {
     /// Returns what these files and the settings say about a crm file. One of several CIBs has no related files, and is
     /// not whole.
     pub(super) fn context(&self, config: &Config) -> CrmContext {
-        let nodes = self.corosync_nodes().into_iter();
+        let nodes = corosync_nodes(&self.companions).into_iter();
         CrmContext {
             nodes: nodes.map(|(_, name)| name.value.to_owned()).collect(),
             is_whole: config.has_whole_crm_files && !self.sources.is_empty(),
         }
     }
 
-    /// Returns the name of each node of the first `corosync.conf`, with its file. Empty unless all names are known.
-    fn corosync_nodes(&self) -> Vec<(FileId, &Entry<'c>)> {
-        let Some(conf) = self.companions.corosync.first() else {
-            return Vec::new();
-        };
-        let mut seen = HashSet::default();
-        let mut nodes = Vec::new();
-        for member in conf.members() {
-            match member.name() {
-                Some(name) if !conf.is_excerpt() && seen.insert(name.value) => {
-                    nodes.push((conf.file, name));
-                }
-                _ => return Vec::new(),
-            }
-        }
-        nodes
-    }
-
     /// Moves the findings about nodes that only `corosync.conf` lists to their names in that file.
     pub(super) fn locate_nodes<'f>(&self, findings: impl Iterator<Item = &'f mut Finding>) {
-        let nodes = self.corosync_nodes().into_iter();
+        let nodes = corosync_nodes(&self.companions).into_iter();
         let nodes: HashMap<_, _> = nodes
             .map(|(file, name)| (name.value, (file, name.value_span)))
             .collect();

@@ -1,6 +1,7 @@
-//! What the files of the nodes add to a CIB for a simulation: the votes, and the settings of SBD.
+//! What the files of the nodes add to a CIB for a simulation: the votes, the names of the nodes, and the settings of SBD.
 
 use super::Cluster;
+use super::nodes::corosync::corosync_nodes;
 #[cfg(feature = "simulation")]
 use super::quorum::Quorum;
 use crate::corosync::CorosyncConf;
@@ -18,14 +19,19 @@ pub(crate) struct NodeFiles {
     pub(super) has_diskless_sbd: Option<bool>,
     /// The votes of each different `corosync.conf`.
     pub(super) votes: Vec<Votes>,
+    /// The names of the nodes in `corosync.conf`.
+    pub(super) node_names: Vec<String>,
     pub(super) running_votes: Option<RunningVotes>,
     /// The platform that the user has stated.
     pub(super) platform: Option<&'static Platform>,
 }
 
-/// Adds the votes of each `corosync.conf`.
+/// Adds the votes of each `corosync.conf`, and its nodes if the CIB has an empty `<nodes/>`.
 pub fn with_votes<'c>(mut cluster: Cluster<'c>, companions: &Companions<'_>) -> Cluster<'c> {
     cluster.node_files.votes = distinct_votes(companions);
+    let nodes = corosync_nodes(companions).into_iter();
+    cluster.node_files.node_names = nodes.map(|(_, name)| name.value.to_owned()).collect();
+    cluster.fill_empty_nodes();
     cluster
 }
 
@@ -46,12 +52,18 @@ pub(super) fn distinct_votes(companions: &Companions<'_>) -> Vec<Votes> {
 
 /// Gives a cluster the facts that another one has from the files of its nodes, and its time.
 pub fn with_files_of<'c>(mut cluster: Cluster<'c>, other: &Cluster<'_>) -> Cluster<'c> {
-    cluster.node_files = other.node_files.clone();
+    cluster.set_node_files(&other.node_files);
     cluster.guest_disks.clone_from(&other.guest_disks);
     cluster.at(other.now)
 }
 
 impl Cluster<'_> {
+    /// Gives a newly interpreted cluster the facts from outside its CIB.
+    pub(crate) fn set_node_files(&mut self, files: &NodeFiles) {
+        self.node_files.clone_from(files);
+        self.fill_empty_nodes();
+    }
+
     /// Returns whether `corosync.conf` was given, or corosync was asked.
     #[cfg(feature = "simulation")]
     pub(crate) fn knows_votes(&self) -> bool {

@@ -85,7 +85,12 @@ pub(crate) struct Nodes<'c> {
 }
 
 impl<'c> Nodes<'c> {
-    pub(crate) fn new(cib: &'c Cib<'c>, primitives: &[ResolvedPrimitive<'c>]) -> Self {
+    /// Collects the nodes of a document. `others` are cluster nodes that it does not list.
+    pub(crate) fn new(
+        cib: &'c Cib<'c>,
+        primitives: &[ResolvedPrimitive<'c>],
+        others: Vec<ClusterNode<'c>>,
+    ) -> Self {
         let mut nodes = Self::default();
         let listed = cib.nodes().count();
         nodes.all.reserve_exact(listed);
@@ -116,6 +121,10 @@ impl<'c> Nodes<'c> {
                 span: name.span(),
                 kind,
             });
+        }
+
+        for node in others {
+            nodes.add(node);
         }
 
         nodes.are_listed = !nodes.all.is_empty();

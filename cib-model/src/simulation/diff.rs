@@ -113,7 +113,7 @@ impl DiffOptions {
     /// Interprets the old configuration with these options.
     pub(crate) fn old_cluster<'c>(&self, old: &'c Parsed<'c>) -> Cluster<'c> {
         let mut cluster = Cluster::with_agents(old, self.pacemaker, &self.agents).at(self.now);
-        cluster.node_files = self.node_files[0].clone();
+        cluster.set_node_files(&self.node_files[0]);
         cluster
     }
 
@@ -225,7 +225,7 @@ impl Diff {
         let mut applied = sections::apply(old, new);
         retired::remove_nodes(&mut applied, &old_cluster, new, options);
         let mut applied = changed_cluster(&old_cluster, &applied, &options.agents);
-        applied.node_files = options.node_files[1].clone();
+        applied.set_node_files(&options.node_files[1]);
         let at_once = Reconfiguration::start(&old_cluster, options.now)
             .and_then(|mut it| it.apply(&applied, None).map(|()| it));
         // The order of resources breaks ties in the scheduler. It is worth showing only if it might move something.

@@ -34,7 +34,7 @@ pub(super) fn remove_nodes(
     }
 
     let mut cluster = changed_cluster(old, applied, &options.agents);
-    cluster.node_files = options.node_files[1].clone();
+    cluster.set_node_files(&options.node_files[1]);
     if cluster.knows_votes() {
         let quorum = Quorum::new(&cluster, &Companions::default());
         retired.retain(|node| quorum.lacks(node));
