@@ -4,7 +4,7 @@ pub(crate) mod document;
 pub(crate) mod elements;
 pub(crate) mod inputs;
 mod machines;
-mod merge;
+pub(crate) mod merge;
 pub(crate) mod output;
 mod prune;
 mod reread;
@@ -21,10 +21,11 @@ use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
 use crate::generate::document::render_standalone_cib;
 use crate::generate::inputs::Inputs;
-use crate::generate::merge::merge;
+use crate::generate::merge::{OptionSets, merge};
 use crate::generate::output::Generated;
 use crate::generate::reread::verify_merged_result;
 use crate::plan::devices::opt_in;
+use crate::plan::existing::doubts::check_new_bans;
 use crate::plan::existing::targets::check_default_domains;
 use crate::plan::{Plan, build_plan};
 use crate::spec::Spec;
@@ -34,6 +35,7 @@ pub(crate) fn draft(
     spec: &Spec,
     context: &ClusterContext<'_>,
     now: Option<DateTime>,
+    sets: OptionSets,
 ) -> Result<Generated, Error> {
     // A guest without a domain gets the name of its node, which must not replace the domain that the cluster fences.
     context.read(|base, _| match base {
@@ -44,7 +46,7 @@ pub(crate) fn draft(
     // Devices that are no longer wanted are removed first, and the rest is merged into what remains.
     let inputs = Inputs::prepare(spec, context)?;
     let mut generated =
-        inputs.with_pruned_base(|spec, pruned| generate_or_merge(spec, pruned, now))?;
+        inputs.with_pruned_base(|spec, pruned| generate_or_merge(spec, pruned, now, sets))?;
     if let Some(pruned) = inputs.pruned {
         pruned.map_to_base(&mut generated);
     }
@@ -64,6 +66,7 @@ fn generate_or_merge(
     spec: &Spec,
     context: &ClusterContext<'_>,
     now: Option<DateTime>,
+    sets: OptionSets,
 ) -> Result<Generated, Error> {
     context.read(|base, corosync| {
         let mut plan = build_plan(spec, base, corosync, context.pacemaker)?;
@@ -71,12 +74,13 @@ fn generate_or_merge(
             return Ok(standalone(plan));
         };
 
+        check_new_bans(&plan.devices, &base.cluster)?;
         if base.cluster.is_symmetric() == Some(false) {
             let membership = Membership::new(Some(&base.cluster), corosync);
             add_opt_ins(&mut plan, base, &membership)?;
         }
 
-        let merged = merge(&plan, base)?;
+        let merged = merge(&plan, base, sets)?;
         let warnings = verify_merged_result(spec, context, &plan, &merged, base, now)?;
         plan.notes.extend(merged.notes.into_iter().chain(warnings));
         Ok(Generated {

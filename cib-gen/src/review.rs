@@ -16,6 +16,8 @@ use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 pub use findings::LintMessage;
 use output::Inputs;
+#[cfg(feature = "cli")]
+pub(crate) use warnings::DELETES_CONFIGURATION;
 
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::{Error, Problem};
@@ -24,6 +26,7 @@ use crate::diagnostic::safety::Safety;
 use crate::diagnostic::serialize::JsonNote;
 use crate::emit::Format;
 use crate::generate::draft;
+use crate::generate::merge::OptionSets;
 use crate::generate::output::Generated;
 use crate::plan::AGENT_DELAY;
 use crate::spec::Spec;
@@ -65,7 +68,7 @@ pub struct Reviewed {
     pub findings: Vec<LintMessage>,
     /// The changes to the base, and the actions that they cause. `None` if nothing changes, or there is no base to compare with.
     pub comparison: Option<DiffReport>,
-    /// The report of `cib-lint fencing` for the result. If that lists no nodes, they are assumed to be the guests.
+    /// The report of `cib-lint fencing` for the result. If neither that nor `corosync.conf` lists nodes, they are assumed to be the guests.
     pub fencing: Option<FencingReport>,
     /// The refusal that [`ReviewOptions::force`] has overridden.
     pub overridden: Option<Problem>,
@@ -88,7 +91,7 @@ pub(crate) fn generate_without_warnings(
 ) -> Result<Generated, Error> {
     let is_running = context
         .read(|base, _| Ok(base.is_some_and(|base| !base.cluster.node_statuses().is_empty())))?;
-    let generated = draft(spec, context, None)?;
+    let generated = draft(spec, context, None, OptionSets::Any)?;
     if is_running {
         let reviewed = review(generated, spec, context, None, None, Format::Xml)?;
         return Ok(refuse_harm(reviewed)?.generated);
@@ -119,7 +122,11 @@ pub(crate) fn generate_for_running_votes(
     running_votes: Option<&SourceFile>,
     options: ReviewOptions,
 ) -> Result<Reviewed, Error> {
-    let mut generated = draft(spec, context, options.now)?;
+    let sets = match options.format {
+        Format::Pcs => OptionSets::First,
+        _ => OptionSets::Any,
+    };
+    let mut generated = draft(spec, context, options.now, sets)?;
     if !options.format.replaces_configuration() {
         let notes = &mut generated.plan.notes;
         notes.retain(|note| !matches!(note, Note::ActionPending { .. }));
@@ -192,6 +199,11 @@ fn review(
         .as_ref()
         .map(|(report, verdicts)| fencing::note_broken_guests(report, verdicts, spec))
         .unwrap_or_default();
+
+    if let Some((report, _)) = &fencing {
+        let note = fencing::note_only_guest(report, &generated.plan);
+        generated.plan.notes.extend(note);
+    }
 
     let safety = if generated.plan.pending_action().is_some()
         || !broken.is_empty()

@@ -1,5 +1,6 @@
 //! Gives a malformed host list or host map one diagnosis, and one repair of the whole value.
 
+pub(crate) mod doubt;
 pub(crate) mod evidence;
 pub(crate) mod intent;
 pub(crate) mod reading;

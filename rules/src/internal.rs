@@ -9,6 +9,7 @@ pub use crate::catalogue::{CHANGE_CAUSES_OUTAGE, declared_traits, ids};
 use crate::context::Context;
 pub use crate::context::Skip;
 pub use crate::finding::faults::{Faults, take_faults};
+pub use crate::host_lists::doubt::{Doubt, DoubtKind, TargetEvidence};
 pub use crate::host_lists::intent::{node_of_copy, node_of_domain, unlisted_nodes};
 pub use crate::host_lists::reading::IntendedList;
 use crate::rule::Rule;

@@ -27,7 +27,7 @@ impl<'i> Inputs<'i> {
             };
 
             let mut spec = spec.for_platform(&base.cluster)?;
-            spec.to_mut().cluster_delay = cluster_delay(&base.cluster);
+            spec.to_mut().cluster_delay = cluster_delay(&spec, &base.cluster);
             let pruned = prune(&spec, base, corosync)?;
             Ok(Self {
                 spec,

@@ -8,6 +8,7 @@ mod topology;
 
 use cib_model::text::{Edit, apply_edits};
 use edits::Merge;
+pub(crate) use edits::OptionSets;
 
 use crate::base::{Base, status, version};
 use crate::diagnostic::error::Error;
@@ -39,16 +40,16 @@ pub(crate) struct Merged {
 /// [`Problem::Foreign`](crate::diagnostic::error::Problem::Foreign) if a device that cib-gen did not create would have
 /// to change, and [`Problem::Version`](crate::diagnostic::error::Problem::Version) if the base's version cannot be
 /// incremented.
-pub(crate) fn merge(plan: &Plan, base: &Base<'_>) -> Result<Merged, Error> {
+pub(crate) fn merge(plan: &Plan, base: &Base<'_>, sets: OptionSets) -> Result<Merged, Error> {
     let notes = foreign::check_foreign_devices(plan, base)?;
     let updates = version::next_num_updates(base.cluster.cib)?;
-    let edits = configuration_edits(plan, base);
+    let edits = apply_plan(plan, base, sets).finish();
     let configuration = apply_edits(base.source.text(), &edits);
 
     let document = if plan.pending_action().is_some() || status::has_state(&base.cluster) {
         configuration.clone()
     } else {
-        let mut whole = apply_plan(plan, base);
+        let mut whole = apply_plan(plan, base, sets);
         whole.reset_status(updates);
         apply_edits(base.source.text(), &whole.finish())
     };
@@ -62,15 +63,15 @@ pub(crate) fn merge(plan: &Plan, base: &Base<'_>) -> Result<Merged, Error> {
 
 /// Returns the edits of a merge, except those to the version and status.
 pub(crate) fn configuration_edits(plan: &Plan, base: &Base<'_>) -> Vec<Edit> {
-    apply_plan(plan, base).finish()
+    apply_plan(plan, base, OptionSets::Any).finish()
 }
 
-fn apply_plan<'b, 'c>(plan: &Plan, base: &'b Base<'c>) -> Merge<'b, 'c> {
+fn apply_plan<'b, 'c>(plan: &Plan, base: &'b Base<'c>, sets: OptionSets) -> Merge<'b, 'c> {
     let mut merge = Merge::new(base);
     for id in plan.element_ids() {
         merge.ids.take(id);
     }
-    merge.merge_options(&plan.options);
+    merge.merge_options(&plan.options, sets);
     for device in &plan.devices {
         merge.merge_device(device);
     }

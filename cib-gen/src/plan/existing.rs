@@ -1,6 +1,7 @@
 //! Compares the planned devices with those of the base.
 
 pub(crate) mod delays;
+pub(crate) mod doubts;
 pub(super) mod foreign;
 pub(crate) mod matching;
 pub(super) mod noop_actions;

@@ -1,6 +1,8 @@
 //! Converts the fence devices and options of a cluster into a specification.
 
 #[cfg(feature = "cli")]
+pub(crate) mod doubtful;
+#[cfg(feature = "cli")]
 pub(crate) mod draft;
 mod second;
 mod time;
@@ -20,6 +22,7 @@ use crate::base::ids;
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
 use crate::plan::existing::delays::node_delays;
+use crate::plan::existing::doubts::CrossedDevices;
 use crate::plan::existing::matching::unpredictable_reason;
 use crate::plan::existing::targets::{has_no_list, targets_of};
 use crate::plan::{DELAY, DELAY_MAX, FENCING_TIMEOUT, is_named_for_host};
@@ -370,7 +373,7 @@ fn duration_option(
 
 /// Recovers `pcmk_delay_base` and its guest, if it alone decides a split. A merge keeps any other delays as they are.
 fn recover_delay(spec: &mut Spec, cluster: &Cluster<'_>) {
-    let delays = node_delays(cluster);
+    let delays = node_delays(cluster, &CrossedDevices::new());
     let mut delayed = delays
         .iter()
         .filter(|(_, delay)| delay.base > Duration::ZERO);

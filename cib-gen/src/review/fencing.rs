@@ -36,6 +36,21 @@ pub(super) fn note_broken_guests(
     notes
 }
 
+/// Returns the reason why a single guest cannot be fenced. The plan has it only if the nodes of the cluster are known.
+pub(super) fn note_only_guest(report: &FencingReport, plan: &Plan) -> Option<Note> {
+    let [only] = &report.nodes[..] else {
+        return None;
+    };
+    let note = Note::OnlyNode {
+        node: only.name.clone(),
+    };
+    let is_banned = plan
+        .devices
+        .iter()
+        .any(|device| device.bans.contains(&only.name));
+    (only.coverage.is_gap() && is_banned && !plan.notes.contains(&note)).then_some(note)
+}
+
 /// Returns what `cib-lint fencing` shows for the result once its nodes have joined.
 pub(super) fn fencing_report(
     generated: &Generated,
@@ -45,18 +60,19 @@ pub(super) fn fencing_report(
     let companions = Companions::read(related);
     let hosts = HostFiles::read(related);
     let report = |cluster: Cluster<'_>| {
-        let cluster = with_votes(cluster, &companions).with_hosts(&hosts);
-        FencingReport::with_verdicts(&cluster, &companions)
+        FencingReport::with_verdicts(&cluster.with_hosts(&hosts), &companions)
     };
     let source = SourceFile::new("the result", generated.document.as_str());
     let parsed = parse(&source).ok()?;
     let cluster = Cluster::new(&parsed, Some(generated.plan.version)).at(now);
+    let cluster = with_votes(cluster, &companions);
     if cluster.nodes().is_some() {
         return report(cluster);
     }
     let source = source.with_text(with_guests_as_nodes(&cluster, &generated.plan)?);
     let parsed = parse(&source).ok()?;
-    report(Cluster::new(&parsed, Some(generated.plan.version)).at(now))
+    let cluster = Cluster::new(&parsed, Some(generated.plan.version)).at(now);
+    report(with_votes(cluster, &companions))
 }
 
 /// Returns the text of a cluster that lists no nodes, with the guests as its nodes.

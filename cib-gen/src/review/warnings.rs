@@ -16,8 +16,11 @@ use crate::diagnostic::text::{abbreviated_list, escape_unprintable};
 use crate::emit::Format;
 
 /// The danger of the formats `xml` and `configuration` without a base.
-const DELETES_EVERYTHING: &str = "this is a new configuration: loading it with `cibadmin --replace --scope configuration` deletes \
-    all resources and nodes; to add fencing to an existing cluster, use `--live`, `--base FILE`, or `--base -` for stdin";
+const DELETES_EVERYTHING: &str = "this is a new configuration: it replaces everything in any CIB that accepts it, including all \
+    resources and nodes; to add fencing to an existing cluster, use `--live`, `--base FILE`, or `--base -` for stdin";
+
+/// The id of that danger, as a warning and as a refusal.
+pub(crate) const DELETES_CONFIGURATION: &str = "gen/deletes-configuration";
 
 const STARTS_FROM_NOTHING: &str = "these changes assume an empty configuration: to add fencing to an existing one, use `--live`, `--base FILE`, or `--base -` for stdin";
 
@@ -221,7 +224,7 @@ impl Reviewed {
         Some(match (self.inputs.format, &self.inputs.base) {
             (Format::Configuration, Some(_)) => Message::of_note(&Note::Unguarded, None),
             (Format::Configuration, None) => Message::new(Kind::Warning, DELETES_EVERYTHING, None)
-                .with_rule("gen/deletes-configuration"),
+                .with_rule(DELETES_CONFIGURATION),
             (Format::Xml, None) => Message::new(Kind::Background, DELETES_EVERYTHING, None),
             (_, None) => Message::new(Kind::Background, STARTS_FROM_NOTHING, None),
             (_, Some(_)) => return None,

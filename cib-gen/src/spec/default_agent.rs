@@ -60,15 +60,31 @@ impl Spec {
             if hypervisor.agent == Agent::Libvirt {
                 hypervisor.agent = Agent::Virsh;
             }
+            let uri = hypervisor.uri.clone();
             if let Err(error) = spec.add_hypervisor(hypervisor, Encryption::Optional, None) {
-                let reason = error.problem.to_string();
                 return Err(Problem::NoDefaultAgent {
                     distribution,
-                    reason,
+                    reason: error.problem.to_string(),
+                    help: virsh_help(&error.problem, &uri),
                 }
                 .in_spec(None));
             }
         }
         spec.finish(None).map(Cow::Owned)
+    }
+}
+
+/// Returns the change with which `fence_virsh` can use a URI.
+fn virsh_help(problem: &Problem, uri: &str) -> String {
+    const OTHER_AGENT: &str = "choose another `agent`";
+    if matches!(problem, Problem::NoLogin { .. }) {
+        let separator = if uri.contains('?') { '&' } else { '?' };
+        return format!(
+            "add the path of a private key, as in `{uri}{separator}keyfile=/root/.ssh/id_ed25519`; or {OTHER_AGENT}"
+        );
+    }
+    match problem.help() {
+        Some(help) => format!("{help}; or {OTHER_AGENT}"),
+        None => OTHER_AGENT.to_owned(),
     }
 }

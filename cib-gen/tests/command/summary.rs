@@ -14,7 +14,7 @@ split    `a` survives and fences `b`
 
 note: all fencing depends on `192.168.122.1`: if it cannot be reached, no node can be fenced
   help: spread the nodes across several hosts, and give each host a `second-level`
-note: this is a new configuration: loading it with `cibadmin --replace --scope configuration` deletes all resources and nodes; to add fencing to an existing cluster, use `--live`, `--base FILE`, or `--base -` for stdin
+note: this is a new configuration: it replaces everything in any CIB that accepts it, including all resources and nodes; to add fencing to an existing cluster, use `--live`, `--base FILE`, or `--base -` for stdin
 
 Before you apply this, install cluster-glue and virsh on each node, then run `cib-gen probe` with the same guests there.
 ";
@@ -237,4 +237,17 @@ fn risk_names_every_guest() {
             .contains("note: `a`, `b` and `c` cannot be fenced"),
         "{ran:?}"
     );
+}
+
+#[test]
+fn single_guest_has_a_reason_why_it_cannot_be_fenced() {
+    let reasons = |arguments: &[&str], base: &str| {
+        let ran = cib_gen(&[&["--uri", URI], arguments].concat(), base);
+        ran.stderr.matches("until a second node joins").count()
+    };
+    let base = |names| cib(["", &nodes(names), "", ""]);
+    assert_eq!(reasons(&["--new", "a"], ""), 1);
+    assert_eq!(reasons(&["--base=-", "a"], &base(&["a"])), 1);
+    assert_eq!(reasons(&["--base=-", "a"], &base(&["a", "b"])), 0);
+    assert_eq!(reasons(&["--new", "a", "b"], ""), 0);
 }

@@ -10,23 +10,23 @@ use std::fs;
 use cib_tests::run::RunOutput;
 
 use crate::bases::{ON, URI, ban, cib, device, nodes, option};
-use crate::common::{cib_gen, refused};
+use crate::common::{cib_gen, generated, refused};
 
-fn libvirt(id: &str, list: &str) -> String {
+pub(crate) fn libvirt(id: &str, list: &str) -> String {
     device(id, &[("hostlist", list), ("hypervisor_uri", URI)], "")
 }
 
-fn two_nodes(resources: &str) -> String {
+pub(crate) fn two_nodes(resources: &str) -> String {
     cib([ON, &nodes(&["web1", "web2"]), resources, ""])
 }
 
-fn draft(base: &str) -> RunOutput {
+pub(crate) fn draft(base: &str) -> RunOutput {
     let ran = cib_gen(&["spec", "--from", "-"], base);
     assert_eq!(ran.code, 0, "{ran:?}");
     ran
 }
 
-fn adopt(base: &str, spec: &str) -> RunOutput {
+pub(crate) fn adopt(base: &str, spec: &str) -> RunOutput {
     let file = tempfile::NamedTempFile::new().unwrap();
     fs::write(&file, base).unwrap();
     cib_gen(
@@ -110,11 +110,8 @@ fn placeholder_is_refused_until_it_is_replaced() {
         (libvirt("st2", "vm2"), "NODE", "web2"),
         (libvirt("st2", "web1:vm1"), "NODE:DOMAIN", "web2:vm2"),
         (with("hypervisor-uri", URI), template, URI),
-        (
-            with("hypervisor_uri", "lxc+ssh://root:S3cret@h/"),
-            template,
-            URI,
-        ),
+        (with("hypervisor_uri", "root:S3cret@h"), template, URI),
+        (libvirt("st2", "web2:vm1"), "DOMAIN", "vm2"),
     ] {
         let base = two_nodes(&(libvirt("st1", "web1:vm1") + &second));
         let ran = draft(&base);
@@ -122,6 +119,88 @@ fn placeholder_is_refused_until_it_is_replaced() {
         refused(&adopt(&base, &ran.stdout), &["placeholder"]);
         assert_repaired(&base, &ran.stdout.replace(placeholder, value));
     }
+}
+
+#[test]
+fn draft_keeps_a_uri_except_for_its_password() {
+    for (written, kept) in [
+        ("lxc+ssh://root:S3cret@h/", URI),
+        ("lxc+ssh://root:S3cret/2@S3cret@h/", URI),
+        ("lxc+ssh://root@h/?password=S3cret", URI),
+        (
+            "qemu+ssh://root:S3cret@h:2222/system?no_tty=1",
+            "qemu+ssh://root@h:2222/system?no_tty=1",
+        ),
+    ] {
+        let devices = libvirt("st1", "web1:vm1") + &libvirt("st2", "web2:vm2");
+        let base = two_nodes(&devices.replace(URI, written));
+        let ran = draft(&base);
+        assert!(!format!("{ran:?}").contains("S3cret"), "{ran:?}");
+        assert!(ran.stderr.contains("contains a password"), "{ran:?}");
+        let uris: Vec<_> = ran
+            .stdout
+            .lines()
+            .filter(|line| line.starts_with("uri"))
+            .collect();
+        assert_eq!(uris, [format!("uri = {kept:?}")]);
+        assert!(!assert_repaired(&base, &ran.stdout).contains("S3cret"));
+    }
+}
+
+#[test]
+fn draft_keeps_domains_that_list_and_map_agree_on() {
+    let base = |list| {
+        let map = ("pcmk_host_map", "web1:vm1;web2:vm2");
+        two_nodes(&device(
+            "st",
+            &[("hostlist", list), map, ("hypervisor_uri", URI)],
+            "",
+        ))
+    };
+    assert_repaired(&base("vm1 vm2"), &draft(&base("vm1 vm2")).stdout);
+    let without_domains = format!(
+        "[[hypervisor]]\nuri = '{URI}'\nlayout = 'hypervisor'\nguests = ['web1', 'web2']\n"
+    );
+    refused(&adopt(&base("vm1 vm2"), &without_domains), &["`web1:vm1`"]);
+
+    // The agent finds these nodes in its own list, and ignores the map.
+    for list in ["web1 web2", "web1:ct1 web2:ct2 vm1 vm2"] {
+        assert!(!draft(&base(list)).stdout.contains("vm"), "{list}");
+    }
+}
+
+#[test]
+fn shared_layout_names_the_guest_of_the_second_device() {
+    let spec = format!(
+        "[[hypervisor]]\nuri = '{URI}'\nlayout = 'hypervisor'\nguests = ['web1:vm1', 'web2:vm2']\n"
+    );
+    let with_lists = |first, second| two_nodes(&(libvirt("st1", first) + &libvirt("st2", second)));
+    refused(
+        &adopt(&with_lists("vm1", "vm2"), &spec),
+        &["`st2` already fences `web2`", "`layout = \"guest\"`"],
+    );
+    refused(
+        &adopt(&with_lists("vm2", "vm2"), &spec),
+        &["`st2` already fences `web2`, but so does another device"],
+    );
+}
+
+#[test]
+fn pcs_overrides_an_option_of_a_later_set() {
+    let own = option("site", "stonith-enabled", "false");
+    let sets = option("cib-bootstrap-options", "cluster-name", "lab") + &own;
+    let base = cib([&sets, &nodes(&["web1", "web2"]), "", ""]);
+    let script = generated(&["--base", "-", "--format", "pcs"], &base);
+    assert!(
+        script.contains("property set stonith-enabled=true"),
+        "{script}"
+    );
+    // The other formats can change the value where it is.
+    let document = generated(&["--base", "-"], &base);
+    assert!(
+        document.contains(&own.replace("false", "true")),
+        "{document}"
+    );
 }
 
 #[test]

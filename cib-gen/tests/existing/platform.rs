@@ -39,7 +39,8 @@ fn asks_for_the_key_that_fence_virsh_needs() {
         matches!(error.problem, Problem::NoDefaultAgent { .. }),
         "{error}"
     );
-    assert!(error.problem.help().unwrap().contains("?keyfile="));
+    let help = error.problem.help().unwrap();
+    assert!(help.contains("`lxc+ssh://root@h/?keyfile="), "{help}");
 }
 
 #[test]

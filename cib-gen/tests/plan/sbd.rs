@@ -179,3 +179,24 @@ fn rejects_invalid_sbd_settings_with_span() {
     );
     assert!(refused(DISKS, &second).0.contains("`b` cannot use both"));
 }
+
+#[test]
+fn warns_if_the_levels_leave_out_a_device_without_a_list() {
+    let own = r#"<primitive id="old" class="stonith" type="external/sbd"/>"#;
+    let base = cib(["", &nodes(&["a", "b"]), own, ""]);
+    let base = SourceFile::new("base", base);
+    let guests = "[[hypervisor]]\nuri = 'qemu+ssh://root@h/system'\nguests = ['a', 'b']\n";
+    for (sbd, expected) in [("[sbd]\ndevices = ['/dev/disk/by-id/x']\n", 2), ("", 0)] {
+        let spec = Spec::from_toml(&[guests, sbd].concat(), Encryption::Required).unwrap();
+        let notes = cib_gen::plan(&spec, &ClusterContext::of(&base))
+            .unwrap()
+            .notes;
+        let is_unused =
+            |note: &&Note| matches!(note, Note::NoLongerTried { device, .. } if device == "old");
+        assert_eq!(
+            notes.iter().filter(is_unused).count(),
+            expected,
+            "{notes:?}"
+        );
+    }
+}

@@ -66,6 +66,21 @@ pub(crate) fn machine_name<'c>(
     is_name.then_some((plug, kind))
 }
 
+/// Returns the other node that the domain of `node` is named after. A domain may well be named after its hypervisor, so
+/// only the names of `guests` count as part of a name.
+pub(crate) fn namesake_of_domain<'n>(
+    cluster: &'n Cluster<'_>,
+    guests: &NodeNames<'n>,
+    node: &str,
+    domain: &str,
+) -> Option<&'n str> {
+    if domain.eq_ignore_ascii_case(node) {
+        return None;
+    }
+    let exact = fencing_node(cluster, domain).map(|node| &*node.name);
+    exact.or_else(|| guests.other_in(domain, node))
+}
+
 /// Returns whether a device may be there to switch off the host of a virtual node, and be named after that host.
 pub(crate) fn may_switch_host(cluster: &Cluster<'_>, device: &FenceDevice<'_>, node: &str) -> bool {
     let through = device.known.and_then(|agent| agent.through);

@@ -9,6 +9,7 @@ use crate::cli::input;
 use crate::cli::message::{Failure, Messages, input_secrets};
 use crate::diagnostic::error::Problem;
 use crate::diagnostic::note::Note;
+use crate::recover::found::doubtful::withhold_doubtful_targets;
 use crate::recover::found::draft::{Draft, misspelt_parameters};
 use crate::recover::note_on_merge;
 
@@ -23,7 +24,7 @@ pub(in crate::cli) fn run(
 
     let files = arguments.cluster.read(arguments.guests.files())?;
     let context = files.context(arguments.pacemaker);
-    let Some(spec) = arguments.guests.read(&arguments.words, &context)? else {
+    let Some(mut spec) = arguments.guests.read(&arguments.words, &context)? else {
         return match context.base {
             Some(base) if arguments.words.is_empty() => {
                 spec_from_configuration(base, arguments, messages)
@@ -37,6 +38,19 @@ pub(in crate::cli) fn run(
     let secrets = input_secrets(None, &context);
     for note in &spec.notes {
         messages.note(note, &secrets);
+    }
+
+    // Assumed guests have the domains of the existing devices.
+    let mut notes = spec.notes.iter();
+    if notes.any(|note| matches!(note, Note::GuestsAssumed { .. })) {
+        let edits = context
+            .read(
+                |base, _| Ok(base.map(|base| withhold_doubtful_targets(&mut spec, &base.cluster))),
+            )
+            .map_err(|error| Failure::from_input_error(error, None, &context))?;
+        for warning in edits.into_iter().flatten() {
+            messages.message(warning, &secrets);
+        }
     }
     Ok(spec.to_toml())
 }

@@ -19,8 +19,17 @@ impl Error {
                 hide(value);
                 secrets.hide_in_message(words);
             }
-            Problem::Unfenceable { node, reason, help } => {
-                hide(node);
+            Problem::Unfenceable {
+                node: name,
+                reason,
+                help,
+            }
+            | Problem::DoubtfulTarget {
+                device: name,
+                reason,
+                help,
+            } => {
+                hide(name);
                 secrets.hide_in_message(reason);
                 secrets.hide_in_message(help);
             }

@@ -450,6 +450,8 @@ pub enum Problem {
         distribution: &'static str,
         /// The reason why `fence_virsh` cannot be used.
         reason: String,
+        /// The suggested fix.
+        help: String,
     },
     /// A device in the result could report success without stopping a guest.
     #[error("`{node}` could count as fenced while it is still running: {reason}")]
@@ -483,7 +485,7 @@ pub enum Problem {
         device: String,
     },
     /// cib-lint finds an error in a planned device.
-    #[error("the result would have an error: {message} ({rule})")]
+    #[error("the result would have an error: {message}")]
     #[non_exhaustive]
     LintError {
         /// The id of the rule.
@@ -525,6 +527,17 @@ pub enum Problem {
         node: String,
         /// The domain, which was given as the node.
         domain: String,
+    },
+    /// A merge would ban a device from its listed node, although its id, domain or ban points to another one.
+    #[error("the wrong machine may be powered off: {reason}")]
+    #[non_exhaustive]
+    DoubtfulTarget {
+        /// The id of the fence device.
+        device: String,
+        /// The listed node and domain, and the evidence against them.
+        reason: String,
+        /// The fix for each of the two readings.
+        help: String,
     },
 }
 

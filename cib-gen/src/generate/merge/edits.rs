@@ -10,6 +10,15 @@ use crate::base::ids::Ids;
 use crate::generate::elements;
 use crate::plan::{ClusterOption, Device, contains, option_setting};
 
+/// The sets of cluster options in which a merge may change a value. Otherwise it overrides the value in
+/// `cib-bootstrap-options`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OptionSets {
+    Any,
+    /// pcs writes only to the first set.
+    First,
+}
+
 /// The state of a merge in progress: its edits, reserved ids and new elements.
 pub(super) struct Merge<'b, 'c> {
     pub(super) base: &'b Base<'c>,
@@ -47,12 +56,20 @@ impl<'b, 'c> Merge<'b, 'c> {
         }
     }
 
-    pub(super) fn merge_options(&mut self, options: &[ClusterOption]) {
+    pub(super) fn merge_options(&mut self, options: &[ClusterOption], sets: OptionSets) {
         let cluster = &self.base.cluster;
+        let first = cluster.cib.property_sets().next();
+        let is_writable = |setting: &Setting<'_>| {
+            sets == OptionSets::Any
+                || [first, cluster.bootstrap_options()]
+                    .into_iter()
+                    .flatten()
+                    .any(|set| contains(set, setting.pair))
+        };
         let mut missing = Vec::new();
         for option in options {
             match option_setting(cluster, option.name) {
-                Some(setting) if self.decides_alone(&setting) => {
+                Some(setting) if is_writable(&setting) && self.decides_alone(&setting) => {
                     self.edits.set(setting.value, &option.value);
                 }
                 _ => missing.push(option.clone()),

@@ -9,6 +9,7 @@ use crate::base::ids::{self, Ids};
 use crate::base::membership::Membership;
 use crate::diagnostic::error::Error;
 use crate::plan::device::{Device, Target};
+use crate::plan::existing::doubts::{CrossedDevices, crossed_devices};
 use crate::plan::existing::matching::{DeviceMatcher, MatchedDevice};
 use crate::spec::{Guest, Hypervisor, Spec, migration};
 
@@ -19,8 +20,12 @@ pub(in crate::plan) fn add_guest_devices(
     ids: &mut Ids,
     devices: &mut Vec<Device>,
 ) -> Result<(), Error> {
+    let crossed = membership
+        .cluster
+        .map(|cluster| crossed_devices(spec, cluster))
+        .unwrap_or_default();
     for wanted in wanted_devices(spec) {
-        let mut device = wanted.plan_device(membership, ids, devices)?;
+        let mut device = wanted.plan_device(membership, ids, devices, &crossed)?;
         if wanted.hypervisor.agent == Agent::Virsh {
             virsh::plan_ssh_options(&mut device, wanted.hypervisor, membership.cluster);
             virsh::keep_password(&mut device, membership.cluster)?;
@@ -70,6 +75,7 @@ impl WantedDevice<'_> {
         membership: &Membership<'_, '_>,
         ids: &mut Ids,
         planned: &[Device],
+        crossed: &CrossedDevices,
     ) -> Result<Device, Error> {
         let mut targets = Vec::new();
         for guest in &self.guests {
@@ -78,7 +84,7 @@ impl WantedDevice<'_> {
 
         // A device that the cluster already has keeps its id.
         let existing = match membership.cluster {
-            Some(cluster) => self.take_over(cluster, &mut targets, planned)?,
+            Some(cluster) => self.take_over(cluster, &mut targets, planned, crossed)?,
             None => None,
         };
         let id = match &existing {
@@ -133,6 +139,7 @@ impl WantedDevice<'_> {
         cluster: &Cluster<'_>,
         targets: &mut Vec<Target>,
         planned: &[Device],
+        crossed: &CrossedDevices,
     ) -> Result<Option<MatchedDevice>, Error> {
         let matcher = DeviceMatcher {
             spec: self.spec,
@@ -141,6 +148,7 @@ impl WantedDevice<'_> {
             targets,
             is_for_migration: self.is_for_migration,
             planned,
+            crossed,
             cluster,
         };
         let Some(existing) = matcher.find()? else {

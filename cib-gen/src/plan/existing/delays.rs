@@ -6,10 +6,11 @@ use cib_model::Cluster;
 use cib_model::internal::StableSort as _;
 use cib_model::value::Duration;
 
+use super::doubts::{CrossedDevices, crossed_devices};
 use super::targets::{libvirt_devices, targets_of};
 use crate::plan::device::Device;
 use crate::plan::devices::parameter::{DELAY, DELAY_MAX, Parameter};
-use crate::spec::ClusterDelay;
+use crate::spec::{ClusterDelay, Spec};
 
 /// The delay before a node is fenced.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -21,7 +22,12 @@ pub(crate) struct NodeDelay {
 }
 
 /// Returns the longest delay that a libvirt device has for each node, by its name in lower case. Omits nodes without one.
-pub(crate) fn node_delays(cluster: &Cluster<'_>) -> BTreeMap<String, NodeDelay> {
+///
+/// The delay of a `crossed` device belongs to the node whose machine it stops.
+pub(crate) fn node_delays(
+    cluster: &Cluster<'_>,
+    crossed: &CrossedDevices,
+) -> BTreeMap<String, NodeDelay> {
     let mut delays = BTreeMap::new();
     for device in libvirt_devices(cluster) {
         for target in targets_of(device, cluster) {
@@ -30,9 +36,8 @@ pub(crate) fn node_delays(cluster: &Cluster<'_>) -> BTreeMap<String, NodeDelay> 
                 && range.1 > Duration::ZERO
             {
                 let delay = NodeDelay { range, base };
-                let longest = delays
-                    .entry(target.node.to_ascii_lowercase())
-                    .or_insert(delay);
+                let node = crossed.get(device.id()).unwrap_or(&target.node);
+                let longest = delays.entry(node.to_ascii_lowercase()).or_insert(delay);
                 *longest = delay.max(*longest);
             }
         }
@@ -41,8 +46,8 @@ pub(crate) fn node_delays(cluster: &Cluster<'_>) -> BTreeMap<String, NodeDelay> 
 }
 
 /// Returns the way in which the delays of the libvirt devices decide a split.
-pub(crate) fn cluster_delay(cluster: &Cluster<'_>) -> ClusterDelay {
-    let mut delays = Vec::from_iter(node_delays(cluster));
+pub(crate) fn cluster_delay(spec: &Spec, cluster: &Cluster<'_>) -> ClusterDelay {
+    let mut delays = Vec::from_iter(node_delays(cluster, &crossed_devices(spec, cluster)));
     if let Some(members) = cluster.members() {
         delays.retain(|(name, _)| members.iter().any(|member| member.is_named(name)));
     }

@@ -41,9 +41,9 @@ pub(in crate::plan) fn note_foreign_devices(
         }
 
         for node in topology::target_nodes(planned) {
-            if other.can_fence(node) != Some(true)
-                || !before.fencer_may_use_device(other.id(), node)
-            {
+            // A device without a host list, such as one for SBD, is asked whether it can fence the node.
+            let can_fence = other.can_fence(node);
+            if can_fence == Some(false) || !before.fencer_may_use_device(other.id(), node) {
                 continue;
             }
 
@@ -51,7 +51,7 @@ pub(in crate::plan) fn note_foreign_devices(
             let node = node.to_owned();
             if !topology.fencer_may_use_device(&device, &node) {
                 notes.push(Note::NoLongerTried { device, node });
-            } else if Agent::named(other.agent()).is_some() {
+            } else if can_fence.is_some() && Agent::named(other.agent()).is_some() {
                 notes.push(Note::AlsoFencedBy { node, device });
             }
         }

@@ -5,8 +5,9 @@ use cib_model::cib::Resource;
 use cib_model::cluster::FenceDevice;
 use cib_rules::internal::{IntendedList, node_of_copy};
 
+use super::doubts::CrossedDevices;
 use super::settings::DAEMON_SELECTORS;
-use super::targets::{has_no_list, targets_of};
+use super::targets::{has_no_list, is_mapped_domain, targets_of};
 use super::{ownership, stale};
 use crate::agent::{Agent, Layout};
 use crate::base::ids;
@@ -33,6 +34,7 @@ pub(in crate::plan) struct DeviceMatcher<'w, 'c> {
     pub(in crate::plan) is_for_migration: bool,
     /// The devices that are planned so far.
     pub(in crate::plan) planned: &'w [Device],
+    pub(in crate::plan) crossed: &'w CrossedDevices,
     pub(in crate::plan) cluster: &'w Cluster<'c>,
 }
 
@@ -50,7 +52,7 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
             .first()
             .map_or(self.name, |target| &target.node);
         if let Some(other) = candidates.iter().find(|device| device.id() != found.id()) {
-            return Err(foreign_device_error(other, node, DUPLICATE_REASON));
+            return Err(self.second_device_error(found, other, node));
         }
         if let Some(hidden) = unpredictable_reason(found, self.cluster) {
             return Err(foreign_device_error(found, node, hidden));
@@ -60,6 +62,36 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
             id: found.id().to_owned(),
             foreign: self.foreign_status(found),
         }))
+    }
+
+    /// Returns the error for a further matching device: either it duplicates the first, or each has its own guest.
+    fn second_device_error(
+        &self,
+        first: &FenceDevice<'_>,
+        second: &FenceDevice<'_>,
+        default_node: &str,
+    ) -> Error {
+        let lists = |device: &FenceDevice<'_>, target: &Target| {
+            let listed = targets_of(device, self.cluster);
+            listed
+                .iter()
+                .any(|entry| entry.node == target.node || entry.domain == target.domain)
+        };
+        let Some(target) = self.targets.iter().find(|target| lists(second, target)) else {
+            return foreign_device_error(second, default_node, DUPLICATE_REASON);
+        };
+        let is_per_guest =
+            self.targets.len() > 1 && !self.is_for_migration && !second.fences_several();
+        if !is_per_guest || lists(first, target) {
+            return foreign_device_error(second, &target.node, DUPLICATE_REASON);
+        }
+
+        let problem = Problem::OtherLayout {
+            id: second.id().to_owned(),
+            node: target.node.clone(),
+            layout: Layout::Guest,
+        };
+        problem.at(Input::Base, second.span())
     }
 
     /// Returns the matching devices. One that cib-gen created for the other layout is used only as a fallback.
@@ -100,6 +132,9 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
                     .known_targets()
                     .iter()
                     .all(|target| self.spec.migrates(target.name));
+        }
+        if let Some(node) = self.crossed.get(device.id()) {
+            return matches!(self.targets, [target] if target.node == *node);
         }
         if self.has_inferred_targets(device) {
             return self.is_match_by_inferred_targets(device);
@@ -156,9 +191,11 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
             .is_none_or(|endpoint| endpoint.host.contains(['/', '@']))
     }
 
-    /// Whether a device has no host list, or a malformed one with an evident meaning.
+    /// Whether a device has no host list, one with the domains of its map, or a malformed one with an evident meaning.
     fn has_inferred_targets(&self, device: &FenceDevice<'_>) -> bool {
+        let mut listed = device.known_targets().iter();
         has_no_list(device)
+            || listed.any(|target| is_mapped_domain(target.name, device, self.cluster))
             || IntendedList::of(self.cluster, device).is_some_and(|list| list.entries.is_some())
     }
 

@@ -1,15 +1,16 @@
 //! Finds the nodes and domains that the existing libvirt devices fence.
 
 use cib_model::Cluster;
-use cib_model::cluster::{FenceDevice, Targets};
+use cib_model::cluster::{FenceDevice, Targets, host_domain_entries};
 use cib_model::facts::Through;
-use cib_model::internal::switched_machines;
+use cib_model::internal::{mapped_plug, switched_machines};
 use cib_rules::internal::IntendedList;
 
 use crate::agent::Agent;
 use crate::base::membership::Membership;
 use crate::diagnostic::error::{Error, Problem};
 use crate::plan::device::Target;
+use crate::plan::devices::parameter::{HOST_MAP, HOSTLIST};
 use crate::spec::Spec;
 
 /// Whether a device has no host list, so that the fencer asks the hypervisor for its domains.
@@ -39,10 +40,15 @@ pub(crate) fn targets_of(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> Vec
         } else {
             &node
         };
-        let domain = cluster.plug(device, &name).unwrap_or(default).to_owned();
+        let plug = cluster.plug(device, &name);
+        let domain = plug.or_else(|| mapped_domain(device, &name, cluster));
+        let domain = domain.unwrap_or(default).to_owned();
         Target { node, domain }
     };
-    let mut targets: Vec<_> = names.into_iter().map(target).collect();
+    let names = names
+        .into_iter()
+        .filter(|name| !is_mapped_domain(name, device, cluster));
+    let mut targets: Vec<_> = names.map(target).collect();
     let Some(entries) = IntendedList::of(cluster, device).and_then(|list| list.entries) else {
         return targets;
     };
@@ -57,6 +63,42 @@ pub(crate) fn targets_of(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> Vec
         });
     }
     [meant, targets].concat()
+}
+
+/// Whether a listed name is no node, but the domain of one, as in `pcmk_host_list=vm1 pcmk_host_map=web1:vm1`.
+pub(super) fn is_mapped_domain(
+    name: &str,
+    device: &FenceDevice<'_>,
+    cluster: &Cluster<'_>,
+) -> bool {
+    let mut targets = device.known_targets().iter();
+    cluster.nodes().is_some()
+        && cluster.node(name).is_none()
+        && targets.any(|target| target.plug == Some(name) && cluster.node(target.name).is_some())
+}
+
+/// Returns the domain that `pcmk_host_map` and `hostlist` agree on, as in `pcmk_host_map=web1:vm1 hostlist=vm1`. That is
+/// what the author meant, although `external/libvirt` ignores the map.
+fn mapped_domain<'c>(
+    device: &FenceDevice<'c>,
+    node: &str,
+    cluster: &Cluster<'c>,
+) -> Option<&'c str> {
+    if device.agent() != Agent::Libvirt.name() {
+        return None;
+    }
+    let value = |name| Some(cluster.device_parameter(device, name)?.value.as_str());
+    let entries = host_domain_entries(value(HOSTLIST)?);
+    if entries
+        .iter()
+        .any(|entry| entry.host.eq_ignore_ascii_case(node))
+    {
+        return None;
+    }
+
+    let mapped = mapped_plug(value(HOST_MAP)?, node, cluster.version)?;
+    let entry = entries.iter().find(|entry| entry.host == mapped)?;
+    Some(entry.plug.unwrap_or(entry.host))
 }
 
 /// Returns the nodes that a libvirt device without a host list is meant for, or none if that would be a guess.

@@ -3,10 +3,12 @@
 
 use cib_model::Cluster;
 use cib_model::cluster::is_host_list_character;
-use cib_model::secrets::has_secret;
+use cib_model::libvirt::LibvirtUri;
+use cib_model::secrets::{has_secret, password_in_uri};
 use cib_model::text::quote_value;
 use cib_rules::internal::{IntendedList, node_of_copy, node_of_domain, unlisted_nodes};
 
+use super::doubtful::{withhold_copied_domains, withhold_doubtful_targets};
 use super::time::recover_monitor;
 use super::way::{ExistingDevice, PLACEHOLDER_DOMAIN};
 use super::{can_share_table, complete, read_devices, share_xvm_host};
@@ -51,11 +53,12 @@ impl Draft {
             replaced.push(Note::NotSaid(problem.to_string()));
         }
 
-        let (spec, mut notes) = if edits.is_empty() {
+        let (mut spec, mut notes) = if edits.is_empty() {
             Spec::from_cluster(cluster)?
         } else {
             complete(spec, notes, cluster)?
         };
+        edits.extend(withhold_doubtful_targets(&mut spec, cluster));
         notes.retain(|note| !replaced.contains(note));
         let suffix = format!(".{PLACEHOLDER_DOMAIN}");
         Ok(Self {
@@ -69,6 +72,20 @@ impl Draft {
             warnings: warnings.into_iter().chain(edits).collect(),
         })
     }
+}
+
+/// Returns a URI without its password, or `None` if the rest would not be a URI that is safe to show.
+fn without_password(uri: &str) -> Option<String> {
+    let password = password_in_uri(uri)?;
+    let before = &uri[..password.start];
+    let after = &uri[password.end..];
+    let rest = match before.strip_suffix(':') {
+        // `root:PASSWORD@host`
+        Some(user) if after.starts_with('@') => format!("{user}{after}"),
+        // `?password=PASSWORD`
+        _ => before[..before.rfind(['?', '&', ';'])?].to_owned(),
+    };
+    (LibvirtUri::parse(&rest).is_ok() && !has_secret("hypervisor_uri", &rest)).then_some(rest)
 }
 
 /// Returns a warning for each device with a misspelt parameter. Its value may be a secret, so it is not copied.
@@ -101,26 +118,8 @@ impl ExistingDevice<'_, '_> {
             edits.push(Message::new(Kind::Warning, text, Some(help)));
         }
 
-        let written = self
-            .uri()
-            .ok()
-            .filter(|uri| !has_secret("hypervisor_uri", uri));
-        let is_template = written.is_none();
-        let uri = match written {
-            Some(uri) => uri,
-            None if self.agent == Agent::Libvirt => {
-                let text = format!(
-                    "`hypervisor_uri` on `{}` is missing or contains a password",
-                    self.device.id()
-                );
-                let help = format!(
-                    "complete `{URI_TEMPLATE}` in the specification, and log in with an SSH key"
-                );
-                edits.push(Message::new(Kind::Warning, text, Some(&help)));
-                URI_TEMPLATE.to_owned()
-            }
-            None => return None,
-        };
+        let uri = self.draft_uri(&mut edits)?;
+        let is_template = uri == URI_TEMPLATE;
         let mut hypervisor = Hypervisor {
             parameters: self.parameters(&uri).0,
             uri,
@@ -135,7 +134,7 @@ impl ExistingDevice<'_, '_> {
             .iter()
             .position(|own| !is_template && can_share_table(own, &hypervisor, false));
 
-        let guests = self.draft_guests(spec, &mut edits);
+        let mut guests = self.draft_guests(spec, &mut edits);
         // A name that no domain can have may be a misplaced secret.
         if guests.iter().any(|(node, domain)| {
             !node
@@ -145,6 +144,8 @@ impl ExistingDevice<'_, '_> {
         }) {
             return None;
         }
+
+        edits.extend(withhold_copied_domains(&mut guests, &hypervisor, spec));
 
         let mut checked = Spec::empty();
         let error = checked
@@ -180,6 +181,36 @@ impl ExistingDevice<'_, '_> {
             });
         }
         Some(edits)
+    }
+
+    /// Returns the URI without a password, or else a template. Either gets an entry in `edits`.
+    fn draft_uri(&self, edits: &mut Vec<Message>) -> Option<String> {
+        let written = self.uri().ok();
+        if written
+            .as_ref()
+            .is_some_and(|uri| !has_secret("hypervisor_uri", uri))
+        {
+            return written;
+        }
+        if self.agent != Agent::Libvirt {
+            return None;
+        }
+
+        let id = self.device.id();
+        if let Some(uri) = written.as_deref().and_then(without_password) {
+            let text = format!(
+                "`hypervisor_uri` on `{id}` contains a password, which was left out of the specification"
+            );
+            let help = "log in with an SSH key, or for a URI without `+ssh`, put the password in /etc/libvirt/auth.conf on every node";
+            edits.push(Message::new(Kind::Warning, text, Some(help)));
+            return Some(uri);
+        }
+
+        let text = format!("`hypervisor_uri` on `{id}` is missing or contains a password");
+        let help =
+            format!("complete `{URI_TEMPLATE}` in the specification, and log in with an SSH key");
+        edits.push(Message::new(Kind::Warning, text, Some(&help)));
+        Some(URI_TEMPLATE.to_owned())
     }
 
     /// Returns the node and the domain of each target. A node that is only a guess is `NODE`, and gets an entry in `edits`.

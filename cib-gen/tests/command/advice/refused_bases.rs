@@ -14,6 +14,15 @@ pub(crate) fn all() -> Vec<Attempt> {
         "",
     );
     let without_glue = option("build", "dc-version", "2.1.7-5.el9-0f7f88312");
+    let numbered = device("st", &[("hostlist", "a:vm1"), ("hypervisor_uri", URI)], "");
+    let crossed = cib([
+        ON,
+        &nodes(&["a", "b"]),
+        &numbered,
+        &ban("st", "b", "-INFINITY"),
+    ]);
+    let listed = format!("[[hypervisor]]\nuri = '{URI}'\nguests = ['a:vm1']\n");
+    all.push(Attempt::new(&listed, Some(&crossed), None));
     for base in [
         cib([ON, "", &elsewhere, ""]),
         cib([&without_glue, "", "", ""]),

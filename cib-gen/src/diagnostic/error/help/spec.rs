@@ -9,6 +9,8 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
         Problem::Uri { help, .. }
         | Problem::Parameter { help, .. }
         | Problem::Connection { help, .. }
+        | Problem::DoubtfulTarget { help, .. }
+        | Problem::NoDefaultAgent { help, .. }
         | Problem::WrongMachine { help, .. }
         | Problem::Unfenceable { help, .. }
         | Problem::SecondLevelAgent { help, .. } => return Some(help.clone()),
@@ -26,9 +28,6 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
             ));
         }
         Problem::Name { help, .. } | Problem::Migration { help, .. } => help,
-        Problem::NoDefaultAgent { .. } => {
-            "`fence_virsh` needs a URI such as `qemu+ssh://root@HOST/system?keyfile=/root/.ssh/id_ed25519`; or choose another `agent`"
-        }
         Problem::NoGuests => {
             "list the nodes to fence, or use `--live` with `--uri`; see docs/cib-gen/specification.md for an example"
         }

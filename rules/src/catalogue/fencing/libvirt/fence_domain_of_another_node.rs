@@ -5,7 +5,9 @@ use cib_model::cluster::{FenceDevice, FencedDomain, NodeKind, Plug, host_name};
 use cib_model::facts::TargetSyntax;
 use cib_model::internal::{PlugSource, fencing_node, switched_machines};
 
-use crate::host_lists::evidence::{WrongTarget, machine_name, may_switch_host, node_names};
+use crate::host_lists::evidence::{
+    WrongTarget, machine_name, may_switch_host, namesake_of_domain, node_names,
+};
 use crate::host_lists::intent::copy_help;
 use crate::node_names::NodeNames;
 use crate::prelude::*;
@@ -190,7 +192,6 @@ fn check_domains(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut machines = cx.intact_domains();
     machines.retain(|machine| cluster.node(machine.node).is_some() || cluster.nodes().is_none());
-    // A domain may well be named after its hypervisor, so only the names of guests count as part of a name.
     let guests = NodeNames::new(machines.iter().map(|machine| machine.node));
     let guest_names: foldhash::HashSet<_> = machines.iter().map(|machine| machine.node).collect();
     let pairs: foldhash::HashSet<_> = machines
@@ -199,14 +200,10 @@ fn check_domains(cx: &mut Context<'_>) {
         .collect();
 
     for machine in &machines {
-        if machine.domain.eq_ignore_ascii_case(machine.node) {
-            continue;
-        }
-
-        let exact = fencing_node(cluster, machine.domain).map(|node| &*node.name);
-        let Some(other) = exact.or_else(|| guests.other_in(machine.domain, machine.node)) else {
+        let Some(other) = namesake_of_domain(cluster, &guests, machine.node, machine.domain) else {
             continue;
         };
+        let exact = fencing_node(cluster, machine.domain).map(|node| &*node.name);
 
         cx.report_if(if cx.companions.domains.is_empty() {
             // `node1:node2` leaves no doubt if `node2` is a guest too. A remote or unlisted node can be another name for it.
