@@ -21,13 +21,23 @@ use std::process::ExitCode;
 
 use arguments::{Arguments, Command};
 use cib_lint::system::EXIT_ERROR;
+use clap::ColorChoice;
 use done::CommandOutput;
 use message::{Failure, Messages, use_color};
 
 /// Runs `cib-gen` with the process's arguments. The exit status is 0 for success, 1 if a probe or `--check` fails, and 2 for
 /// an error.
 pub fn main() -> ExitCode {
-    let arguments = arguments::parse().unwrap_or_else(|error| error.exit());
+    let arguments = match arguments::parse() {
+        Ok(arguments) => arguments,
+        // `--help` and `--version`
+        Err(answer) if !answer.use_stderr() => answer.exit(),
+        Err(error) => {
+            Messages::new(use_color(ColorChoice::Auto, io::stderr().is_terminal()))
+                .usage_error(&error);
+            return ExitCode::from(EXIT_ERROR);
+        }
+    };
     if arguments.debug {
         cib_lint::system::debug_log::start("cib-gen");
     }

@@ -19,6 +19,9 @@ use crate::diagnostic::note::Note;
 use crate::diagnostic::text::escape_unprintable;
 use crate::review::findings::{self, LintMessage};
 
+/// The id of wrong arguments.
+const USAGE: &str = "gen/usage";
+
 /// A fatal error of the command.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum Failure {
@@ -38,6 +41,7 @@ pub(super) enum Failure {
     DiscoveryError(Vec<DiscoveryError>),
     #[error("{message}")]
     Refused {
+        ids: Vec<String>,
         message: String,
         help: Option<String>,
         /// The location as `file:line:column`.
@@ -99,11 +103,25 @@ impl Failure {
             Some(format!("{}:{}:{}", source.name(), at.line, at.column))
         });
         Self::Refused {
+            ids: error.ids(),
             message: hidden(error.to_string()),
             help: error.problem.help().map(hidden),
             place,
             reason: reason.map(Box::new),
         }
+    }
+
+    /// Returns the stable ids, separated by commas.
+    fn ids(&self) -> String {
+        let id = match self {
+            Self::Refused { ids, .. } => return ids.join(", "),
+            Self::Usage(_) => USAGE,
+            Self::Read { .. } | Self::Text(_) => "gen/read-failed",
+            Self::Write(_) | Self::File { .. } => "gen/write-failed",
+            Self::Live(_) => "gen/cluster-unreachable",
+            Self::DiscoveryError(_) => "gen/hypervisor-unreachable",
+        };
+        id.to_owned()
     }
 
     fn help(&self) -> Option<String> {
@@ -177,7 +195,8 @@ impl Messages {
     }
 
     pub(super) fn error(&mut self, failure: &Failure) {
-        let mut text = self.format_line(AnsiColor::Red, "error", &failure.to_string());
+        let message = format!("{failure} ({})", failure.ids());
+        let mut text = self.format_line(AnsiColor::Red, "error", &message);
         let (place, reason) = match failure {
             Failure::Refused { place, reason, .. } => (place.as_deref(), reason.as_deref()),
             _ => (None, None),
@@ -190,6 +209,18 @@ impl Messages {
             self.push_location_and_help(&mut text, None, reason.help.as_deref());
         }
         self.write(&text);
+    }
+
+    /// Prints an error of the argument parser, with an id like any other refusal.
+    pub(super) fn usage_error(&mut self, error: &clap::Error) {
+        let styled = error.render();
+        let text = if self.color {
+            styled.ansi().to_string()
+        } else {
+            styled.to_string()
+        };
+        let (first, rest) = text.split_once('\n').unwrap_or((&text, ""));
+        self.write(&format!("{first} ({USAGE})\n{rest}"));
     }
 
     /// Prints a note, with secrets redacted.

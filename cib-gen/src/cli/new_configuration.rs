@@ -10,6 +10,7 @@ use super::message::Failure;
 use super::output::stdout_pipe;
 use crate::diagnostic::message::{Kind, Message};
 use crate::emit::Format;
+use crate::review::DELETES_CONFIGURATION;
 
 const HELP: &str = "add `--live` to add the fencing to this cluster, or `--new` to write a configuration that has only the fencing";
 
@@ -20,6 +21,7 @@ pub(super) fn check(format: Format) -> Result<Option<Message>, Failure> {
     };
     if format == Format::Configuration || is_piped_to_cibadmin() {
         return Err(Failure::Refused {
+            ids: vec![DELETES_CONFIGURATION.to_owned()],
             message: format!(
                 "{reason}: a new configuration would delete all its resources and nodes"
             ),

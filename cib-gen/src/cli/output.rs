@@ -9,6 +9,8 @@ use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 
 use super::message::Failure;
+use crate::diagnostic::message::{Kind, Message};
+use crate::diagnostic::text::abbreviated_list;
 use crate::emit::Format;
 
 #[derive(Debug, Args)]
@@ -89,20 +91,31 @@ impl OutputArguments {
         let output = self.output.as_ref().and_then(whole);
         output.is_some() && output == whole(file)
     }
+}
 
-    /// Writes the bytes to the output file, or returns them for stdout.
-    pub(super) fn write_or_return(&self, bytes: Vec<u8>) -> Result<Vec<u8>, Failure> {
-        let Some(output) = &self.output else {
-            return Ok(bytes);
-        };
-
-        let path = Path::new(output);
-        atomic_write::put_bytes(path, &bytes).map_err(|reason| Failure::File {
-            name: path.to_string_lossy().into_owned(),
-            reason,
-        })?;
-        Ok(Vec::new())
+/// Writes the output file. If the old one has `lost` objects, keeps it as a backup, and returns a note about that.
+pub(super) fn write_file(
+    path: &Path,
+    bytes: &[u8],
+    lost: &[String],
+) -> Result<Option<Message>, Failure> {
+    let name = path.to_string_lossy();
+    let failure = |reason| Failure::File {
+        name: name.to_string(),
+        reason,
+    };
+    if lost.is_empty() {
+        atomic_write::put_bytes(path, bytes).map_err(failure)?;
+        return Ok(None);
     }
+
+    let backup = atomic_write::replace_with_backup(path, bytes).map_err(failure)?;
+    let text = format!(
+        "the old {name} was kept as {}, because the result lacks {}",
+        backup.display(),
+        abbreviated_list(lost)
+    );
+    Ok(Some(Message::new(Kind::Note, text, None)))
 }
 
 /// Returns the name of the pipe that stdout is. Linux gives both ends the same one, such as `pipe:[4711]`.

@@ -1,6 +1,6 @@
-//! Keeps `--output` from replacing a configuration that cib-gen has not read.
+//! Keeps `--output` from losing a configuration that cib-gen has not read.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
 use std::fs;
 use std::path::Path;
 
@@ -9,7 +9,7 @@ use cib_model::cluster::BOOTSTRAP_OPTIONS;
 use cib_model::input::Translation;
 use cib_model::internal::{CRM_HEADER, Element, is_pcs_script};
 use cib_model::text::shell_word;
-use cib_model::{Cluster, SourceFile, parse};
+use cib_model::{Cluster, Parsed, SourceFile, parse};
 
 use super::input::read_nonempty_file;
 use super::message::Failure;
@@ -22,62 +22,97 @@ use crate::plan::is_planned_option;
 /// The start of a patch without a base. One from `crm_diff` has a `<source>`.
 const PATCH_HEADER: &str = "<diff format=\"2\">\n  <version>\n    <target ";
 
-/// Fails if writing to `path` would lose something that the output does not have. `document` is the resulting CIB.
+const NO_CIB: &str = "it is neither a CIB nor an output of cib-gen";
+
+/// Fails unless `path` may be overwritten. `document` is the resulting CIB.
+///
+/// Returns the names of the objects that only the old file has, for which it needs a backup.
 pub(super) fn check(
     path: &Path,
     base: Option<&SourceFile>,
     document: &str,
     format: Format,
-) -> Result<(), Failure> {
+) -> Result<Vec<String>, Failure> {
     if !fs::metadata(path).is_ok_and(|file| file.is_file() && file.len() > 0) {
-        return Ok(());
+        return Ok(Vec::new());
     }
 
-    let existing = read_nonempty_file(path.as_os_str());
+    let existing = read_nonempty_file(path.as_os_str()).ok();
+    if existing.as_ref().is_some_and(is_generated) {
+        return Ok(Vec::new());
+    }
+
     let name = escape_unprintable(&path.to_string_lossy());
-    let merge = format!(
-        "use `--base {}` to add the fencing to it",
-        shell_word(&name)
-    );
-    let (problem, help) = match (base, &existing) {
-        (_, Ok(file)) if is_generated(file) => return Ok(()),
-        (Some(_), Ok(file)) if is_earlier_merge(file, document, format) => return Ok(()),
-        // The same run can write this file again.
-        (Some(base), Ok(file)) if file.text() == document && base.text() != document => {
-            return Ok(());
-        }
-        (None, _) => (
-            "has content that cib-gen did not generate",
-            format!("if it is a CIB, {merge}; to replace it, use `--new`"),
-        ),
-        (Some(_), _) => (
-            "has content that would be lost",
-            "choose another name, or delete the file first".to_owned(),
-        ),
-    };
-    Err(Failure::Refused {
+    let refusal = |problem: &str, help: String| Failure::Refused {
+        ids: vec!["gen/output-exists".to_owned()],
         message: format!("`--output` would overwrite {name}, which {problem}"),
         help: Some(help),
         place: None,
         reason: None,
+    };
+    let Some(base) = base else {
+        let help = format!(
+            "if it is a CIB, use `--base {}` to add the fencing to it; to replace it, use `--new`",
+            shell_word(&name)
+        );
+        return Err(refusal("has content that cib-gen did not generate", help));
+    };
+
+    let lost = match &existing {
+        Some(file) => lost_objects(file, base, document, format),
+        None => Err(NO_CIB),
+    };
+    lost.map_err(|reason| {
+        refusal(
+            &format!("has content that would be lost: {reason}"),
+            "choose another name, or delete the file first".to_owned(),
+        )
     })
 }
 
-/// Returns whether a file has the changes of an earlier run, or is a CIB that the output updates.
-fn is_earlier_merge(file: &SourceFile, document: &str, format: Format) -> bool {
+/// Returns the objects that a merge drops from an earlier output or CIB, or the reason why the file is neither.
+fn lost_objects(
+    file: &SourceFile,
+    base: &SourceFile,
+    document: &str,
+    format: Format,
+) -> Result<Vec<String>, &'static str> {
     let text = file.content();
-    if text.starts_with("<diff ") || text.starts_with(CRM_HEADER) || is_pcs_script(text) {
-        return true;
+    let has_only_changes =
+        text.starts_with("<diff ") || text.starts_with(CRM_HEADER) || is_pcs_script(text);
+    // The same run can write this file again.
+    let is_result = file.text() == document && base.text() != document;
+    if has_only_changes || is_result {
+        return Ok(Vec::new());
     }
+
     let result = SourceFile::new("result", document);
-    let (Ok(file), Ok(result)) = (read_base(file), read_base(&result)) else {
-        return false;
+    let (Ok(old), Ok(new)) = (read_base(file), read_base(&result)) else {
+        return Err(NO_CIB);
     };
-    let [old, new] = [&file, &result].map(|parsed| identifying_names(&Cluster::new(parsed, None)));
-    format.replaces_configuration()
-        && file.cib.configuration.is_some()
-        && configuration_version(&file.cib) <= configuration_version(&result.cib)
-        && old.iter().zip(&new).all(|(old, new)| old.is_subset(new))
+    if old.cib.configuration.is_none() {
+        return Err(NO_CIB);
+    }
+    if !format.replaces_configuration() {
+        return Err("it is a whole CIB, and this format has only the changes");
+    }
+    if !is_same_cluster(&Cluster::new(&old, None), &Cluster::new(&new, None)) {
+        return Err("it has another cluster name or other nodes than the base");
+    }
+    if configuration_version(&old.cib) > configuration_version(&new.cib) {
+        return Err("it has a higher epoch than the base");
+    }
+    // The base itself loses only what the user has asked for, as with `--prune`.
+    if file.text() == base.text() {
+        return Ok(Vec::new());
+    }
+
+    let kept: BTreeSet<_> = objects(&new, |_| true).into_iter().collect();
+    let mut lost = objects(&old, |object| {
+        !(is_fencing(object) && has_generated_ids(object))
+    });
+    lost.retain(|object| !kept.contains(object));
+    Ok(lost.into_iter().map(|(_, name)| name).collect())
 }
 
 /// Returns the counters that Pacemaker's tools raise with each change. A merge keeps those of its base.
@@ -88,19 +123,31 @@ fn configuration_version(cib: &Cib<'_>) -> [i64; 2] {
     })
 }
 
-/// Returns the name of a cluster, its nodes, and the resources that cib-gen did not generate.
-fn identifying_names(cluster: &Cluster<'_>) -> [BTreeSet<String>; 3] {
-    let name = cluster.option("cluster-name").into_iter();
-    let nodes = cluster.members().into_iter().flatten();
-    let resources = cluster
-        .primitives()
-        .iter()
-        .filter(|primitive| !is_generated_device(primitive.class(), primitive.id()));
-    [
-        name.map(|name| name.value.as_str().to_owned()).collect(),
-        nodes.map(|node| node.name.to_string()).collect(),
-        resources.map(|resource| resource.id().to_owned()).collect(),
-    ]
+/// Returns whether the new cluster has the name and one of the nodes of the old one, as far as the old one has any.
+fn is_same_cluster(old: &Cluster<'_>, new: &Cluster<'_>) -> bool {
+    let name =
+        |cluster: &Cluster<'_>| Some(cluster.option("cluster-name")?.value.as_str().to_owned());
+    let members = old.members().unwrap_or_default();
+    (name(old).is_none() || name(old) == name(new))
+        && (members.is_empty() || members.iter().any(|node| new.node(&node.name).is_some()))
+}
+
+/// Returns the tag and name of each selected node, resource, constraint or other object of a configuration.
+fn objects(parsed: &Parsed<'_>, is_selected: fn(Element<'_>) -> bool) -> Vec<(String, String)> {
+    let raw = parsed.raw_configuration().unwrap_or_default();
+    let sections = Element::root(&raw).into_iter().flat_map(Element::children);
+    let mut pending: VecDeque<_> = sections.flat_map(Element::children).collect();
+    let mut objects = Vec::new();
+    while let Some(object) = pending.pop_front() {
+        let members = object.children();
+        pending.extend(members.filter(|child| matches!(child.tag(), "primitive" | "group")));
+        if let Some(name) = object.attribute("uname").or(object.id())
+            && is_selected(object)
+        {
+            objects.push((object.tag().to_owned(), name.to_owned()));
+        }
+    }
+    objects
 }
 
 /// Returns whether a file has only what cib-gen writes without a base, in any format.

@@ -2,6 +2,7 @@
 
 mod help;
 mod hidden;
+mod ids;
 mod inventory;
 mod problem;
 

@@ -16,7 +16,7 @@ use cib_tests::tools::Tool;
 use crate::bases::{ON, cib, nodes};
 use crate::common::{CIB_GEN, URI, cib_gen, refused};
 
-const DELETES: &str = "deletes all resources and nodes";
+const DELETES: &str = "replaces everything in any CIB that accepts it";
 const CONFIGURATION: [&str; 2] = ["--format", "configuration"];
 const SERVICE: &str = r#"<primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/>"#;
 
@@ -43,7 +43,15 @@ fn answer(cib: &str) -> String {
 fn refuses_configuration_format_beside_cluster_with_resources() {
     let script = answer(&cluster(SERVICE));
     let ran = run_with_cibadmin(&script, &CONFIGURATION);
-    refused(&ran, &["a cluster with resources", "`--live`", "`--new`"]);
+    refused(
+        &ran,
+        &[
+            "a cluster with resources",
+            "`--live`",
+            "`--new`",
+            " (gen/deletes-configuration)\n",
+        ],
+    );
     for flag in ["--new", "--live"] {
         let ran = run_with_cibadmin(&script, &[&CONFIGURATION[..], &[flag]].concat());
         assert_eq!(ran.code, 0, "{ran:?}");

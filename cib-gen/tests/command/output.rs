@@ -152,40 +152,38 @@ fn own_output_is_regenerated_in_every_format() {
 }
 
 #[test]
-fn merge_never_replaces_unread_content() {
+fn merge_never_loses_unread_content() {
     const FURTHER: &str = r#"<primitive id="draft" class="systemd" type="draft"/></resources>"#;
     let folder = tempfile::tempdir().unwrap();
-    let [base, path] = ["base.xml", "out.xml"].map(|name| folder.path().join(name));
-    fs::write(&base, with_service("db")).unwrap();
+    let [base, path, backup] =
+        ["base.xml", "out.xml", "out.xml.~1~"].map(|name| folder.path().join(name));
+    let db = with_service("db");
+    fs::write(&base, &db).unwrap();
     let other_nodes = r#"<nodes><node id="1" uname="c"/></nodes>"#;
     for (text, format, code) in [
-        (with_service("db"), "xml", 0),
-        (with_service("web"), "xml", 2),
-        (with_service("db").replace("fence-a", "vcenter"), "xml", 2),
-        (
-            with_service("db").replace("</resources>", FURTHER),
-            "xml",
-            2,
-        ),
-        (
-            with_service("db").replace(r#" epoch="1""#, r#" epoch="2""#),
-            "xml",
-            2,
-        ),
-        (
-            with_service("db").replace("<nodes/>", other_nodes),
-            "xml",
-            2,
-        ),
-        (with_service("db"), "patch", 2),
+        (db.clone(), "xml", 0),
+        (with_service("web"), "xml", 0),
+        (db.replace("fence-a", "vcenter"), "xml", 0),
+        (db.replace("</resources>", FURTHER), "xml", 0),
+        (db.replace(r#" epoch="1""#, r#" epoch="2""#), "xml", 2),
+        (db.replace("<nodes/>", other_nodes), "xml", 2),
+        (db.clone(), "patch", 2),
         ("pcs cluster setup web a b\n".to_owned(), "pcs", 2),
     ] {
-        fs::write(&path, text).unwrap();
+        fs::write(&path, &text).unwrap();
         let ran = run(
             &["--base", base.to_str().unwrap(), "--format", format],
             &path,
         );
         assert_eq!(ran.code, code, "{ran:?}");
+        let has_backup = code == 0 && text != db;
+        assert_eq!(backup.exists(), has_backup, "{ran:?}");
+        if has_backup {
+            assert_eq!(fs::read_to_string(&backup).unwrap(), text);
+            fs::remove_file(&backup).unwrap();
+        } else if code == 2 {
+            assert_eq!(fs::read_to_string(&path).unwrap(), text);
+        }
     }
     for format in ["xml", "configuration", "patch", "crm", "pcs", "json"] {
         fs::remove_file(&path).unwrap();

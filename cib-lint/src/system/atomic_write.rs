@@ -8,7 +8,7 @@ mod keep;
 
 use std::fs::{self, File};
 use std::io::{self, Write as _};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use tempfile::{Builder, NamedTempFile};
@@ -54,6 +54,45 @@ pub fn put_bytes(path: &Path, content: &[u8]) -> Result<(), WriteError> {
     }
 }
 
+/// Like [`put_bytes`] for an existing file, which is first copied to a new numbered backup, such as `cib.xml.~1~`, with
+/// the same owner and permissions. Returns the path of the backup.
+pub fn replace_with_backup(path: &Path, content: &[u8]) -> Result<PathBuf, WriteError> {
+    let old = fs::read(path)?;
+    let backup = next_backup(path)?;
+    create(&backup, &old, &mut Builder::new())?;
+    let replace = || {
+        keep::copy_metadata(&File::open(path)?, &File::open(&backup)?)?;
+        replace_bytes(path, &old, content)
+    };
+    if let Err(error) = replace() {
+        // The file is unchanged, so it needs no backup.
+        let _ = fs::remove_file(&backup);
+        return Err(error);
+    }
+    Ok(backup)
+}
+
+/// Returns the name of a backup whose number is higher than those of the existing ones.
+fn next_backup(path: &Path) -> io::Result<PathBuf> {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let prefix = format!("{name}.~");
+    let number_of = |name: &str| name.strip_prefix(&prefix)?.strip_suffix('~')?.parse().ok();
+    let mut highest: u32 = 0;
+    for entry in fs::read_dir(folder_of(path))? {
+        let number = number_of(&entry?.file_name().to_string_lossy());
+        highest = highest.max(number.unwrap_or(0));
+    }
+
+    let mut backup = path.as_os_str().to_owned();
+    backup.push(format!(".~{}~", u64::from(highest) + 1));
+    Ok(backup.into())
+}
+
+fn folder_of(path: &Path) -> &Path {
+    let folder = path.parent().filter(|folder| *folder != Path::new(""));
+    folder.unwrap_or(Path::new("."))
+}
+
 /// Atomically creates a file with the default permissions. Fails if it exists.
 #[cfg(feature = "cli")]
 pub(crate) fn create_shared(path: &Path, text: &str) -> Result<(), WriteError> {
@@ -73,8 +112,7 @@ pub(crate) fn lock_writes() -> MutexGuard<'static, ()> {
 }
 
 fn create(path: &Path, content: &[u8], builder: &mut Builder<'_, '_>) -> Result<(), WriteError> {
-    let folder = path.parent().filter(|folder| *folder != Path::new(""));
-    let folder = folder.unwrap_or(Path::new("."));
+    let folder = folder_of(path);
     let _guard = lock_writes();
     let next = write_temporary(folder, content, builder)?;
     next.as_file().sync_all()?;

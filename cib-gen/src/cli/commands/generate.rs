@@ -10,6 +10,7 @@ use clap::ColorChoice;
 use crate::cli::arguments::GenerateArguments;
 use crate::cli::done::CommandOutput;
 use crate::cli::message::{Failure, Messages, input_secrets, use_color};
+use crate::cli::output::write_file;
 use crate::cli::{new_configuration, overwrite, summary};
 use crate::generate::output::Generated;
 use crate::review::{ReviewOptions, generate_for_running_votes};
@@ -38,9 +39,10 @@ pub(in crate::cli) fn run(
         format: arguments.output.format,
         ..ReviewOptions::default()
     };
+    let located = |error| Failure::from_input_error(error, file.as_ref(), &context);
     let mut reviewed =
         generate_for_running_votes(&spec, &context, files.running_votes.as_ref(), options)
-            .map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
+            .map_err(located)?;
     // In a terminal, the configuration would push the messages off the screen.
     let prints_text = arguments.diff || (arguments.output.output.is_none() && !arguments.check);
     if prints_text && io::stdout().is_terminal() {
@@ -53,16 +55,16 @@ pub(in crate::cli) fn run(
         reviewed.add_warning(warning);
     }
 
-    if let Some(path) = &arguments.output.output
-        && !arguments.new
-    {
-        overwrite::check(
+    let format = arguments.output.format;
+    let lost = match &arguments.output.output {
+        Some(path) if !arguments.new => overwrite::check(
             path.as_ref(),
             context.base,
             &reviewed.generated.document,
-            arguments.output.format,
-        )?;
-    }
+            format,
+        )?,
+        _ => Vec::new(),
+    };
 
     let generated = &reviewed.generated;
     let secrets = input_secrets(file.as_ref(), &context);
@@ -72,14 +74,14 @@ pub(in crate::cli) fn run(
         render_diff(context.base, generated, color).into_bytes()
     } else if arguments.check {
         Vec::new()
+    } else if let Some(path) = &arguments.output.output {
+        let bytes = reviewed.emit_for_file().map_err(located)?;
+        if let Some(note) = write_file(path.as_ref(), &bytes, &lost)? {
+            messages.message(note, &secrets);
+        }
+        Vec::new()
     } else {
-        let bytes = match arguments.output.output {
-            Some(_) => reviewed.emit_for_file(),
-            None => reviewed.emit(),
-        };
-        let bytes =
-            bytes.map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
-        arguments.output.write_or_return(bytes)?
+        reviewed.emit().map_err(located)?
     };
     if let Some(note) = &files.note
         && !(arguments.quiet && note.cause == Cause::Assumed)
