@@ -1,14 +1,17 @@
-# Applies the specification `fencing_spec`, a file on the node, to the running cluster.
-# Any warning stops the play, unless the list `fencing_accepted` has its ids.
+# Applies the specification `fencing_spec`, a file on the first node, to the running cluster.
+# Run it as root, in a play for all nodes of the cluster. Every node needs cib-gen.
+# Any warning stops the play, unless the list `fencing_accepted` has its ids. So does a failed probe on any node.
 - name: Apply the fencing
-  run_once: true
+  any_errors_fatal: true
   vars:
     plan: "{{ fencing_plan.stdout | from_json }}"
     warnings: "{{ plan.notes | selectattr('severity', 'eq', 'warning') | list }}"
     ids: "{{ warnings | map(attribute='rules') | flatten }}"
     unaccepted: "{{ ids | difference(fencing_accepted | default([])) }}"
+    unprobed: "{{ ansible_play_hosts_all | difference(ansible_play_batch) }}"
   block:
     - name: Plan the fencing
+      run_once: true
       ansible.builtin.command:
         argv: [cib-gen, --live, --format, json, "{{ fencing_spec }}"]
       register: fencing_plan
@@ -18,13 +21,48 @@
         - (fencing_plan.stdout | from_json).changes | length > 0
 
     - name: Stop at a warning
+      run_once: true
       ansible.builtin.fail:
         msg: { unaccepted: "{{ unaccepted }}", warnings: "{{ warnings }}" }
       when: unaccepted | length > 0
 
-    - name: Patch the CIB
-      ansible.builtin.shell:
-        cmd: set -o pipefail; cib-gen --live --format patch {{ fencing_spec | quote }} | cibadmin --patch --xml-pipe
-        executable: /bin/bash
+    - name: Probe and patch
       when: plan.changes | length > 0
-      changed_when: true
+      block:
+        - name: Stop if a node has left the play
+          run_once: true
+          ansible.builtin.fail:
+            msg: "Nothing was changed, because the probe cannot run on {{ unprobed | join(', ') }}."
+          when: unprobed | length > 0
+
+        # The specification can contain passwords, so neither of the next two tasks is logged.
+        - name: Read the specification
+          run_once: true
+          ansible.builtin.slurp:
+            src: "{{ fencing_spec }}"
+          register: fencing_spec_file
+          no_log: true
+
+        - name: Probe the specified devices
+          ansible.builtin.command:
+            argv: [cib-gen, probe, --allow-differences, "-"]
+            stdin: "{{ fencing_spec_file.content | b64decode }}"
+          register: fencing_probe
+          no_log: true
+          check_mode: false
+          changed_when: false
+          failed_when: false
+
+        - name: Stop at a failed probe
+          ansible.builtin.fail:
+            msg:
+              - Nothing was changed. Every node needs cib-gen, and must pass `cib-gen probe`.
+              - "{{ fencing_probe.stdout_lines | default([]) + fencing_probe.stderr_lines | default([]) or fencing_probe.msg }}"
+          when: fencing_probe.rc | default(1) != 0
+
+        - name: Patch the CIB
+          run_once: true
+          ansible.builtin.shell:
+            cmd: set -o pipefail; cib-gen --live --format patch {{ fencing_spec | quote }} | cibadmin --patch --xml-pipe
+            executable: /bin/bash
+          changed_when: true

@@ -40,8 +40,8 @@ use crate::spec::Spec;
         cib-gen --live cluster.toml | cibadmin --replace --xml-pipe\n\
         Run them on a node. Only the last changes the cluster. If the cluster is busy, apply a patch instead:\n  \
         cib-gen --live --format patch cluster.toml | cibadmin --patch --xml-pipe\n\
-        Do not add --scope to cibadmin: it then overwrites concurrent changes, and without --live it deletes all \
-        resources and nodes.\n\n\
+        Do not add --scope to cibadmin: it then overwrites concurrent changes. Without --live or --base, the output \
+        replaces everything in any CIB that accepts it.\n\n\
         If the specification file is named like a command, write its path: ./spec\n\n\
         Exit status: 0 success, 1 --check finds a difference, 2 error (nothing is printed to stdout)")
 )]
@@ -94,7 +94,7 @@ pub(super) struct ChecklistArguments {
 /// command may take as long as fencing. Run it on every node as root, because the cluster fences with root's keys.
 #[derive(Debug, Args)]
 #[command(
-    after_help = "Examples:\n  cib-gen probe cluster.toml\n\nExit status: 0 this node can fence every guest, 1 a guest cannot be fenced or checked, a second fencing level fails, or the devices of the cluster differ, 2 error (nothing is printed to stdout)"
+    after_help = "Examples:\n  cib-gen probe cluster.toml\n\nExit status: 0 this node can fence every guest, 1 a guest cannot be fenced or checked, a second fencing level fails, or the devices of the cluster differ (unless --allow-differences), 2 error (nothing is printed to stdout)"
 )]
 pub(super) struct ProbeArguments {
     #[command(flatten)]
@@ -102,6 +102,9 @@ pub(super) struct ProbeArguments {
     /// Read the distribution, the online nodes and the devices to compare from this file [default: the running cluster, if there is one]
     #[arg(long, value_name = "FILE")]
     pub(super) base: Option<OsString>,
+    /// Pass if the specified devices work, even if those of the cluster differ; use it before you apply a change
+    #[arg(long)]
+    pub(super) allow_differences: bool,
 }
 
 /// Derive a specification from an existing configuration or from libvirt domains

@@ -12,7 +12,7 @@ use crate::spec::Spec;
 
 /// The start of the problem of a guest whose planned device works, but is not the one in the cluster.
 pub(crate) const DIFFERS: &str = "differs from the specification: ";
-const HELP: &str = "the specified device works, so you can apply the specification; this probe fails until then; `cib-lint fencing --live --probe` tests the devices as the cluster has them";
+const HELP: &str = "the specified device works, so you can apply the specification; this probe fails until then, unless you add `--allow-differences`; `cib-lint fencing --live --probe` tests the devices as the cluster has them";
 
 /// The fencing that a cluster has, and the fencing that it would have with the specification.
 pub(crate) struct Installed<'i, 'c> {
@@ -21,6 +21,8 @@ pub(crate) struct Installed<'i, 'c> {
     pub(crate) tested: &'i [Check],
     /// The plan for a merge into this cluster, unless the specification conflicts with it.
     pub(crate) merge: Option<Plan>,
+    /// Whether a difference is only a note.
+    pub(crate) allows_differences: bool,
 }
 
 impl<'c> Installed<'_, 'c> {
@@ -46,17 +48,22 @@ impl<'c> Installed<'_, 'c> {
         let mut differences = devices
             .iter()
             .filter_map(|device| self.difference(device, &verdict.node));
-        if verdict.problem.is_none() {
-            let difference = differences
-                .next()
-                .or_else(|| self.second_level_difference(&verdict.node));
-            verdict.problem = difference.map(|mut says| {
-                self.cluster.secrets().hide_in_message(&mut says);
-                Obstacle::new(format!("{DIFFERS}{says}"), HELP)
-            });
+        if verdict.problem.is_some() {
+            return;
+        }
+
+        let difference = differences
+            .next()
+            .or_else(|| self.second_level_difference(&verdict.node));
+        if let Some(mut says) = difference {
+            self.cluster.secrets().hide_in_message(&mut says);
+            if !self.allows_differences {
+                verdict.problem = Some(Obstacle::new(format!("{DIFFERS}{says}"), HELP));
+                return;
+            }
+            add_note(verdict, &says);
         }
         if let Some(tested) = tested
-            && verdict.problem.is_none()
             && let Some(note) = untested_parameters(
                 tested,
                 &Check::new(self.cluster, counterpart, &verdict.node),

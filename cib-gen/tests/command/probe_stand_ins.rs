@@ -17,6 +17,7 @@ use crate::common::CIB_GEN;
 const SPEC: &str =
     "[[hypervisor]]\nuri = 'qemu+ssh://root@192.0.2.1/system?keyfile=/k'\nguests = ['a', 'b']\n";
 const WITH_VIRSH: &str = "agent = 'fence_virsh'\n";
+const ALLOW: &str = "--allow-differences";
 
 /// A cluster with two online nodes, and no fencing.
 const BASE: &str = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
@@ -37,6 +38,10 @@ fn applied(spec: &str) -> String {
 
 /// Probes a specification. All programs succeed, except those for which `scripts` has other commands.
 fn probe(spec: &str, cib: &str, scripts: &[(&str, &str)]) -> RunOutput {
+    probe_with(&[], spec, cib, scripts)
+}
+
+fn probe_with(flags: &[&str], spec: &str, cib: &str, scripts: &[(&str, &str)]) -> RunOutput {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("cib.xml"), cib).unwrap();
     let defaults = [
@@ -55,6 +60,7 @@ fn probe(spec: &str, cib: &str, scripts: &[(&str, &str)]) -> RunOutput {
     let probe = Invocation::new("/usr/bin/env")
         .args(as_root())
         .args([CIB_GEN, "probe", "-"])
+        .args(flags)
         .stdin(spec);
     let probe = probe.env("PATH", format!("{}:/bin:/usr/bin", folder.path().display()));
     probe.current_dir(folder.path()).run().unwrap()
@@ -119,7 +125,29 @@ fn fails_if_the_devices_of_the_cluster_differ() {
         (applied(SPEC), "uses another agent, `external/libvirt`"),
     ] {
         assert_result(&probe(&spec, &cib, &[]), 1, difference);
+        let allowed = |scripts| probe_with(&[ALLOW], &spec, &cib, scripts);
+        assert_result(&allowed(&[]), 0, "(running); the cluster's device");
+        assert_result(
+            &allowed(&[("fence_virsh", "exit 1")]),
+            1,
+            "CANNOT be fenced",
+        );
     }
+}
+
+#[test]
+fn allowed_differences_keep_agent_and_password_of_the_cluster() {
+    let enterprise_linux = r#"<crm_config><cluster_property_set id="o"><nvpair id="v" name="dc-version" value="2.1.7-5.el9-0f7f88312"/></cluster_property_set></crm_config>"#;
+    let cib = BASE.replace("<crm_config/>", enterprise_linux);
+    let broken = [("fence_legacy", "exit 1")];
+    assert_result(&probe_with(&[ALLOW], SPEC, &cib, &broken), 0, "Passed");
+
+    let spec = format!("{WITH_VIRSH}{SPEC}parameters = {{ password = 'S3cret' }}\n")
+        .replace("?keyfile=/k", "");
+    let changed = spec.replace("S3cret", "****").replace("root@", "fence@");
+    let needs_password = [("fence_virsh", "grep -q password=S3cret")];
+    let ran = probe_with(&[ALLOW], &changed, &applied(&spec), &needs_password);
+    assert_result(&ran, 0, "differs in `username`");
 }
 
 #[test]

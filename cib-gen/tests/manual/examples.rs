@@ -91,7 +91,7 @@ fn python_example_fails_for_a_broken_cluster_despite_ignored_rules() {
 
 /// Runs the playbook on the file `cib.xml`, and returns its output.
 fn play(shell: &mut Shell, arguments: &str) -> String {
-    let environment = "HOME=$PWD LC_ALL=C.UTF-8 CIB_file=$PWD/cib.xml";
+    let environment = "PATH=$PWD:$PATH HOME=$PWD LC_ALL=C.UTF-8 CIB_file=$PWD/cib.xml";
     let inventory = "--inventory localhost, --connection local";
     shell.run(&format!("{environment} unshare --net --map-root-user ansible-playbook {inventory} {arguments} site.yml || true"))
 }
@@ -117,6 +117,17 @@ fn ansible_example_applies_only_changes_without_new_warnings() {
         ),
     );
     shell.write("cluster.toml", SPECIFICATION);
+    // Stand-ins for the probe.
+    shell.write(
+        "virsh",
+        "#!/bin/sh\nprintf 'State: running\\nPersistent: yes\\n'\n",
+    );
+    shell.write("fence_legacy", "#!/bin/sh\n! grep -q bad-key\n");
+    shell.run("chmod +x virsh fence_legacy");
+    shell.write(
+        "bad.toml",
+        &SPECIFICATION.replace("/system", "/system?keyfile=/bad-key"),
+    );
     let base = |policy| {
         format!(
             r#"<cib validate-with="pacemaker-3.0" admin_epoch="0" epoch="5" num_updates="0"><configuration>
@@ -132,6 +143,12 @@ fn ansible_example_applies_only_changes_without_new_warnings() {
             Some("stop"),
             "--extra-vars fencing_spec=missing.toml",
             ["non-zero return code", "\"changed\": false"],
+            false,
+        ),
+        (
+            None,
+            "--extra-vars fencing_spec=bad.toml",
+            ["CANNOT be fenced", "failed=1"],
             false,
         ),
         (None, "--check", ["changed=1", "failed=0"], false),

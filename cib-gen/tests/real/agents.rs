@@ -7,6 +7,7 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
+mod ansible;
 mod breaks;
 pub(crate) mod site;
 mod tutorial;

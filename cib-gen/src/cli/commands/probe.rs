@@ -74,6 +74,7 @@ pub(in crate::cli) fn run(
             cluster,
             tested: &planned.checks,
             merge,
+            allows_differences: arguments.allow_differences,
         };
         compare_devices(&installed, &spec, &mut verdicts, messages);
     }
