@@ -6,6 +6,7 @@
 )]
 
 mod advice;
+mod backups;
 mod bad_input;
 #[path = "../bases/mod.rs"]
 mod bases;
@@ -14,6 +15,8 @@ mod cli;
 #[path = "../common/mod.rs"]
 mod common;
 mod discover;
+mod doubtful_targets;
+mod empty_nodes;
 mod findings;
 mod first_steps;
 mod growth;
@@ -23,6 +26,7 @@ mod new_configuration;
 mod output;
 mod probe;
 mod probe_stand_ins;
+mod refusal_ids;
 mod review;
 mod secrets;
 mod sources;

@@ -1,5 +1,6 @@
 //! Takes hand-written libvirt fencing with a few mistakes to a clean lint, by the advice of either command.
 
+mod machines;
 mod tutorial;
 mod user;
 
@@ -18,6 +19,7 @@ use super::lab::Lab;
 use crate::common::CIB_GEN;
 
 const WORSE: &str = "a node can no longer be fenced";
+const WRONG_MACHINE: &str = "the lint passes, but a device stops the wrong machine";
 const MAX_STEPS: usize = 12;
 
 #[derive(Debug, Clone, Copy)]
@@ -26,6 +28,8 @@ enum Route {
     Fix,
     /// `cib-gen spec`, the edits that its messages ask for, and `--adopt`.
     Adopt,
+    /// Likewise, but the user completes the specification from the host lists, and does not edit the CIB.
+    AdoptUnchecked,
 }
 
 struct Journey {
@@ -34,9 +38,9 @@ struct Journey {
 }
 
 impl Journey {
-    fn new(number: u64) -> Self {
+    fn new(tutorial: Tutorial) -> Self {
         let journey = Self {
-            tutorial: Tutorial::new(number),
+            tutorial,
             folder: TempDir::new().unwrap(),
         };
         journey.write("cib.xml", &journey.tutorial.cib());
@@ -74,9 +78,13 @@ impl Journey {
         let before = self.lint("");
         let result = match route {
             Route::Fix => self.fix(),
-            Route::Adopt => self.adopt(),
+            Route::Adopt | Route::AdoptUnchecked => self.adopt(route),
         };
         let after = self.lint("");
+        if after["outcome"] == "passed" && !self.tutorial.wrong_machines(&self.cib()).is_empty() {
+            return Err(WRONG_MACHINE.to_owned());
+        }
+
         let verdicts =
             [&before, &after].map(|report| report["clusters"][0]["verdicts"].as_array().unwrap());
         for (old, new) in verdicts[0].iter().zip(verdicts[1]) {
@@ -112,22 +120,31 @@ impl Journey {
         Ok(())
     }
 
-    fn adopt(&self) -> Result<(), String> {
+    fn adopt(&self, route: Route) -> Result<(), String> {
+        let is_checked = matches!(route, Route::Adopt);
+        let mut user = self.tutorial.clone();
+        if !is_checked {
+            user.nodes = user.written_pairs();
+        }
+
         let mut ran = self.run("cib-gen spec --from cib.xml");
         let mut spec = ran.stdout.clone();
         if ran.code != 0 {
             return Err(ran.stderr);
         }
         for step in 0..MAX_STEPS {
-            let before = spec.clone();
+            let before = [spec.clone(), self.cib()];
             for help in ran
                 .stderr
                 .lines()
                 .filter_map(|line| line.strip_prefix("  help: "))
             {
-                spec = self.tutorial.edit_spec(&spec, help).unwrap_or(spec);
+                spec = user.edit_spec(&spec, help).unwrap_or(spec);
+                if is_checked && let Some(cib) = user.edit_ban(&self.cib(), help) {
+                    self.write("cib.xml", &cib);
+                }
             }
-            if step > 0 && spec == before {
+            if step > 0 && [spec.clone(), self.cib()] == before {
                 break;
             }
             self.write("cluster.toml", &spec);
@@ -193,14 +210,14 @@ fn both_routes_repair_tutorial_clusters() {
     let dead_ends = [Route::Fix, Route::Adopt].map(|route| {
         let mut dead_ends = 0;
         for &number in &numbers {
-            let journey = Journey::new(number);
+            let journey = Journey::new(Tutorial::new(number));
             if let Err(reason) = journey.follow(route) {
                 let Tutorial {
                     agent, mistakes, ..
                 } = &journey.tutorial;
                 println!("{route:?} {number}, {agent} with {mistakes:?}: {reason:?}");
                 dead_ends += 1;
-                worse += usize::from(reason == WORSE);
+                worse += usize::from(reason == WORSE || reason == WRONG_MACHINE);
             }
         }
         println!(
@@ -218,6 +235,56 @@ fn both_routes_repair_tutorial_clusters() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
+fn no_route_passes_with_a_wrong_machine() {
+    let numbers = cluster_numbers(sweep_size(160).into());
+    let mut tutorials = Vec::new();
+    for number in numbers {
+        let tutorial = Tutorial::with_wrong_domains(number);
+        tutorials.extend([
+            (number, tutorial.clone()),
+            (number, tutorial.with_numbered_domains()),
+        ]);
+    }
+
+    let mut failures = Vec::new();
+    for route in [Route::Fix, Route::Adopt, Route::AdoptUnchecked] {
+        let [mut repaired, mut stopped, mut unprovable] = [0; 3];
+        for (number, tutorial) in &tutorials {
+            let Err(reason) = Journey::new(tutorial.clone()).follow(route) else {
+                repaired += 1;
+                continue;
+            };
+
+            // `--fix` takes a numbered device by its list, and moves the ban.
+            let is_unprovable = tutorial.hides_crossed_lists()
+                || (matches!(route, Route::Fix) && tutorial.has_only_bans_as_evidence());
+            let Tutorial {
+                agent,
+                mistakes,
+                nodes,
+                ..
+            } = tutorial;
+            let case =
+                format!("{route:?} {number}, {agent} with {mistakes:?} on {nodes:?}: {reason:?}");
+            if reason == WRONG_MACHINE && is_unprovable {
+                unprovable += 1;
+            } else if reason == WRONG_MACHINE {
+                failures.push(case);
+            } else {
+                println!("{case}");
+                stopped += 1;
+            }
+        }
+        println!("{route:?}: {repaired} repaired, {stopped} stopped, {unprovable} unprovable");
+        if matches!(route, Route::Adopt) && stopped * 20 > tutorials.len() {
+            failures.push(format!("{stopped} dead ends of `--adopt`"));
+        }
+    }
+    assert!(failures.is_empty(), "{failures:#?}");
+}
+
+#[test]
 #[ignore = "live: needs the fencer, libvirtd and the agents"]
 fn repaired_devices_stop_the_right_domain() {
     let Some(lab) = Lab::require("the fencing of repaired clusters") else {
@@ -225,11 +292,19 @@ fn repaired_devices_stop_the_right_domain() {
     };
     let mut cases = Vec::new();
     for number in cluster_numbers(sample_or_full(10, 140)) {
-        for route in [Route::Fix, Route::Adopt] {
-            let journey = Journey::new(number);
+        for (name, tutorial, route) in [
+            ("Fix", Tutorial::new(number), Route::Fix),
+            ("Adopt", Tutorial::new(number), Route::Adopt),
+            (
+                "Domains",
+                Tutorial::with_wrong_domains(number),
+                Route::Adopt,
+            ),
+        ] {
+            let journey = Journey::new(tutorial);
             if journey.follow(route).is_ok() {
                 cases.push(Case {
-                    name: format!("{route:?}-{number}"),
+                    name: format!("{name}-{number}"),
                     guest: journey.tutorial.guest,
                     cib: journey.cib(),
                     has_all_names: true,

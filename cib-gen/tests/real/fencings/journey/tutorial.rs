@@ -27,7 +27,23 @@ pub(super) enum Mistake {
     CopiedList,
     Uri(&'static str),
     SoftReboot,
+    /// The first two nodes have each other's domain.
+    CrossedLists,
+    /// Likewise, but each device has its domain in `port`, if the agent has that parameter.
+    CrossedPorts,
+    /// The second node has the domain of the first.
+    CopiedDomain,
+    /// The lists have the domains, and `pcmk_host_map` has the pairs.
+    DomainsInMap,
 }
+
+/// The mistakes of [`Tutorial::with_wrong_domains`].
+const DOMAIN_MISTAKES: [Mistake; 4] = [
+    Mistake::CrossedLists,
+    Mistake::CrossedPorts,
+    Mistake::CopiedDomain,
+    Mistake::DomainsInMap,
+];
 
 /// A cluster has at most one mistake of each group.
 const MISTAKES: [&[Mistake]; 8] = [
@@ -51,6 +67,7 @@ const MISTAKES: [&[Mistake]; 8] = [
     &[Mistake::SoftReboot],
 ];
 
+#[derive(Clone)]
 pub(super) struct Tutorial {
     pub(super) agent: &'static str,
     /// Each node with its domain. The second is the `guest`.
@@ -101,6 +118,62 @@ impl Tutorial {
             }
         }
         tutorial
+    }
+
+    /// Returns a cluster with a mistake in its domains. Any 16 consecutive numbers have each such mistake with each agent.
+    pub(super) fn with_wrong_domains(number: u64) -> Self {
+        let index = usize::try_from(number).unwrap();
+        let mut tutorial = Self::new(number);
+        tutorial.agent = LIBVIRT_AGENTS[index % 4];
+        tutorial
+            .mistakes
+            .retain(|mistake| !matches!(mistake, Mistake::DomainNames | Mistake::CopiedList));
+        tutorial.mistakes.push(DOMAIN_MISTAKES[index / 4 % 4]);
+        tutorial
+    }
+
+    /// Renames the domains, so that none is named after its node.
+    pub(super) fn with_numbered_domains(mut self) -> Self {
+        for ((_, domain), name) in self.nodes.iter_mut().zip(["vm1", "vm2", "vm3"]) {
+            *domain = name;
+        }
+        self
+    }
+
+    /// Returns the pairs of node and domain that the author has written, in the order of the devices.
+    pub(super) fn written_pairs(&self) -> Vec<(&'static str, &'static str)> {
+        let mut pairs = self.nodes.clone();
+        if self.is_crossed() {
+            (pairs[0].0, pairs[1].0) = (pairs[1].0, pairs[0].0);
+        } else if self.has(Mistake::CopiedDomain) {
+            pairs[1].1 = pairs[0].1;
+        }
+        pairs
+    }
+
+    fn is_crossed(&self) -> bool {
+        self.has(Mistake::CrossedLists) || self.has(Mistake::CrossedPorts)
+    }
+
+    /// Whether the lists are crossed, but the same file would be right if the domains had each other's names. A device
+    /// may be named after the node that runs it.
+    pub(super) fn hides_crossed_lists(&self) -> bool {
+        let is_placed_as_listed = self.has(Mistake::SwappedBans) || self.has(Mistake::Preference);
+        let has_no_clue = self.is_numbered && self.has(Mistake::NoBan);
+        self.has_crossed_numbers() && (self.is_shared || is_placed_as_listed || has_no_clue)
+    }
+
+    /// Whether only the bans contradict crossed lists, so that the file looks like one with wrong bans.
+    pub(super) fn has_only_bans_as_evidence(&self) -> bool {
+        self.has_crossed_numbers() && self.is_numbered
+    }
+
+    fn has_crossed_numbers(&self) -> bool {
+        self.is_crossed()
+            && self
+                .nodes
+                .iter()
+                .all(|(node, domain)| !domain.contains(node))
     }
 
     fn has(&self, mistake: Mistake) -> bool {
@@ -177,8 +250,11 @@ impl Tutorial {
     }
 
     fn device(&self, index: usize, id: &str) -> String {
-        let (list, targets) = self.list(index);
-        let mut parameters = vec![(list, &*targets)];
+        let targets = self.target_parameters(index);
+        let mut parameters: Vec<_> = targets
+            .iter()
+            .map(|(name, value)| (*name, &**value))
+            .collect();
         match self.agent {
             "external/libvirt" => {
                 let wrong = self.mistakes.iter().find_map(|mistake| match mistake {
@@ -226,34 +302,52 @@ impl Tutorial {
         )
     }
 
-    /// Returns the parameter with the targets of a device, and its value.
-    fn list(&self, index: usize) -> (&'static str, String) {
+    /// Returns the parameters with the targets of a device, and their values.
+    fn target_parameters(&self, index: usize) -> Vec<(&'static str, String)> {
+        let pairs = self.written_pairs();
         let targets = match index {
-            _ if self.is_shared => &self.nodes[..],
-            1 if self.has(Mistake::CopiedList) => &self.nodes[..1],
-            _ => &self.nodes[index..=index],
+            _ if self.is_shared => &pairs[..],
+            1 if self.has(Mistake::CopiedList) => &pairs[..1],
+            _ => &pairs[index..=index],
         };
-        let has_pairs = self.guest.node != self.guest.domain && !self.has(Mistake::DomainNames);
-        let entry = |(node, domain): &(&str, &str)| {
-            if has_pairs {
-                format!("{node}:{domain}")
-            } else {
-                (*domain).to_owned()
-            }
-        };
-        let (name, separator) = match self.agent {
-            "external/libvirt" => ("hostlist", " "),
-            _ if has_pairs => ("pcmk_host_map", ";"),
-            _ => ("pcmk_host_list", " "),
-        };
-        (
-            name,
-            targets
+        let join = |separator| {
+            let entries = targets
                 .iter()
-                .map(entry)
-                .collect::<Vec<_>>()
-                .join(separator),
-        )
+                .map(|(node, domain)| format!("{node}:{domain}"));
+            entries.collect::<Vec<_>>().join(separator)
+        };
+        let domains: Vec<_> = targets.iter().map(|(_, domain)| *domain).collect();
+        let is_glue = self.agent == "external/libvirt";
+        let list = (
+            if is_glue {
+                "hostlist"
+            } else {
+                "pcmk_host_list"
+            },
+            domains.join(" "),
+        );
+        let map = ("pcmk_host_map", join(";"));
+
+        if let [(node, domain)] = targets
+            && self.has(Mistake::CrossedPorts)
+            && !is_glue
+        {
+            return vec![
+                ("port", (*domain).to_owned()),
+                ("pcmk_host_list", (*node).to_owned()),
+            ];
+        }
+        if self.has(Mistake::DomainsInMap) {
+            return vec![list, map];
+        }
+        if self.has(Mistake::DomainNames) || targets.iter().all(|(node, domain)| node == domain) {
+            return vec![list];
+        }
+        vec![if is_glue {
+            ("hostlist", join(" "))
+        } else {
+            map
+        }]
     }
 
     fn ban(&self, index: usize, device: &str) -> String {

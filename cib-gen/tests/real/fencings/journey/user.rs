@@ -61,6 +61,15 @@ impl Tutorial {
                 &uri.replace("HOST", HOST),
             ));
         }
+        if help.ends_with("and keep the constraints") {
+            return Some(replaced(cib, span, names[1]));
+        }
+        if help == "give each node its own domain" {
+            let other = range(finding["related"].as_array()?.last()?);
+            return self
+                .correct_domain(cib, span)
+                .or_else(|| self.correct_domain(cib, other));
+        }
         if let Some((_, rest)) = help.split_once(", replace `")
             && let [_, " with ", new, " in ", _, ""] = rest.split('`').collect::<Vec<_>>()[..]
         {
@@ -95,6 +104,67 @@ impl Tutorial {
         None
     }
 
+    /// Corrects the domain of a `node:domain`. `None` if it is right.
+    fn correct_domain(&self, cib: &str, span: Range<usize>) -> Option<String> {
+        let before = cib[..span.start].strip_suffix(':')?;
+        let (_, domain) = self.nodes.iter().find(|(node, _)| before.ends_with(node))?;
+        (cib[span.clone()] != **domain).then(|| replaced(cib, span, domain))
+    }
+
+    /// Writes the list of guests anew.
+    fn rewrite_guests(&self, spec: &str) -> Option<String> {
+        let start = spec.find("guests = [")?;
+        let end = start + spec[start..].find(']')? + 1;
+        let guests: Vec<_> = self
+            .nodes
+            .iter()
+            .map(|(node, domain)| format!("{node}:{domain}"))
+            .collect();
+        Some(replaced(spec, start..end, &format!("guests = {guests:?}")))
+    }
+
+    /// Follows a help of cib-gen that asks for a ban, if the user agrees with the host list.
+    pub(super) fn edit_ban(&self, cib: &str, help: &str) -> Option<String> {
+        let [domain, _, _, _, device, node] = quoted(help)[..] else {
+            return None;
+        };
+        if !help.contains("correct the constraints") || !self.nodes.contains(&(node, domain)) {
+            return None;
+        }
+        let ban = location(device, node, "-INFINITY");
+        Some(match cib.find(&format!("rsc=\"{device}\"")) {
+            Some(offset) => replaced(cib, enclosed(cib, offset, '\n')?, &ban),
+            None => cib.replace("</constraints>", &format!("{ban}\n</constraints>")),
+        })
+    }
+
+    /// Replaces the placeholder beside a node or a domain.
+    fn complete_guest(&self, spec: &str, name: &str, placeholder: &str) -> Option<String> {
+        let (node, domain) = *self.nodes.iter().find(|(node, domain)| {
+            name == if placeholder == "NODE" {
+                *domain
+            } else {
+                *node
+            }
+        })?;
+        let forms = |node: &str, domain: &str| {
+            [
+                format!("\"{node}:{domain}\""),
+                format!("node = {node:?}, domain = {domain:?}"),
+            ]
+        };
+        let [text, table] = if placeholder == "NODE" {
+            forms("NODE", domain)
+        } else {
+            forms(node, "DOMAIN")
+        };
+        let [right_text, right_table] = forms(node, domain);
+        Some(
+            spec.replace(&text, &right_text)
+                .replace(&table, &right_table),
+        )
+    }
+
     /// Follows a help of cib-gen. `None` if it names no edit of the specification.
     pub(super) fn edit_spec(&self, spec: &str, help: &str) -> Option<String> {
         let names = quoted(help);
@@ -104,7 +174,13 @@ impl Tutorial {
                 .map(|old| if old.starts_with(key) { line } else { old });
             lines.collect::<Vec<_>>().join("\n") + "\n"
         };
-        let edited = if let Some(line) = names
+        let edited = if help.contains("and replace its `") {
+            self.complete_guest(spec, names[0], names[1])?
+        } else if help.starts_with("give each node its own domain")
+            || help.contains("list it only once")
+        {
+            self.rewrite_guests(spec)?
+        } else if let Some(line) = names
             .iter()
             .find(|name| name.starts_with("no-quorum-policy = "))
         {

@@ -1,0 +1,187 @@
+//! Neither `cib-gen spec` nor a merge trusts a host list that the device's id, domain or ban contradicts.
+
+use crate::bases::{ON, URI, ban, cib, device, nodes};
+use crate::common::{cib_gen, refused};
+use crate::takeover::{adopt, draft, libvirt};
+
+/// A device as its id, its host list and the node that it is banned from, if any.
+type Device = [&'static str; 3];
+
+/// Clusters in which the lists say that `web2` runs in `vm1`, and other parts say that `web1` does.
+const CROSSED: [[Device; 2]; 4] = [
+    [
+        ["st-web1", "web2:vm1", "web1"],
+        ["st-web2", "web1:vm2", "web2"],
+    ],
+    [["st-web1", "web2:vm1", ""], ["st-web2", "web1:vm2", ""]],
+    [["st1", "web2:vm1", "web1"], ["st2", "web1:vm2", "web2"]],
+    [["st1", "web2:vm1", "web1"], ["st2", "web1:vm2", ""]],
+];
+
+fn base(devices: [Device; 2]) -> String {
+    let resources = devices.map(|[id, list, _]| libvirt(id, list)).concat();
+    let banned = devices.iter().filter(|[.., node]| !node.is_empty());
+    let bans: String = banned
+        .map(|[id, _, node]| ban(id, node, "-INFINITY"))
+        .collect();
+    cib([ON, &nodes(&["web1", "web2"]), &resources, &bans])
+}
+
+fn spec(guests: [&str; 2]) -> String {
+    format!("[[hypervisor]]\nuri = '{URI}'\nguests = {guests:?}\n")
+}
+
+#[test]
+fn draft_shows_both_readings_and_needs_an_edit() {
+    for base in CROSSED.map(base) {
+        let assumed = cib_gen(&["spec", "--uri", URI, "--base", "-"], &base);
+        for ran in [draft(&base), assumed] {
+            assert!(ran.stdout.contains("\"NODE:vm1\""), "{ran:?}");
+            assert!(
+                ran.stderr.contains("`web1:vm1` if") && ran.stderr.contains("`web2:vm1` if"),
+                "{ran:?}"
+            );
+            refused(&adopt(&base, &ran.stdout), &["placeholder"]);
+        }
+    }
+}
+
+#[test]
+fn draft_withholds_a_domain_named_after_another_node() {
+    let base = base([
+        ["st1", "web1:vm-web2", "web1"],
+        ["st2", "web2:vm-web1", "web2"],
+    ]);
+    let ran = draft(&base);
+    assert!(
+        ran.stdout.contains("web1:DOMAIN") && ran.stdout.contains("web2:DOMAIN"),
+        "{ran:?}"
+    );
+
+    // The devices stay with their nodes.
+    let merged = adopt(&base, &spec(["web1:vm-web1", "web2:vm-web2"]));
+    assert!(
+        merged
+            .stdout
+            .contains(r#""st1-p0" name="hostlist" value="web1:vm-web1""#),
+        "{merged:?}"
+    );
+    // Names can mislead, and this merge hides nothing.
+    let merged = adopt(&base, &spec(["web1:vm-web2", "web2:vm-web1"]));
+    assert!(
+        merged.code == 0 && merged.stderr.contains("(fence-domain-of-another-node)"),
+        "{merged:?}"
+    );
+}
+
+#[test]
+fn merge_refuses_to_ban_from_a_doubtful_target() {
+    for base in CROSSED.map(base) {
+        for flag in ["--quiet", "--force", "--diff"] {
+            let listed = ["web2:vm1", "web1:vm2"];
+            let flags = ["--uri", URI, "--base", "-", "--adopt", flag];
+            for guests in [&listed[..], &[]] {
+                let ran = cib_gen(&[&flags[..], guests].concat(), &base);
+                refused(
+                    &ran,
+                    &[
+                        "(gen/doubtful-target)\n",
+                        "to `web1:vm1`",
+                        "from `web2`, and run",
+                    ],
+                );
+                assert!(!ran.stderr.contains("--force"), "{ran:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn corrected_pairs_merge() {
+    for (index, devices) in CROSSED.into_iter().enumerate() {
+        let ran = adopt(&base(devices), &spec(["web1:vm1", "web2:vm2"]));
+        assert!(ran.stderr.contains("2 of 2 nodes can be fenced"), "{ran:?}");
+        assert_eq!(ran.stdout.matches("<primitive").count(), 2);
+        assert!(
+            ran.stdout.contains("web1:vm1") && ran.stdout.contains("web2:vm2"),
+            "{ran:?}"
+        );
+
+        // If both devices show the mistake, they exchange their lists, and keep their bans.
+        let first = format!(r#"rsc="{}" node="web1""#, devices[0][0]);
+        assert_eq!(ran.stdout.contains(&first), index < 3, "{ran:?}");
+    }
+}
+
+#[test]
+fn listed_pairs_merge_once_the_bans_agree() {
+    let base = base([
+        ["st-web1", "web2:vm1", "web2"],
+        ["st-web2", "web1:vm2", "web1"],
+    ]);
+    assert_eq!(adopt(&base, &spec(["web2:vm1", "web1:vm2"])).code, 0);
+}
+
+#[test]
+fn clear_target_gets_its_ban() {
+    for devices in [
+        // The id, or the domain, names the listed node.
+        [
+            ["st-web1", "web1:vm1", "web2"],
+            ["st-web2", "web2:vm2", "web1"],
+        ],
+        [["st1", "web1:vm-web1", "web2"], ["st2", "web2", "web1"]],
+        // Nothing points to another node.
+        [["st1", "web1:vm1", ""], ["st2", "web2:vm2", ""]],
+        [["st1", "web1:vm1", "wbe1"], ["st2", "web2:vm2", "web2"]],
+    ] {
+        let base = base(devices);
+        let ran = draft(&base);
+        assert!(!ran.stderr.contains("warning"), "{ran:?}");
+        let merged = adopt(&base, &ran.stdout);
+        for ([id, ..], node) in devices.into_iter().zip(["web1", "web2"]) {
+            let ban = format!(r#"rsc="{id}" node="{node}" score="-INFINITY""#);
+            assert!(merged.stdout.contains(&ban), "{merged:?}");
+        }
+        assert_eq!(merged.stdout.matches("<rsc_location").count(), 2);
+    }
+}
+
+#[test]
+fn delay_stays_with_the_machine_of_a_crossed_device() {
+    let delay = r#"<nvpair id="delay" name="pcmk_delay_base" value="7s"/>"#;
+    for devices in [CROSSED[0], CROSSED[1]] {
+        let first_parameter = r#"<nvpair id="st-web2-p0""#;
+        let base = base(devices).replace(first_parameter, &[delay, first_parameter].concat());
+        let ran = adopt(&base, &spec(["web1:vm1", "web2:vm2"]));
+        assert!(
+            ran.stdout.contains(delay) && ran.stderr.contains("`web2` survives"),
+            "{ran:?}"
+        );
+    }
+}
+
+#[test]
+fn domain_in_the_host_list_hides_no_crossed_map() {
+    let xvm = |id, map, domain| {
+        device(
+            id,
+            &[("pcmk_host_list", domain), ("pcmk_host_map", map)],
+            "",
+        )
+        .replace("external/libvirt", "fence_xvm")
+    };
+    let devices = xvm("st1", "web2:vm1", "vm1") + &xvm("st2", "web1:vm2", "vm2");
+    for (banned, is_doubtful) in [(["web1", "web2"], true), (["web2", "web1"], false)] {
+        let bans = ban("st1", banned[0], "-INFINITY") + &ban("st2", banned[1], "-INFINITY");
+        let base = cib([ON, &nodes(&["web1", "web2"]), &devices, &bans]);
+        let spec = draft(&base).stdout;
+        assert_eq!(spec.contains("NODE:vm1"), is_doubtful, "{spec}");
+        assert_eq!(
+            adopt(&base, &spec)
+                .stderr
+                .contains("2 of 2 nodes can be fenced"),
+            !is_doubtful
+        );
+    }
+}
