@@ -1,10 +1,5 @@
 //! For a CIB with an empty `<nodes/>`, both tools take the nodes from `corosync.conf`.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
-
 use std::fs;
 
 use cib_gen::corosync_conf;
