@@ -88,6 +88,7 @@ fn mapped_domain<'c>(
         return None;
     }
     let value = |name| Some(cluster.device_parameter(device, name)?.value.as_str());
+    let mapped = mapped_plug(value(HOST_MAP)?, node, cluster.version)?;
     let entries = host_domain_entries(value(HOSTLIST)?);
     if entries
         .iter()
@@ -96,7 +97,6 @@ fn mapped_domain<'c>(
         return None;
     }
 
-    let mapped = mapped_plug(value(HOST_MAP)?, node, cluster.version)?;
     let entry = entries.iter().find(|entry| entry.host == mapped)?;
     Some(entry.plug.unwrap_or(entry.host))
 }
