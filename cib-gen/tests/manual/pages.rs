@@ -47,3 +47,33 @@ pub(crate) fn assert_up_to_date(path: &str, expected: &str) {
     fs::write(&temporary, expected).unwrap();
     fs::rename(temporary, file).unwrap();
 }
+
+#[test]
+fn reference_lists_every_refusal_id() {
+    use cib_lint::hazards::HazardKind as Kind;
+
+    let harms = [
+        Kind::OnlineNodeFenced,
+        Kind::ServiceStops,
+        Kind::FencingLost,
+        Kind::FenceRace,
+        Kind::SurvivorChanges,
+        Kind::FailoverLost,
+        Kind::FencingImpossible,
+        Kind::QuorumLost,
+    ];
+    let mut names = harms.map(|kind| kind.to_string()).to_vec();
+    for file in [
+        "diagnostic/error/ids.rs",
+        "cli/message.rs",
+        "cli/overwrite.rs",
+    ] {
+        let source = read(&format!("cib-gen/src/{file}"));
+        let literals = source.split("\"gen/").skip(1);
+        names.extend(literals.filter_map(|rest| Some(rest.split_once('"')?.0.to_owned())));
+    }
+
+    let page = read("docs/reference/cib-gen.md");
+    names.retain(|name| !page.contains(&format!("`gen/{name}`")));
+    assert!(names.is_empty(), "{names:?}");
+}
