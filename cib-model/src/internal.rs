@@ -39,7 +39,7 @@ pub use crate::cluster::machines::{
 };
 pub use crate::cluster::management::{Management, ManagementSwitch, management};
 pub use crate::cluster::node_files::{with_files_of, with_votes, with_votes_of};
-pub use crate::cluster::nodes::corosync::link_address;
+pub use crate::cluster::nodes::corosync::{corosync_nodes, link_address};
 pub use crate::cluster::options::effective_option_name;
 pub use crate::cluster::options::repeated_watchdog_timeout;
 pub use crate::cluster::platform::set_corosync_release;
@@ -158,6 +158,7 @@ pub use crate::simulation::priorities::with_priorities;
 pub use crate::text::quote::escape_unprintable;
 pub use crate::text::sort::StableSort;
 pub use crate::text::source::renamed;
+pub use crate::text::spaces::special_space_in_toml;
 pub use crate::text::suggest::suggest_name;
 pub use crate::value::placeholder::{is_description, is_omission, is_stand_in, is_unknown};
 pub use crate::xml::recovery::without_surrounding_text;
