@@ -64,7 +64,7 @@ pub(crate) fn unless_entries_are_stale(
 }
 
 /// Returns whether two nodes would fence each other at once if both had quorum.
-fn lacks_delay(cluster: &Cluster<'_>) -> bool {
+pub(crate) fn lacks_delay(cluster: &Cluster<'_>) -> bool {
     const DELAYS: [&str; 3] = ["pcmk_delay_base", "pcmk_delay_max", "delay"];
     let devices = cluster.fence_devices();
     let has_delay = |device| cluster.first_parameter(device, &DELAYS).is_some();

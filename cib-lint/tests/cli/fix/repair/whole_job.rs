@@ -55,6 +55,14 @@ fn swapped_bans_are_corrected_with_the_delay() {
 }
 
 #[test]
+fn help_for_a_swapped_ban_names_a_missing_delay() {
+    for (crm, lacks_delay) in [(swapped(), true), (with_delay(&swapped()), false)] {
+        let help = help(&crm, "fence-device-prefers-target");
+        assert_eq!(help.contains("fencing delay"), lacks_delay, "{help}");
+    }
+}
+
+#[test]
 fn swapped_bans_stay_if_no_delay_may_be_added() {
     let text = xml(&swapped());
     assert_eq!(fixed(&text, &["--ignore=fence-race"]), text);

@@ -10,6 +10,7 @@ use crate::host_lists::intent::copy_help;
 use crate::prelude::*;
 use crate::shared::device_access::Exclusions;
 use crate::shared::device_bans::{BanObstacles, ban_to_correct};
+use crate::shared::quorum_advice::lacks_delay;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-prefers-target",
@@ -133,6 +134,9 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
 
+        if matches!(relation, OnOwnTarget::Confined(_)) && lacks_delay(cx.cluster) {
+            help += "; once each node can fence the other, one device also needs a fencing delay";
+        }
         finding = finding.help(help);
         if preparations.is_empty()
             && let Some(ban) = turn_into_ban(location, target.name, relation)
