@@ -109,7 +109,9 @@ fn lost_objects(
 
     let kept: BTreeSet<_> = objects(&new, |_| true).into_iter().collect();
     let mut lost = objects(&old, |object| {
-        !(is_fencing(object) && has_generated_ids(object))
+        // A device without parameters has no ids that show who wrote it.
+        let is_empty = object.tag() == "primitive" && object.children().next().is_none();
+        is_empty || !(is_fencing(object) && has_generated_ids(object))
     });
     lost.retain(|object| !kept.contains(object));
     Ok(lost.into_iter().map(|(_, name)| name).collect())
@@ -188,9 +190,9 @@ fn is_fencing(object: Element<'_>) -> bool {
                     .all(|pair| pair.attribute("name").is_some_and(is_planned_option))
         }
         "primitive" => is_generated_device(object.attribute("class").unwrap_or_default(), id),
-        "rsc_location" => object
-            .attribute("rsc")
-            .is_some_and(|device| ids::is_ban_id(id, device)),
+        "rsc_location" => object.attribute("rsc").is_some_and(|device| {
+            ids::name_of_device_id(device).is_some() && ids::is_ban_id(id, device)
+        }),
         tag => tag == "fencing-level",
     }
 }

@@ -66,6 +66,23 @@ fn note_names_the_backup_and_the_lost_object() {
     let later = cluster(&["a", "b"], &group(DB), "").replace(r#" epoch="5""#, r#" epoch="6""#);
     for (earlier, lost) in [
         (cluster(&["a", "b"], &(group(DB) + WEB), ""), "`web`"),
+        // These ids look like cib-gen's own.
+        (
+            cluster(
+                &["a", "b"],
+                &group(DB),
+                &ban("all", "a", "5").replace("all-l", "all-ban"),
+            ),
+            "`all-ban`",
+        ),
+        (
+            cluster(
+                &["a", "b"],
+                &(group(DB) + r#"<primitive id="fence-c" class="stonith" type="fence_kdump"/>"#),
+                "",
+            ),
+            "`fence-c`",
+        ),
         (
             cluster(&["a", "b"], &group(&[DB, WEB].concat()), ""),
             "`web`",
