@@ -25,7 +25,9 @@ pub use crate::cluster::clock::{Periods, depends_on_time_zone, periods};
 pub use crate::cluster::colocations::are_truncated;
 pub use crate::cluster::durations::exceeded_timeout;
 pub use crate::cluster::fencing::coverage::depends_on_itself;
-pub use crate::cluster::fencing::device::bans::{is_plain_location, misplaced_ban, sole_ban};
+pub use crate::cluster::fencing::device::bans::{
+    is_plain_location, misplaced_ban, other_banned_node, sole_ban,
+};
 pub use crate::cluster::fencing::expired_bans::{
     ExpiredBan, describe_lingering_bans, expired_bans, lingering_bans,
 };

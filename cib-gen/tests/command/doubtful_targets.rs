@@ -185,3 +185,66 @@ fn domain_in_the_host_list_hides_no_crossed_map() {
         );
     }
 }
+
+#[test]
+fn any_form_of_ban_casts_doubt() {
+    let by_rule = |id: &str, node: &str| {
+        format!(
+            r##"<rsc_location id="{id}-l" rsc="{id}"><rule id="{id}-r" score="-INFINITY">
+<expression id="{id}-e" attribute="#uname" operation="eq" value="{node}"/></rule></rsc_location>"##
+        )
+    };
+    let by_pcs = |id: &str, node: &str| {
+        ban(id, node, "-INFINITY").replace(
+            &format!("{id}-l"),
+            &format!("location-{id}-{node}--INFINITY"),
+        )
+    };
+    let with_preference = |id: &str, node: &str| {
+        let peer = if node == "web1" { "web2" } else { "web1" };
+        by_pcs(id, node) + &ban(id, peer, "100")
+    };
+
+    let forms: [&dyn Fn(&str, &str) -> String; 3] = [&by_rule, &by_pcs, &with_preference];
+    for (form, count) in forms.into_iter().flat_map(|form| [(form, 2), (form, 3)]) {
+        let devices = [
+            ("st1", "web2:vm1"),
+            ("st2", "web1:vm2"),
+            ("st3", "web3:vm3"),
+        ];
+        let (devices, members) = (&devices[..count], &["web1", "web2", "web3"][..count]);
+        let resources: String = devices.iter().map(|(id, list)| libvirt(id, list)).collect();
+        let bans: String = devices
+            .iter()
+            .zip(members)
+            .map(|((id, _), node)| form(id, node))
+            .collect();
+        let base = cib([ON, &nodes(members), &resources, &bans]);
+        assert!(draft(&base).stdout.contains("NODE:vm1"), "{base}");
+
+        let merge = |guests: &[&str]| {
+            cib_gen(
+                &[&["--uri", URI, "--base", "-", "--adopt"], &guests[..count]].concat(),
+                &base,
+            )
+        };
+        refused(
+            &merge(&["web2:vm1", "web1:vm2", "web3:vm3"]),
+            &["(gen/doubtful-target)"],
+        );
+        let ran = merge(&["web1:vm1", "web2:vm2", "web3:vm3"]);
+        assert_eq!(
+            ran.stdout.matches("<rsc_location").count(),
+            bans.matches("<rsc_location").count(),
+            "{ran:?}"
+        );
+    }
+}
+
+#[test]
+fn ban_from_a_witness_casts_no_doubt() {
+    let devices = libvirt("st1", "web1:vm1") + r#"<primitive id="db" class="systemd" type="db"/>"#;
+    let bans = ban("st1", "vote", "-INFINITY") + &ban("db", "vote", "-INFINITY");
+    let base = cib([ON, &nodes(&["web1", "web2", "vote"]), &devices, &bans]);
+    assert!(draft(&base).stdout.contains("\"web1:vm1\""));
+}

@@ -5,7 +5,7 @@
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
-use cib_model::internal::misplaced_ban;
+use cib_model::internal::other_banned_node;
 
 use super::evidence::{WrongTarget, namesake_of_domain, node_names};
 use crate::node_names::NodeNames;
@@ -80,9 +80,7 @@ impl<'c> TargetEvidence<'c> {
         if is_confirmed || is_shared {
             return None;
         }
-        let (_, banned) = misplaced_ban(cluster, device, node)?;
-        // A ban from an unknown node is evidence for no other.
-        let other = cluster.node(banned.as_str())?;
+        let other = other_banned_node(cluster, device, node)?;
         Some(doubt(DoubtKind::Node, &other.name, "its ban points to"))
     }
 }

@@ -256,9 +256,6 @@ fn no_route_passes_with_a_wrong_machine() {
                 continue;
             };
 
-            // `--fix` takes a numbered device by its list, and moves the ban.
-            let is_unprovable = tutorial.hides_crossed_lists()
-                || (matches!(route, Route::Fix) && tutorial.has_only_bans_as_evidence());
             let Tutorial {
                 agent,
                 mistakes,
@@ -267,7 +264,7 @@ fn no_route_passes_with_a_wrong_machine() {
             } = tutorial;
             let case =
                 format!("{route:?} {number}, {agent} with {mistakes:?} on {nodes:?}: {reason:?}");
-            if reason == WRONG_MACHINE && is_unprovable {
+            if reason == WRONG_MACHINE && tutorial.hides_crossed_lists() {
                 unprovable += 1;
             } else if reason == WRONG_MACHINE {
                 failures.push(case);

@@ -163,11 +163,6 @@ impl Tutorial {
         self.has_crossed_numbers() && (self.is_shared || is_placed_as_listed || has_no_clue)
     }
 
-    /// Whether only the bans contradict crossed lists, so that the file looks like one with wrong bans.
-    pub(super) fn has_only_bans_as_evidence(&self) -> bool {
-        self.has_crossed_numbers() && self.is_numbered
-    }
-
     fn has_crossed_numbers(&self) -> bool {
         self.is_crossed()
             && self

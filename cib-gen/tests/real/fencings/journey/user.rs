@@ -51,6 +51,13 @@ impl Tutorial {
 
         let help = finding["help"].as_str()?;
         let names = quoted(help);
+        // The check of the machine fails, and no advice says which domain is right.
+        if help.starts_with("check that")
+            && help.ends_with("otherwise correct its target")
+            && !self.wrong_machines(cib).is_empty()
+        {
+            return None;
+        }
         let range =
             |place: &Value| offset(&place["start"]["offset"])..offset(&place["end"]["offset"]);
         let span = range(&finding["primary"]);

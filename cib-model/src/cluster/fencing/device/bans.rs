@@ -2,7 +2,7 @@
 
 use crate::cib::{Attr, Location};
 use crate::cluster::fencing::FenceDevice;
-use crate::cluster::{Cluster, NodeKind, host_name};
+use crate::cluster::{Cluster, ClusterNode, NodeKind, host_name};
 use crate::value::{Boolean, Scalar as _, Score};
 
 /// Returns whether a constraint names only this resource and one node, so that changing it affects nothing else.
@@ -41,26 +41,49 @@ pub fn misplaced_ban<'c>(
         return Some((location, name));
     };
 
-    // A node that only adds a vote is kept free of all resources, and may have no access to the hypervisor.
-    let is_witness = || {
-        let mut services = cluster
-            .primitives()
-            .iter()
-            .filter(|primitive| primitive.class() != "stonith")
-            .peekable();
-        let is_in_standby = cluster
-            .recorded_attribute(node, "standby")
-            .is_some_and(|setting| Boolean::read(setting.value.as_str()) == Ok(true));
-        is_in_standby
-            || (services.peek().is_some()
-                && services.all(|service| cluster.placement(service, node).is_banned()))
-    };
     // `no-route-from-node3` is deliberate, unless it leaves no other node for the device.
     let is_named_for_node = cluster.two_members().is_none()
         && location
             .id()
             .replace(device.id(), "")
             .contains(&*host_name(&node.name));
-    (node.kind == NodeKind::Member && !node.is_named(target) && !is_named_for_node && !is_witness())
-        .then_some((location, name))
+    let is_other = node.kind == NodeKind::Member && !node.is_named(target);
+    (is_other && !is_named_for_node && !is_witness(cluster, node)).then_some((location, name))
+}
+
+/// Returns the only cluster node that a device is banned from, if that is neither its `target` nor a witness. Unlike
+/// [`misplaced_ban`], this also counts rules and shared constraints, and ignores ids and preferences.
+pub fn other_banned_node<'v, 'c>(
+    cluster: &'v Cluster<'c>,
+    device: &FenceDevice<'c>,
+    target: &str,
+) -> Option<&'v ClusterNode<'c>> {
+    let is_banned = |node: &ClusterNode<'_>| {
+        let reasons = cluster.placement(&device.resource, node).reasons;
+        reasons.iter().any(|it| it.score.is_some_and(Score::is_ban))
+    };
+    if is_banned(cluster.node(target)?) {
+        return None;
+    }
+
+    // Of two nodes, one in standby must still fence the other.
+    let is_spared = |node| cluster.two_members().is_none() && is_witness(cluster, node);
+    let members = cluster.members()?.into_iter();
+    let mut banned = members.filter(|node| is_banned(node) && !is_spared(node));
+    banned.next().filter(|_| banned.next().is_none())
+}
+
+/// Returns whether a node only adds a vote. It is kept free of all resources, and may have no access to the hypervisor.
+fn is_witness(cluster: &Cluster<'_>, node: &ClusterNode<'_>) -> bool {
+    let mut services = cluster
+        .primitives()
+        .iter()
+        .filter(|primitive| primitive.class() != "stonith")
+        .peekable();
+    let is_in_standby = cluster
+        .recorded_attribute(node, "standby")
+        .is_some_and(|setting| Boolean::read(setting.value.as_str()) == Ok(true));
+    is_in_standby
+        || (services.peek().is_some()
+            && services.all(|service| cluster.placement(service, node).is_banned()))
 }

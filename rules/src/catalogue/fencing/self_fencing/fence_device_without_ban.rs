@@ -3,8 +3,9 @@
 use cib_model::Cluster;
 use cib_model::change::Change;
 use cib_model::cluster::{FenceDevice, OnOwnTarget, Target};
-use cib_model::internal::{fencing_nodes, has_one_machine};
+use cib_model::internal::{fencing_nodes, has_one_machine, other_banned_node};
 
+use crate::host_lists::doubt::TargetEvidence;
 use crate::host_lists::intent::copy_help;
 use crate::prelude::*;
 use crate::shared::device_bans::{BanObstacles, ban_to_correct};
@@ -19,7 +20,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "When a node fails, another node must fence it. If the device runs on its own target, its monitor \
           does not test the connection from those other nodes. This is a warning for `external/libvirt` \
           and `fence_virsh`: each node needs its own login to the hypervisor, and the monitor then tests the \
-          wrong one. For other agents it is advice; vendors recommend a ban.",
+          wrong one. For other agents it is advice; vendors recommend a ban. It is also a warning, without a fix, if a libvirt \
+          device is banned from another node, and only its list ties the domain to the target: the lists may be crossed.",
     remedy: "Ban the device from its target: add an `rsc_location` with this node and the score -INFINITY. `cib-lint --fix --unsafe-fixes` adds it, or corrects the only ban of the device; the device then moves to another \
           node. If a service is grouped or colocated with the device, or ordered after it, separate them first.",
     references: &[references::FENCING, references::CONSTRAINTS],
@@ -79,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
     }
 
     let mut obstacles = None;
+    let mut evidence = None;
     for (device, target, relation) in cx.single_target_devices() {
         // A target that only a level or a plug implies is not enough to expect a ban in a script.
         let expects_ban = cluster.knows_constraints() || device.only_target().is_some();
@@ -113,6 +116,22 @@ fn check(cx: &mut Context<'_>) {
             && cx.has_unfenceable_node()
         {
             ban.push_str(", unless you add another node to this device");
+        }
+        // The other ban may be right, and the host list wrong. A new ban would hide that, so there is no command.
+        if device.known.is_some_and(|agent| agent.libvirt)
+            && let Some(domain) = cluster.plug(device, target.name)
+            && let Some(other) = other_banned_node(cluster, device, target.name)
+            && evidence
+                .get_or_insert_with(|| TargetEvidence::new(cluster))
+                .doubt(device, target.name, domain)
+                .is_some()
+        {
+            cx.report(finding.severity(Severity::Warning).help(format!(
+                "check that {name} runs in {}; if so, ban {id} from {name} instead of {}; otherwise correct its target",
+                quote_value(domain),
+                quote_value(&other.name)
+            )));
+            continue;
         }
         let obstacles = obstacles.get_or_insert_with(|| BanObstacles::new(cx));
         let preparations = obstacles.preparations(device);
