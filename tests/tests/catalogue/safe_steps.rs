@@ -159,15 +159,16 @@ fn short_watchdog_has_one_plan() {
 #[test]
 fn plan_lowers_no_option_and_keeps_up_a_start_delay() {
     let options = "stonith-watchdog-timeout=120 stonith-timeout=200";
-    let rule = "watchdog-timeout-below-sync-timeout";
-    let help = watchdog_helps(rule, options, "SBD_WATCHDOG_TIMEOUT=5\n").remove(0);
+    let helps = watchdog_helps("timeout-chain-broken", options, "SBD_WATCHDOG_TIMEOUT=5\n");
     assert!(
-        help.starts_with("set `SBD_WATCHDOG_TIMEOUT` to 35"),
-        "{help}"
+        helps
+            .iter()
+            .any(|help| help.starts_with("set `SBD_WATCHDOG_TIMEOUT` to 35")),
+        "{helps:?}"
     );
 
     let sbd = "SBD_WATCHDOG_TIMEOUT=5\nSBD_DELAY_START=20\n";
-    let help = watchdog_helps(rule, "stonith-watchdog-timeout=10", sbd).remove(0);
+    let help = watchdog_helps("timeout-chain-broken", "stonith-watchdog-timeout=10", sbd).remove(0);
     assert!(
         help.contains("on every node, and raise `SBD_DELAY_START` to 77s there"),
         "{help}"

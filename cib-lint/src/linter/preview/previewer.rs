@@ -60,14 +60,16 @@ impl<'p, 'c> Previewer<'p, 'c> {
         let mut effect = match safe_fix {
             _ if is_runnable => Some(self.preview(&changes, None, Some(severity))),
             Some(fix) => Some(self.preview(&changes, Some(&fix.edits), None)),
-            // `verify_fixes` tries the other fixes. An info is not worth a simulation.
-            None if proposal.fix.is_none()
-                && !proposal.is_rejected
-                && severity > Severity::Info =>
-            {
-                self.outage(&changes)
-            }
-            None => None,
+            // An info is not worth a simulation.
+            None if proposal.is_rejected || severity == Severity::Info => None,
+            None => match &proposal.fix {
+                None => self.outage(&changes),
+                Some(fix) if fix.safety == Safety::Manual => {
+                    self.outage(&self.commands.changes_by(&fix.edits))
+                }
+                // `verify_fixes` tries the other fixes.
+                Some(_) => None,
+            },
         };
         let mut is_unsafe = false;
         if safe_fix.is_some() {

@@ -345,10 +345,7 @@ fn failed_fencing_counts_only_while_the_node_waits() {
         r#"vip_stop_0" operation="stop" call-id="2" rc-code="1""#,
     );
     // The node has started a service one day after the failed attempt.
-    let lost_again = lost.replace(
-        r#"vip_start_0" operation="start""#,
-        r#"vip_start_0" operation="start" last-rc-change="1780394400""#,
-    );
+    let lost_again = lost.replace("1780300800", "1780394400");
 
     let sandbox = node(TWO_NODE, &votes(2, "2Node Quorate WaitForAll", PAIR));
     let verdicts = || {

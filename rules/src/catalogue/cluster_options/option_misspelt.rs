@@ -72,9 +72,11 @@ fn check(cx: &mut Context<'_>) {
             Some(setting) => Some(setting.value.as_str()),
             None => meant.default_in(cluster.version),
         };
+        // An old name has no effect beside the new one.
+        let in_effect = setting.map_or(meant.name, |setting| setting.name);
         let effect = match current {
-            Some(current) => format!("`{}` stays {}", meant.name, quote_value(current)),
-            None => format!("`{}` does not change", meant.name),
+            Some(current) => format!("`{in_effect}` stays {}", quote_value(current)),
+            None => format!("`{in_effect}` does not change"),
         };
         let message = format!(
             "{} is not a cluster option: {effect}",
@@ -82,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let subject = Subject::new("option", name.as_str());
         let mut finding = Finding::new(subject, name.span(), message)
-            .help(format!("did you mean `{}`?", meant.name));
+            .help(format!("did you mean `{in_effect}`?"));
         if setting.is_none() {
             // A switch could turn fencing on or off, or stop all resources, so the user must decide.
             let value = pair.value.as_ref().map_or("", Attr::as_str);

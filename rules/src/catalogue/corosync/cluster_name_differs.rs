@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
         Finding::for_option(&setting, message)
             .related_in(conf.file, entry.value_span, "the name in corosync.conf")
             .help(format!(
-                "if both files are from one cluster, set `cluster-name` in the CIB to {}, which needs no restart",
+                "if both files are from one cluster, set `cluster-name` in the CIB to {} with `crm_attribute`, which needs no restart",
                 quote_value(entry.value)
             )),
     );

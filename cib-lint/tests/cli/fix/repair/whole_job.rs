@@ -127,3 +127,25 @@ fn outage_of_an_edit_is_named_in_every_syntax() {
         }
     }
 }
+
+#[test]
+fn outage_of_a_manual_fix_is_named() {
+    for (role, is_outage) in [("Stopped", true), ("Started", false)] {
+        let crm = with_delay(PAIR).replace(
+            "systemd:nginx",
+            &format!("systemd:nginx meta target_role={role}"),
+        );
+        let help = help(&xml(&crm), "meta-attribute-misspelt");
+        assert_eq!(help.contains("stops `web`"), is_outage, "{help}");
+    }
+}
+
+#[test]
+fn ban_of_a_third_node_stays_if_only_the_list_names_the_target() {
+    for (list, is_fixed) in [("n1:vm-a", false), ("n1:vm-n1", true), ("n1", true)] {
+        let crm = format!("node 3: n3\n{PAIR}").replace("hostlist=n1", &format!("hostlist={list}"));
+        let text = xml(&crm.replace("f1 -inf: n1", "f1 -inf: n2"));
+        let is_banned = fixed(&text, &[]).contains(r#"rsc="f1" score="-INFINITY" node="n1""#);
+        assert_eq!(is_banned, is_fixed, "{list}");
+    }
+}

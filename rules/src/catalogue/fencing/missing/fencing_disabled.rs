@@ -104,10 +104,6 @@ fn check(cx: &mut Context<'_>) {
     if has_uncertain_devices(cx.cluster.parsed()) {
         return cx.report(finding);
     }
-    // The command would skip the delay, and only the user knows which node should survive.
-    if needs_delay {
-        return cx.report(finding.corrected_by(setting.value.span(), "true"));
-    }
 
     let mut edits = cx.cluster.edits();
     edits.set(setting.value, "true");
@@ -115,6 +111,8 @@ fn check(cx: &mut Context<'_>) {
         "set `{}` to `true` once every node has a fence device",
         setting.name
     );
+    // A command would skip the delay, and only the user knows which node should survive.
+    let finding = finding.after_first_step(needs_delay);
     cx.report(finding.fix(Fix::new(Safety::Manual, title, edits)));
 }
 
