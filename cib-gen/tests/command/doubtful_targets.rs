@@ -186,6 +186,9 @@ fn domain_in_the_host_list_hides_no_crossed_map() {
     }
 }
 
+/// Writes the constraints that ban a device from a node.
+type BanForm<'f> = &'f dyn Fn(&str, &str) -> String;
+
 #[test]
 fn any_form_of_ban_casts_doubt() {
     let by_rule = |id: &str, node: &str| {
@@ -205,7 +208,7 @@ fn any_form_of_ban_casts_doubt() {
         by_pcs(id, node) + &ban(id, peer, "100")
     };
 
-    let forms: [&dyn Fn(&str, &str) -> String; 3] = [&by_rule, &by_pcs, &with_preference];
+    let forms: [BanForm<'_>; 3] = [&by_rule, &by_pcs, &with_preference];
     for (form, count) in forms.into_iter().flat_map(|form| [(form, 2), (form, 3)]) {
         let devices = [
             ("st1", "web2:vm1"),

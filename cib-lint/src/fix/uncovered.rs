@@ -21,13 +21,13 @@ impl FixVerifier<'_, '_> {
         let text = self
             .original
             .try_edits(&edits, |trial| self.fixed_text(self.text, trial, &edits))?;
-        let files = [&[text], self.related].concat();
+        let sources = [&[text], self.related].concat();
         let linter = self.original.linter;
-        let review = linter.open_findings(&files);
+        let review = linter.open_findings(&sources);
         // A milder finding is no obstacle, and has its turn in a later round.
         let mildest = fixes.iter().map(|fix| fix.finding.severity).min()?;
 
-        linter.with_original(&files[0], self.related, |partly_fixed, translation| {
+        linter.with_original(&sources[0], self.related, |partly_fixed, translation| {
             let mut uncovered = candidates(&review, partly_fixed, self.least);
             uncovered.retain(|fix| {
                 fix.finding.severity >= mildest && !self.known.contains(&Problem::of(fix.finding))
@@ -37,10 +37,10 @@ impl FixVerifier<'_, '_> {
             let result = partly_fixed.try_edits(&edits, |trial| {
                 self.check(&self.original.compared_with(trial.copy), fixes)
                     .ok()?;
-                self.fixed_text(translation.map(|it| (&files[0], it)), trial, &edits)
+                self.fixed_text(translation.map(|it| (&sources[0], it)), trial, &edits)
             })?;
 
-            let secrets = Secrets::of(&files);
+            let secrets = Secrets::of(&sources);
             let attempts = uncovered.iter().map(|fix| fix.attempt(None, &secrets));
             Some((result, attempts.collect()))
         })

@@ -36,17 +36,16 @@ pub fn absent_node_advice(cluster: &Cluster<'_>, node: &str) -> String {
         return format!("{start}; {otherwise}");
     }
 
-    let otherwise = match expected_state(cluster, node) {
-        Some("down") => "if it is gone for good,".to_owned(),
-        _ => {
-            let condition = if lacks_quorum(cluster) {
-                ""
-            } else {
-                "if it stays down, "
-            };
-            let confirmation = confirmation_advice(cluster, node);
-            format!("{condition}{confirmation}; if it is gone for good, then also")
-        }
+    let otherwise = if expected_state(cluster, node) == Some("down") {
+        "if it is gone for good,".to_owned()
+    } else {
+        let condition = if lacks_quorum(cluster) {
+            ""
+        } else {
+            "if it stays down, "
+        };
+        let confirmation = confirmation_advice(cluster, node);
+        format!("{condition}{confirmation}; if it is gone for good, then also")
     };
     format!(
         "{start}; {otherwise} {}; finally, {}",

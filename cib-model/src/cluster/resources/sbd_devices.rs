@@ -2,6 +2,7 @@
 
 use super::ResolvedPrimitive;
 use crate::cluster::Cluster;
+use crate::facts::Platform;
 use crate::value::Version;
 
 /// The first release of Pacemaker that a distribution may combine with an agent that reads `SBD_DEVICE`.
@@ -22,9 +23,7 @@ pub fn lacks_sbd_devices(cluster: &Cluster<'_>, of: &ResolvedPrimitive<'_>) -> O
         return Some(false);
     }
 
-    let by_platform = cluster
-        .platform()
-        .and_then(|platform| platform.sbd_needs_devices());
+    let by_platform = cluster.platform().and_then(Platform::sbd_needs_devices);
     let is_old = cluster
         .known_version
         .is_some_and(|version| version < MAY_READ_VARIABLE_SINCE);
