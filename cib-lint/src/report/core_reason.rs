@@ -70,8 +70,6 @@ pub(crate) enum Reason {
         is_reset: bool,
     },
     OnlyByItself,
-    /// The device works only while the node that it fences does.
-    NeedsTarget,
     /// The cluster does not survive the failure of one of the nodes.
     QuorumNeedsNodes {
         is_reset: bool,
@@ -101,6 +99,8 @@ pub(crate) enum Reason {
     CommandMayNotRun,
     AgentUnknown(String),
     RunnerUnknown,
+    /// The device works only while the node that it fences does, so its constraints decide nothing.
+    NeedsTarget,
     FailedStart,
     /// The nodes wait to be fenced, and the fencer does not tell whether attempts have failed.
     HistoryUnread,
@@ -149,7 +149,6 @@ impl Reason {
             | Self::NoWorkingDevice
             | Self::NoSurvivor { .. }
             | Self::OnlyByItself
-            | Self::NeedsTarget
             | Self::QuorumNeedsNodes { .. } => Status::Failed,
             _ => Status::NotChecked,
         }
@@ -168,7 +167,9 @@ impl Reason {
             Self::OnlyWatchdog => "the watchdog needs no fence device",
             Self::NoConnection => "no fence device connects to a host",
             Self::OnlyTargets => &format!("{device} connects only to the nodes, by their names"),
-            Self::NeedsTarget => &format!("{device} must log in to the node that it fences"),
+            Self::NeedsTarget => {
+                &format!("{device} logs in to its targets, so no ban makes it independent of them")
+            }
             Self::FencingDisabled => "fencing is disabled",
             Self::NoWorkingDevice | Self::NoSurvivor { is_reset: true } => {
                 &format!("{nodes} cannot be fenced")

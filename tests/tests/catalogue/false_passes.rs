@@ -214,7 +214,7 @@ fn property_that_crmsh_rejects_is_not_applied() {
 fn ssh_agent_depends_on_its_target() {
     let checks =
         review(r#"primitive st stonith:external/ssh params hostlist="n1 n2""#).core_checks();
-    assert_eq!(checks[1].outcome.status, CoreStatus::Failed);
+    assert_eq!(checks[1].outcome.status, CoreStatus::NotChecked);
     assert!(
         checks[2]
             .outcome
