@@ -223,8 +223,11 @@ fn judge(host: &LibvirtHost, case: &Case, all: &Pairs) -> Judgement {
     if value.is_empty() && ask_agent(host, case.agent, &case.others) == Judgement::Refused {
         return Judgement::Refused;
     }
-    // fence_sbd checks its disks only after `validate-all`. Its monitor fails with `"" does not exist`.
-    if value.is_empty() && case.agent == "fence_sbd" && name == "devices" {
+    // fence_sbd checks its disks only after `validate-all`. Without one, its monitor fails.
+    let has_disks = all
+        .iter()
+        .any(|(name, value)| name == "devices" && !value.is_empty());
+    if case.agent == "fence_sbd" && !has_disks {
         return Judgement::Refused;
     }
     if USED_LATER.contains(&name.as_str()) {
