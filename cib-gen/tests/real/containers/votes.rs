@@ -327,6 +327,14 @@ fn advice_in_a_lasting_split_spares_the_serving_node() {
                 .is_ok_and(|status| status.contains("WITHOUT quorum"))
     });
     wait_for_service(cluster, "a");
+    // Unlike a real node, a container loses its CIB in a reboot.
+    let configuration = run(cluster, "cibadmin --query --scope configuration");
+    run_on(
+        cluster,
+        "b",
+        "cibadmin --replace --scope configuration --xml-pipe",
+        &configuration,
+    );
 
     let status = shell(cluster, "b", &format!("{} status --live", lab.cib_lint), "").stdout;
     assert!(
@@ -345,11 +353,14 @@ fn advice_in_a_lasting_split_spares_the_serving_node() {
         );
         follow_on(cluster, "b", &help, None);
     }
-    // The serving node advises to start the cluster on `b`, where it already runs.
-    let on_serving = lab.alarms();
+    // The serving node at most advises to start the cluster on `b`, where it already runs.
+    assert_eq!(lab.alarms(), Vec::<[String; 2]>::new());
+    let status = shell(cluster, "a", &format!("{} status --live", lab.cib_lint), "").stdout;
     assert!(
-        matches!(&on_serving[..], [[rule, _]] if rule == "node-offline"),
-        "{on_serving:?}"
+        status.contains("offline")
+            && !status.contains("stonith_admin")
+            && !status.contains("cmapctl"),
+        "{status}"
     );
     run_on(cluster, "b", "pgrep --exact pacemakerd", "");
 
