@@ -11,7 +11,7 @@ use crate::compare::DiffReport;
 use crate::linter::Linter;
 use crate::linter::project::have_same_texts;
 use crate::linter::review::Review;
-use crate::linter::suppress::baseline::{Baseline, InvalidBaseline, Run};
+use crate::linter::suppress::baseline::{Baseline, InvalidBaseline, NewFiles};
 
 /// The comparison of each cluster whose files have changed, by the index of its main file.
 pub(crate) type Predictions = BTreeMap<usize, DiffReport>;
@@ -51,7 +51,7 @@ impl ReviewedChange {
         linter: &Linter,
     ) -> Result<Self, InvalidBaseline> {
         let baseline = Baseline::read_for(old, new, linter)?;
-        let mut review = linter.review_before_previews(new);
+        let mut review = linter.open_review(new);
         let main_files: Vec<_> = review
             .file_infos
             .iter()
@@ -65,7 +65,7 @@ impl ReviewedChange {
             own.map(|(source, _)| source.with_text(source.text()))
                 .collect()
         };
-        let run = Run {
+        let run = NewFiles {
             names: &|_, name| vec![name.to_owned()],
             sources: &sources,
         };

@@ -14,7 +14,6 @@ mod first_word;
 mod input;
 mod output;
 mod parallel;
-mod results;
 mod select;
 mod settings;
 mod sides;

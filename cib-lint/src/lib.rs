@@ -64,6 +64,8 @@ mod picture;
 pub mod probe;
 pub mod render;
 mod report;
+#[cfg(feature = "cli")]
+mod run;
 #[cfg(feature = "settings")]
 mod settings;
 pub mod show;

@@ -183,8 +183,8 @@ impl Linter {
         review
     }
 
-    /// Runs the first two steps of [`review`](Self::review), for callers that apply a baseline before the previews.
-    pub(crate) fn review_before_previews(&self, sources: &[SourceFile]) -> Review {
+    /// Runs the rules, answers the core checks, and applies the allows. No suggestion or fix is tried yet.
+    pub(crate) fn open_review(&self, sources: &[SourceFile]) -> Review {
         let all = self.find_all(sources, RunOptions::REVIEW);
         self.apply_allows(all, sources)
     }

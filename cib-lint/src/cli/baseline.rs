@@ -9,14 +9,14 @@ use cib_model::input::SourceError;
 
 use super::args::LintArgs;
 use super::input::{self, Extent, Inputs};
-use super::results::LintResults;
+use super::output;
+use super::parallel::Parallel;
 use super::settings::scope::SettingsScope;
 use super::sides::{OtherSide, RevisionFiles, SideError, Source, ensure_apart, replace_start};
-use super::{output, parallel};
-use crate::change::{Predictions, harms, predict};
 use crate::linter::pairing::OldSide;
 use crate::linter::review::Review;
-use crate::linter::suppress::baseline::{Baseline, InvalidBaseline, OldFiles, Run};
+use crate::linter::suppress::baseline::{Baseline, InvalidBaseline};
+use crate::run::{Run, RunFiles};
 use crate::text::sanitize::plain;
 
 /// The reason why a baseline cannot be used.
@@ -34,54 +34,23 @@ pub(super) enum UnusableBaseline {
     Incomplete(String),
 }
 
-/// Removes the findings that are in a baseline from the review. A baseline that several scopes share is applied to all
-/// their clusters at once, so that each of its findings matches in one cluster only. Returns `None` if there is no baseline.
+/// Reads each baseline, and gives it to the run. A baseline that several scopes share is applied to all their clusters at
+/// once, so that each of its findings matches in one cluster only.
 pub(super) fn apply_all(
     scopes: &[SettingsScope],
-    checked: &mut LintResults,
-) -> Result<Option<OldFiles>, UnusableBaseline> {
+    run: &mut Run<'_, Parallel>,
+) -> Result<(), UnusableBaseline> {
     let mut done = Vec::new();
-    let mut old_files = OldFiles::new();
     for scope in scopes {
         let Some(path) = scope.args.baseline.as_deref() else {
             continue;
         };
         if !done.contains(&canonical_path(path)) {
             done.push(canonical_path(path));
-            old_files.append(&mut apply(path, scope, scopes, checked)?);
+            apply(path, scope, scopes, run)?;
         }
     }
-    Ok((!done.is_empty()).then_some(old_files))
-}
-
-/// Predicts what the change does to each cluster whose files differ, and adds its harms to the review.
-pub(super) fn predict_all(
-    old_files: OldFiles,
-    scopes: &[SettingsScope],
-    checked: &mut LintResults,
-) -> Predictions {
-    let reports = parallel::map(
-        &Vec::from_iter(old_files),
-        "clusters compared",
-        |(main_file, old)| {
-            let new = &checked.cluster(*main_file);
-            let linter = &scopes[checked.scope_of_file[*main_file]].linter;
-            Some((*main_file, predict(old, new, linter)?))
-        },
-    );
-    let predictions: Predictions = reports.into_iter().flatten().collect();
-
-    for (&main_file, prediction) in &predictions {
-        let scope = checked.scope_of_file[main_file];
-        let mut sources = checked.cluster(main_file);
-        let mut harms = harms::review(prediction, &sources, &scopes[scope].linter);
-        harms.split_plays(&mut sources);
-        for (file, index) in checked.review.add_harms(main_file, harms) {
-            checked.sources.insert(index, sources[file].clone());
-            checked.scope_of_file.insert(index, scope);
-        }
-    }
-    predictions
+    Ok(())
 }
 
 fn canonical_path(path: &Path) -> PathBuf {
@@ -92,29 +61,28 @@ fn apply(
     path: &Path,
     scope: &SettingsScope,
     scopes: &[SettingsScope],
-    checked: &mut LintResults,
-) -> Result<OldFiles, UnusableBaseline> {
+    run: &mut Run<'_, Parallel>,
+) -> Result<(), UnusableBaseline> {
     let own = Some(canonical_path(path));
     let uses: Vec<_> = scopes
         .iter()
         .map(|it| it.args.baseline.as_deref().map(canonical_path) == own)
         .collect();
-    let is_wanted = |file: usize| {
-        checked
-            .scope_of_file
-            .get(file)
-            .is_some_and(|scope| uses[*scope])
-    };
-    // Settings files come last in the report, and have no `FileInfo`.
-    let files = (0..checked.review.file_infos.len()).filter(|file| is_wanted(*file));
-    let current: Vec<_> = files.map(|file| &checked.sources[file]).collect();
+    let files = run.files().list();
+    let wanted: Vec<_> = files.iter().map(|file| uses[file.scope]).collect();
+    let is_wanted = |file: usize| wanted[file];
+    let current = files
+        .iter()
+        .filter(|file| uses[file.scope] && file.main_file.is_some())
+        .map(|file| &*file.source)
+        .collect();
 
     let name = plain(&path.to_string_lossy()).into_owned();
     let reader = Reader {
         name: &name,
         scope,
         scopes,
-        checked,
+        files: run.files(),
         current,
     };
     let (baseline, in_git) = reader.read(path)?;
@@ -136,13 +104,9 @@ fn apply(
             .flatten();
         all.filter(|_| is_wanted(file)).collect()
     };
-    let mut review = std::mem::take(&mut checked.review);
-    let run = Run {
-        names: &names,
-        sources: &|main_file| checked.cluster(main_file),
-    };
-    let old_files = baseline.apply_to(&mut review, &run);
+    run.apply_baseline(baseline, &names);
 
+    let review = run.review();
     for (at, (file, file_info)) in review
         .report
         .files
@@ -158,8 +122,7 @@ fn apply(
             ));
         }
     }
-    checked.review = review;
-    Ok(old_files)
+    Ok(())
 }
 
 /// Returns the name that a checked file has in a baseline that was recorded in another working directory.
@@ -184,7 +147,7 @@ struct Reader<'r> {
     /// The first scope that has this baseline.
     scope: &'r SettingsScope,
     scopes: &'r [SettingsScope],
-    checked: &'r LintResults,
+    files: &'r RunFiles<'r>,
     /// The files that it is compared with.
     current: Vec<&'r SourceFile>,
 }
@@ -205,7 +168,7 @@ impl Reader<'_> {
 
         match Source::of(path, &args.paths).map_err(|reason| self.failed(reason))? {
             Source::Path => {
-                ensure_apart(path, self.checked.plays()).map_err(|reason| self.failed(reason))?;
+                ensure_apart(path, self.files.plays()).map_err(|reason| self.failed(reason))?;
                 Ok((self.read_path(path, None)?, None))
             }
             Source::InRevision(revision, path) => {
@@ -243,7 +206,7 @@ impl Reader<'_> {
     fn note_wrong_revision(&self, files: &RevisionFiles) -> Result<(), SideError> {
         // A playbook leads to files that were not named.
         let parts = self
-            .checked
+            .files
             .plays()
             .flat_map(|play| &play.files)
             .map(|(name, _)| Path::new(name));
@@ -326,11 +289,10 @@ impl Reader<'_> {
     /// Lints each old cluster with the settings that it has now.
     fn lint_revision(&self, inputs: Inputs, files: &RevisionFiles) -> Baseline {
         let mut scope_by_name = HashMap::new();
-        for (source, scope) in self.checked.sources.iter().zip(&self.checked.scope_of_file) {
-            let name = files
-                .old_name(source.name())
-                .unwrap_or_else(|| source.name().to_owned());
-            scope_by_name.insert(name, &self.scopes[*scope]);
+        for file in self.files.list() {
+            let name = file.source.name();
+            let name = files.old_name(name).unwrap_or_else(|| name.to_owned());
+            scope_by_name.insert(name, &self.scopes[file.scope]);
         }
         lint(inputs, &[], OldSide::Revision, |sources| {
             let scope = sources

@@ -5,16 +5,45 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::thread;
 use std::time::Duration;
 
+use cib_model::SourceFile;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use crate::linter::threads;
-
 use crate::probe::{Check, Machine, Obstacle};
+use crate::run::{Step, Workers};
+use crate::system::crash;
 
 /// The time after which the progress line appears.
 const DELAY: Duration = Duration::from_secs(1);
 /// The time between two updates of the line.
 const TICK: Duration = Duration::from_millis(200);
+
+/// Lints the clusters of a run in parallel. After a panic, the message names the files of its cluster.
+pub(super) struct Parallel;
+
+impl Workers for Parallel {
+    fn map<T: Sync, R: Send>(
+        &self,
+        step: Step,
+        items: &[T],
+        work: impl Fn(&T) -> R + Sync,
+    ) -> Vec<R> {
+        let (doing, done) = match step {
+            Step::Lint => ("checking", "clusters checked"),
+            Step::Preview => ("previewing", "clusters previewed"),
+            Step::Verify => ("verifying", "clusters verified"),
+            Step::Predict => ("comparing", "clusters compared"),
+        };
+        match items {
+            [item] => vec![with_progress(doing, || work(item))],
+            _ => map(items, done, work),
+        }
+    }
+
+    fn with_files<R>(&self, files: &[SourceFile], work: impl FnOnce() -> R) -> R {
+        crash::with_files(files.iter().map(SourceFile::name), work)
+    }
+}
 
 /// Maps the items in parallel and in order. `done` completes the progress line: `12 of 400 archives read, 3s`.
 pub(super) fn map<T: Sync, R: Send>(

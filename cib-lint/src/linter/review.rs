@@ -19,8 +19,6 @@ use cib_rules::{Severity, Subject, reading};
 pub(crate) use file_info::{Excuse, FileInfo, Past};
 use foldhash::HashSet;
 pub use gate::Gate;
-#[cfg(feature = "cli")]
-pub(crate) use plays::SplitPlay;
 
 use super::core_checks::verdict::NodeVerdict;
 use crate::report::effect::Effect;

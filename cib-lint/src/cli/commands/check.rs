@@ -6,6 +6,7 @@ mod incomplete;
 mod reports;
 mod test_data;
 
+use cib_model::SourceFile;
 use ending::print_ending;
 use fixing::prepare_sources;
 use incomplete::print_not_checked;
@@ -16,11 +17,12 @@ use super::fix;
 use crate::cli::args::{Color, Format, LintArgs};
 use crate::cli::input::{self, Input, InputError, InputFile, Inputs, fencing_history};
 use crate::cli::output::{self, ReportData, Stream, overwrite};
-use crate::cli::results::lint_all;
-use crate::cli::settings::scope::{self, ClusterJob};
+use crate::cli::parallel::Parallel;
+use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline};
 use crate::input::{Note, multiple_cibs_note};
 use crate::linter::review::Gate;
+use crate::run::{Finished, Job, Run, Scope};
 
 pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     args.check_title_and_author()?;
@@ -60,44 +62,31 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
 
     // Lint all clusters.
     let (clusters, summaries) = cluster_reports(&args, stream, &scopes, &jobs);
-    let mut results = lint_all(&scopes, jobs);
-    for (file_info, summary) in results.review.file_infos.iter_mut().zip(summaries) {
+    let run_scopes: Vec<_> = scopes.iter().map(run_scope).collect();
+    let run_jobs = run_jobs(&jobs);
+    let mut run = Run::lint(&run_scopes, &run_jobs, not_checked, Parallel);
+    baseline::apply_all(&scopes, &mut run)?;
+    let Finished {
+        mut review,
+        files,
+        predictions,
+    } = run.finish();
+
+    // Add what only the command knows. A file that was only found in a folder may have commands that cannot be read.
+    coverage.excuse_unread_commands(&scopes, files.list(), &mut review);
+    for (file_info, summary) in review.file_infos.iter_mut().zip(summaries) {
         file_info.release_and_fencing = summary;
     }
-
-    // The files that could not be read are listed first.
-    results.review.not_checked.splice(..0, not_checked);
-
-    // Set the known findings aside.
-    let old_files = baseline::apply_all(&scopes, &mut results)?;
-
-    // A file that was only found in a folder may have commands that cannot be read.
-    coverage.excuse_unread_commands(&scopes, &mut results);
-
-    // Try the suggestions of the open findings.
-    results.add_previews(&scopes);
-    results.verify_fixes(&scopes);
-
-    // Add the outages that applying the change would cause.
-    let predictions = old_files.map(|old| baseline::predict_all(old, &scopes, &mut results));
-
-    // Each file is judged by the gate of its own settings.
-    let gates = results
-        .scope_of_file
-        .iter()
-        .map(|scope| gate(&scopes[*scope].args));
-    results.review.gates = gates.collect();
-    results.review.is_tolerated = args.report.exit_zero;
-    let status = results.review.stated_outcome().exit_status();
-    results.merge_repeated_findings();
+    review.is_tolerated = args.report.exit_zero;
+    let status = review.stated_outcome().exit_status();
     if args.hide_infos {
-        results.review.hide_infos();
+        review.hide_infos();
     }
 
     // Write the reports, and on stderr what they leave out.
     let data = ReportData {
-        review: results.review,
-        sources: results.sources,
+        review,
+        sources: files.into_sources(),
         clusters,
         predictions,
         fixes: args.fixes.fix.then_some(fixes),
@@ -128,7 +117,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     }
 
     // Skip the destructors: the process is about to exit.
-    std::mem::forget((data, scopes));
+    std::mem::forget((data, scopes, jobs));
     Ok(if is_written { status } else { EXIT_ERROR })
 }
 
@@ -165,9 +154,29 @@ fn report_stream(args: &LintArgs, jobs: &[ClusterJob<InputFile>]) -> Stream {
     }
 }
 
-fn gate(args: &LintArgs) -> Gate {
-    Gate {
-        fail_on: args.fail_on.map(Into::into).or(Gate::default().fail_on),
-        strict: args.strict,
+fn run_scope(scope: &SettingsScope) -> Scope<'_> {
+    let args = &scope.args;
+    Scope {
+        linter: &scope.linter,
+        settings: scope.settings.as_ref(),
+        gate: Gate {
+            fail_on: args.fail_on.map(Into::into).or(Gate::default().fail_on),
+            strict: args.strict,
+        },
     }
+}
+
+/// Returns at least one job, so that a report without files still lists the rules.
+fn run_jobs(jobs: &[ClusterJob<SourceFile>]) -> Vec<Job<'_>> {
+    if jobs.is_empty() {
+        return vec![Job {
+            scope: 0,
+            sources: &[],
+        }];
+    }
+    let jobs = jobs.iter().map(|job| Job {
+        scope: job.scope,
+        sources: &job.files,
+    });
+    jobs.collect()
 }

@@ -7,12 +7,12 @@ use cib_rules::reading;
 
 use crate::cli::input::plays::file_names;
 use crate::cli::input::{Input, InputFile, Inputs};
-use crate::cli::results::LintResults;
 use crate::cli::settings::scope::SettingsScope;
 use crate::input::Note;
 use crate::linter::review::Review;
 use crate::linter::selector::RuleSelector;
 use crate::report::not_checked::{Cause, Topic};
+use crate::run::RunFile;
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
@@ -56,19 +56,20 @@ impl Coverage {
     pub(super) fn excuse_unread_commands(
         &self,
         scopes: &[SettingsScope],
-        checked: &mut LintResults,
+        files: &[RunFile<'_>],
+        review: &mut Review,
     ) {
         let is_ignored = |scope: &SettingsScope| {
             let mut ignored = scope.args.ignore.iter().chain(&scope.args.never);
             ignored.any(|it| matches!(it, RuleSelector::Rule(rule) if rule.covers(reading::COMMAND_NOT_CHECKED)))
         };
-        let files = checked.sources.iter().zip(&checked.scope_of_file);
         let ignoring: HashSet<_> = files
-            .filter(|(_, scope)| is_ignored(&scopes[**scope]))
-            .map(|(source, _)| source.name())
+            .iter()
+            .filter(|file| is_ignored(&scopes[file.scope]))
+            .map(|file| file.source.name())
             .collect();
 
-        for entry in &mut checked.review.not_checked {
+        for entry in &mut review.not_checked {
             if entry.cause != Cause::Command {
                 continue;
             }

@@ -1,5 +1,7 @@
 //! Moves the findings of an Ansible play or of several crm files, which are linted as one joined text, to their files.
 
+use std::borrow::Cow;
+
 use cib_model::internal::{Play, StableSort as _, part_of};
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
@@ -9,57 +11,41 @@ use foldhash::HashMap;
 use super::{FileInfo, Review};
 use crate::report::{FileReport, Location, ReportedFinding};
 
-struct Splitter<'s> {
+struct Splitter<'s, 'l> {
     joined: &'s SourceFile,
     play: &'s Play,
     /// The index of the joined source.
     owner: usize,
-    sources: &'s mut Vec<SourceFile>,
+    sources: &'s mut Vec<Cow<'l, SourceFile>>,
     /// The index of the first source that was added for this play. Each play has its own copy of a shared file.
     first_added: usize,
 }
 
-/// A joined source that was replaced by its playbook.
-pub(crate) struct SplitPlay {
-    /// The index of the playbook among the sources.
-    pub(crate) owner: usize,
-    pub(crate) joined: SourceFile,
-    /// The number of its other files that were appended to the sources.
-    pub(crate) added_files: usize,
-}
-
 impl Review {
-    /// Replaces each joined source with its playbook, and appends the other files that findings refer to.
-    pub(crate) fn split_plays(&mut self, sources: &mut Vec<SourceFile>) -> Vec<SplitPlay> {
+    /// Replaces each joined source with its first file, and appends the other files that findings refer to. Returns the
+    /// source of each file of the report.
+    pub(crate) fn split_plays<'l>(
+        &mut self,
+        linted: &[&'l SourceFile],
+    ) -> Vec<Cow<'l, SourceFile>> {
+        let mut sources: Vec<_> = linted.iter().copied().map(Cow::Borrowed).collect();
         let mut plays = Vec::new();
-        for owner in 0..sources.len() {
-            let Some(play) = Play::of(&sources[owner]) else {
+        for (owner, joined) in linted.iter().enumerate() {
+            let Some(play) = Play::of(joined) else {
                 continue;
             };
             let (name, span) = &play.files[0];
-            let playbook = part_of(&sources[owner], name, *span);
-            let count = sources.len();
-            let joined = std::mem::replace(&mut sources[owner], playbook);
-            if let Some(play) = Play::of(&joined) {
-                self.split_play(&joined, play, owner, sources);
-            }
-            let added_files = sources.len() - count;
-            plays.push(SplitPlay {
-                owner,
-                joined,
-                added_files,
-            });
+            sources[owner] = Cow::Owned(part_of(joined, name, *span));
+            self.split_play(joined, play, owner, &mut sources);
+            plays.push(play);
         }
         self.drop_allows_of_other_plays(&plays);
-        plays
+        sources
     }
 
     /// Reports a comment in a shared file once, and only if it has no effect in any play.
-    fn drop_allows_of_other_plays(&mut self, plays: &[SplitPlay]) {
-        let files = plays
-            .iter()
-            .filter_map(|split| Play::of(&split.joined))
-            .flat_map(|play| &play.files);
+    fn drop_allows_of_other_plays(&mut self, plays: &[&Play]) {
+        let files = plays.iter().flat_map(|play| &play.files);
         let mut counts: HashMap<_, usize> = HashMap::default();
         for file in &mut self.report.files {
             file.findings.retain(|finding| {
@@ -80,7 +66,7 @@ impl Review {
         joined: &SourceFile,
         play: &Play,
         owner: usize,
-        sources: &mut Vec<SourceFile>,
+        sources: &mut Vec<Cow<'_, SourceFile>>,
     ) {
         let mut splitter = Splitter {
             joined,
@@ -174,7 +160,7 @@ impl Review {
     }
 }
 
-impl Splitter<'_> {
+impl Splitter<'_, '_> {
     /// Returns the index of the file that has the finding.
     fn move_finding(&mut self, finding: &mut ReportedFinding) -> usize {
         let own = finding.primary.span;
@@ -204,7 +190,8 @@ impl Splitter<'_> {
             .chain(self.first_added..self.sources.len())
             .find(|index| self.sources[*index].name() == name);
         let index = known.unwrap_or_else(|| {
-            self.sources.push(part_of(self.joined, name, *file));
+            self.sources
+                .push(Cow::Owned(part_of(self.joined, name, *file)));
             self.sources.len() - 1
         });
         let [start, end] = [location.span.start(), location.span.end()]

@@ -71,8 +71,8 @@ struct SavedCluster {
     removed: HashSet<String>,
 }
 
-/// What a baseline needs to know about the run that it is applied to.
-pub(crate) struct Run<'r> {
+/// What a baseline needs to know about the files that it is applied to.
+pub(crate) struct NewFiles<'r> {
     /// Returns the names that the baseline may have for the file with this index and name. Empty for a file that has
     /// another baseline.
     pub(crate) names: &'r dyn Fn(usize, &str) -> Vec<String>,
@@ -140,16 +140,16 @@ impl Baseline {
     ///
     /// [`ReviewedChange`](crate::ReviewedChange) also recognizes the findings about renamed objects, and predicts outages.
     pub fn apply(self, review: &mut Review) {
-        let run = Run {
+        let new = NewFiles {
             names: &|_, name| vec![name.to_owned()],
             sources: &|_| Vec::new(),
         };
-        self.apply_to(review, &run);
+        self.apply_to(review, &new);
     }
 
-    /// Applies the baseline to the files of a review for which the run has names.
-    pub(crate) fn apply_to(mut self, review: &mut Review, run: &Run<'_>) -> OldFiles {
-        let (wanted, clusters) = self.pair(review, run);
+    /// Applies the baseline to the files of a review for which `new` has names.
+    pub(crate) fn apply_to(mut self, review: &mut Review, new: &NewFiles<'_>) -> OldFiles {
+        let (wanted, clusters) = self.pair(review, new);
         let is_main = |file: &&usize| {
             let file_info = review.file_infos.get(**file);
             file_info.is_some_and(|file_info| file_info.main_file == **file)
@@ -161,11 +161,11 @@ impl Baseline {
             .collect();
         for &(main_file, index) in &pairs {
             if !self.clusters[index].sources.is_empty() {
-                renames::follow(&mut self.clusters[index], &(run.sources)(main_file));
+                renames::follow(&mut self.clusters[index], &(new.sources)(main_file));
             }
         }
         let mut solved = solved::count(&self, review, &clusters);
-        self.share_unassigned(review, run, &clusters);
+        self.share_unassigned(review, new, &clusters);
         self.find_gaps(review, &pairs);
 
         // The findings that match are set aside, and come back if a node or a check is worse.
@@ -221,13 +221,13 @@ impl Baseline {
     }
 
     /// Returns the indexes of the files that the baseline applies to, and its cluster for each file of the review.
-    fn pair(&self, review: &Review, run: &Run<'_>) -> (Vec<usize>, Vec<Option<usize>>) {
+    fn pair(&self, review: &Review, new: &NewFiles<'_>) -> (Vec<usize>, Vec<Option<usize>>) {
         let unknown = Identity::default();
         let mut files = Vec::new();
         for (at, file) in review.report.files.iter().enumerate() {
             let file_info = review.file_infos.get(at);
             files.push(NewFile {
-                names: (run.names)(at, &file.name),
+                names: (new.names)(at, &file.name),
                 main_file: file_info.map_or(0, |file_info| file_info.main_file),
                 identity: file_info.map_or(&unknown, |file_info| &file_info.identity),
                 is_of_play: file_info.is_some_and(|file_info| file_info.is_of_play),
@@ -246,7 +246,12 @@ impl Baseline {
     }
 
     /// Gives each play the [unassigned](Self::unassigned) findings in its files. `clusters` has the old cluster of each file.
-    fn share_unassigned(&mut self, review: &mut Review, run: &Run<'_>, clusters: &[Option<usize>]) {
+    fn share_unassigned(
+        &mut self,
+        review: &mut Review,
+        new: &NewFiles<'_>,
+        clusters: &[Option<usize>],
+    ) {
         let unassigned = std::mem::take(&mut self.unassigned);
         let mut ambiguous = None;
         let files = review
@@ -256,7 +261,7 @@ impl Baseline {
             .zip(&review.file_infos)
             .enumerate();
         for (at, (file, _)) in files.filter(|(_, (_, file_info))| file_info.is_of_play) {
-            let names = (run.names)(at, &file.name);
+            let names = (new.names)(at, &file.name);
             let saved = names
                 .iter()
                 .find_map(|name| unassigned.get(name.trim_start_matches("./")));

@@ -67,12 +67,12 @@ impl Baseline {
             .iter()
             .partition(|file| FileKind::is_read_as_cib(file));
         let ([cib], [_], None) = (old, &cibs[..], old.iter().find_map(Play::of)) else {
-            return linter.review_before_previews(old);
+            return linter.open_review(old);
         };
 
         let all = [cib].into_iter().chain(related);
         let sources: Vec<_> = all.map(|file| file.with_text(file.text())).collect();
-        let mut review = linter.review_before_previews(&sources);
+        let mut review = linter.open_review(&sources);
         // The findings in the related files still decide the core checks.
         let records: Vec<_> = review.file_infos[1..]
             .iter()

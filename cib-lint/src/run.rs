@@ -1,0 +1,178 @@
+//! The steps of a lint, in their order. The command, the library and the web page all go through [`Run`].
+//!
+//! 1. [`Run::lint`] runs the rules, and applies the allows.
+//! 2. [`Run::apply_baseline`] sets the known findings aside. Without a baseline, the caller skips this step.
+//! 3. [`Run::finish`] previews the suggestions, verifies the fixes, and predicts the outages of the change.
+
+mod files;
+mod workers;
+
+use cib_model::SourceFile;
+#[cfg(feature = "cli")]
+pub(crate) use files::RunFile;
+pub(crate) use files::{Job, RunFiles, Scope};
+pub(crate) use workers::{Step, Workers};
+
+use crate::change::{Predictions, harms, predict};
+use crate::linter::review::Review;
+use crate::linter::suppress::baseline::{Baseline, NewFiles, OldFiles};
+use crate::report::not_checked::NotChecked;
+
+/// A lint of any number of clusters that has its findings, and can still get baselines.
+pub(crate) struct Run<'r, W> {
+    review: Review,
+    files: RunFiles<'r>,
+    /// `None` until a baseline is applied.
+    old_files: Option<OldFiles>,
+    workers: W,
+}
+
+/// The result of a [`Run`].
+pub(crate) struct Finished<'r> {
+    pub(crate) review: Review,
+    pub(crate) files: RunFiles<'r>,
+    /// `None` without a baseline.
+    pub(crate) predictions: Option<Predictions>,
+}
+
+impl<'r, W: Workers> Run<'r, W> {
+    /// Lints all jobs. `not_checked` has the input that the caller could not read, which the review lists first.
+    pub(crate) fn lint(
+        scopes: &'r [Scope<'r>],
+        jobs: &'r [Job<'r>],
+        not_checked: Vec<NotChecked>,
+        workers: W,
+    ) -> Self {
+        let reviews = workers.map(Step::Lint, jobs, |job| {
+            let linter = scopes[job.scope].linter;
+            workers.with_files(job.sources, || linter.open_review(job.sources))
+        });
+
+        let mut review = Review::default();
+        review.not_checked = not_checked;
+        // An `[[allow]]` entry is unused if it matches nothing in any cluster of its scope.
+        let mut unused: Vec<Option<Vec<usize>>> = vec![None; scopes.len()];
+        for (job, mut own) in jobs.iter().zip(reviews) {
+            let unused_here = std::mem::take(&mut own.unused);
+            match &mut unused[job.scope] {
+                Some(unused) => unused.retain(|at| unused_here.binary_search(at).is_ok()),
+                first => *first = Some(unused_here),
+            }
+            for source in job.sources {
+                own.locate_unchecked_tasks(source);
+            }
+            review.append(own);
+        }
+
+        let mut files = RunFiles::split(scopes, jobs, &mut review);
+        for (index, (scope, unused)) in scopes.iter().zip(unused).enumerate() {
+            review.unused = unused.unwrap_or_default();
+            if let Some(settings) = scope.settings {
+                review.report_unused(scope.linter, settings);
+                if review.report.files.len() > files.list().len() {
+                    files.push_settings(settings, index);
+                }
+            }
+        }
+        Self {
+            review,
+            files,
+            old_files: None,
+            workers,
+        }
+    }
+
+    pub(crate) fn review(&self) -> &Review {
+        &self.review
+    }
+
+    pub(crate) fn files(&self) -> &RunFiles<'r> {
+        &self.files
+    }
+
+    /// Sets the findings aside that a baseline has. `names` is described at [`NewFiles::names`].
+    pub(crate) fn apply_baseline(
+        &mut self,
+        baseline: Baseline,
+        names: &dyn Fn(usize, &str) -> Vec<String>,
+    ) {
+        let new_files = NewFiles {
+            names,
+            sources: &|main_file| self.files.cluster(main_file),
+        };
+        let mut old_files = baseline.apply_to(&mut self.review, &new_files);
+        self.old_files
+            .get_or_insert_default()
+            .append(&mut old_files);
+    }
+
+    /// Runs the steps that are only worth their cost for the findings that are still open.
+    pub(crate) fn finish(mut self) -> Finished<'r> {
+        self.add_previews();
+        self.verify_fixes();
+        let predictions = self.old_files.take().map(|old| self.predict(old));
+
+        // Each file is judged by the gate of its own settings.
+        let files = self.files.list().iter();
+        self.review.gates = files.map(|file| self.files.scope(file).gate).collect();
+        self.review.merge_repeated_findings(self.files.plays());
+        Finished {
+            review: self.review,
+            files: self.files,
+            predictions,
+        }
+    }
+
+    /// Adds the command and the effect of each suggestion to its help.
+    fn add_previews(&mut self) {
+        let jobs = self.files.jobs();
+        let previews = self.workers.map(Step::Preview, &jobs, |job| {
+            job.linter
+                .previews(&self.review, job.first_file, job.sources)
+        });
+        self.review
+            .add_previews(previews.into_iter().flatten().collect());
+    }
+
+    /// Tries the fixes that the report offers, and calls those manual that `--fix` would reject.
+    fn verify_fixes(&mut self) {
+        let jobs = self.files.jobs();
+        let refusals = self.workers.map(Step::Verify, &jobs, |job| {
+            let mut refusals = Vec::new();
+            for (file, source) in (job.first_file..).zip(job.sources) {
+                let refused = job
+                    .linter
+                    .refused_fixes(&self.review, file, source, job.sources);
+                refusals.extend(refused.map(|refused| (file, refused)));
+            }
+            refusals
+        });
+        for (file, refusals) in refusals.into_iter().flatten() {
+            refusals.mark(&mut self.review, file);
+        }
+    }
+
+    /// Predicts what the change does to each cluster whose files differ, and adds its harms to the review.
+    fn predict(&mut self, old_files: OldFiles) -> Predictions {
+        let old_files = Vec::from_iter(old_files);
+        let reports = self
+            .workers
+            .map(Step::Predict, &old_files, |(main_file, old)| {
+                let new = self.files.cluster(*main_file);
+                let linter = self.files.linter_of(*main_file);
+                Some((*main_file, predict(old, &new, linter)?))
+            });
+        let predictions: Predictions = reports.into_iter().flatten().collect();
+
+        for (&main_file, prediction) in &predictions {
+            let sources = self.files.cluster(main_file);
+            let mut harms = harms::review(prediction, &sources, self.files.linter_of(main_file));
+            let parts = harms.split_plays(&Vec::from_iter(&sources));
+            for (part, index) in self.review.add_harms(main_file, harms) {
+                let source = SourceFile::clone(&parts[part]);
+                self.files.insert_part(index, source, main_file);
+            }
+        }
+        predictions
+    }
+}

@@ -1,0 +1,144 @@
+//! The input of a run, and the files of its report.
+//!
+//! They differ where a source joins several files, as for an Ansible play: the rules see the joined text, and the report has
+//! its files.
+
+use std::borrow::Cow;
+
+use cib_model::SourceFile;
+use cib_model::internal::Play;
+
+use crate::linter::Linter;
+use crate::linter::review::{Gate, Review};
+
+/// The settings that some of the clusters share.
+pub(crate) struct Scope<'r> {
+    pub(crate) linter: &'r Linter,
+    /// The settings file, in which unused allows are reported. Without it, they are left in [`Review::unused`].
+    pub(crate) settings: Option<&'r SourceFile>,
+    pub(crate) gate: Gate,
+}
+
+/// Sources that are linted together. They are usually those of one cluster.
+pub(crate) struct Job<'r> {
+    /// The index of its scope.
+    pub(crate) scope: usize,
+    pub(crate) sources: &'r [SourceFile],
+}
+
+/// A job, and where the report has it.
+pub(super) struct PlacedJob<'r> {
+    pub(super) linter: &'r Linter,
+    pub(super) sources: &'r [SourceFile],
+    /// The index of the first source among the files of the report.
+    pub(super) first_file: usize,
+}
+
+/// A file of the report.
+pub(crate) struct RunFile<'r> {
+    /// The text that its findings point into.
+    pub(crate) source: Cow<'r, SourceFile>,
+    /// The index of its scope.
+    pub(crate) scope: usize,
+    /// The index of the main file of its cluster. `None` for a settings file.
+    pub(crate) main_file: Option<usize>,
+    /// The source that the rules saw at this index. `None` for a file that was added to the report later.
+    linted: Option<&'r SourceFile>,
+}
+
+/// The files of a report, in its order: one for each source of the jobs, then the further files of joined sources, then the
+/// settings files.
+pub(crate) struct RunFiles<'r> {
+    scopes: &'r [Scope<'r>],
+    jobs: &'r [Job<'r>],
+    list: Vec<RunFile<'r>>,
+}
+
+impl<'r> RunFiles<'r> {
+    /// Lists the files for the review of these jobs, and moves the findings of each joined source to its files.
+    pub(super) fn split(scopes: &'r [Scope<'r>], jobs: &'r [Job<'r>], review: &mut Review) -> Self {
+        let (linted, scope_of_linted): (Vec<_>, Vec<_>) = jobs
+            .iter()
+            .flat_map(|job| job.sources.iter().map(|source| (source, job.scope)))
+            .unzip();
+        let mut list = Vec::new();
+        for (index, source) in review.split_plays(&linted).into_iter().enumerate() {
+            let main_file = review.file_infos[index].main_file;
+            list.push(RunFile {
+                source,
+                scope: scope_of_linted[main_file],
+                main_file: Some(main_file),
+                linted: linted.get(index).copied(),
+            });
+        }
+        Self { scopes, jobs, list }
+    }
+
+    pub(crate) fn list(&self) -> &[RunFile<'r>] {
+        &self.list
+    }
+
+    /// Returns the source of each file, as the renderers need them.
+    #[cfg(feature = "cli")]
+    pub(crate) fn into_sources(self) -> Vec<SourceFile> {
+        let files = self.list.into_iter();
+        files.map(|file| file.source.into_owned()).collect()
+    }
+
+    pub(super) fn scope(&self, file: &RunFile<'_>) -> &'r Scope<'r> {
+        &self.scopes[file.scope]
+    }
+
+    pub(super) fn linter_of(&self, file: usize) -> &'r Linter {
+        self.scope(&self.list[file]).linter
+    }
+
+    pub(super) fn jobs(&self) -> Vec<PlacedJob<'r>> {
+        let mut jobs = Vec::new();
+        let mut first_file = 0;
+        for job in self.jobs {
+            jobs.push(PlacedJob {
+                linter: self.scopes[job.scope].linter,
+                sources: job.sources,
+                first_file,
+            });
+            first_file += job.sources.len();
+        }
+        jobs
+    }
+
+    /// Returns the sources that were linted as the cluster with this main file.
+    pub(super) fn cluster(&self, main_file: usize) -> Vec<SourceFile> {
+        let files = self.list.iter();
+        files
+            .filter(|file| file.main_file == Some(main_file))
+            .filter_map(|file| file.linted)
+            .map(|source| source.with_text(source.text()))
+            .collect()
+    }
+
+    /// Returns what is known about each joined source.
+    pub(crate) fn plays(&self) -> impl Iterator<Item = &'r Play> {
+        self.list.iter().filter_map(|file| Play::of(file.linted?))
+    }
+
+    pub(super) fn push_settings(&mut self, settings: &'r SourceFile, scope: usize) {
+        self.list.push(RunFile {
+            source: Cow::Borrowed(settings),
+            scope,
+            main_file: None,
+            linted: None,
+        });
+    }
+
+    /// Adds a file of a joined source that has got its first finding.
+    pub(super) fn insert_part(&mut self, index: usize, source: SourceFile, main_file: usize) {
+        let file = RunFile {
+            source: Cow::Owned(source),
+            scope: self.list[main_file].scope,
+            main_file: Some(main_file),
+            linted: None,
+        };
+        self.list.insert(index, file);
+    }
+}
