@@ -64,7 +64,6 @@ mod picture;
 pub mod probe;
 pub mod render;
 mod report;
-#[cfg(feature = "cli")]
 mod run;
 #[cfg(feature = "settings")]
 mod settings;
@@ -74,7 +73,6 @@ pub mod status;
 pub mod system;
 mod text;
 
-pub use change::ReviewedChange;
 pub use cib_model::SourceFile;
 pub use cib_rules::{Area, CoreCheck, Rule, Safety, Safety as FixSafety, Severity};
 pub use compat::*;
@@ -92,5 +90,6 @@ pub use report::effect::{Effect, ServiceAction};
 pub use report::not_checked::{Cause, NotChecked};
 pub use report::outcome::Outcome;
 pub use report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix};
+pub use run::ReviewedChange;
 #[cfg(feature = "settings")]
 pub use settings::{Settings, SettingsError};

@@ -1,7 +1,7 @@
 //! Runs the rules on source files and builds the report.
 //!
-//! [`Linter::review`] has the steps: the rules with the causes of their findings, the allows, and the previews of what
-//! remains. [`clusters`] sorts the sources, [`loading`] or [`translated`] parses each CIB, and [`running`] calls the rules.
+//! [`run`](crate::run) has the order of the steps. Of these, this module has the rules with the causes of their findings, the
+//! allows, the baselines and the previews. [`clusters`] sorts the sources, [`loading`] or [`translated`] parses each CIB, and [`running`] calls the rules.
 //!
 //! | module | contents |
 //! |---|---|
@@ -79,6 +79,8 @@ pub struct Linter {
     /// Whether only the location, severity and message of each finding are needed.
     is_brief: bool,
     previews: Previews,
+    /// Whether the caller shows no fix, so that none has to be tried.
+    shows_no_fixes: bool,
 }
 
 impl Linter {
@@ -104,6 +106,14 @@ impl Linter {
         self.with_previews(Previews::None)
     }
 
+    /// Skips the verification of fixes, for a caller that shows none. This exists for cib-gen.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_fixes(mut self) -> Self {
+        self.shows_no_fixes = true;
+        self
+    }
+
     /// Limits the work on suggestions to those that the output shows.
     pub(crate) fn with_previews(mut self, previews: Previews) -> Self {
         self.previews = previews;
@@ -115,10 +125,15 @@ impl Linter {
         Self::new(self.config.clone()).with_previews(Previews::None)
     }
 
-    /// Returns whether the output shows the suggestion and the fix of a finding with this severity.
-    pub(crate) fn shows_remedy(&self, severity: Severity) -> bool {
+    /// Returns whether the output shows the suggestion of a finding with this severity.
+    fn shows_remedy(&self, severity: Severity) -> bool {
         self.previews == Previews::All
             || (self.previews != Previews::None && severity > Severity::Info)
+    }
+
+    /// Returns whether the output shows the fix of a finding with this severity.
+    pub(crate) fn shows_fix(&self, severity: Severity) -> bool {
+        !self.shows_no_fixes && self.shows_remedy(severity)
     }
 
     pub(crate) fn is_brief(&self) -> bool {
@@ -136,14 +151,18 @@ impl Linter {
 
     /// Returns only the open findings of one source.
     #[doc(hidden)]
-    #[deprecated(note = "use `review`, which also tells whether the lint has passed")]
+    #[deprecated(
+        note = "use `review`, which also verifies the fixes and tells whether the lint has passed"
+    )]
     pub fn lint(&self, source: &SourceFile) -> Report {
         self.report_only(std::slice::from_ref(source))
     }
 
     /// Returns only the open findings of one cluster.
     #[doc(hidden)]
-    #[deprecated(note = "use `review`, which also tells whether the lint has passed")]
+    #[deprecated(
+        note = "use `review`, which also verifies the fixes and tells whether the lint has passed"
+    )]
     pub fn lint_cluster(&self, sources: &[SourceFile]) -> Report {
         self.report_only(sources)
     }
@@ -160,27 +179,6 @@ impl Linter {
     pub(crate) fn open_findings(&self, sources: &[SourceFile]) -> Review {
         let all = self.find_all(sources, RunOptions::ONLY_FINDINGS);
         self.apply_allows(all, sources)
-    }
-
-    /// Lints the files of one cluster: its CIB and related files, in any order. They are identified by content
-    /// ([`FileKind`](cib_model::input::FileKind)). Never fails: a text that cannot be parsed produces a finding.
-    ///
-    /// If there are several CIBs, each is a separate cluster. The other files cannot be assigned to one of them, and
-    /// are checked without a CIB.
-    ///
-    /// With [`Config::standard`], this is the lint of the command. [`Review::outcome`] tells whether it has passed. Before
-    /// you offer its fixes, call [`verify_fixes`](Self::verify_fixes).
-    pub fn review(&self, sources: &[SourceFile]) -> Review {
-        // Parse the sources, run the rules, and answer the core checks.
-        let all = self.find_all(sources, RunOptions::REVIEW);
-
-        // Set aside what the settings and comments accept.
-        let mut review = self.apply_allows(all, sources);
-
-        // Try the suggestion of each remaining finding on a copy, and add its command and its effect.
-        let previews = self.previews(&review, 0, sources);
-        review.add_previews(previews);
-        review
     }
 
     /// Runs the rules, answers the core checks, and applies the allows. No suggestion or fix is tried yet.

@@ -5,12 +5,14 @@
 //! 3. [`Run::finish`] previews the suggestions, verifies the fixes, and predicts the outages of the change.
 
 mod files;
+mod library;
 mod workers;
 
 use cib_model::SourceFile;
 #[cfg(feature = "cli")]
 pub(crate) use files::RunFile;
 pub(crate) use files::{Job, RunFiles, Scope};
+pub use library::ReviewedChange;
 pub(crate) use workers::{Step, Workers};
 
 use crate::change::{Predictions, harms, predict};
@@ -82,10 +84,12 @@ impl<'r, W: Workers> Run<'r, W> {
         }
     }
 
+    #[cfg(feature = "cli")]
     pub(crate) fn review(&self) -> &Review {
         &self.review
     }
 
+    #[cfg(feature = "cli")]
     pub(crate) fn files(&self) -> &RunFiles<'r> {
         &self.files
     }

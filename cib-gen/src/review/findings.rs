@@ -213,7 +213,7 @@ fn linter(pacemaker: Option<Version>, now: Option<DateTime>) -> Linter {
     let mut config = Config::default();
     config.pacemaker = pacemaker;
     config.now = now;
-    Linter::new(config)
+    Linter::new(config).without_fixes()
 }
 
 fn to_message(finding: &ReportedFinding, file: Option<&FileReport>) -> LintMessage {

@@ -124,6 +124,7 @@ pub(super) fn lint(
         rules: vec![rule],
         ..Config::default()
     });
+    let linter = linter.without_fixes();
     linter.review(&sources(example, cib.map(|it| it.xml.as_str())))
 }
 

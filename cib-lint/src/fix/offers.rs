@@ -16,30 +16,6 @@ use crate::report::record::Record;
 use crate::report::suggestion::Suggestion;
 
 impl Linter {
-    /// Tries the fixes of a [review](Self::review) of these sources on a copy, as the command does before it shows them.
-    ///
-    /// A fix that [`fix_in_cluster`](Self::fix_in_cluster) would reject with any safety becomes [`Safety::Manual`]. The work is
-    /// limited unless [`Config::drill`](crate::Config::drill) is set; see [`Review::is_fix_unverified`].
-    ///
-    /// ```
-    /// use cib_lint::{Config, Linter, SourceFile};
-    ///
-    /// let files = [SourceFile::new("cib.xml", "<resources/>")];
-    /// let linter = Linter::new(Config::default());
-    /// let mut review = linter.review(&files);
-    /// linter.verify_fixes(&mut review, &files);
-    /// for fix in review.report.findings().filter_map(|finding| finding.fix.as_ref()) {
-    ///     println!("{} ({})", fix.title, fix.safety);
-    /// }
-    /// ```
-    pub fn verify_fixes(&self, review: &mut Review, sources: &[SourceFile]) {
-        for (file, source) in sources.iter().enumerate() {
-            if let Some(refusals) = self.refused_fixes(review, file, source, sources) {
-                refusals.mark(review, file);
-            }
-        }
-    }
-
     /// Counts the unsafe fixes that remain after the safe ones. `None` if that needs over a quarter of a budget.
     #[cfg(feature = "cli")]
     pub(crate) fn count_unsafe_fixes<'f>(
@@ -76,14 +52,14 @@ impl Linter {
     ) -> Option<Refusals> {
         let findings = review.report.files.get(file)?.findings.iter();
         findings
-            .filter(|finding| self.shows_remedy(finding.severity))
+            .filter(|finding| self.shows_fix(finding.severity))
             .find(|finding| {
                 finding
                     .fix
                     .as_ref()
                     .is_some_and(|fix| fix.safety != Safety::Manual)
             })?;
-        let mildest = if self.shows_remedy(Severity::Info) {
+        let mildest = if self.shows_fix(Severity::Info) {
             Severity::Info
         } else {
             Severity::Warning

@@ -5,9 +5,7 @@
 
 mod file_info;
 mod gate;
-#[cfg(feature = "cli")]
 mod plays;
-#[cfg(feature = "cli")]
 mod repeated;
 
 use std::cell::OnceCell;
@@ -46,7 +44,7 @@ pub struct Review {
     pub not_checked: Vec<NotChecked>,
     /// The private data of each file, at the index that it has in `report.files`. Settings files come last there, and have none.
     pub(crate) file_infos: Vec<FileInfo>,
-    /// The gate of each file, once the command has set them.
+    /// The gate of each file, from its settings.
     pub(crate) gates: Vec<Gate>,
     /// Whether no finding fails the run, as with `--exit-zero`.
     pub(crate) is_tolerated: bool,
@@ -124,13 +122,13 @@ impl Review {
         self.suggestion_of(finding)?.effect_summary()
     }
 
-    /// Returns the values behind [`effect_of`](Self::effect_of). `None` if the suggestion was not tried, as for
-    /// XML without [`Config::commands`](crate::linter::Config::commands) or [`Linter::verify_fixes`](crate::Linter::verify_fixes).
+    /// Returns the values behind [`effect_of`](Self::effect_of). `None` if the suggestion was not tried, as is usual
+    /// for XML without [`Config::commands`](crate::linter::Config::commands).
     pub fn predicted_effect(&self, finding: &ReportedFinding) -> Option<&Effect> {
         self.suggestion_of(finding)?.effect.as_ref()
     }
 
-    /// Returns whether [`Linter::verify_fixes`](crate::Linter::verify_fixes) has left out the fix of a finding, because its budget was used up.
+    /// Returns whether the fix of a finding was not tried, because the budget was used up.
     pub fn is_fix_unverified(&self, finding: &ReportedFinding) -> bool {
         self.record_of(finding)
             .is_some_and(|record| record.is_fix_unverified)

@@ -10,7 +10,7 @@ use cib_rules::Severity;
 
 use super::common::problems::{Problem, by_urgency, problems};
 use super::common::repository_path;
-use crate::change::{Predictions, ReviewedChange};
+use crate::change::Predictions;
 use crate::compare::DiffReport;
 use crate::compare::markdown::{folded_changes, labelled};
 use crate::linter::core_checks::CoreResult;
@@ -18,6 +18,7 @@ use crate::linter::review::{FileInfo, Gate, Past, Review};
 use crate::report::core_outcome::{Status, Words};
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::outcome::Outcome;
+use crate::run::ReviewedChange;
 use crate::text::markdown::{MAX_COMMENT_BYTES, inline, shorten};
 use crate::text::phrases::count;
 

@@ -24,3 +24,16 @@ pub(crate) trait Workers: Sync {
     /// Runs `work`, which concerns these files.
     fn with_files<R>(&self, files: &[SourceFile], work: impl FnOnce() -> R) -> R;
 }
+
+/// Works on one cluster after the other, and shows nothing.
+pub(super) struct InTurn;
+
+impl Workers for InTurn {
+    fn map<T: Sync, R: Send>(&self, _: Step, items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
+        items.iter().map(work).collect()
+    }
+
+    fn with_files<R>(&self, _: &[SourceFile], work: impl FnOnce() -> R) -> R {
+        work()
+    }
+}

@@ -415,7 +415,7 @@ fn verified_fix_has_the_safety_of_the_command() {
 
     let linter = Linter::new(Config::default());
     let mut review = linter.review(&files);
-    assert_eq!(safety(&review), cib_lint::FixSafety::Unsafe);
+    assert_eq!(safety(&review), cib_lint::FixSafety::Manual);
     linter.verify_fixes(&mut review, &files);
     assert_eq!(safety(&review), cib_lint::FixSafety::Manual);
 }

@@ -192,7 +192,7 @@ pub(in crate::cli) fn diff(
             print_rejected(&fixed);
             let review = linter
                 .without_previews()
-                .review(std::slice::from_ref(&fixed.source));
+                .open_review(std::slice::from_ref(&fixed.source));
             output::print_messages(&lines::unread_lines(&review.not_checked));
             is_complete &= review.is_complete();
             is_same &= before.text() == fixed.source.text();

@@ -86,7 +86,7 @@ fn findings(
     for cluster in clusters {
         let paths = settings_paths(&cluster);
         let sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
-        let review = linter.review(&sources);
+        let review = linter.open_review(&sources);
         ensure_parsed(&review)?;
         let files = review.report.files.iter().zip(&review.file_infos);
         for (path, (file, file_info)) in paths.into_iter().zip(files) {

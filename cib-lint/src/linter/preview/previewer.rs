@@ -67,7 +67,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
                 Some(fix) if fix.safety == Safety::Manual => {
                     self.outage(&self.commands.changes_by(&fix.edits))
                 }
-                // `verify_fixes` tries the other fixes.
+                // A later step tries the other fixes.
                 Some(_) => None,
             },
         };

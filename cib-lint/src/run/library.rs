@@ -1,0 +1,97 @@
+//! The calls with which a program lints the sources that it has in memory.
+
+use cib_model::SourceFile;
+
+use super::workers::InTurn;
+use super::{Job, Run, Scope};
+use crate::change::Predictions;
+use crate::compare::DiffReport;
+use crate::linter::Linter;
+use crate::linter::review::{Gate, Review};
+use crate::linter::suppress::baseline::{Baseline, InvalidBaseline};
+
+impl Linter {
+    /// Lints the files of one cluster: its CIB and related files, in any order. They are identified by content
+    /// ([`FileKind`](cib_model::input::FileKind)). Never fails: a text that cannot be parsed produces a finding.
+    ///
+    /// If there are several CIBs, each is a separate cluster. The other files cannot be assigned to one of them, and
+    /// are checked without a CIB.
+    ///
+    /// With [`Config::standard`](crate::Config::standard), this is the lint of the command. [`Review::outcome`] tells whether it
+    /// has passed.
+    ///
+    /// The fixes are tried on a copy. One that [`fix_in_cluster`](Self::fix_in_cluster) would reject with any safety is
+    /// [`Safety::Manual`](crate::Safety::Manual). That work is limited unless [`Config::drill`](crate::Config::drill) is set; see
+    /// [`Review::is_fix_unverified`].
+    pub fn review(&self, sources: &[SourceFile]) -> Review {
+        run(sources, None, self).review
+    }
+
+    /// Does nothing, because [`review`](Self::review) has already verified the fixes.
+    #[deprecated(note = "`review` verifies the fixes itself")]
+    pub fn verify_fixes(&self, _review: &mut Review, _sources: &[SourceFile]) {}
+}
+
+/// The review of a change to one cluster, as `cib-lint --baseline` makes it.
+///
+/// ```
+/// use cib_lint::{Config, Gate, Linter, Outcome, ReviewedChange, SourceFile, render};
+///
+/// let old = "node 1: a\nnode 2: b\nprimitive st stonith:fence_xvm params pcmk_host_list=\"a b\"\n";
+/// let new = old.replace("a b", "a");
+/// let (old, new) = (SourceFile::new("cib.crm", old), SourceFile::new("cib.crm", new));
+/// let change = ReviewedChange::new(&[old], &[new], &Linter::new(Config::standard()))?;
+/// assert_eq!(change.review.outcome(Gate::default()), Outcome::Failed);
+///
+/// let mut summary = Vec::new();
+/// render::markdown_change(&change, Gate::default(), &mut summary)?;
+/// assert!(summary.starts_with(b"### cib-lint failed: `b` "));
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct ReviewedChange {
+    /// The lint of the new files, without the findings that the old ones have too, and with the predicted outages.
+    pub review: Review,
+    pub(crate) predictions: Predictions,
+}
+
+impl ReviewedChange {
+    /// Reviews the change from the `old` files of a cluster to the `new` ones.
+    ///
+    /// `old` can also be a saved JSON report, for which nothing is predicted. If it is a CIB alone, it is checked with the
+    /// related files of `new`.
+    pub fn new(
+        old: &[SourceFile],
+        new: &[SourceFile],
+        linter: &Linter,
+    ) -> Result<Self, InvalidBaseline> {
+        let baseline = Baseline::read_for(old, new, linter)?;
+        Ok(run(new, Some(baseline), linter))
+    }
+
+    /// Returns what applying the change does, as `cib-lint diff` reports it. `None` if the files are the same, or if there
+    /// is no old configuration.
+    pub fn prediction(&self) -> Option<&DiffReport> {
+        self.predictions.values().next()
+    }
+}
+
+fn run(sources: &[SourceFile], baseline: Option<Baseline>, linter: &Linter) -> ReviewedChange {
+    let scopes = [Scope {
+        linter,
+        settings: None,
+        gate: Gate::default(),
+    }];
+    let jobs = [Job { scope: 0, sources }];
+
+    let mut run = Run::lint(&scopes, &jobs, Vec::new(), InTurn);
+    if let Some(baseline) = baseline {
+        run.apply_baseline(baseline, &|_, name| vec![name.to_owned()]);
+    }
+    let finished = run.finish();
+    ReviewedChange {
+        review: finished.review,
+        predictions: finished.predictions.unwrap_or_default(),
+    }
+}
