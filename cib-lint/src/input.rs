@@ -11,7 +11,6 @@
 pub(crate) mod archive;
 pub(crate) mod content;
 pub(crate) mod host;
-pub(crate) mod names;
 mod note;
 pub(crate) mod reports;
 

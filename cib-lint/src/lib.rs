@@ -58,6 +58,14 @@ pub mod hazards;
 #[cfg(feature = "archives")]
 pub mod input;
 mod linter;
+#[cfg_attr(
+    not(feature = "archives"),
+    allow(
+        dead_code,
+        reason = "most names matter only when files are sorted into clusters"
+    )
+)]
+mod names;
 pub mod needs;
 mod picture;
 #[doc(hidden)]

@@ -6,6 +6,7 @@
 //! | module | contents |
 //! |---|---|
 //! | `project` | loads a cluster for the other reports |
+//! | `whole` | joins the crm files of one cluster |
 //! | `checks` | a team's own checks |
 //! | `trial` | applies edits to a copy, and defines what counts as harm |
 //! | `causes`, `revealed` | the findings that follow from others, and those that a broken device hides |
@@ -50,6 +51,7 @@ mod survey;
 pub(crate) mod threads;
 mod translated;
 pub(crate) mod trial;
+pub(crate) mod whole;
 
 use std::sync::OnceLock;
 

@@ -17,6 +17,7 @@ pub(crate) use workers::{Step, Workers};
 
 use crate::change::{Predictions, harms, predict};
 use crate::linter::review::Review;
+use crate::linter::review::plays::locate_in_parts;
 use crate::linter::suppress::baseline::{Baseline, NewFiles, OldFiles};
 use crate::report::not_checked::NotChecked;
 
@@ -61,7 +62,7 @@ impl<'r, W: Workers> Run<'r, W> {
                 first => *first = Some(unused_here),
             }
             for source in job.sources {
-                own.locate_unchecked_tasks(source);
+                locate_in_parts(&mut own.not_checked, source);
             }
             review.append(own);
         }

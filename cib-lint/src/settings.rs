@@ -158,8 +158,8 @@ impl Settings {
         })
     }
 
-    /// Returns the settings of a linter, and reads the folders of `agents` for that. `exclude`, `fail-on`, `strict`, `baseline` and
-    /// `[drill]` concern only the command.
+    /// Returns the settings of a linter, and reads the folders of `agents` for that. `fail-on` and `strict` are in the
+    /// [gate](Self::gate). `exclude`, `baseline` and `[drill]` concern only the command.
     pub fn config(&self) -> Result<Config, SettingsError> {
         self.config_with(&[])
     }

@@ -33,7 +33,8 @@ pub(super) use repository::is_yaml;
 pub(super) use search_settings::SearchSettings;
 
 use crate::input::archive::Role;
-use crate::input::{self, EXPECTED, InputRejection, names};
+use crate::input::{self, EXPECTED, InputRejection};
+use crate::names;
 use crate::system::cibadmin::{self, LiveError};
 use crate::text::sanitize::plain;
 

@@ -24,6 +24,7 @@ use super::{
 use crate::fencing::FencingReport;
 use crate::linter::Linter;
 use crate::linter::project::{Loader, Project, cibs};
+use crate::linter::whole;
 use crate::text::phrases::{count, short_list};
 
 impl DiffReport {
@@ -36,7 +37,8 @@ impl DiffReport {
         new: &[SourceFile],
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        Self::between(old, new, NewSide::Change, linter)
+        let [old, new] = [old, new].map(|side| whole::joined(side, linter.config()));
+        Self::between(&old, &new, NewSide::Change, linter)
     }
 
     pub(super) fn between(

@@ -6,7 +6,7 @@ use cib_model::SourceFile;
 use cib_model::host::{HostFileKind, UnitFile};
 use cib_model::input::FileKind;
 
-use super::names;
+use crate::names;
 
 /// The extensions of templates and of documentation, which are not what a node has.
 const NOT_INSTALLED: [&str; 14] = [

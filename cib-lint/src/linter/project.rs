@@ -5,8 +5,9 @@ use cib_model::internal::{CrmContext, Play, translate_in_context, without_surrou
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, SourceFile, Span, parse};
 
-use super::Config;
 use super::related::RelatedFiles;
+use super::review::plays::locate_in_parts;
+use super::{Config, whole};
 use crate::report::not_checked::{Cause, NotChecked, lines, syntax, unjudged};
 use crate::text::sanitize::plain;
 
@@ -57,23 +58,27 @@ impl Project<'_> {
         config: &Config,
         read: impl FnOnce(&Project<'_>) -> T,
     ) -> Result<T, LoadError> {
-        Loader::new(sources, config).load(translate_in_context, read)
+        Loader::new(&whole::joined(sources, config), config).load(translate_in_context, read)
     }
 
     /// Calls `read` for each CIB, and returns one entry for each file, for reports that accompany the findings.
     ///
     /// Like the lint, this uses the readable lines of crm and pcs text, and ignores the related files if there are several
-    /// CIBs. An entry is `None` if the file is not a CIB, or is malformed XML.
+    /// CIBs. An entry is `None` if the file is not a CIB, or is malformed XML. Of crm files that `whole-cluster` joins, the first
+    /// in alphabetical order has the entry.
     pub fn load_each<T>(
         sources: &[SourceFile],
         config: &Config,
         mut read: impl FnMut(&Project<'_>) -> Option<T>,
     ) -> Vec<Option<T>> {
-        let is_one_cluster = cibs(sources).count() == 1;
-        let results = sources.iter().map(|source| {
+        let joined = whole::joined(sources, config);
+        let is_one_cluster = cibs(&joined).count() == 1;
+        let positions = whole::positions(sources, joined.iter().map(SourceFile::name));
+        let results = positions.into_iter().map(|index| {
+            let source = &joined[index?];
             FileKind::is_read_as_cib(source).then_some(())?;
             let alone = std::slice::from_ref(source);
-            let mut loader = Loader::new(if is_one_cluster { sources } else { alone }, config);
+            let mut loader = Loader::new(if is_one_cluster { &joined } else { alone }, config);
             loader.is_strict = false;
             loader.load(translate_in_context, &mut read).ok()?
         });
@@ -169,6 +174,7 @@ impl<'l> Loader<'l> {
         let mut unread: Vec<_> = errors.collect();
         unread.extend(syntax::companion_entries(sources, companions, &secrets));
         if self.is_strict && !unread.is_empty() {
+            locate_in_parts(&mut unread, source);
             return Err(LoadError::Unreadable(unread));
         }
 

@@ -5,7 +5,8 @@
 
 mod file_info;
 mod gate;
-mod plays;
+mod order;
+pub(crate) mod plays;
 mod repeated;
 
 use std::cell::OnceCell;

@@ -3,19 +3,20 @@
 use cib_model::SourceFile;
 
 use super::workers::InTurn;
-use super::{Job, Run, Scope};
+use super::{Finished, Job, Run, Scope};
 use crate::change::Predictions;
 use crate::compare::DiffReport;
-use crate::linter::Linter;
 use crate::linter::review::{Gate, Review};
 use crate::linter::suppress::baseline::{Baseline, InvalidBaseline};
+use crate::linter::{Linter, whole};
 
 impl Linter {
     /// Lints the files of one cluster: its CIB and related files, in any order. They are identified by content
     /// ([`FileKind`](cib_model::input::FileKind)). Never fails: a text that cannot be parsed produces a finding.
     ///
     /// If there are several CIBs, each is a separate cluster. The other files cannot be assigned to one of them, and
-    /// are checked without a CIB.
+    /// are checked without a CIB. With `whole-cluster = true` in the settings, the crm sources whose names have the same folder
+    /// are one CIB. The report always has one file for each source, in their order.
     ///
     /// With [`Config::standard`](crate::Config::standard), this is the lint of the command. [`Review::outcome`] tells whether it
     /// has passed.
@@ -83,15 +84,32 @@ fn run(sources: &[SourceFile], baseline: Option<Baseline>, linter: &Linter) -> R
         settings: None,
         gate: Gate::default(),
     }];
-    let jobs = [Job { scope: 0, sources }];
+    let linted = whole::joined(sources, linter.config());
+    let jobs = [Job {
+        scope: 0,
+        sources: &linted,
+    }];
 
     let mut run = Run::lint(&scopes, &jobs, Vec::new(), InTurn);
     if let Some(baseline) = baseline {
         run.apply_baseline(baseline, &|_, name| vec![name.to_owned()]);
     }
-    let finished = run.finish();
+    let Finished {
+        mut review,
+        predictions,
+        ..
+    } = run.finish();
+    let mut predictions = predictions.unwrap_or_default();
+
+    if linted.len() < sources.len() {
+        let new_index = review.order_like(sources, &linted);
+        let entries = predictions.into_iter();
+        predictions = entries
+            .map(|(file, report)| (new_index[file], report))
+            .collect();
+    }
     ReviewedChange {
-        review: finished.review,
-        predictions: finished.predictions.unwrap_or_default(),
+        review,
+        predictions,
     }
 }

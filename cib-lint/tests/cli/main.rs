@@ -21,6 +21,7 @@ mod fencing;
 mod fix;
 mod growth;
 mod input;
+mod like_library;
 mod needs;
 mod not_checked;
 mod output;

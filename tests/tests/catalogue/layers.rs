@@ -32,7 +32,7 @@ const LAYERS: [(&str, &str); 7] = [
     ),
     (
         "cib-lint/src",
-        "text picture report linter system probe fencing export drill settings needs compare change status hazards fix run explain show input render cli compat",
+        "text names picture report linter system probe fencing export drill settings needs compare change status hazards fix run explain show input render cli compat",
     ),
     (
         "cib-gen/src",

@@ -8,7 +8,8 @@ use cib_model::input::FileKind;
 use cib_model::internal::StableSort as _;
 use cib_model::{Cib, Parsed, SourceFile, parse};
 
-use crate::input::{host, names};
+use crate::input::host;
+use crate::names;
 use crate::report::identity::Identity;
 use crate::report::identity::version;
 use crate::text::sanitize::plain;

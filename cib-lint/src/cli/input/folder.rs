@@ -12,7 +12,8 @@ use super::archive::Archive;
 use super::copies::{self, Copies};
 use super::found::FoundFile;
 use super::{Input, InputError, InputFile, unreadable};
-use crate::input::{InputRejection, Note, host, names};
+use crate::input::{InputRejection, Note, host};
+use crate::names;
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::text::sanitize::plain;
 

@@ -9,7 +9,8 @@ use cib_model::internal::is_program_source;
 use cib_model::text::Compression;
 
 use super::InputError;
-use crate::input::{self, InputRejection, content, host, names, reports};
+use crate::input::{self, InputRejection, content, host, reports};
+use crate::names;
 
 /// The texts that show that a file configures a cluster.
 const DEFINITIONS: [&str; 7] = [

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use ignore::WalkBuilder;
 
 use crate::input::archive::{ArchiveKind, Budget, scan_archive, scan_log};
-use crate::input::names;
+use crate::names;
 use crate::status::logs::LogScanner;
 
 /// The depth of `sos_commands/pacemaker/crm_report/NODE/pacemaker.log` in a folder of several reports.

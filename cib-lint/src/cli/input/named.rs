@@ -7,7 +7,8 @@ use cib_model::corosync::{CorosyncConf, Member};
 use cib_model::input::FileKind;
 
 use super::{InputFile, folder, node_folders};
-use crate::input::{Note, is_document, names};
+use crate::input::{Note, is_document};
+use crate::names;
 use crate::text::sanitize::plain;
 
 /// Splits the files into clusters. Each CIB gets the files in and below its folder, and a script is checked on its own.

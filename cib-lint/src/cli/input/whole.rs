@@ -1,14 +1,12 @@
-//! The setting `whole-cluster`: the crm files of a folder are read as one configuration.
+//! Finds the crm files of a folder that the setting `whole-cluster` joins.
 
 use std::path::Path;
-
-use cib_model::input::{OtherFormat, Translation};
-use cib_model::internal::{Play, StableSort as _};
 
 use super::folder::{self, Discovery, Folder};
 use super::search_settings::SearchSettings;
 use super::{Input, InputFile};
-use crate::input::{Note, is_document, names};
+use crate::input::Note;
+use crate::linter::whole;
 use crate::text::sanitize::plain;
 
 /// Replaces the crm files of a folder by their joined text, if the settings say so.
@@ -61,28 +59,14 @@ pub(super) fn around(file: &InputFile, settings: &SearchSettings<'_>) -> Option<
 }
 
 fn is_crm(file: &InputFile) -> bool {
-    let source = &file.source;
-    OtherFormat::of(source) == Some(OtherFormat::Crm)
-        && Translation::reads(source)
-        && !is_document(source)
+    whole::is_crm(&file.source)
 }
 
 /// Takes the crm files out of a folder. Returns the parts of the cluster, and the others, such as `fencing.crm.disabled`.
 fn take_parts(folder: &mut Folder) -> (Vec<InputFile>, Vec<InputFile>) {
     let mut files: Vec<_> = folder.files.extract_if(.., |file| is_crm(file)).collect();
     files.extend(folder.documents.extract_if(.., |file| is_crm(file)));
-
-    let has_extension = |file: &InputFile| {
-        Path::new(file.source.name())
-            .extension()
-            .is_some_and(|extension| extension == "crm")
-    };
-    if files.iter().any(has_extension) {
-        return files.into_iter().partition(has_extension);
-    }
-    files
-        .into_iter()
-        .partition(|file| !names::is_backup(Path::new(file.source.name())))
+    whole::partition_parts(files, |file| file.source.name())
 }
 
 /// Joins files in the order of their names.
@@ -91,9 +75,7 @@ fn join(mut parts: Vec<InputFile>) -> Option<InputFile> {
         return parts.pop();
     }
 
-    let mut sources: Vec<_> = parts.into_iter().map(|file| file.source).collect();
-    sources.stable_sort_by(|one, other| one.name().cmp(other.name()));
-    let source = Play::of_crm_files(&sources)?;
+    let source = whole::join_parts(parts.into_iter().map(|file| file.source).collect())?;
     Some(InputFile {
         input: Input::Found(source.name().into()),
         origin: source.name().into(),

@@ -3,7 +3,8 @@
 use std::path::Path;
 
 use super::packages;
-use crate::input::{host, names};
+use crate::input::host;
+use crate::names;
 
 /// A file in an archive that describes the cluster.
 #[derive(Debug)]

@@ -173,9 +173,7 @@ impl Unpacker<'_> {
                     self.budget,
                 );
             }
-            Kind::File
-                if depth < MAX_DEPTH && !crate::input::names::is_unsupported_archive(&path) =>
-            {
+            Kind::File if depth < MAX_DEPTH && !crate::names::is_unsupported_archive(&path) => {
                 let meter = self.meter;
                 let inner = self.collect(depth + 1, |visit| {
                     for_each_entry_in_stream(content, meter, visit)

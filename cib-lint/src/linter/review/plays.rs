@@ -9,6 +9,7 @@ use cib_rules::reading::ALLOW_WITHOUT_EFFECT;
 use foldhash::HashMap;
 
 use super::{FileInfo, Review};
+use crate::report::not_checked::NotChecked;
 use crate::report::{FileReport, Location, ReportedFinding};
 
 struct Splitter<'s, 'l> {
@@ -142,20 +143,20 @@ impl Review {
             self.file_infos[home].hash_values(findings, &sources[home], &secrets);
         }
     }
+}
 
-    /// Gives each part that was not checked its own file and line.
-    pub(crate) fn locate_unchecked_tasks(&mut self, joined: &SourceFile) {
-        let Some(play) = Play::of(joined) else {
-            return;
-        };
-        for entry in &mut self.not_checked {
-            if let Some(position) = &mut entry.position
-                && entry.file == joined.name()
-            {
-                let (name, file) = play.file_at(joined.offset(*position));
-                position.line -= joined.position(file.start()).line - 1;
-                entry.file.clone_from(name);
-            }
+/// Gives each entry about a joined text its own file and line.
+pub(crate) fn locate_in_parts(entries: &mut [NotChecked], joined: &SourceFile) {
+    let Some(play) = Play::of(joined) else {
+        return;
+    };
+    for entry in entries {
+        if let Some(position) = &mut entry.position
+            && entry.file == joined.name()
+        {
+            let (name, file) = play.file_at(joined.offset(*position));
+            position.line -= joined.position(file.start()).line - 1;
+            entry.file.clone_from(name);
         }
     }
 }

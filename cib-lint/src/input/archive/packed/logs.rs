@@ -4,7 +4,7 @@ use std::io::{self, BufReader, Read, Seek};
 
 use super::meter::{ByteCounter, CountingReader, LimitedReader};
 use super::{Entry, Kind, MAX_DEPTH, ZIP, decompress, for_each_entry_in_stream, peek, zip_entries};
-use crate::input::names;
+use crate::names;
 use crate::status::logs::LogScanner;
 
 /// Reads a log, which can be compressed, up to `limit` bytes.

@@ -8,7 +8,7 @@ use rawzip::{CompressionMethod, RECOMMENDED_BUFFER_SIZE, ZipArchive, ZipFileHead
 use super::meter::{ByteCounter, LimitedReader};
 use super::{Entry, Kind, Visit};
 use crate::input::archive::Role;
-use crate::input::names::is_log;
+use crate::names::is_log;
 
 /// The first bytes of a zip archive.
 pub(in crate::input::archive) const MAGIC: &[u8] = b"PK\x03\x04";

@@ -6,10 +6,10 @@ use cib_model::internal::Play;
 use foldhash::{HashMap, HashSet};
 
 use super::{Baseline, BaselineError, InvalidBaseline, SavedCluster, saved};
-use crate::linter::Linter;
 use crate::linter::known::{Form, KnownFindings};
 use crate::linter::pairing::OldSide;
 use crate::linter::review::{FileInfo, Review};
+use crate::linter::{Linter, whole};
 use crate::report::Report;
 use crate::report::not_checked::Cause;
 use crate::text::sanitize::plain;
@@ -43,11 +43,9 @@ impl Baseline {
             return saved;
         }
 
-        let sources: Vec<_> = files
-            .iter()
-            .map(|file| file.with_text(file.text()))
-            .collect();
-        let review = Self::review_old(&sources, &Vec::from_iter(current), linter);
+        let sources = whole::joined(files, linter.config()).into_owned();
+        let current = whole::joined(current, linter.config());
+        let review = Self::review_old(&sources, &Vec::from_iter(&*current), linter);
         let mut entries = review.not_checked.iter();
         match entries.find(|entry| entry.cause == Cause::Input) {
             Some(entry) => Err(InvalidBaseline::OtherFile(plain(&entry.file).into_owned())),
