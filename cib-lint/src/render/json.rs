@@ -10,6 +10,7 @@ use std::io::{self, BufWriter, Write};
 use std::num::NonZero;
 
 use cib_model::text::Position;
+use cib_rules::Safety;
 use cib_rules::Subject;
 use fixed::JsonFixed;
 use serde::{Serialize, Serializer};
@@ -356,11 +357,18 @@ impl<'a> JsonReport<'a> {
             let file = review.report.files.get(allowed.file)?;
             Some(JsonAllowed {
                 reason: &allowed.reason,
-                finding: JsonFinding::new(
-                    &file.name,
-                    &allowed.finding,
-                    review.file_infos.get(allowed.file),
-                ),
+                finding: JsonFinding {
+                    // Only the fixes of open findings are tried.
+                    fix: allowed.finding.fix.as_ref().map(|fix| JsonFix {
+                        unverified: fix.safety != Safety::Manual,
+                        ..JsonFix::new(fix)
+                    }),
+                    ..JsonFinding::new(
+                        &file.name,
+                        &allowed.finding,
+                        review.file_infos.get(allowed.file),
+                    )
+                },
             })
         });
         let results = review.core_checks().into_iter();

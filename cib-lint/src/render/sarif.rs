@@ -307,7 +307,7 @@ impl<'a> SarifResult<'a> {
             locations: [location],
             related_locations: related.collect(),
             partial_fingerprints,
-            fixes: SarifFix::from_finding(file, finding),
+            fixes: SarifFix::from_entry(file, &problem.first),
             properties: help.map(|help| ResultProperties { help }),
         }
     }

@@ -4,7 +4,8 @@ use cib_rules::Safety;
 use serde::Serialize;
 
 use super::{ArtifactLocation, Message, Region, message};
-use crate::report::{FileReport, ReportedFinding};
+use crate::render::common::problems::Entry;
+use crate::report::FileReport;
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -39,10 +40,10 @@ struct FixProperties {
 }
 
 impl<'a> SarifFix<'a> {
-    /// Returns the fix of a finding if an editor may apply it: it contains no secret, and needs no manual decision.
-    pub(super) fn from_finding(file: &FileReport, finding: &'a ReportedFinding) -> Vec<Self> {
-        let fix = finding.fix.iter();
-        let fix = fix.filter(|fix| fix.safety != Safety::Manual);
+    /// Returns the fix of a finding if an editor may apply it: it was tried, contains no secret, and needs no manual decision.
+    pub(super) fn from_entry(file: &FileReport, entry: &Entry<'a>) -> Vec<Self> {
+        let fix = entry.finding.fix.iter();
+        let fix = fix.filter(|fix| fix.safety != Safety::Manual && !entry.is_fix_unverified);
         let fixes = fix.map(|fix| {
             let replacements = fix.shown_edits().map(|(place, text)| Replacement {
                 deleted_region: Region::new(place),

@@ -68,3 +68,37 @@ fn huge_clone_is_not_simulated_and_not_fixed() {
         "{ran:?}"
     );
 }
+
+#[test]
+fn fix_that_was_not_tried_is_marked_or_left_out() {
+    let cib = |instances: usize| {
+        format!(
+            r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/>
+<nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes><resources>
+<primitive id="sbd" class="stonith" type="fence_xvm"/>
+<primitive id="ip" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="p">
+<nvpair id="i" name="ip" value="192.0.2.1"/><nvpair id="n" name="cidr_netmsk" value="24"/></instance_attributes></primitive>
+<clone id="jobs"><meta_attributes id="m"><nvpair id="max" name="clone-max" value="{instances}"/></meta_attributes>
+<primitive id="job" class="ocf" provider="heartbeat" type="Dummy"/></clone></resources><constraints/></configuration><status/></cib>"#
+        )
+    };
+    let sandbox = Sandbox::new(&[]);
+    let report = |format: &str| -> Value {
+        let arguments = ["--select=parameter-unknown", "--format", format, "cib.xml"];
+        serde_json::from_str(&sandbox.run(&arguments).stdout).unwrap()
+    };
+    let sarif_fixes = || report("sarif")["runs"][0]["results"][0]["fixes"].take();
+
+    sandbox.write("cib.xml", cib(1_000_000));
+    assert_eq!(report("json")["findings"][0]["fix"]["unverified"], true);
+    assert!(sarif_fixes().is_null());
+
+    sandbox.write("cib.xml", cib(2));
+    assert!(report("json")["findings"][0]["fix"]["unverified"].is_null());
+    assert!(sarif_fixes().is_array());
+
+    let allow =
+        "[[allow]]\nrule = 'parameter-unknown'\nsubject = 'ip'\nreason = 'our agent has it'\n";
+    sandbox.write("cib-lint.toml", allow);
+    assert_eq!(report("json")["allowed"][0]["fix"]["unverified"], true);
+}
