@@ -55,7 +55,7 @@ impl Default for ReviewOptions {
 
 /// A configuration, and the result of its review. Show its [`warnings`](Self::warnings), and apply what [`emit`](Self::emit) returns.
 ///
-/// It serializes without the configuration, which can have secrets.
+/// Serde and `Debug` leave out the configuration, which can have secrets.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
 #[non_exhaustive]
 pub struct Reviewed {

@@ -30,14 +30,15 @@ use crate::text::sanitize::plain;
 
 /// The result of fixing a text.
 ///
-/// It serializes without the text, which can have secrets.
+/// Serde and `Debug` leave out the text, which can have secrets.
 #[derive(Debug, Clone, serde::Serialize)]
 #[non_exhaustive]
 pub struct Fixed {
     /// The fixed text, under the original name. Only the spans that the fixes name have changed.
     #[serde(skip)]
     pub source: SourceFile,
-    /// The findings that remain in the fixed text. A fix that no safety would apply is [`Safety::Manual`] here.
+    /// The findings that remain in the fixed text. A fix that was rejected is [`Safety::Manual`] here. Those below the
+    /// requested safety were not tried: to offer them, [review](Linter::review) the fixed text.
     pub report: Report,
     /// The applied fixes, in order of application.
     pub applied: Vec<Attempt>,

@@ -5,16 +5,12 @@
 use cib_model::Parsed;
 use cib_model::cib::Attr;
 use cib_model::internal::{Element, ElementPair};
-use cib_model::secrets::has_secret;
 use serde::Serialize;
 
 use crate::diagnostic::message::{Kind, Message};
 use crate::diagnostic::safety::Safety;
 use crate::generate::output::Generated;
 use crate::plan::{Device, Level, Parameter};
-
-/// The placeholder for a redacted secret.
-const REDACTED: &str = "****";
 
 /// Renders the plan, its changes and its notes as JSON.
 pub(super) fn render_report(
@@ -182,16 +178,9 @@ impl<'a> JsonLevel<'a> {
 
 impl<'a> JsonPair<'a> {
     fn new(parameter: &'a Parameter) -> Self {
-        let value = parameter.value.as_deref();
         Self {
             name: &parameter.name,
-            value: value.map(|value| {
-                if has_secret(&parameter.name, value) {
-                    REDACTED
-                } else {
-                    value
-                }
-            }),
+            value: parameter.redacted_value(),
         }
     }
 }

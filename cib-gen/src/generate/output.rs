@@ -1,11 +1,13 @@
 //! The result of generating a configuration.
 
+use std::fmt;
+
 use cib_model::text::Edit;
 
 use crate::plan::Plan;
 
 /// A generated configuration, with its plan and edits.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub struct Generated {
     /// The whole configuration. It is safe for `cibadmin --replace --xml-pipe` only if it was reviewed for that format, or comes from
     /// `generate` without [`Note::ActionPending`](crate::diagnostic::note::Note::ActionPending).
@@ -17,4 +19,13 @@ pub struct Generated {
     pub edits: Vec<Edit>,
     /// The plan that the configuration implements.
     pub plan: Plan,
+}
+
+/// Leaves out the texts, which can contain passwords.
+impl fmt::Debug for Generated {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Generated")
+            .field("plan", &self.plan)
+            .finish_non_exhaustive()
+    }
 }

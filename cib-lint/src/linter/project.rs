@@ -1,5 +1,7 @@
 //! Loads a cluster from its files and settings. Every report starts here.
 
+use std::fmt;
+
 use cib_model::input::{Companions, FileKind, HostFiles, Translation};
 use cib_model::internal::{CrmContext, Play, translate_in_context, without_surrounding_text};
 use cib_model::secrets::Secrets;
@@ -12,7 +14,6 @@ use crate::report::not_checked::{Cause, NotChecked, lines, syntax, unjudged};
 use crate::text::sanitize::plain;
 
 /// A cluster with its related files, interpreted as a [`Config`] specifies. See [`Project::load`].
-#[derive(Debug)]
 #[non_exhaustive]
 pub struct Project<'p> {
     /// The cluster, for the configured Pacemaker release and agents.
@@ -31,6 +32,16 @@ pub struct Project<'p> {
     pub source: &'p SourceFile,
     /// The translation of `source`, unless it is XML.
     pub translation: Option<&'p Translation>,
+}
+
+/// Leaves out the configuration, which can contain passwords.
+impl fmt::Debug for Project<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Project")
+            .field("source", self.source)
+            .field("unread", &self.unread)
+            .finish_non_exhaustive()
+    }
 }
 
 /// The reason why a set of files is not exactly one readable cluster.

@@ -1,5 +1,7 @@
 //! Fixes in a report, with resolved positions and a check for secrets.
 
+use std::fmt;
+
 use cib_model::secrets::{Secrets, masked_text};
 use cib_model::text::{Edit, apply_edits};
 use cib_model::{SourceFile, Span};
@@ -8,7 +10,7 @@ use cib_rules::{Fix, Safety};
 use super::Location;
 
 /// A fix for a finding.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub struct ReportedFix {
     /// A short description of the fix.
     pub title: String,
@@ -20,6 +22,18 @@ pub struct ReportedFix {
     pub places: Vec<Location>,
     /// Whether an edit writes a secret, so that no report may show the edits.
     pub has_secret: bool,
+}
+
+/// Leaves out edits that contain a secret.
+impl fmt::Debug for ReportedFix {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("ReportedFix")
+            .field("title", &self.title)
+            .field("safety", &self.safety)
+            .field("edits", &Vec::from_iter(self.shown_edits()))
+            .field("has_secret", &self.has_secret)
+            .finish_non_exhaustive()
+    }
 }
 
 impl ReportedFix {

@@ -6,6 +6,7 @@
 )]
 
 mod crm;
+mod debug;
 mod marked;
 mod outputs;
 mod pcs;

@@ -1,7 +1,7 @@
 //! Source files, and the conversion between byte offsets and lines and columns.
 
 use std::any::Any;
-use std::fmt::Debug;
+use std::fmt::{self, Debug};
 use std::ops::Range;
 use std::panic::RefUnwindSafe;
 use std::sync::{Arc, OnceLock};
@@ -11,7 +11,7 @@ use crate::text::encoding::Encoding;
 use crate::text::span::Span;
 
 /// The text of an input file, with the name that is shown in findings.
-#[derive(Debug, Clone)]
+#[derive(Clone)]
 pub struct SourceFile {
     name: String,
     text: String,
@@ -30,6 +30,16 @@ pub struct SourceFile {
     pub(crate) is_translated: OnceLock<bool>,
     /// Set if the text is joined from several files.
     pub(crate) play: Option<Arc<dyn JoinedFiles>>,
+}
+
+/// Leaves out the text, which can contain passwords.
+impl Debug for SourceFile {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("SourceFile")
+            .field("name", &self.name)
+            .field("bytes", &self.text.len())
+            .finish_non_exhaustive()
+    }
 }
 
 /// Stands for the `Play` of the readers, which are a higher layer and an optional feature.

@@ -1,7 +1,10 @@
 //! A planned device parameter, and the comparison of equivalent values.
 
+use std::fmt;
+
 use cib_model::Version;
 use cib_model::cluster::{base_delay, host_domain_entries, host_list_entries, host_map_entries};
+use cib_model::secrets::has_secret;
 use cib_model::value::{Duration, Scalar as _};
 
 /// The fixed fencing delay (Pacemaker 1.1.18 and later). Unlike `pcmk_delay_max`, it determines which node survives.
@@ -19,7 +22,7 @@ pub(in crate::plan) const HOST_MAP: &str = "pcmk_host_map";
 pub(in crate::plan) const SSH_OPTIONS: &str = "ssh_options";
 
 /// A device parameter that cib-gen manages.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub struct Parameter {
     /// The parameter's name.
     pub name: String,
@@ -27,7 +30,26 @@ pub struct Parameter {
     pub value: Option<String>,
 }
 
+impl fmt::Debug for Parameter {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Parameter")
+            .field("name", &self.name)
+            .field("value", &self.redacted_value())
+            .finish()
+    }
+}
+
 impl Parameter {
+    /// Returns the value, or `****` if it has a secret.
+    pub(crate) fn redacted_value(&self) -> Option<&str> {
+        let value = self.value.as_deref()?;
+        Some(if has_secret(&self.name, value) {
+            "****"
+        } else {
+            value
+        })
+    }
+
     pub(in crate::plan) fn new(name: &str, value: impl Into<String>) -> Self {
         Self {
             name: name.to_owned(),
