@@ -132,6 +132,8 @@ pub fn defects(agent: &str, parameters: &[(&str, &str)]) -> Vec<Defect> {
 }
 
 /// Checks the host, port, password and parameters of a libvirt URI.
+///
+/// To check the driver, the transport and the path too, call `Hypervisor::check` of the crate `cib-gen`.
 pub fn uri_defects(uri: &LibvirtUri<'_>) -> Vec<Defect> {
     let defects = uri::check(uri).into_iter();
     defects.map(|defect| defect.naming("the URI")).collect()

@@ -178,7 +178,7 @@ impl<'a> LibvirtUri<'a> {
     /// Parses a URI into its components.
     ///
     /// Only the syntax is checked. Use [`LibvirtUri::known_driver`] and [`LibvirtUri::transport`] to check that libvirt
-    /// supports the driver and the transport.
+    /// supports the driver and the transport. `Hypervisor::check` of the crate `cib-gen` checks a URI completely.
     ///
     /// # Errors
     ///
