@@ -215,3 +215,33 @@ fn quorum_command_without_setup_breaks_no_node() {
     let output = lint("a.sh", script).1;
     assert!(output.contains("fencing       not checked"), "{output}");
 }
+
+#[test]
+fn ansible_continues_a_free_form_line_despite_spaces() {
+    let script = "    pcs resource create vip IPaddr2 \\  \n    ip=192.0.2.300\n";
+    for module in ["shell", "ansible.builtin.shell", "raw", "command"] {
+        let (_, output) = lint("a.yml", &format!("- {module}: |\n{script}"));
+        assert!(
+            !output.contains("line-unreadable") && output.contains("`192.0.2.300`"),
+            "{module}: {output}"
+        );
+    }
+}
+
+#[test]
+fn space_after_backslash_is_reported_if_the_shell_gets_it() {
+    let create = "pcs resource create vip IPaddr2";
+    let ip = "ip=192.0.2.1";
+    for task in [
+        format!("- shell:\n    cmd: |\n      {create} \\ \n      {ip}\n"),
+        format!("- shell: |\n    {create}\\ \n    {ip}\n"),
+        format!("- shell: |\n    sh -c '{create} \\ \n    {ip}'\n"),
+        format!("- shell: '{{{{ item }}}}'\n  loop:\n    - |\n      {create} \\ \n      {ip}\n"),
+        format!(
+            "- shell: '{{{{ call }}}}'\n  vars:\n    call: |\n      {create} \\ \n      {ip}\n"
+        ),
+    ] {
+        let (_, output) = lint("a.yml", &task);
+        assert!(output.contains("a space follows"), "{task}: {output}");
+    }
+}

@@ -37,6 +37,8 @@ const MODULE_PARAMETERS: [&str; 5] = ["creates=", "removes=", "chdir=", "executa
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Usage {
     Shell,
+    /// A script directly after the name of a module, as in `shell: ...`. Ansible splits and joins it before the shell runs.
+    FreeForm,
     /// The module `command`, which uses no shell: a line break only separates words, and a `;` ends no list of nodes.
     Command,
     Other,
@@ -135,6 +137,9 @@ impl<'y> Walker<'y> {
             {
                 return false;
             }
+            if usage == Usage::FreeForm {
+                return self.push(&trim_after_backslashes(text), Usage::Shell, repeated);
+            }
             return self.push(text, usage, repeated);
         }
         let Value::List(items) = &node.value else {
@@ -193,6 +198,11 @@ impl<'y> Walker<'y> {
             let usage = match key.rsplit('.').next().unwrap_or_default() {
                 "command" | "argv" => Usage::Command,
                 "cmd" | "name" | "names" if outer != Usage::Other => outer,
+                "shell" | "raw" | "action" | "local_action"
+                    if outer == Usage::Other && value.literal().is_some() =>
+                {
+                    Usage::FreeForm
+                }
                 "shell" | "cmd" | "raw" | "script" | "run" | "runcmd" | "action"
                 | "local_action" => Usage::Shell,
                 _ if key.starts_with("cmd.") => Usage::Shell,
@@ -252,6 +262,44 @@ impl<'y> Walker<'y> {
         }
         is_used
     }
+}
+
+/// Removes the spaces after a backslash that is the last word of its line, outside quotes. Ansible continues such a line
+/// (`split_args` in `parsing/splitter.py`).
+fn trim_after_backslashes(script: &SpannedText) -> SpannedText {
+    let mut trimmed = SpannedText::default();
+    let mut quote = None;
+    let (mut copied, mut start) = (0, 0);
+    for line in script.text().split('\n') {
+        let mut previous = ' ';
+        for c in line.chars() {
+            match quote {
+                _ if previous == '\\' => {}
+                None if matches!(c, '"' | '\'') => quote = Some(c),
+                Some(open) if open == c => quote = None,
+                _ => {}
+            }
+            previous = c;
+        }
+
+        let words = line.trim_end_matches(' ');
+        let spaces = start + words.len()..start + line.len();
+        start = spaces.end + 1;
+        if quote.is_some() || spaces.is_empty() || words.rsplit(' ').next() != Some("\\") {
+            continue;
+        }
+        // Ansible fills in the variables later, so their values keep the spaces.
+        let is_written = script
+            .slice(spaces.clone())
+            .parts()
+            .all(|part| part.is_verbatim);
+        if is_written {
+            trimmed.push(&script.slice(copied..spaces.start));
+            copied = spaces.end;
+        }
+    }
+    trimmed.push(&script.slice(copied..script.text().len()));
+    trimmed
 }
 
 /// Returns the id of a Salt state if that is its command.
