@@ -106,7 +106,8 @@ pub use crate::readers::translation::{
     generated::{GeneratedFiles, generated_files},
     has_guessed_lines,
     literals::{is_editable, literal_edit},
-    mistakes, operations, sets_up_cluster, translate_in_context, unfollowed, unsupported_commands,
+    mistakes, omitted_changes, operations, sets_up_cluster, translate_in_context, unfollowed,
+    unsupported_commands,
 };
 #[cfg(feature = "readers")]
 pub use crate::readers::{

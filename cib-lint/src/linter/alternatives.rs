@@ -1,9 +1,13 @@
 //! Lints texts that are not one configuration: guides with several examples, and scripts and templates with branches.
 
+use std::collections::BTreeSet;
+
 use cib_model::SourceFile;
 use cib_model::input::{FileId, Translation};
-use cib_model::internal::is_description;
-use cib_rules::internal::traits;
+use cib_model::internal::{is_description, omitted_changes};
+use cib_model::text::truncated_list;
+use cib_rules::Severity;
+use cib_rules::internal::{Classification, CoreCheck, ids, traits};
 use foldhash::HashSet;
 
 use super::diagnostic::Diagnostic;
@@ -11,19 +15,25 @@ use super::related::RelatedFiles;
 use super::run_options::RunOptions;
 use super::survey::CibInfo;
 use super::{Diagnostics, Linter};
+use crate::report::core_outcome::Status;
+use crate::report::core_reason::Reason;
+use crate::report::not_checked::plays;
 use crate::report::suggestion::Document;
 
 impl Linter {
     /// Adds the findings of the alternatives in a text, except those that repeat the location or message of another.
     pub(super) fn add_alternative_findings(
         &self,
+        source: &SourceFile,
         translation: &Translation,
         found: &mut Diagnostics,
         options: RunOptions,
+        info: &mut CibInfo,
     ) {
         let mut spans = HashSet::default();
         let mut messages = HashSet::default();
         let mut known = 0;
+        let mut open_tasks = Vec::new();
         let related = RelatedFiles::of_alternatives(translation);
 
         for (index, alternative) in translation.alternatives().iter().enumerate() {
@@ -54,7 +64,52 @@ impl Linter {
                 !spans.contains(&(record.rule.id, finding.primary.span))
                     && !messages.contains(&(record.rule.id, finding.message.clone()))
             });
-            found.extend(new);
+            let mut lowered = Vec::new();
+            for mut diagnostic in new {
+                let tasks = omitted_changes(alternative, &diagnostic.finding.subject.id);
+                if !tasks.is_empty() {
+                    // The next alternative has the same message without the assumption.
+                    lowered.push((diagnostic.rule().id, diagnostic.finding.message.clone()));
+                    leave_checks_open(&diagnostic, info);
+                    lower(&mut diagnostic, &plays::places(source, &tasks));
+                    open_tasks.extend(tasks);
+                }
+                found.push(diagnostic);
+            }
+            messages.extend(lowered);
+        }
+        info.unjudged
+            .extend(plays::run_time_entry(source, &open_tasks));
+    }
+}
+
+/// Turns a finding into an info, because the task at one of these places may undo its cause.
+fn lower(Diagnostic { finding, record }: &mut Diagnostic, places: &BTreeSet<String>) {
+    const MAX_PLACES: usize = 3;
+    let list = truncated_list(places.iter().cloned(), MAX_PLACES);
+    let assumption = if places.len() == 1 {
+        format!("the task at {list} does not run")
+    } else {
+        format!("the tasks at {list} do not run")
+    };
+    finding.message = format!("{} (if {assumption})", finding.message);
+    finding.severity = Some(Severity::Info);
+    record.severity = Severity::Info;
+    record.classification = Classification::NOT_CORE;
+    record.node_harm = None;
+}
+
+/// Takes the pass from each core check that a finding would decide.
+fn leave_checks_open(found: &Diagnostic, info: &mut CibInfo) {
+    let outcomes = info.core.iter_mut().flat_map(|outcomes| &mut outcomes.0);
+    for (check, outcome) in CoreCheck::ALL.into_iter().zip(outcomes) {
+        // No node is fenced in maintenance mode.
+        let is_concerned = found.record.classification.concerns(check)
+            || (check == CoreCheck::Fencing && found.rule().id == ids::MAINTENANCE_MODE_LEFT_ON);
+        let seems_sound = matches!(outcome.status, Status::Passed | Status::NotApplicable)
+            || outcome.lacks_only_votes();
+        if is_concerned && seems_sound {
+            *outcome = Reason::TaskMayNotRun.into();
         }
     }
 }

@@ -83,7 +83,7 @@ impl Linter {
             related,
             options,
         );
-        self.add_alternative_findings(translation, &mut of_rules, options);
+        self.add_alternative_findings(source, translation, &mut of_rules, options, info);
         keep_what_the_text_shows(&mut of_rules, source, translation);
 
         related.locate_nodes(of_rules.iter_mut().map(|found| &mut found.finding));

@@ -85,6 +85,8 @@ pub(crate) enum Reason {
         have_devices: bool,
     },
     TooLarge,
+    /// A task undoes a harmful value, but only on a condition about its host or a registered result.
+    TaskMayNotRun,
     RuleGaveUp {
         reason: String,
         help: &'static str,
@@ -192,6 +194,7 @@ impl Reason {
             }
             Self::UnlistedNodes { .. } => &format!("{NO_NODES} (assumed: {nodes})"),
             Self::TooLarge => "there are too many devices for each node",
+            Self::TaskMayNotRun => "a task that undoes a setting may not run",
             Self::RuleGaveUp { reason, .. } => reason,
             Self::Disputed => &format!("fencing may fail for {nodes}"),
             Self::EnabledUnknown => "a rule or variable decides `stonith-enabled`",
@@ -264,6 +267,7 @@ impl Reason {
             | Self::UnlistedNodes { .. }
             | Self::EnabledUnknown
             | Self::CommandMayNotRun
+            | Self::TaskMayNotRun
             | Self::TargetsHidden(_)
             | Self::ActionWithoutQuorumUnknown
             | Self::ValuesHidden(_)

@@ -85,6 +85,8 @@ pub(crate) enum Topic {
     Operations,
     UnfollowedTasks,
     IdleTasks,
+    /// The tasks that undo a value on a condition about the host or a registered result.
+    RunTimeTasks,
     /// The variables of conditions that no file sets.
     Switches,
     Variables,

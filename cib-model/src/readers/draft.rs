@@ -12,6 +12,7 @@ pub(super) use element::Element;
 pub(super) use repairs::{Repair, Repairs};
 pub(super) use spanned_text::SpannedText;
 
+use super::document::RunTimeChange;
 use crate::cib::gap::Gap;
 use crate::text::{Span, SyntaxError};
 use corosync::CorosyncSetup;
@@ -42,6 +43,8 @@ pub(crate) struct Draft {
     /// The settings of corosync that the text makes or shows.
     pub(in crate::readers) corosync: Option<CorosyncSetup>,
     pub(crate) kind: DraftKind,
+    /// The changes that this configuration assumes not to run, although no variable prevents them.
+    pub(crate) omitted_changes: Vec<RunTimeChange>,
 }
 
 /// The relation of a configuration to the cluster that its text describes.
@@ -86,6 +89,7 @@ impl Draft {
             mistakes: Vec::new(),
             corosync: None,
             kind: DraftKind::Possible,
+            omitted_changes: Vec::new(),
         }
     }
 

@@ -77,6 +77,7 @@ pub struct Translation {
     has_setup: bool,
     implied_release: Option<Version>,
     kind: DraftKind,
+    omitted_changes: Vec<document::RunTimeChange>,
     mistakes: Vec<(Mistake, SyntaxError)>,
     generated: Option<Box<GeneratedFiles>>,
     role: Option<Box<role::RoleVariables>>,
@@ -224,6 +225,7 @@ impl Translation {
             damage: draft.damage,
             has_guessed_lines: draft.has_guessed_lines,
             kind: draft.kind,
+            omitted_changes: draft.omitted_changes,
             mistakes: draft.mistakes,
             generated: generated.map(Box::new),
             ..Self::written(original, language, &draft.configuration)
@@ -253,6 +255,7 @@ impl Translation {
             has_setup: false,
             implied_release: None,
             kind: DraftKind::Possible,
+            omitted_changes: Vec::new(),
             mistakes: Vec::new(),
             generated: None,
             role: None,
@@ -413,6 +416,17 @@ pub fn unsupported_commands(
 /// Returns the spans of the calls that act on the running cluster, and are not part of the configuration.
 pub fn operations(translation: &Translation) -> &[Span] {
     &translation.operations
+}
+
+/// Returns the spans of the commands that an alternative assumes not to run, although only the host or a registered result
+/// can prevent them. If some of them mention the id or option `name`, it returns only those.
+pub fn omitted_changes(alternative: &Translation, name: &str) -> Vec<Span> {
+    let mut changes: Vec<_> = alternative.omitted_changes.iter().collect();
+    let has_name = |change: &&document::RunTimeChange| change.names.iter().any(|own| own == name);
+    if changes.iter().any(has_name) {
+        changes.retain(has_name);
+    }
+    changes.iter().map(|change| change.span).collect()
 }
 
 /// Returns whether a script or guide runs `pcs cluster setup`.

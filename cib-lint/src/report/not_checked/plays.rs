@@ -51,7 +51,7 @@ pub(crate) fn entries(
             "the effect on the running cluster of",
         ),
     ] {
-        entries.extend(task_entry(source, play, tasks, topic, lead));
+        entries.extend(task_entry(source, tasks, topic, lead));
     }
     entries
 }
@@ -109,22 +109,28 @@ fn sources(doubts: &[&Doubt]) -> String {
     truncated_list(items, MAX_NAMES)
 }
 
-fn task_entry(
-    source: &SourceFile,
-    play: &Play,
-    tasks: &[Span],
-    topic: Topic,
-    lead: &str,
-) -> Option<NotChecked> {
+/// Returns the entry for the tasks that undo a value on a condition about the host or a registered result.
+pub(crate) fn run_time_entry(source: &SourceFile, tasks: &[Span]) -> Option<NotChecked> {
+    let lead = "the conditions of the tasks that undo a setting:";
+    task_entry(source, tasks, Topic::RunTimeTasks, lead)
+}
+
+/// Returns the file and line of each task, such as `site.yml:12`.
+pub(crate) fn places(source: &SourceFile, tasks: &[Span]) -> BTreeSet<String> {
     let mut places = BTreeSet::new();
     for task in tasks {
-        let (name, file) = play.file_at(task.start());
-        places.insert(format!(
-            "{name}:{}",
-            source.position(task.start()).line - source.position(file.start()).line + 1
-        ));
+        let (name, start) = match Play::of(source).map(|play| play.file_at(task.start())) {
+            Some((name, file)) => (name.as_str(), file.start()),
+            None => (source.name(), 0),
+        };
+        let line = source.position(task.start()).line - source.position(start).line + 1;
+        places.insert(format!("{name}:{line}"));
     }
+    places
+}
 
+fn task_entry(source: &SourceFile, tasks: &[Span], topic: Topic, lead: &str) -> Option<NotChecked> {
+    let places = places(source, tasks);
     (!tasks.is_empty()).then(|| {
         NotChecked::new(
             Cause::Excerpt,

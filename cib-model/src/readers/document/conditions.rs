@@ -10,6 +10,7 @@ use crate::readers::corosync_setup::Runs;
 use crate::readers::draft::SpannedText;
 use crate::readers::draft::values::is_listed;
 use crate::readers::shell::Jump;
+use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
 
 /// The subcommands that change or remove what exists.
@@ -27,6 +28,12 @@ pub(in crate::readers) enum Condition {
     NoJump(Jump),
     /// An expression or host, which means the same wherever it is written.
     Named(String),
+    /// An expression about the host or a registered result, which only a run of the playbook decides.
+    RunTime {
+        code: String,
+        /// The other conditions of the tasks that register those results.
+        needs: Vec<Self>,
+    },
     /// The play is for these hosts.
     Hosts(String),
     /// Someone runs the text at this offset, which is only printed or saved.
@@ -42,12 +49,32 @@ impl Condition {
     pub(super) fn is_constant(&self) -> bool {
         match self {
             Self::Hosts(_) => true,
-            Self::Named(code) => {
+            Self::Named(code) | Self::RunTime { code, .. } => {
                 code.starts_with("ansible_") || code.starts_with("inventory_hostname")
             }
             _ => false,
         }
     }
+
+    /// Returns whether only the host or the result of a task can make the condition false, if those `given` are true.
+    fn is_left_to_run_time(&self, given: &[Self]) -> bool {
+        given.contains(self) || matches!(self, Self::RunTime { needs, .. } if implies(given, needs))
+    }
+}
+
+/// The parts that take effect if some changes do not run.
+pub(in crate::readers) struct Remainder<'c> {
+    pub(in crate::readers) parts: Vec<&'c Part>,
+    /// The omitted changes that depend only on the host or on a registered result.
+    pub(in crate::readers) run_time_changes: Vec<RunTimeChange>,
+}
+
+/// A change that depends only on the host or on a registered result.
+#[derive(Debug, Clone)]
+pub(crate) struct RunTimeChange {
+    pub(in crate::readers) span: Span,
+    /// The words that can be ids or the names of options.
+    pub(in crate::readers) names: Vec<String>,
 }
 
 impl Contents {
@@ -181,7 +208,10 @@ impl Contents {
     }
 
     /// Returns, for each branch with a value that need not be replaced, the parts without the uncertain replacements.
-    pub(in crate::readers) fn without_uncertain_changes(&self) -> impl Iterator<Item = Vec<&Part>> {
+    /// See [`Self::remainders`].
+    pub(in crate::readers) fn without_uncertain_changes(
+        &self,
+    ) -> impl Iterator<Item = Vec<Remainder<'_>>> {
         let parts = move || self.parts.iter().zip(&self.conditions);
         let mut branches: Vec<&[Condition]> = Vec::new();
         let mut listed = HashSet::default();
@@ -204,10 +234,38 @@ impl Contents {
             }
         }
 
-        branches.into_iter().map(move |branch| {
-            let kept = parts().filter(|(part, own)| implies(branch, own) || !part.replaces());
-            kept.map(|(part, _)| part).collect()
-        })
+        branches.into_iter().map(|branch| self.remainders(branch))
+    }
+
+    /// Returns the parts without the replacements that need not run in a branch. If some of these depend only on the host
+    /// or on a registered result, a first remainder keeps them, and a second one does not.
+    fn remainders(&self, branch: &[Condition]) -> Vec<Remainder<'_>> {
+        let (mut certain, mut possible) = (Vec::new(), Vec::new());
+        let mut run_time_changes = Vec::new();
+        for (part, own) in self.parts.iter().zip(&self.conditions) {
+            if implies(branch, own) || !part.replaces() {
+                certain.push(part);
+                possible.push(part);
+            } else if own.iter().all(|it| it.is_left_to_run_time(branch)) {
+                possible.push(part);
+                run_time_changes.push(RunTimeChange {
+                    span: part.span(),
+                    names: part.names().into_iter().map(str::to_owned).collect(),
+                });
+            }
+        }
+
+        let mut remainders = vec![Remainder {
+            parts: possible,
+            run_time_changes: Vec::new(),
+        }];
+        if !run_time_changes.is_empty() {
+            remainders.push(Remainder {
+                parts: certain,
+                run_time_changes,
+            });
+        }
+        remainders
     }
 }
 

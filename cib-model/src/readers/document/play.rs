@@ -5,7 +5,7 @@
 //! Nothing is executed, and no file is opened here.
 
 mod cluster_tasks;
-mod conditions;
+pub(super) mod conditions;
 pub(crate) mod discovery;
 pub(crate) mod doubt;
 mod expressions;

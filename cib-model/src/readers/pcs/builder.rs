@@ -187,6 +187,7 @@ impl DraftBuilder {
             mistakes: Vec::new(),
             corosync: self.corosync.sets_quorum().then_some(self.corosync),
             kind: self.kind,
+            omitted_changes: Vec::new(),
         }
     }
 }

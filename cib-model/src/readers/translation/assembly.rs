@@ -71,6 +71,9 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
         notes.take_notes(draft);
     }
 
+    // Of equal findings, the first is reported, which should be the one that assumes least.
+    drafts.stable_sort_by_key(|(_, draft)| !draft.omitted_changes.is_empty());
+
     let implied_release = (has_setup && needs_old_pcs).then_some(LAST_WITH_PCS_0_9);
     let mut known = HashSet::default();
     let mut translations = drafts
@@ -284,20 +287,24 @@ fn read_earlier_values(contents: &Contents, notes: &mut Draft) -> Vec<(Language,
             .then_some(Gap::FenceDevices),
     );
 
-    for (count, parts) in contents.without_uncertain_changes().enumerate() {
+    for (count, remainders) in contents.without_uncertain_changes().enumerate() {
         if count == MAX_CONFIGURATIONS {
             notes.unread.push(limit_error());
             break;
         }
 
-        for (language, draft) in read_parts(parts, contents, &mut Repairs::default()) {
-            // The first reading has all diagnostics.
-            let bare = Draft {
-                configuration: draft.configuration,
-                gaps: gaps.clone(),
-                ..Draft::empty()
-            };
-            drafts.push((language, bare));
+        for remainder in remainders {
+            for (language, draft) in read_parts(remainder.parts, contents, &mut Repairs::default())
+            {
+                // The first reading has all diagnostics.
+                let bare = Draft {
+                    configuration: draft.configuration,
+                    gaps: gaps.clone(),
+                    omitted_changes: remainder.run_time_changes.clone(),
+                    ..Draft::empty()
+                };
+                drafts.push((language, bare));
+            }
         }
     }
     drafts

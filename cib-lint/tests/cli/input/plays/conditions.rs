@@ -191,3 +191,92 @@ fn unrelated_switch_hides_no_missing_fencing() {
         );
     }
 }
+
+/// Lints a playbook that sets up a cluster, registers `state`, and then has these tasks from line 8 on.
+fn lint_after_setup(tasks: &str) -> RunResult {
+    let text = format!(
+        "- hosts: db\n  tasks:\n    - shell: {SETUP}\n    - shell: {DEVICE}\n    - shell: {SERVICE}
+    - shell: pcs property config\n      register: state\n    {}\n",
+        tasks.replace('\n', "\n    ")
+    );
+    Sandbox::new(&[("site.yml", text.as_bytes())]).run(&["--format", "json", "site.yml"])
+}
+
+/// Returns the severity and message of a rule's finding, and the status of the fencing check.
+fn verdict(ran: &RunResult, rule: &str) -> [String; 3] {
+    let report: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
+    let mut findings = report["findings"].as_array().unwrap().iter();
+    let finding = findings.find(|finding| finding["rule"] == rule).unwrap();
+    let fencing = &report["core_checks"][0];
+    [
+        &finding["severity"],
+        &finding["message"],
+        &fencing["result"],
+    ]
+    .map(|value| value.as_str().unwrap().to_owned())
+}
+
+#[test]
+fn undo_that_the_run_decides_gives_an_info() {
+    let pause = "pcs property set maintenance-mode=true";
+    let resume = "pcs property set maintenance-mode=false";
+    for (set, undo, rule) in [
+        (DISABLE, ENABLE, "fencing-disabled"),
+        (pause, resume, "maintenance-mode-left-on"),
+    ] {
+        for condition in [
+            "\"'true' in state.stdout\"",
+            "(state.stdout | trim) != ''",
+            "state is changed or force",
+            "inventory_hostname == first",
+            "[ansible_os_family == 'RedHat', state.rc == 0]",
+        ] {
+            // The last task is uncertain too, but undoes something else.
+            let ran = lint_after_setup(&format!(
+                "- shell: {set}\n- shell: {undo}\n  when: {condition}
+- shell: pcs property set batch-limit=5\n  when: state.rc == 0"
+            ));
+            let [severity, message, fencing] = verdict(&ran, rule);
+            assert_eq!(
+                (ran.code, &*severity, &*fencing),
+                (0, "info", "not-checked"),
+                "{ran:?}"
+            );
+            assert!(
+                message.ends_with("(if the task at site.yml:9 does not run)"),
+                "{message}"
+            );
+        }
+    }
+}
+
+#[test]
+fn undo_that_a_variable_decides_keeps_the_finding() {
+    let undo =
+        |condition: &str| format!("- shell: {DISABLE}\n- shell: {ENABLE}\n  when: {condition}");
+    let behind_switch =
+        "- command: date\n  register: today\n  when: enable_fencing | default(false)";
+    for tasks in [
+        undo("enable_fencing | default(false)"),
+        undo("enable_fencing"),
+        undo("state.rc == 0 and enable_fencing"),
+        undo("not (state.failed or lab)"),
+        undo("hostvars[inventory_hostname].enable_fencing"),
+        undo("options.state == 'state'"),
+        format!("{behind_switch}\n{}", undo("today is changed")),
+        // These tasks undo something else, or set the harmful value.
+        format!(
+            "{}\n- shell: pcs property set batch-limit=5\n  when: state.rc == 0",
+            undo("enable_fencing")
+        ),
+        format!("- shell: {ENABLE}\n- shell: {DISABLE}\n  when: state.rc == 0"),
+    ] {
+        let ran = lint_after_setup(&tasks);
+        let [severity, _, fencing] = verdict(&ran, "fencing-disabled");
+        assert_eq!(
+            (ran.code, &*severity, &*fencing),
+            (1, "error", "failed"),
+            "{tasks}"
+        );
+    }
+}

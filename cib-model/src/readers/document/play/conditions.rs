@@ -143,6 +143,43 @@ impl Expressions {
     }
 }
 
+/// Returns whether a condition can be true because of a test for which `is_deciding` holds, whatever the other tests give.
+///
+/// If that is the test `a`, this applies to `a or b`, but not to `a and b`.
+pub(in crate::readers::document) fn is_decided_by(
+    code: &str,
+    is_deciding: &impl Fn(&str) -> bool,
+) -> bool {
+    can_become(true, only_expression(code).unwrap_or(code), is_deciding, 0)
+}
+
+fn can_become(value: bool, code: &str, is_deciding: &impl Fn(&str) -> bool, depth: usize) -> bool {
+    const MAX_DEPTH: usize = 16;
+    if depth == MAX_DEPTH {
+        return false;
+    }
+
+    let inner = |value, code| can_become(value, code, is_deciding, depth + 1);
+    for (operator, decisive) in [("or", true), ("and", false)] {
+        if let parts @ [_, _, ..] = &operands(code, operator)[..] {
+            return if value == decisive {
+                parts.iter().any(|part| inner(value, part))
+            } else {
+                parts.iter().all(|part| inner(value, part))
+            };
+        }
+    }
+
+    let code = code.trim();
+    if let ["", rest] = operands(code, "not")[..] {
+        return inner(!value, rest);
+    }
+    if code.starts_with('(') && outline(code).trim() == ")" {
+        return inner(value, &code[1..code.len() - 1]);
+    }
+    is_deciding(code)
+}
+
 /// Splits code at an operator if that is applied last. For `and`, `a and (b or c)` has two parts, and `a and b or c` one.
 fn operands<'c>(code: &'c str, operator: &str) -> Vec<&'c str> {
     let mut parts = Vec::new();
