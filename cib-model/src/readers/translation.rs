@@ -404,10 +404,20 @@ pub fn unsupported_commands(
     let calls = translation.call_texts.iter();
     let created: BTreeSet<_> = calls.clone().filter_map(CallText::created_device).collect();
     let is_device = |id: &str| is_device(id).or(created.contains(id).then_some(true));
-    let mut errors: Vec<_> = calls
-        .filter_map(|call| Some(call.rejected_by(tools.or(call.implied_tools)?, is_device)))
-        .flatten()
-        .collect();
+    let mut errors = Vec::new();
+    for call in calls {
+        let Some(releases) = tools.or(call.implied_tools) else {
+            continue;
+        };
+        for mut error in call.rejected_by(releases, is_device) {
+            if tools.is_none() && call.is_setup_overruled {
+                error
+                    .message
+                    .push_str(", but other commands here need such a release");
+            }
+            errors.push(error);
+        }
+    }
     errors.stable_sort_by_key(|error| error.span);
     errors.dedup_by_key(|error| error.span);
     errors

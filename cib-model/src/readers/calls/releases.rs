@@ -13,6 +13,8 @@ pub(crate) struct CallText {
     text: SpannedText,
     /// The releases that the set-up needs, if that runs whenever this call does.
     pub(crate) implied_tools: Option<ToolReleases>,
+    /// Whether other calls decide `implied_tools` instead, because they contradict the set-up.
+    pub(crate) is_setup_overruled: bool,
 }
 
 impl CallText {
@@ -41,6 +43,7 @@ impl CallText {
             program,
             text: SpannedText::join(operands.iter().chain(&options)),
             implied_tools: None,
+            is_setup_overruled: false,
         }
     }
 

@@ -127,7 +127,8 @@ impl Contents {
         }
     }
 
-    /// Gives each call the releases of pcs that the set-up needs, if that runs whenever the call does.
+    /// Gives each call the releases of pcs that the set-up needs, if that runs whenever the call does. A set-up for pcs
+    /// 0.9 among commands for later releases is the mistake itself.
     pub(in crate::readers) fn assign_pcs_releases(&mut self) {
         let mut setups = self
             .required_calls
@@ -144,9 +145,40 @@ impl Contents {
         {
             return;
         }
+
+        let is_overruled = tools == ToolReleases::of_pcs(9, 9) && self.favors_new_pcs(of_setup);
+        let tools = if is_overruled {
+            ToolReleases::of_pcs(10, u16::MAX)
+        } else {
+            tools
+        };
         for (index, own) in &self.required_calls {
-            self.call_texts[*index].implied_tools = implies(own, of_setup).then_some(tools);
+            let call = &mut self.call_texts[*index];
+            call.implied_tools = implies(own, of_setup).then_some(tools);
+            call.is_setup_overruled = is_overruled;
         }
+    }
+
+    /// Returns whether pcs 0.9 rejects at least as much of what runs with the set-up as later releases do.
+    fn favors_new_pcs(&self, of_setup: &[Condition]) -> bool {
+        // A loop repeats a call, but not its spans.
+        let (mut new_forms, mut old_forms) = (HashSet::default(), HashSet::default());
+        for (index, own) in &self.required_calls {
+            if !implies(own, of_setup) {
+                continue;
+            }
+
+            let rejected_by = |tools| {
+                let errors = self.call_texts[*index].rejected_by(tools, |_| None);
+                errors.into_iter().map(|error| error.span)
+            };
+            old_forms.extend(rejected_by(ToolReleases::of_pcs(10, u16::MAX)));
+            // A call with a further condition may be meant for other nodes.
+            if implies(of_setup, own) {
+                new_forms.extend(rejected_by(ToolReleases::of_pcs(9, 9)));
+            }
+        }
+        !old_forms.is_empty() && new_forms.len() >= old_forms.len()
     }
 
     /// Returns the calls that change `corosync.conf`, each with whether it runs whenever the first one does.

@@ -53,10 +53,9 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
                     .any(|word| word.text().starts_with("--name"))
         });
         // A role for several releases has the commands of each.
-        needs_old_pcs &= !contents
-            .call_texts
-            .iter()
-            .any(|call| call.implied_tools.is_none() && call.needs_new_pcs());
+        needs_old_pcs &= !contents.call_texts.iter().any(|call| {
+            call.is_setup_overruled || (call.implied_tools.is_none() && call.needs_new_pcs())
+        });
         has_setup |= contents.setups().next().is_some();
         has_commands |= contents.has_calls || contents.is_structured;
         call_texts.append(&mut contents.call_texts);

@@ -146,6 +146,43 @@ fn only_a_certain_setup_tells_the_release() {
     }
 }
 
+/// Returns the lines of the report about commands that pcs rejects.
+fn rejections(tasks: &[(&str, &str)]) -> Vec<String> {
+    let ran = lint(tasks);
+    let lines = ran
+        .stdout
+        .lines()
+        .filter(|line| line.contains("[command-unsupported]"));
+    lines.map(str::to_owned).collect()
+}
+
+#[test]
+fn old_setup_among_new_commands_is_the_mistake() {
+    let found = rejections(&[
+        ("pcs host auth a b c", "up"),
+        ("pcs cluster setup --name db a b c", "up"),
+        ("pcs resource defaults update resource-stickiness=100", "up"),
+    ]);
+    let message = "reject this use of `--name`, but other commands here need such a release";
+    assert!(found.len() == 1 && found[0].contains(message), "{found:?}");
+}
+
+#[test]
+fn new_command_in_an_old_script_is_the_mistake() {
+    let setup = ("pcs cluster setup --name db a b c", "up");
+    let new = "pcs resource defaults update resource-stickiness=100";
+    for tasks in [
+        &[("pcs cluster auth a b c", "up"), setup, (new, "up")][..],
+        &[setup, (new, "fact")],
+    ] {
+        let found = rejections(tasks);
+        assert!(
+            found.len() == 1 && found[0].contains("`update`"),
+            "{found:?}"
+        );
+    }
+}
+
 #[test]
 fn follows_standby_and_its_end() {
     for end in [
