@@ -165,3 +165,4 @@ pub use crate::text::spaces::special_space_in_toml;
 pub use crate::text::suggest::suggest_name;
 pub use crate::value::placeholder::{is_description, is_omission, is_stand_in, is_unknown};
 pub use crate::xml::recovery::without_surrounding_text;
+pub use crate::xml::root::has_cib_marks;

@@ -40,6 +40,7 @@ pub(super) use super::parts::Part;
 use super::skipped::{Reason, SkippedCall, find_mentions};
 use crate::text::hash::{HashMap, HashSet};
 use crate::text::{SourceFile, Span, SyntaxError};
+use crate::xml::root::{self, Root};
 
 /// A piece of a file that has one origin, such as a code block or a here-document.
 #[derive(Debug)]
@@ -282,8 +283,24 @@ fn split_text(text: &SpannedText, format: Format, is_template: bool) -> Contents
         }
     }
 
+    // In a template, the root element is enough. `languages` asks for more, because a guide can show any XML.
+    if is_template
+        && format == Format::Plain
+        && contents.xml.is_empty()
+        && !contents.has_configuration()
+        && is_cib_xml(text.text())
+    {
+        contents.xml.push(text.trimmed());
+    }
+
     contents.keep_first_steps();
     contents
+}
+
+/// Returns whether a text is a CIB, one of its sections, or an element of a section.
+fn is_cib_xml(text: &str) -> bool {
+    let is_cib_tag = |tag| Root::of_tag(tag) != Root::Unknown || root::is_part(tag, text);
+    root::root_tag(text).is_some_and(is_cib_tag) && root::has_cib_marks(text)
 }
 
 /// Splits a text into these ranges of code, and the prose between them.

@@ -61,6 +61,12 @@ pub(crate) fn is_part(tag: &str, text: &str) -> bool {
         .any(|(part, sign)| *part == tag && text.contains(sign))
 }
 
+/// Returns whether XML has more in common with a CIB than a root that other programs use too, such as `<configuration>`.
+pub fn has_cib_marks(text: &str) -> bool {
+    const MARKS: &str = "<cib crm_config primitive nvpair rsc_ uname= fencing- <alert <acl_ obj_ref <bundle <resources/> <constraints/>";
+    MARKS.split(' ').any(|mark| text.contains(mark))
+}
+
 /// Returns the name of the first start tag, skipping comments and processing instructions, without parsing the text.
 pub(crate) fn root_tag(text: &str) -> Option<&str> {
     let mut rest = text;

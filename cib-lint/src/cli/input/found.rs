@@ -134,9 +134,8 @@ fn may_be_relevant(source: &SourceFile) -> bool {
 
 /// Returns whether a file shares only its root, such as `<configuration>` or `<resources>`, with a part of a CIB.
 fn is_foreign_xml(source: &SourceFile) -> bool {
-    const MARKS: &str = "<cib crm_config primitive nvpair rsc_ uname= fencing- <alert <acl_ obj_ref <bundle <resources/> <constraints/>";
     source.content().starts_with('<')
-        && !MARKS.split(' ').any(|mark| source.text().contains(mark))
+        && !cib_model::internal::has_cib_marks(source.text())
         && FileKind::of(source) == Some(FileKind::Cib)
 }
 

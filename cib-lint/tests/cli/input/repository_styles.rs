@@ -96,6 +96,57 @@ pcs stonith create f-$n fence_vbox ipaddr=192.0.2.1 login=u identity_file=/key p
 }
 
 #[test]
+fn template_of_any_section_is_not_read_literally() {
+    let node = "<node id='{{ loop.index }}' uname='{{ n }}'/>";
+    let set = "<meta_attributes id='{{ n }}'/>";
+    for (start, item, end) in [
+        ("<nodes>", node, "</nodes>"),
+        ("<rsc_defaults>", set, "</rsc_defaults>"),
+        (
+            "<?xml version='1.0'?>\n<cib><configuration><nodes>",
+            node,
+            "</nodes></configuration></cib>",
+        ),
+    ] {
+        let text = format!("{start}\n{{% for n in all %}}\n{item}\n{{% endfor %}}\n{end}\n");
+        let (code, output) = lint("a.xml.j2", &text);
+        assert!(
+            code == 2 && output.contains("has placeholders") && !output.contains("warning["),
+            "{output}"
+        );
+    }
+}
+
+#[test]
+fn section_without_placeholders_is_still_checked() {
+    let pair = "<meta_attributes id='m'><nvpair id='p' name='resource-stickiness' value='much'/></meta_attributes>";
+    for (body, rule) in [
+        (
+            format!("{{% if sticky %}}\n{pair}\n{{% endif %}}"),
+            "meta-attribute-value-invalid",
+        ),
+        ("some words".to_owned(), "unexpected-text"),
+    ] {
+        let (_, output) = lint(
+            "a.xml.j2",
+            &format!("<rsc_defaults>\n{body}\n</rsc_defaults>\n"),
+        );
+        assert!(output.contains(rule), "{output}");
+    }
+}
+
+#[test]
+fn templates_of_other_programs_are_skipped() {
+    for root in ["configuration", "nodes", "tags", "status"] {
+        let text = format!(
+            "<?xml version='1.0'?>\n<{root}>\n{{% for n in all %}}\n<host>{{{{ n }}}}</host>\n{{% endfor %}}\n</{root}>\n"
+        );
+        let (code, output) = run(&[("cib.crm", WHOLE), ("site.xml.j2", &text)], &["."]);
+        assert!(code == 0 && !output.contains("site.xml"), "{output}");
+    }
+}
+
+#[test]
 fn mistakes_get_their_true_reason() {
     let clone = "pcs resource create m ocf:pacemaker:Stateful promotable\npcs constraint order promote m then web";
     let copy = "pcs cluster cib c.xml\npcs -f c.xml resource create d ocf:pacemaker:Dummy\npcs resource clone d\npcs cluster cib-push c.xml --config";
