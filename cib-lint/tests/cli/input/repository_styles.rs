@@ -95,6 +95,71 @@ pcs stonith create f-$n fence_vbox ipaddr=192.0.2.1 login=u identity_file=/key p
     }
 }
 
+/// Lints a cluster of three nodes, each with a device that has a fixed plug, no host list, and these parameters.
+fn lint_cloud_devices(agent: &str, parameters: [&str; 3]) -> (i32, String) {
+    let devices = ["a", "b", "c"].into_iter().zip(parameters).map(|(node, own)| {
+        format!(
+            "node {node}\nprimitive off-{node} stonith:{agent} params plug={node} {own} op monitor interval=300
+location ban-{node} off-{node} -inf: {node}\n"
+        )
+    });
+    let options =
+        "property cib-bootstrap-options: cluster-infrastructure=corosync dc-version=2.1.5\n";
+    lint("a.crm", &(devices.collect::<String>() + options))
+}
+
+#[test]
+fn fixed_plug_alone_in_its_zone_is_no_error() {
+    let (_, output) = lint_cloud_devices(
+        "fence_gce",
+        ["zone=us-east1-b", "zone=us-east1-c", "zone=us-east1-d"],
+    );
+    assert!(
+        !output.contains("fence-plug-fixed") && output.contains("fencing       not checked"),
+        "{output}"
+    );
+
+    // The zone of `c` is unknown.
+    let (_, output) = lint_cloud_devices(
+        "fence_gce",
+        ["zone=us-east1-b", "zone=us-east1-c", "zone=****"],
+    );
+    assert!(
+        output.contains("warning[fence-plug-fixed]")
+            && output.contains("fencing       not checked"),
+        "{output}"
+    );
+}
+
+#[test]
+fn fixed_plug_in_a_shared_zone_is_an_error() {
+    for (agent, parameters, errors) in [
+        (
+            "fence_gce",
+            ["zone=us-east1-b", "zone=us-east1-b", "zone=us-east1-d"],
+            2,
+        ),
+        (
+            "fence_gce",
+            [
+                "zone=us-east1-b,us-east1-c",
+                "zone=us-east1-c",
+                "zone=us-east1-d",
+            ],
+            2,
+        ),
+        ("fence_gce", ["project=p"; 3], 3),
+        ("fence_aws", ["region=x"; 3], 3),
+    ] {
+        let (_, output) = lint_cloud_devices(agent, parameters);
+        assert_eq!(
+            output.matches("error[fence-plug-fixed]").count(),
+            errors,
+            "{output}"
+        );
+    }
+}
+
 #[test]
 fn template_of_any_section_is_not_read_literally() {
     let node = "<node id='{{ loop.index }}' uname='{{ n }}'/>";

@@ -1,7 +1,9 @@
 //! `fence-plug-fixed`: a fixed plug can make a fence device miss its target
 
+use std::collections::BTreeSet;
+
 use cib_model::Cluster;
-use cib_model::cluster::{FenceDevice, OnOwnTarget, Target, Targets, host_name};
+use cib_model::cluster::{FenceDevice, NodeKind, OnOwnTarget, Target, Targets, host_name};
 use cib_model::facts::{FenceAgent, Through};
 use cib_model::internal::{fencing_members, node_parameter, plug_names, switched_machines};
 
@@ -19,7 +21,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "With a fixed `plug` or `port`, a device stops the same machine for every target, whatever `pcmk_host_map` \
           says. Pacemaker also passes the target itself: as `port` up to 3.0.0, and as `plug` in 3.0.1 and later. \
           `fence_xvm` and `fence_virt` reject two such parameters, and other agents use the last, usually `plug`, \
-          but often `port` on Enterprise Linux 8 and older systems. The monitor still succeeds.",
+          but often `port` on Enterprise Linux 8 and older systems. The monitor still succeeds. `fence_gce` with a \
+          `zone` and without a host list is used only for the nodes in that zone.",
     remedy: "Remove the parameter, and map each node to its plug: `pcmk_host_map=\"node1:plug1;node2:plug2\"`. This \
           works in every release. For a device with one target, `cib-lint --fix --unsafe-fixes` does it.",
     references: &[references::FENCING],
@@ -85,6 +88,7 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
         return Some(finding);
     }
 
+    let mut severity = None;
     let (message, help) = if has_several_machines(cluster, device) {
         (
             format!("{id} always {does}, no matter which node is the target"),
@@ -103,8 +107,16 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
     } else if has_no_target(cluster, device)
         && !fences_only_peer(cluster, device, plug.value.as_str())
     {
+        let targets = match lists_other_node(cluster, device, plug.value.as_str()) {
+            Some(true) => "no matter which node is the target",
+            Some(false) => return None,
+            None => {
+                severity = Some(Severity::Warning);
+                "even if the target is another node in its `zone`"
+            }
+        };
         (
-            format!("{id} has no host list and always {does}, no matter which node is the target"),
+            format!("{id} has no host list and always {does}, {targets}"),
             if plug_names(device.agent()).contains(&plug.name) {
                 format!(
                     "remove `{}` and map the node to that plug in `pcmk_host_map`, which works in every release",
@@ -136,6 +148,7 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
     let help = address_help(cluster, device, plug.name).unwrap_or(help);
 
     let mut finding = Finding::for_device(device, plug.value.span(), message).help(help);
+    finding.severity = severity;
     for target in device.known_targets().iter().take(3) {
         finding = finding.related(target.span, "a target");
     }
@@ -210,6 +223,52 @@ fn fences_only_peer(cluster: &Cluster<'_>, device: &FenceDevice<'_>, plug: &str)
         .collect();
     let is_pair = fencing_members(cluster).is_some_and(|members| members.len() == 2);
     is_pair && matches!(may[..], [only] if !only.is_named(plug))
+}
+
+/// Returns whether the agent's `list` action has another node than `plug`, or `None` if that depends on an unknown zone.
+///
+/// `fence_gce` lists only the instances in its `zone` (`get_nodes_list` in fence-agents 4.12). The device of each node shows
+/// where that node is.
+fn lists_other_node<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    plug: &str,
+) -> Option<bool> {
+    if device.agent() != "fence_gce" || cluster.device_parameter(device, "zone").is_none() {
+        return Some(true);
+    }
+
+    let own_zones = zones(cluster, device)?;
+    let mut located = BTreeSet::from([plug]);
+    for other in cluster.fence_devices() {
+        let machine = match cluster.fixed_plug(other) {
+            Some(fixed) => Some(fixed.value.as_str()),
+            None => other.only_target().map(|target| target.name),
+        };
+        if other.agent() == device.agent()
+            && let Some(machine) = machine.filter(|machine| *machine != plug)
+            && let Some(other_zones) = zones(cluster, other)
+        {
+            if !own_zones.is_disjoint(&other_zones) {
+                return Some(true);
+            }
+            located.insert(machine);
+        }
+    }
+
+    let mut nodes = cluster
+        .nodes()?
+        .iter()
+        .filter(|node| node.kind != NodeKind::Guest);
+    let are_all_located =
+        cluster.node(plug).is_some() && nodes.all(|node| located.contains(&*node.name));
+    are_all_located.then_some(false)
+}
+
+/// Returns the zones of a `fence_gce` device, if they are known.
+fn zones<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<BTreeSet<&'c str>> {
+    let zone = cluster.device_parameter(device, "zone")?;
+    (!zone.is_hidden() && !zone.conditional).then(|| zone.value.as_str().split(',').collect())
 }
 
 /// Returns whether the device has no configured targets, so that the fencer queries the agent. The agent knows no node
