@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use cib_model::cluster::ClusterResource;
+use cib_model::cluster::{ClusterResource, NodeKind};
 use cib_model::drill::{Drill, Event, Harm, HarmKind, InstanceRole, NotKnown, Placement};
 use cib_model::internal::{Budget, StableSort as _};
 use cib_model::text::quote_value;
@@ -69,6 +69,21 @@ pub(crate) fn skip_unknown(cx: &mut Context<'_>, unknown: NotKnown<'_>) {
     cx.skip(unknown.reason, help);
 }
 
+/// Like [`skip_unknown`], for the placement after an event. The simulator's reason for a guest or remote node advises
+/// another event, which only the user of `cib-lint drill` can choose.
+fn skip_event(cx: &mut Context<'_>, event: &Event<'_>, unknown: NotKnown<'_>) {
+    if let Event::NodeFails(name) | Event::NodeReturns(name) = event
+        && cx
+            .cluster
+            .node(name)
+            .is_none_or(|node| node.kind != NodeKind::Member)
+    {
+        let reason = format!("{} is a guest or remote node", quote_value(name));
+        return cx.skip(reason, "check this with `crm_simulate`");
+    }
+    skip_unknown(cx, unknown);
+}
+
 /// Returns whether `is_true` applies after `event` with each alternative to the assumed promotion scores.
 pub(crate) fn is_true_for_all_scores<'c>(
     drill: &Drill<'c, '_>,
@@ -90,7 +105,7 @@ pub(crate) fn placement_after<'c>(
 ) -> Option<Placement<'c>> {
     drill
         .placement_after(event)
-        .map_err(|unknown| skip_unknown(cx, unknown))
+        .map_err(|unknown| skip_event(cx, event, unknown))
         .ok()
 }
 
@@ -120,7 +135,7 @@ pub(crate) fn harms<'c>(
 ) -> Vec<Harm<'c>> {
     let outcome = drill.simulate(event);
     if let Err(unknown) = &outcome.after {
-        skip_unknown(cx, unknown.clone());
+        skip_event(cx, event, unknown.clone());
     }
     let mut harms: Vec<_> = outcome
         .certain_harms()

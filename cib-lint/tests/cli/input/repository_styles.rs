@@ -361,3 +361,35 @@ fn space_after_backslash_is_reported_if_the_shell_gets_it() {
         assert!(output.contains("a space follows"), "{task}: {output}");
     }
 }
+
+/// Lints a cluster with the guest node `g` and the remote node `r`, in which `vip` prefers a node despite its stickiness.
+fn lint_preference_for(node: &str) -> String {
+    let text = format!(
+        "{WHOLE}primitive vm VirtualDomain params config=/etc/vm.xml meta remote-node=g
+primitive r ocf:pacemaker:remote params server=192.0.2.9
+location there vip 200: {node}\nrsc_defaults resource-stickiness=100\n"
+    );
+    run(&[("a.crm", &text)], &["--verbose", "a.crm"]).1
+}
+
+#[test]
+fn rule_skips_guest_and_remote_nodes_without_drill_advice() {
+    for node in ["g", "r"] {
+        let output = lint_preference_for(node);
+        let note = format!("`stickiness-outweighed`, because `{node}` is a guest or remote node");
+        assert!(
+            output.contains(&note) && !output.contains("fail instead"),
+            "{output}"
+        );
+    }
+}
+
+#[test]
+fn cluster_node_is_simulated_beside_a_guest_node() {
+    let output = lint_preference_for("a");
+    assert!(
+        output.contains("moves back as soon as `a` returns")
+            && !output.contains("guest or remote node"),
+        "{output}"
+    );
+}
