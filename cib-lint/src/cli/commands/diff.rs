@@ -15,7 +15,7 @@ use crate::cli::output;
 use crate::cli::parallel;
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR};
-use crate::compare::{self, DiffGate, DiffReport};
+use crate::compare::{self, CompareError, DiffGate, DiffReport};
 use crate::linter::Linter;
 use crate::report::not_checked::lines;
 use crate::text::phrases::count;
@@ -24,11 +24,7 @@ use crate::text::sanitize::plain;
 pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     input::record::named_inputs(&args.paths, args.live);
     let sides = Sides::find(args)?;
-    let has_prose_formats = args
-        .report
-        .formats(args.format)
-        .all(|format| matches!(format, DiffFormat::Text | DiffFormat::Markdown));
-    let clusters = if has_prose_formats {
+    let clusters = if single_cluster_format(args).is_none() {
         sides.read_clusters(args)?
     } else {
         None
@@ -69,7 +65,8 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     if let Some(format) = format {
         let (plan, report) = parallel::with_progress("planning", || {
             compare::plan::reviewed_plan(&old, &new, &linter, format, args.prune)
-        })?;
+        })
+        .map_err(|error| describe_error(&error, args, &sides))?;
         if is_strict
             && let Some(message) = describe_strict_failure(&DiffReport::new(&old, &new, &linter)?)
         {
@@ -82,7 +79,8 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     let kind = sides.kind();
     let mut report = parallel::with_progress("comparing", || {
         DiffReport::of_files(&old, &new, kind, &linter)
-    })?;
+    })
+    .map_err(|error| describe_error(&error, args, &sides))?;
     report.not_checked.splice(..0, not_checked);
 
     report::write(
@@ -96,6 +94,36 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         },
     )?;
     Ok(exit_status(&report, args, gate(args, is_strict)))
+}
+
+/// Returns the name of a requested format that cannot describe several clusters.
+fn single_cluster_format(args: &DiffArgs) -> Option<&'static str> {
+    args.report
+        .formats(args.format)
+        .find_map(|format| match format {
+            DiffFormat::Text | DiffFormat::Markdown => None,
+            DiffFormat::Json => Some("json"),
+            DiffFormat::Pcs => Some("pcs"),
+            DiffFormat::Crm => Some("crm"),
+            DiffFormat::Patch => Some("patch"),
+        })
+}
+
+/// Describes an error, and names the format if another one would accept the arguments.
+fn describe_error(error: &CompareError, args: &DiffArgs, sides: &Sides<'_>) -> String {
+    if let CompareError::NotOneCib {
+        side,
+        count: count @ 2..,
+    } = error
+        && let Some(format) = single_cluster_format(args)
+        && sides.can_have_several_clusters()
+    {
+        return format!(
+            "the format `{format}` is for one cluster, but the {side} configuration has {count} CIBs; \
+             name the files of one cluster, or use the format `text` or `markdown`"
+        );
+    }
+    error.to_string()
 }
 
 /// Returns the gate of `--fail-on` and `--strict`.

@@ -333,6 +333,36 @@ fn quorum_command_without_setup_breaks_no_node() {
 }
 
 #[test]
+fn diff_names_the_format_that_needs_one_cluster() {
+    let other = WHOLE.replace("192.0.2.20", "192.0.2.21");
+    let files = [
+        ("old/db/cib.crm", WHOLE),
+        ("old/web/cib.crm", &other),
+        ("new/db/cib.crm", WHOLE),
+        ("new/web/cib.crm", &other),
+    ];
+    for (option, value, format) in [
+        ("--format", "json", "json"),
+        ("--format", "pcs", "pcs"),
+        ("-o", "report.json", "json"),
+    ] {
+        let (code, output) = run(&files, &["diff", option, value, "old", "new"]);
+        let message = format!("the format `{format}` is for one cluster");
+        assert!(code == 2 && output.contains(&message), "{output}");
+    }
+
+    // No format compares a folder of clusters with one file.
+    let (code, output) = run(
+        &files,
+        &["diff", "--format", "json", "old", "new/db/cib.crm"],
+    );
+    assert!(
+        code == 2 && output.contains("must have one CIB"),
+        "{output}"
+    );
+}
+
+#[test]
 fn ansible_continues_a_free_form_line_despite_spaces() {
     let script = "    pcs resource create vip IPaddr2 \\  \n    ip=192.0.2.300\n";
     for module in ["shell", "ansible.builtin.shell", "raw", "command"] {

@@ -86,17 +86,24 @@ impl<'a> Sides<'a> {
         }
     }
 
-    /// Reads all clusters, if the arguments are folders or a revision.
-    pub(super) fn read_clusters(&self, args: &DiffArgs) -> Result<Option<Clusters>, String> {
+    /// Returns whether the arguments are folders or a revision.
+    pub(super) fn can_have_several_clusters(&self) -> bool {
         let is_folder = match &self.in_git {
             Some((_, files)) => files.first_path().is_some_and(Path::is_dir),
             None => self.paths.iter().all(|path| path.is_dir()),
         };
         match self.old {
-            Some((_, Source::Revision(_))) => {}
-            Some((_, Source::InRevision(_, path))) if is_folder && !path.is_file() => {}
-            Some((path, Source::Path)) if is_folder && path.is_dir() => {}
-            _ => return Ok(None),
+            Some((_, Source::Revision(_))) => true,
+            Some((_, Source::InRevision(_, path))) => is_folder && !path.is_file(),
+            Some((path, Source::Path)) => is_folder && path.is_dir(),
+            None => false,
+        }
+    }
+
+    /// Reads all clusters, if the arguments are folders or a revision.
+    pub(super) fn read_clusters(&self, args: &DiffArgs) -> Result<Option<Clusters>, String> {
+        if !self.can_have_several_clusters() {
+            return Ok(None);
         }
 
         let new = self.read_new(args, Extent::All)?;
