@@ -141,9 +141,11 @@ pub use crate::simulation::diff::{
     failover::{FailoverCheck, lost_failover},
     interruptions::{Interruption, interruptions},
     manual_stops::{ManualStop, manual_stops},
+    new_status::drop_contradicted_outages,
     normal_operation::{has_maintenance, without_maintenance},
     objects::placement_summaries,
     phases::{Phase, Prediction, predictions, unknown_failures},
+    preconditions::{Precondition, Preconditions, outage_preconditions},
     sites::{Site, has_arbitrary_id, sites},
     unmanaged::{Unmanaged, left_unmanaged},
 };

@@ -12,8 +12,10 @@
 //! | `outages`, `interruptions`, `unmanaged` | find the services that no longer work afterwards or between two steps, or are no longer managed |
 //! | `manual_stops` | finds the commands of a script that stop a managed resource without the cluster |
 //! | `resilience` | finds the failures that have another outcome after the change |
+//! | `new_nodes` | lets the nodes that a change adds join before these failures |
 //! | `normal_operation`, `phases` | repeat the comparison with the maintenance ended, and with all nodes back |
 //! | `traps` | finds changes that do more than they seem to |
+//! | `new_status`, `preconditions` | for a review: drop the outages that the new export contradicts; find the state that the others depend on |
 //!
 //! ```
 //! use cib_model::diff::{ActionKind, Diff, DiffOptions};
@@ -38,10 +40,13 @@ mod effects;
 pub(crate) mod failover;
 pub(crate) mod interruptions;
 pub(crate) mod manual_stops;
+mod new_nodes;
+pub(crate) mod new_status;
 pub(crate) mod normal_operation;
 pub(crate) mod objects;
 mod outages;
 pub(crate) mod phases;
+pub(crate) mod preconditions;
 mod resilience;
 mod retired;
 mod script;
@@ -274,9 +279,9 @@ impl Diff {
                     let relations = operations
                         .is_empty()
                         .then(|| Relations::new([&old_cluster, &applied], &diff.changes));
-                    let failures = resilience::compare(
+                    let failures = new_nodes::compare_failures(
                         &reconfiguration,
-                        &old_cluster,
+                        [&old_cluster, &applied],
                         &diff.changes,
                         relations.as_ref(),
                         options,

@@ -28,11 +28,18 @@ pub fn without_maintenance<'a>(parsed: &Parsed<'a>) -> Parsed<'a> {
     overwrite(node_attributes(&mut cib), "maintenance", "false");
     overwrite(meta_attributes(&mut cib), "maintenance", "false");
     overwrite(meta_attributes(&mut cib), "is-managed", "true");
-    Parsed {
-        cib,
-        gaps: parsed.gaps.clone(),
-        document: parsed.document.clone(),
-        ..*parsed
+    parsed.with_cib(cib)
+}
+
+impl<'a> Parsed<'a> {
+    /// Returns a copy with an edited CIB.
+    pub(super) fn with_cib(&self, cib: Cib<'a>) -> Self {
+        Self {
+            cib,
+            gaps: self.gaps.clone(),
+            document: self.document.clone(),
+            ..*self
+        }
     }
 }
 
@@ -41,10 +48,16 @@ pub(in crate::simulation) fn lacks_nodes(cluster: &Cluster<'_>) -> bool {
     is_on_for_any_node(cluster, "standby") || has_absent_node(cluster)
 }
 
+/// Returns a copy without maintenance, in which no node is in standby.
+pub(super) fn without_standby<'a>(parsed: &Parsed<'a>) -> Parsed<'a> {
+    let mut copy = without_maintenance(parsed);
+    overwrite(node_attributes(&mut copy.cib), "standby", "false");
+    copy
+}
+
 /// Returns a copy without maintenance, in which all nodes can run resources.
 pub(in crate::simulation) fn with_all_nodes<'c>(cluster: &Cluster<'c>) -> Parsed<'c> {
-    let mut copy = without_maintenance(cluster.parsed());
-    overwrite(node_attributes(&mut copy.cib), "standby", "false");
+    let mut copy = without_standby(cluster.parsed());
 
     // The status cannot tell which attributes and promotion scores a node gets when it returns. A cold start has
     // assumptions for both. The tickets stay.
@@ -89,7 +102,7 @@ fn is_on_for_any_node(cluster: &Cluster<'_>, attribute: &str) -> bool {
 }
 
 /// Gives each pair with this name another value. Removing the pair would break an `id-ref` to it.
-fn overwrite<'s, 'a: 's>(
+pub(super) fn overwrite<'s, 'a: 's>(
     sets: impl IntoIterator<Item = &'s mut AttributeSet<'a>>,
     name: &str,
     value: &'static str,

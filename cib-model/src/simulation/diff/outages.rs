@@ -1,7 +1,10 @@
 //! Finds the services that a change leaves down, unpromoted, or apart from what they need.
 
-use super::{Change, Harm};
+use super::{Change, DiffOptions, Harm};
+use crate::cib::Parsed;
 use crate::cluster::Cluster;
+use crate::cluster::changed::changed_cluster;
+use crate::cluster::node_files::with_files_of;
 use crate::simulation::drill::InstanceRole;
 use crate::simulation::drill::judgement::{Judgement, Shortfall};
 use crate::simulation::drill::reconfigure::Reconfiguration;
@@ -27,6 +30,18 @@ pub(super) fn judge<'d, 'v, 'c>(
         Judgement::new(&reconfiguration.before).ok()?,
         Judgement::new(reconfiguration.latest()).ok()?,
     ])
+}
+
+/// Lets an edited copy of a cluster settle, and calls `read` with the judgement. `None` if the result is not known.
+pub(super) fn judge_copy<T>(
+    copy: &Parsed<'_>,
+    original: &Cluster<'_>,
+    options: &DiffOptions,
+    read: impl FnOnce(&Judgement<'_, '_, '_>) -> T,
+) -> Option<T> {
+    let cluster = with_files_of(changed_cluster(original, copy, &options.agents), original);
+    let settled = Reconfiguration::start(&cluster, options.now).ok()?;
+    Some(read(&Judgement::new(&settled.before).ok()?))
 }
 
 /// Returns the old id of each renamed object, by its new one.

@@ -7,7 +7,7 @@ use super::causes::relations::Relations;
 use super::normal_operation::{has_maintenance, lacks_nodes, with_all_nodes, without_maintenance};
 use super::resilience::Failures;
 use super::{
-    Change, Diff, DiffOptions, Effects, EventChange, NotPredicted, outages, resilience, script,
+    Change, Diff, DiffOptions, Effects, EventChange, NotPredicted, new_nodes, outages, script,
 };
 use crate::cib::Parsed;
 use crate::cluster::Cluster;
@@ -83,6 +83,12 @@ pub fn unknown_failures(diff: &Diff) -> Option<&NotPredicted> {
 }
 
 impl Diff {
+    /// Returns the effects of each phase that has a prediction.
+    pub(super) fn effects_mut(&mut self) -> impl Iterator<Item = &mut Effects> {
+        let later = self.later.iter_mut().map(|later| &mut later.effects);
+        std::iter::once(&mut self.effects).chain(later).flatten()
+    }
+
     /// Adds the phases that the clusters before and after the change have. `steps` are those of a script.
     pub(super) fn add_later_phases<'c>(
         &mut self,
@@ -250,7 +256,13 @@ fn simulate<'c>(
     let mut failures = Failures::default();
     if options.needs_failures(clusters, changes) {
         let relations = Relations::new(clusters, changes);
-        failures = resilience::compare(&reconfiguration, old, changes, Some(&relations), options);
+        failures = new_nodes::compare_failures(
+            &reconfiguration,
+            clusters,
+            changes,
+            Some(&relations),
+            options,
+        );
     }
     Ok((effects, failures))
 }

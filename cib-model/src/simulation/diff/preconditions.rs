@@ -1,0 +1,124 @@
+//! Finds the state that an outage depends on, such as an offline node. Each candidate is removed in a copy: it counts only if
+//! the service then works.
+
+mod candidates;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use candidates::Candidate;
+
+use super::new_status::is_unwanted;
+use super::normal_operation::without_maintenance;
+use super::outages::judge_copy;
+use super::phases::predictions;
+use super::{Diff, DiffOptions, retired, sections};
+use crate::cluster::Cluster;
+use crate::cluster::changed::changed_cluster;
+use crate::cluster::node_files::with_files_of;
+
+/// The maximum number of candidates. Each takes up to two simulations.
+const MAX_CANDIDATES: usize = 16;
+
+/// A state that is no part of a change, but without which it would cause no outage.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Precondition {
+    /// The old status has this node offline.
+    Offline(String),
+    /// The change adds this node, and the old status does not know it.
+    NotJoined(String),
+    /// This node is in standby before and after the change.
+    Standby(String),
+    /// The old status has a failure that bans a resource.
+    Failure {
+        /// The primitive that has failed.
+        resource: String,
+        /// The node on which it has failed.
+        node: String,
+    },
+    /// The old files do not show this ticket as granted.
+    MissingTicket(String),
+    /// The files show this attribute on no node.
+    MissingAttribute(String),
+    /// Something else in the old status, such as a promotion score.
+    OldStatus,
+}
+
+/// The preconditions of one outage.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Preconditions {
+    /// The states. Empty if the change alone causes the outage.
+    pub states: Vec<Precondition>,
+    /// Whether the outage remains until all of them end. Otherwise, it is enough that one ends.
+    pub must_all_end: bool,
+}
+
+/// Returns the preconditions of the outages in `diff` that have any, by primitive.
+pub fn outage_preconditions(
+    diff: &Diff,
+    old: &Cluster<'_>,
+    new: &Cluster<'_>,
+    options: &DiffOptions,
+) -> BTreeMap<String, Preconditions> {
+    let effects = predictions(diff).flat_map(|prediction| prediction.effects);
+    let outages = effects.flat_map(|effects| &effects.outages);
+    let down: BTreeSet<_> = outages
+        .filter(|outage| is_unwanted(outage))
+        .map(|outage| outage.resource.clone())
+        .collect();
+    if down.is_empty() {
+        return BTreeMap::new();
+    }
+
+    let mut applied = sections::apply(old.parsed(), new.parsed());
+    retired::remove_nodes(&mut applied, old, new.parsed(), options);
+    let applied = without_maintenance(&applied);
+    let applied = with_files_of(changed_cluster(old, &applied, &options.agents), new);
+    let mut candidates = candidates::find(old, &applied);
+    candidates.truncate(MAX_CANDIDATES);
+
+    let working_without = |ended: &[&Candidate]| {
+        let mut copy = applied.parsed().with_cib(applied.cib.clone());
+        for candidate in ended {
+            candidate.end(&mut copy.cib, &applied);
+        }
+        let working = judge_copy(&copy, &applied, options, |judgement| {
+            judgement.working_services()
+        });
+        working.unwrap_or_default()
+    };
+    // A service that works without any help has its outage for another reason, such as a node that returns.
+    let mut open = &down - &working_without(&[]);
+    let mut found: BTreeMap<_, Preconditions> = BTreeMap::new();
+
+    for candidate in &candidates {
+        for id in &open & &working_without(&[candidate]) {
+            let states = &mut found.entry(id).or_default().states;
+            states.push(candidate.state.clone());
+        }
+    }
+    open.retain(|id| !found.contains_key(id));
+
+    // A ticket does not help a service whose only node is offline.
+    if candidates.len() > 1 && !open.is_empty() {
+        let all: Vec<_> = candidates.iter().collect();
+        let helped = &open & &working_without(&all);
+        for (index, candidate) in all.iter().enumerate().filter(|_| !helped.is_empty()) {
+            let others = [&all[..index], &all[index + 1..]].concat();
+            for id in &helped - &working_without(&others) {
+                let preconditions = found.entry(id).or_default();
+                preconditions.states.push(candidate.state.clone());
+                preconditions.must_all_end = true;
+            }
+        }
+        open.retain(|id| !found.contains_key(id));
+    }
+
+    if !open.is_empty() && !old.node_statuses().is_empty() {
+        let whole_status = Candidate::new(Precondition::OldStatus);
+        for id in &open & &working_without(&[&whole_status]) {
+            let states = &mut found.entry(id).or_default().states;
+            states.push(Precondition::OldStatus);
+        }
+    }
+    found
+}
