@@ -67,3 +67,12 @@ impl Allow {
             && (self.subject.matches(&subject.id) || self.subject.as_str() == subject.id)
     }
 }
+
+/// Describes the entry that accepts a finding, to follow "add". Unlike a comment, it is the same for every kind of input.
+pub(crate) fn describe_entry(rule: &Rule, subject: &str) -> String {
+    let subject = if subject.is_empty() { "*" } else { subject };
+    format!(
+        "an `[[allow]]` entry to cib-lint.toml with `rule = {:?}`, `subject = {subject:?}` and your `reason`",
+        rule.id
+    )
+}

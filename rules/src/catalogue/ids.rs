@@ -3,9 +3,10 @@
 #![expect(missing_docs, reason = "each constant has the name of its rule")]
 
 use super::{
-    cluster_options, corosync, fencing, location, primitives, quorum, rules, schema, status,
+    cluster_options, corosync, fencing, location, nodes, primitives, quorum, rules, schema, status,
 };
 
+pub const ALL_RESOURCES_STOPPED: &str = cluster_options::all_resources_stopped::RULE.id;
 pub const FENCE_DELAYS_EQUAL: &str = fencing::timing::fence_delays_equal::RULE.id;
 pub const FENCE_RACE: &str = fencing::timing::fence_race::RULE.id;
 pub const FENCE_VIRSH_DEFAULT_DRIVER: &str =
@@ -18,7 +19,10 @@ pub const HYPERVISOR_URI_IMPLICIT_TLS: &str =
 pub const FENCE_PLUG_FIXED: &str = fencing::targets::fence_plug_fixed::RULE.id;
 pub const HYPERVISOR_URI_UNENCRYPTED: &str =
     fencing::hypervisor_uris::hypervisor_uri_unencrypted::RULE.id;
+pub const LOCATION_LEFT_BY_MOVE: &str = location::location_left_by_move::RULE.id;
 pub const MAINTENANCE_MODE_LEFT_ON: &str = cluster_options::maintenance_mode_left_on::RULE.id;
+pub const NODE_IN_MAINTENANCE: &str = nodes::node_in_maintenance::RULE.id;
+pub const NODE_IN_STANDBY: &str = nodes::node_in_standby::RULE.id;
 pub const NO_FENCE_DEVICE: &str = fencing::missing::no_fence_device::RULE.id;
 pub const NODE_NOT_IN_COROSYNC: &str = corosync::node_not_in_corosync::RULE.id;
 pub const NODE_UNCLEAN: &str = status::node_unclean::RULE.id;
@@ -32,6 +36,7 @@ pub const RESOURCE_FAILED: &str = status::resource_failed::RULE.id;
 pub const RULE_EXPIRED: &str = rules::rule_expired::RULE.id;
 pub const SCHEMA_MISSING: &str = schema::schema_missing::RULE.id;
 pub const SCHEMA_UNKNOWN: &str = schema::schema_unknown::RULE.id;
+pub const RESOURCE_UNMANAGED: &str = primitives::resource_unmanaged::RULE.id;
 pub const SERVICE_WITHOUT_FAILOVER: &str = location::service_without_failover::RULE.id;
 pub const WATCHDOG_FENCING_WITHOUT_TIE_BREAKER: &str =
     quorum::watchdog_fencing_without_tie_breaker::RULE.id;

@@ -7,7 +7,9 @@
 //! | `renames` | gives the objects of the baseline the ids that they have now |
 //! | `worse` | reports the nodes and checks that are worse, even if all findings are known |
 //! | `solved` | counts the findings that are gone |
+//! | `planned` | explains how to accept a new standby or maintenance |
 
+mod planned;
 mod reading;
 mod renames;
 mod saved;
@@ -183,6 +185,7 @@ impl Baseline {
                     file_info.records.close(finding, State::Known);
                 }
             }
+            planned::offer_allows(review, file);
         }
         // A cluster that has another baseline is not paired, but still there.
         if self.side == OldSide::Revision && wanted.len() == clusters.len() {
