@@ -90,6 +90,7 @@ runs:
         FILES: ${{ inputs.files }}
         ARGUMENTS: ${{ inputs.arguments }}
         BASELINE: ${{ inputs.baseline }}
+        DIFF_FROM: ${{ inputs.diff-from }}
       run: |
         read -rd '' -a files <<<"$FILES" || true
         read -rd '' -a arguments <<<"$ARGUMENTS" || true
@@ -102,7 +103,8 @@ runs:
           echo "### cib-lint is incomplete: the log of the job has the reason" >"$summary"
           echo "::error::cib-lint could not check the files; the log has the reason."
         fi
-        cat -- "$summary" >>"$GITHUB_STEP_SUMMARY"
+        # With `diff-from`, the next step writes the job summary, which must begin with the verdict of both.
+        if [[ -z $DIFF_FROM ]]; then cat -- "$summary" >>"$GITHUB_STEP_SUMMARY"; fi
         exit "$status"
     - name: Fail for what the change does
       if: ${{ !cancelled() && inputs.diff-from != '' }}
@@ -111,7 +113,29 @@ runs:
         FILES: ${{ inputs.files }}
         DIFF_FROM: ${{ inputs.diff-from }}
         DIFF_ARGUMENTS: ${{ inputs.diff-arguments }}
+        SUMMARY: ${{ steps.check.outputs.summary }}
+        CHECK: ${{ steps.check.outcome }}
       run: |
         read -rd '' -a files <<<"$FILES" || true
         read -rd '' -a arguments <<<"$DIFF_ARGUMENTS" || true
-        cib-lint diff --format markdown "${arguments[@]}" -- "${DIFF_FROM%...}..." "${files[@]}" | tee -a "$GITHUB_STEP_SUMMARY"
+        summary=${SUMMARY:-$(mktemp -p "$RUNNER_TEMP")}
+        report=$(mktemp -p "$RUNNER_TEMP")
+        status=0
+        cib-lint diff --format markdown "${arguments[@]}" -- "${DIFF_FROM%...}..." "${files[@]}" | tee -- "$report" || status=$?
+        # If the lint has failed too, its headline is already the verdict of the job.
+        if [[ $status != 0 && $CHECK != failure ]]; then
+          headline="is incomplete: \`diff-from\` could not compare the files, and the log of the job has the reason"
+          if [[ $status == 1 ]]; then
+            # The report of each cluster begins with its result in bold.
+            results=$(sed -n '/^\*\*No changes\.\*\*$/d; s/^\*\*\(.*\)\*\*$/\1/p' "$report" | sed -n 1,3p | paste -sd ' ')
+            headline="failed because of \`diff-from\`: $results"
+          fi
+          lint=$(sed "1s/^### cib-lint/Without \`diff-from\`, cib-lint/" "$summary")
+          printf '### cib-lint %s\n\n%s\n' "$headline" "$lint" >"$summary"
+        fi
+        { cat -- "$summary"; echo; cat -- "$report"; } >>"$GITHUB_STEP_SUMMARY"
+        # GitHub limits a comment to 65,536 characters.
+        if [[ $status != 0 && $(cat -- "$summary" "$report" | wc -c) -lt 65000 ]]; then
+          { echo; cat -- "$report"; } >>"$summary"
+        fi
+        exit "$status"

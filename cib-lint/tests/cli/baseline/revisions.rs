@@ -271,6 +271,67 @@ fn action_shows_a_restart_and_only_diff_from_fails() {
 
 #[test]
 #[ignore = "offline: needs git"]
+fn summary_begins_with_the_verdict_of_the_job() {
+    let action = Yaml::load_from_str(ACTION).unwrap().remove(0);
+    let steps = action["runs"]["steps"].as_sequence().unwrap();
+    let diff = steps.last().unwrap()["run"].as_str().unwrap();
+    let inputs = Yaml::load_from_str("{files: ., baseline: main}")
+        .unwrap()
+        .remove(0);
+    let restart = "sed -i s/2.10/2.11/ db/cib.crm";
+    for (change, arguments, passes, headline) in [
+        (
+            restart,
+            "",
+            false,
+            "failed because of `diff-from`: 1 change: 1 restart.",
+        ),
+        (
+            restart,
+            "--fail-on regression",
+            true,
+            "passed: restarts `vip`",
+        ),
+        (
+            restart,
+            "--no-such-flag",
+            false,
+            "is incomplete: `diff-from`",
+        ),
+        (
+            "sed -i /fence-b/d db/cib.crm",
+            "",
+            false,
+            "failed: `b` cannot be fenced",
+        ),
+    ] {
+        let runner = repository(change);
+        let run = |script: String| runner.run(&["-eo", "pipefail"], &script).0;
+        let has_passed = run(format!("DIFF_FROM=main\n{}", action_script(&inputs)));
+        let check = if has_passed { "success" } else { "failure" };
+        let output = runner.0.read("bin/output");
+        let comment = output.trim().trim_start_matches("summary=");
+        let variables = format!(
+            "FILES=. DIFF_FROM=main DIFF_ARGUMENTS='{arguments}' SUMMARY='{comment}' CHECK={check}"
+        );
+        assert_eq!(run(format!("{variables}\n{diff}")), passes);
+
+        for text in [runner.0.read("bin/summary"), runner.0.read(comment)] {
+            assert!(
+                text.starts_with(&format!("### cib-lint {headline}")),
+                "{text}"
+            );
+            assert_eq!(
+                text.matches("**When you apply this:**").count(),
+                1,
+                "{text}"
+            );
+        }
+    }
+}
+
+#[test]
+#[ignore = "offline: needs git"]
 fn diff_lists_what_changes_and_nothing_else() {
     let playbook = "printf -- '- hosts: a,b\\n  roles: [ha_cluster]\\n  vars:\\n    ha_cluster_cluster_name: one\\n' >play.yml";
     for (change, paths, expected) in [
