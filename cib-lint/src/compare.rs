@@ -32,6 +32,7 @@ pub(crate) mod machines;
 pub(crate) mod markdown;
 mod outdated;
 pub(crate) mod plan;
+pub(crate) mod preconditions;
 pub(crate) mod quorum;
 mod regressions;
 mod rows;

@@ -1,11 +1,12 @@
 //! Adds what a prediction shows to a review: a finding for each outage, and a warning for each lost failover, colocation or
-//! fencing level.
+//! fencing level, and for a new node that would be fenced.
 
 use std::slice;
 
 use cib_model::SourceFile;
 use cib_model::diff::Harm;
 use cib_model::internal::StableSort as _;
+use cib_model::text::quote_value;
 use cib_rules::finding::Finding;
 use cib_rules::internal::CHANGE_CAUSES_OUTAGE;
 use cib_rules::{Severity, Subject};
@@ -13,6 +14,7 @@ use cib_rules::{Severity, Subject};
 use crate::compare::DiffReport;
 use crate::compare::services::Outage;
 use crate::linter::Linter;
+use crate::linter::allow::describe_entry;
 use crate::linter::review::{Allowed, Excuse, FileInfo, Review};
 use crate::report::FileReport;
 use crate::report::not_checked::{Cause, NotChecked};
@@ -33,7 +35,7 @@ pub(crate) fn review(prediction: &DiffReport, sources: &[SourceFile], linter: &L
             let rule = CHANGE_CAUSES_OUTAGE.id;
             let message = format!(
                 "{}; {}",
-                describe(outage, prediction),
+                describe(outage, prediction, ""),
                 excuse.describe(rule)
             );
             review.not_checked.push(NotChecked {
@@ -60,27 +62,35 @@ pub(crate) fn review(prediction: &DiffReport, sources: &[SourceFile], linter: &L
             ..warning(lost.message.clone())
         });
     }
+    for node in prediction.fenced_new_nodes() {
+        let message = format!(
+            "this change adds node {}, which Pacemaker fences unless it is started first",
+            quote_value(&node)
+        );
+        review.not_checked.push(NotChecked {
+            nodes: vec![node],
+            ..warning(message)
+        });
+    }
     review
 }
 
-fn describe(outage: &Outage, prediction: &DiffReport) -> String {
+/// `remark` goes between the outage and the state that it depends on.
+fn describe(outage: &Outage, prediction: &DiffReport, remark: &str) -> String {
     let effect = prediction
         .services
-        .describe_outages(slice::from_ref(outage));
-    format!("this change {}", effect.unwrap_or_default())
+        .describe_outages(outage, slice::from_ref(outage));
+    match &outage.caveat {
+        Some(caveat) => format!("this change {effect}{remark} {}", caveat.clause),
+        None => format!("this change {effect}{remark}"),
+    }
 }
 
 fn finding(outage: &Outage, prediction: &DiffReport) -> Finding {
-    let mut message = describe(outage, prediction) + " as a side effect";
+    let mut message = describe(outage, prediction, " as a side effect");
     if let Some(cause) = prediction.cause_of_outage(&outage.primitives) {
         message = format!("{message}: see {cause}");
     }
-    let role = if outage.harm == Harm::NotPromoted {
-        "Unpromoted"
-    } else {
-        "Stopped"
-    };
-    let names = quoted_names(&outage.primitives);
     Finding::new(
         Subject::new(outage.kind, &outage.service),
         outage.span,
@@ -92,9 +102,24 @@ fn finding(outage: &Outage, prediction: &DiffReport) -> Finding {
             .iter()
             .map(|id| Subject::new("primitive", id)),
     )
-    .help(format!(
-        "correct the change, or set `target-role={role}` on {names} if the outage is intended"
-    ))
+    .help(help(outage))
+}
+
+fn help(outage: &Outage) -> String {
+    let role = if outage.harm == Harm::NotPromoted {
+        "Unpromoted"
+    } else {
+        "Stopped"
+    };
+    let remedy = match &outage.caveat {
+        Some(caveat) => format!("{} before you apply the change", caveat.remedy),
+        None => "correct the change".to_owned(),
+    };
+    format!(
+        "{remedy}, or set `target-role={role}` on {} if the outage is intended; to accept the finding, add {}, and remove it after the merge",
+        quoted_names(&outage.primitives),
+        describe_entry(CHANGE_CAUSES_OUTAGE, &outage.service)
+    )
 }
 
 /// Returns the setting or comment because of which an outage does not fail the run.

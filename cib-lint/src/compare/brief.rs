@@ -12,19 +12,31 @@ use crate::report::objects::quoted_names;
 use crate::text::phrases::line;
 
 /// The verbs of a headline, the most serious first. Other actions, such as starts, disturb nothing.
-const DISRUPTIONS: [&str; 9] = [
+const DISRUPTIONS: [&str; 11] = [
     "deletes",
     "stops",
     "renames",
     "restarts",
+    MOVES_PROMOTION,
     "moves",
     "demotes",
+    MAY_MOVE_PROMOTION,
     MAY_MOVE,
     "migrates",
     "stops instances of",
 ];
 const MAY_MOVE: &str = "may move";
+const MOVES_PROMOTION: &str = "moves the promoted role of";
+const MAY_MOVE_PROMOTION: &str = "may move the promoted role of";
 const MAX_VERBS: usize = 2;
+
+/// The effects that a headline names.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Detail {
+    All,
+    /// Neither starts, nor moves that depend on where the resources run.
+    CertainDisruptions,
+}
 
 impl DiffReport {
     /// Returns whether the actions are all that the change does.
@@ -50,10 +62,11 @@ impl DiffReport {
     }
 
     /// Returns the most serious effects, such as "stops `db` and restarts `vip`". `None` if no service is affected.
-    pub(crate) fn main_effects(&self) -> Option<String> {
-        let mut clauses = self.clauses(&self.actions, &self.fencing, self.possible_moves());
+    pub(crate) fn main_effects(&self, detail: Detail) -> Option<String> {
+        let may_move = self.possible_moves();
+        let mut clauses = self.clauses(&self.actions, &self.fencing, may_move, detail);
         if let Some(later) = &self.after_maintenance {
-            let deferred = self.clauses(&later.actions, &later.fencing, &[]);
+            let deferred = self.clauses(&later.actions, &later.fencing, &[], detail);
             clauses.extend(
                 deferred
                     .iter()
@@ -68,7 +81,41 @@ impl DiffReport {
             ));
         }
         clauses.truncate(MAX_VERBS);
+        clauses.splice(..0, self.node_clauses());
         (!clauses.is_empty()).then(|| clauses.join(", and "))
+    }
+
+    /// Returns the new nodes that Pacemaker fences, because the old status does not know them.
+    pub(crate) fn fenced_new_nodes(&self) -> Vec<String> {
+        let later = self.after_maintenance.iter().flat_map(|all| &all.fencing);
+        let mut nodes = Vec::new();
+        for action in self.fencing.iter().chain(later) {
+            if action.action == "fence" && self.services.added_nodes.contains(&action.node) {
+                nodes.push(action.node.clone());
+            }
+        }
+        nodes
+    }
+
+    /// Returns clauses such as "adds node `n3`".
+    fn node_clauses(&self) -> Vec<String> {
+        let services = &self.services;
+        let mut clauses = Vec::new();
+        for (verb, nodes) in [
+            ("removes", &services.removed_nodes),
+            ("adds", &services.added_nodes),
+        ] {
+            if !nodes.is_empty() {
+                let noun = if nodes.len() == 1 { "node" } else { "nodes" };
+                clauses.push(format!("{verb} {noun} {}", quoted_names(nodes)));
+            }
+        }
+        if let Some(added) = clauses.last_mut()
+            && !self.fenced_new_nodes().is_empty()
+        {
+            added.push_str(" (fenced unless started first)");
+        }
+        clauses
     }
 
     /// Returns one clause for each verb, the most serious first. Each resource has only one.
@@ -77,10 +124,11 @@ impl DiffReport {
         actions: &[Action],
         fencing: &[NodeAction],
         may_move: &[String],
+        detail: Detail,
     ) -> Vec<String> {
         let mut verbs: Vec<_> = actions
             .iter()
-            .filter_map(|action| Some((self.verb(action)?, &action.resource)))
+            .filter_map(|action| Some((self.verb(action, actions)?, &action.resource)))
             .collect();
         verbs.extend(may_move.iter().map(|id| (MAY_MOVE.to_owned(), id)));
         verbs.stable_sort_by_key(|(verb, _)| {
@@ -89,9 +137,18 @@ impl DiffReport {
         });
         let mut seen = BTreeSet::new();
         verbs.retain(|(_, id)| seen.insert(*id));
+        if detail == Detail::CertainDisruptions {
+            verbs.retain(|(verb, _)| {
+                DISRUPTIONS.contains(&verb.as_str())
+                    && verb != MAY_MOVE
+                    && verb != MAY_MOVE_PROMOTION
+            });
+        }
 
         let mut clauses = Vec::new();
-        let fenced = fencing.iter().filter(|action| action.action == "fence");
+        let fenced = fencing.iter().filter(|action| {
+            action.action == "fence" && !self.services.added_nodes.contains(&action.node)
+        });
         let fenced: Vec<_> = fenced.map(|action| action.node.clone()).collect();
         if !fenced.is_empty() {
             clauses.push(format!("fences {}", quoted_names(&fenced)));
@@ -103,8 +160,8 @@ impl DiffReport {
         clauses
     }
 
-    /// Returns the verb for a headline. `None` for an action that is not worth one.
-    fn verb(&self, action: &Action) -> Option<String> {
+    /// Returns the verb for a headline. `None` for an action that is not worth one. `actions` has all of its phase.
+    fn verb(&self, action: &Action, actions: &[Action]) -> Option<String> {
         let id = &action.resource;
         let mut changes = action
             .causes
@@ -121,6 +178,10 @@ impl DiffReport {
             _ if is_device => return None,
             ("stop", _) => "stops instances of",
             ("move" | "migrate", _) if self.lacks_status() => MAY_MOVE,
+            ("demote", _) if is_switchover(action, actions) && self.lacks_status() => {
+                MAY_MOVE_PROMOTION
+            }
+            ("demote", _) if is_switchover(action, actions) => MOVES_PROMOTION,
             (verb, _) => &format!("{verb}s"),
         };
         Some(if is_device {
@@ -247,6 +308,15 @@ impl DiffReport {
         labelled(label, &rows::describe_consequences(&worse, "new"), out)?;
         labelled("Note", &notes, out)
     }
+}
+
+/// Returns whether another node is promoted in place of the demoted one.
+fn is_switchover(demotion: &Action, actions: &[Action]) -> bool {
+    actions.iter().any(|other| {
+        other.action == "promote"
+            && other.resource == demotion.resource
+            && other.to != demotion.from
+    })
 }
 
 /// Returns " from `a` to `b`", or " on `a` and `b`".

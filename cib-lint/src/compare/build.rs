@@ -1,11 +1,13 @@
 //! Builds the report from the model's comparison: adds line numbers, and redacts secrets.
 
 use std::cell::Cell;
+use std::collections::BTreeMap;
 
 use cib_model::diff::{self, ActionKind, Diff, DiffOptions, PropertyKind};
 use cib_model::input::Translation;
 use cib_model::internal::{
-    CrmContext, Phase, Play, predictions, translate_in_context, unknown_failures, verify_causes,
+    CrmContext, Phase, Play, drop_contradicted_outages, outage_preconditions, predictions,
+    translate_in_context, unknown_failures, verify_causes,
 };
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
@@ -56,10 +58,27 @@ impl DiffReport {
                 new.project.cluster.parsed(),
                 &options,
             );
-            Ok(Self {
-                services: Services::new(&diff, old.project.cluster, new.project),
-                ..Comparison::new(old, new, diff, linter).report
-            })
+
+            let (before, after) = (old.project.cluster, new.project.cluster);
+            let mut running = Vec::new();
+            let mut preconditions = BTreeMap::new();
+            if kind == NewSide::Reviewed {
+                running = drop_contradicted_outages(&mut diff, before, after, &options);
+                preconditions = outage_preconditions(&diff, before, after, &options);
+            }
+
+            let services = Services::new(&diff, &preconditions, before, new.project);
+            let mut report = Comparison::new(old, new, diff, linter).report;
+            if !running.is_empty() {
+                for id in &mut running {
+                    new.project.secrets.hide_in_value(id);
+                }
+                report.notes.push(format!(
+                    "the old status predicts an outage of {}, which the status of the new export rules out",
+                    services.list(&running)
+                ));
+            }
+            Ok(Self { services, ..report })
         })
     }
 }
@@ -187,7 +206,10 @@ pub(crate) enum NewSide {
     /// A script is applied to the old side, and a side without related files keeps those of the other.
     Change,
     /// Each side has all files of its version of the cluster, and a script defines its configuration.
+    #[cfg(feature = "cli")]
     Version,
+    /// Like `Version`, in the review of a change. The status of a new export can then contradict an outage.
+    Reviewed,
 }
 
 /// Loads both sides.
@@ -216,7 +238,7 @@ pub(crate) fn load<T>(
         let is_script = Cell::new(false);
         let refusal = Cell::new(None);
         let translate = |source: &SourceFile, context: &CrmContext| {
-            if kind == NewSide::Version || is_other_version(source, old_project) {
+            if kind != NewSide::Change || is_other_version(source, old_project) {
                 return read_alone(source, context);
             }
 

@@ -24,6 +24,7 @@ impl DiffReport {
     pub(crate) fn of_versions(
         old: &[SourceFile],
         new: &[SourceFile],
+        kind: NewSide,
         linter: &Linter,
     ) -> Result<Self, CompareError> {
         if old
@@ -38,7 +39,7 @@ impl DiffReport {
             ));
         }
 
-        match Self::of_files(old, new, NewSide::Version, linter) {
+        match Self::of_files(old, new, kind, linter) {
             Err(error) if !matches!(error, CompareError::Unreadable(_)) => {
                 Ok(Self::unpredicted(old, new, &error.to_string()))
             }
@@ -85,7 +86,7 @@ impl DiffReport {
             );
         }
 
-        Self::of_versions(old, new, linter).unwrap_or_else(|error| {
+        Self::of_versions(old, new, NewSide::Reviewed, linter).unwrap_or_else(|error| {
             let reason = error.to_string();
             Self::unpredicted(old, new, reason.lines().next().unwrap_or_default())
         })

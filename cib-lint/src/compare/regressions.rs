@@ -58,7 +58,7 @@ impl<'s, 'p> Side<'s, 'p> {
         Self {
             project,
             related,
-            has_own_files: has_files || kind == NewSide::Version,
+            has_own_files: has_files || kind != NewSide::Change,
             cib: if is_script { result } else { project.source },
             is_text: project.translation.is_some() && !is_script,
         }

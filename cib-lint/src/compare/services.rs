@@ -5,13 +5,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use cib_model::diff::{
     ChangeKind, Diff, EventChange, Harm, ObjectKind, PropertyChange, PropertyKind, Scenario,
 };
-use cib_model::internal::{Phase, left_unmanaged, predictions, referenced_resources};
+use cib_model::internal::{
+    Phase, Preconditions, left_unmanaged, predictions, referenced_resources,
+};
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::{Scalar as _, Score};
 use cib_model::{Cluster, Span};
 
 use super::failures::describe_scenarios;
+use super::preconditions::Caveat;
 use crate::linter::project::Project;
+use crate::report::objects::quoted_names;
 use crate::text::phrases::count;
 
 const MAX_NAMES: usize = 3;
@@ -29,6 +33,8 @@ pub(crate) struct Services {
     pub(crate) unmanaged: Vec<String>,
     /// The existing primitives whose constraints, stickiness or nodes change. Whether they move depends on where they run.
     pub(crate) may_move: Vec<String>,
+    pub(crate) added_nodes: Vec<String>,
+    pub(crate) removed_nodes: Vec<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -50,6 +56,8 @@ pub(crate) struct Outage {
     pub(crate) primitives: Vec<String>,
     pub(crate) harm: Harm,
     pub(crate) phase: Phase,
+    /// The state that the outage depends on, if it is the same for all primitives.
+    pub(crate) caveat: Option<Caveat>,
 }
 
 /// A failover or a colocation that some primitives lose.
@@ -59,14 +67,21 @@ pub(crate) struct Loss {
     pub(crate) harm: Harm,
     /// The first event that shows it, such as "if n2 fails". `None` if it needs none.
     pub(crate) event: Option<String>,
+    is_at_cold_start: bool,
 }
 
 impl Services {
-    pub(super) fn new(diff: &Diff, old: &Cluster<'_>, new: &Project<'_>) -> Self {
+    pub(super) fn new(
+        diff: &Diff,
+        preconditions: &BTreeMap<String, Preconditions>,
+        old: &Cluster<'_>,
+        new: &Project<'_>,
+    ) -> Self {
         let mut services = Self::default();
         services.add_owners(old, new);
         services.add_owners(new.cluster, new);
         services.add_movable(diff, old, new);
+        services.add_nodes(diff, old, new);
 
         let mut losses = BTreeMap::new();
         for prediction in predictions(diff) {
@@ -90,7 +105,16 @@ impl Services {
                         .entry((&outage.resource, &outage.harm))
                         .or_insert(None);
                 } else {
-                    services.add_outage(&outage.resource, &outage.harm, prediction.phase, new);
+                    let caveat = preconditions
+                        .get(&outage.resource)
+                        .map(|own| Caveat::new(own, &|name| redact(name, new)));
+                    services.add_outage(
+                        &outage.resource,
+                        &outage.harm,
+                        prediction.phase,
+                        caveat,
+                        new,
+                    );
                 }
             }
             for event in prediction.events.iter().filter(|event| is_loss(event)) {
@@ -115,6 +139,7 @@ impl Services {
                     harm => harm.clone(),
                 },
                 event: scenario.map(|scenario| redact(&describe_scenarios(&[scenario]), new)),
+                is_at_cold_start: scenario == Some(&Scenario::ColdStart),
             });
         }
         services
@@ -177,8 +202,34 @@ impl Services {
         }
     }
 
+    fn add_nodes(&mut self, diff: &Diff, old: &Cluster<'_>, new: &Project<'_>) {
+        // A side that lists no nodes does not show which ones the cluster has.
+        let lacks = |cluster: &Cluster<'_>, name: &str| {
+            cluster.members().is_some_and(|members| !members.is_empty())
+                && cluster.node(name).is_none()
+        };
+        for change in &diff.changes {
+            match (change.object, change.kind) {
+                (ObjectKind::Node, ChangeKind::Added) if lacks(old, &change.id) => {
+                    self.added_nodes.push(redact(&change.id, new));
+                }
+                (ObjectKind::Node, ChangeKind::Removed) if lacks(new.cluster, &change.id) => {
+                    self.removed_nodes.push(redact(&change.id, new));
+                }
+                _ => {}
+            }
+        }
+    }
+
     /// Adds a primitive to the outage of its service. The primitives of a service come one after another.
-    fn add_outage(&mut self, id: &str, harm: &Harm, phase: Phase, new: &Project<'_>) {
+    fn add_outage(
+        &mut self,
+        id: &str,
+        harm: &Harm,
+        phase: Phase,
+        caveat: Option<Caveat>,
+        new: &Project<'_>,
+    ) {
         let top = new
             .cluster
             .resource(id)
@@ -188,6 +239,7 @@ impl Services {
             && (&last.service, &last.harm, last.phase) == (&service, harm, phase)
         {
             last.primitives.push(redact(id, new));
+            last.caveat.take_if(|own| Some(&*own) != caveat.as_ref());
             return;
         }
 
@@ -200,6 +252,7 @@ impl Services {
             primitives: vec![redact(id, new)],
             harm: harm.clone(),
             phase,
+            caveat,
         });
     }
 
@@ -241,17 +294,23 @@ impl Services {
         truncated_list(names.into_iter(), MAX_NAMES)
     }
 
-    /// Returns a clause such as "takes down `share` (5 resources)", for outages with the harm and phase of the first.
-    pub(crate) fn describe_outages(&self, outages: &[Outage]) -> Option<String> {
-        let first = outages.first()?;
-        let alike = outages
-            .iter()
-            .filter(|outage| (&outage.harm, outage.phase) == (&first.harm, first.phase));
+    /// Returns the first outage that depends on no state, or else the first.
+    pub(crate) fn main_outage(&self) -> Option<&Outage> {
+        let certain = self.outages.iter().find(|outage| outage.caveat.is_none());
+        certain.or(self.outages.first())
+    }
+
+    /// Returns a clause such as "takes down `share` (5 resources)", for the `outages` that are like `first`.
+    pub(crate) fn describe_outages(&self, first: &Outage, outages: &[Outage]) -> String {
+        let alike = outages.iter().filter(|outage| {
+            (&outage.harm, outage.phase, &outage.caveat)
+                == (&first.harm, first.phase, &first.caveat)
+        });
         let names = self.list(alike.flat_map(|outage| &outage.primitives));
-        Some(first.phase.qualify(&match first.harm {
+        first.phase.qualify(&match first.harm {
             Harm::NotPromoted => format!("leaves {names} unpromoted"),
             _ => format!("takes down {names}"),
-        }))
+        })
     }
 
     /// Returns a clause such as "removes a failover of `db`".
@@ -261,6 +320,30 @@ impl Services {
             Harm::Separated(other) => format!("lets {names} run apart from {}", quote_value(other)),
             _ => format!("removes a failover of {names}"),
         }
+    }
+
+    /// Describes the first kind of loss for a headline, as in "`db` cannot fail over if n1 fails".
+    pub(crate) fn main_loss(&self) -> Option<String> {
+        let first = self.losses.first()?;
+        if matches!(first.harm, Harm::Separated(_)) {
+            return Some(self.describe_loss(first));
+        }
+
+        let alike = self.losses.iter().filter(|loss| {
+            !matches!(loss.harm, Harm::Separated(_))
+                && loss.is_at_cold_start == first.is_at_cold_start
+        });
+        let alike: Vec<_> = alike.collect();
+        let primitives = alike.iter().flat_map(|loss| &loss.primitives);
+        let services: BTreeSet<_> = primitives
+            .map(|id| self.service_of(id).to_owned())
+            .collect();
+        let names = quoted_names(&Vec::from_iter(services));
+        Some(match &first.event {
+            _ if first.is_at_cold_start => format!("{names} would not work after a cold start"),
+            Some(event) if alike.len() == 1 => format!("{names} cannot fail over {event}"),
+            _ => format!("{names} cannot fail over"),
+        })
     }
 }
 

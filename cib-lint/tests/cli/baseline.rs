@@ -4,6 +4,7 @@ mod hand_written;
 mod matching;
 mod outages;
 mod revisions;
+mod state;
 mod summary;
 mod verdicts;
 

@@ -1,18 +1,19 @@
 //! The first line of the summary of a change. It alone must tell a harmless change from a serious one.
 
 use cib_model::text::quote_value;
-use cib_rules::internal::{Words, ids};
+use cib_rules::internal::ids;
 use cib_rules::{CoreCheck, Severity};
 
 use super::Section;
 use crate::compare::DiffReport;
+use crate::compare::brief::Detail;
 use crate::linter::review::Review;
 use crate::render::common::problems::Problem;
 use crate::report::core_outcome::Status;
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::objects::quoted_names;
 use crate::report::outcome::Outcome;
-use crate::text::phrases::count;
+use crate::text::phrases::{count, first_clause};
 
 const MAX_CLAUSES: usize = 3;
 
@@ -113,13 +114,10 @@ fn worst<'p, 'r>(problems: &'p [Problem<'r>]) -> Option<(Rank, &'p Problem<'r>)>
     })
 }
 
+/// Returns the message of a finding, or that of its worst consequence.
 fn describe_problem(problem: &Problem<'_>) -> String {
-    let finding = problem.first.finding;
-    let added = format!("adds the {} {}", problem.severity, finding.rule.id);
-    match &*finding.subject.id {
-        "" => added,
-        id => format!("{added} for {}", quote_value(id)),
-    }
+    let (heading, _) = problem.by_consequence();
+    heading
 }
 
 impl Section<'_> {
@@ -135,24 +133,16 @@ impl Section<'_> {
         if let Some((rank, problem)) = worst(&self.problems) {
             // Harm that the user has accepted is not the reason for the failure.
             let harm = self
-                .harm()
+                .harm(&name)
                 .filter(|_| self.entries.iter().all(|entry| entry.rule.is_none()));
-            let text = match (harm, self.prediction.and_then(DiffReport::main_effects)) {
-                (Some(harm), _) => harm,
-                (None, Some(effects)) => format!("{}, and {effects}", describe_problem(problem)),
-                (None, None) => describe_problem(problem),
-            };
-            return in_cluster(rank, text);
+            let text = harm.unwrap_or_else(|| self.problem_and_effects(problem, &name));
+            return (rank, Some(text));
         }
         if let Some(warning) = self.entries.first() {
-            let text =
-                self.harm()
-                    .or_else(|| self.loss())
-                    .unwrap_or_else(|| match &warning.nodes[..] {
-                        [] => "prevents a check".to_owned(),
-                        nodes => format!("leaves the fencing of {} unknown", quoted_names(nodes)),
-                    });
-            return in_cluster(Rank::Regression, text);
+            let text = self
+                .harm(&name)
+                .unwrap_or_else(|| self.warning_and_effects(warning, &name));
+            return (Rank::Regression, Some(text));
         }
 
         let not_predicted = (
@@ -160,6 +150,11 @@ impl Section<'_> {
             Some(format!("effects not predicted for {name}")),
         );
         let past = match &self.file_info().past {
+            // A script that changes a cluster does not list its nodes.
+            Some(past) if !past.is_paired && self.file_info().verdicts.is_empty() => {
+                let text = format!("adds {name}, whose effects are not predicted");
+                return (Rank::NotPredicted, Some(text));
+            }
             Some(past) if !past.is_paired => {
                 return (Rank::Effect, Some(format!("adds the cluster {name}")));
             }
@@ -167,7 +162,10 @@ impl Section<'_> {
             _ => return not_predicted,
         };
         if let Some(report) = self.prediction {
-            match (report.main_effects(), report.is_fully_predicted()) {
+            match (
+                report.main_effects(Detail::All),
+                report.is_fully_predicted(),
+            ) {
                 (Some(effects), true) => return in_cluster(Rank::Effect, effects),
                 (Some(effects), false) => {
                     return (
@@ -188,14 +186,59 @@ impl Section<'_> {
         }
     }
 
-    /// Describes an outage, or else the nodes or the check that the change breaks.
-    fn harm(&self) -> Option<String> {
-        if let Some(report) = self.prediction
-            && !report.services.outages.is_empty()
-        {
-            return report.services.describe_outages(&report.services.outages);
+    /// Describes a new finding, followed by what the change loses and does.
+    fn problem_and_effects(&self, problem: &Problem<'_>, cluster: &str) -> String {
+        let message = describe_problem(problem);
+        let mut clauses = Vec::from_iter(self.loss());
+        // The message of this rule has the lost failover already.
+        if problem.first.finding.rule.id == ids::LOCATION_LEFT_BY_MOVE && !clauses.is_empty() {
+            clauses.extend(self.effects(Detail::All));
+            return format!("{} in {cluster}", clauses.join("; "));
         }
 
+        clauses.extend(self.effects(Detail::All));
+        if clauses.is_empty() {
+            return format!("{message} (in {cluster})");
+        }
+        format!("{message}; {} in {cluster}", clauses.join("; "))
+    }
+
+    /// Describes the warnings about a change, followed by what it does. `first` is the first of them.
+    fn warning_and_effects(&self, first: &NotChecked, cluster: &str) -> String {
+        let mut clauses = Vec::from_iter(self.loss());
+        // The effects include the warning about a new node.
+        let fenced = self.prediction.map(DiffReport::fenced_new_nodes);
+        let is_among_effects = fenced.unwrap_or_default().len() == self.entries.len();
+        if clauses.is_empty() && !is_among_effects {
+            clauses.push(match &first.nodes[..] {
+                [] => first_clause(&first.message).to_owned(),
+                nodes => format!("leaves the fencing of {} unknown", quoted_names(nodes)),
+            });
+        }
+        clauses.extend(self.effects(Detail::CertainDisruptions));
+        format!("{} in {cluster}", clauses.join("; "))
+    }
+
+    fn effects(&self, detail: Detail) -> Option<String> {
+        self.prediction?.main_effects(detail)
+    }
+
+    /// Describes an outage, or else the nodes or the check that the change breaks.
+    fn harm(&self, cluster: &str) -> Option<String> {
+        if let Some(DiffReport { services, .. }) = self.prediction
+            && let Some(outage) = services.main_outage()
+        {
+            let effect = services.describe_outages(outage, &services.outages);
+            return Some(match &outage.caveat {
+                Some(caveat) => format!("{effect} in {cluster} {}", caveat.clause),
+                None => format!("{effect} in {cluster}"),
+            });
+        }
+        Some(format!("{} in {cluster}", self.core_harm()?))
+    }
+
+    /// Describes the fencing or the quorum that the change breaks. For the other checks, the finding says more.
+    fn core_harm(&self) -> Option<String> {
         let failed = self
             .results
             .iter()
@@ -212,20 +255,15 @@ impl Section<'_> {
         if failed.contains(&CoreCheck::Quorum) {
             return Some("breaks quorum".to_owned());
         }
-        if let Some((decline, nodes)) = self.past()?.worse_nodes.first_key_value() {
-            return Some(format!("{} {}", quoted_names(nodes), decline.predicate()));
-        }
-        Some(format!(
-            "fails the {} check",
-            Words::of(*failed.first()?).id
-        ))
+        let (decline, nodes) = self.past()?.worse_nodes.first_key_value()?;
+        Some(format!("{} {}", quoted_names(nodes), decline.predicate()))
     }
 
     /// Describes a lost failover, colocation or fencing level.
     fn loss(&self) -> Option<String> {
         let report = self.prediction?;
-        if let Some(loss) = report.services.losses.first() {
-            return Some(report.services.describe_loss(loss));
+        if let Some(loss) = report.services.main_loss() {
+            return Some(loss);
         }
         let nodes: Vec<_> = report
             .lost_fallbacks()

@@ -37,7 +37,7 @@ pub(super) fn stop(cluster: &str, ids: &[&str]) -> String {
 }
 
 /// Returns the exit status, the primitives that go down, and the number of warnings about a regression.
-fn result(sandbox: &Sandbox, flags: &[&str]) -> (i32, Value, usize) {
+pub(super) fn result(sandbox: &Sandbox, flags: &[&str]) -> (i32, Value, usize) {
     let ran = sandbox.run(&[&["--format=json", "--baseline=old", "new"], flags].concat());
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
     let findings = report["findings"].as_array().unwrap().iter();

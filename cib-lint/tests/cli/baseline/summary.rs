@@ -95,7 +95,7 @@ fn headline_has_a_verb_and_a_name() {
     }
 }
 
-fn headline(sandbox: &Sandbox) -> String {
+pub(super) fn headline(sandbox: &Sandbox) -> String {
     let summary = review(sandbox, "markdown").stdout;
     summary.lines().next().unwrap().replace("### cib-lint ", "")
 }
@@ -246,5 +246,147 @@ fn failed_headline_also_names_what_stops() {
     assert!(
         text.starts_with("failed: ") && text.contains("stops `vip`"),
         "{text}"
+    );
+}
+
+#[test]
+fn headline_states_the_consequence_of_a_finding() {
+    let pinned = shop() + "location not-c shop -inf: c\nlocation not-b shop -inf: b\n";
+    let free = without(&pinned, "not-b");
+    for (old, new, expected) in [
+        (
+            &free,
+            pinned.replace("not-b", "cli-ban-shop-on-b"),
+            "`shop` cannot fail over",
+        ),
+        // This ban costs no failover.
+        (
+            &shop(),
+            shop() + "location cli-ban-vip-on-b vip -inf: b\n",
+            "constraint `cli-ban-vip-on-b` is left over",
+        ),
+        (
+            &shop(),
+            shop().replace("1: a", "1: a attributes standby=on"),
+            "failed: `a` is in standby",
+        ),
+        (
+            &shop(),
+            shop() + "primitive web systemd:web\n",
+            "failed: `web` ",
+        ),
+    ] {
+        let text = headline(&change(old, &new));
+        assert!(
+            text.contains(expected) && !text.contains("adds the"),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn headline_names_added_and_removed_nodes() {
+    let without_c = without(&without(CLUSTER, "fence-c"), "node 3");
+    let two_nodes = COROSYNC.replace(
+        " node {\n name: c\n nodeid: 3\n ring0_addr: 198.51.100.3\n }\n",
+        "",
+    );
+    let sandbox = change(&without_c, CLUSTER);
+    sandbox.write("old/corosync.conf", two_nodes);
+    let text = headline(&sandbox);
+    assert!(
+        text.starts_with("passed: adds node `c`") && !text.contains("fenced"),
+        "{text}"
+    );
+
+    let sandbox = change(&format!("node 4: d\n{CLUSTER}"), CLUSTER);
+    assert!(headline(&sandbox).contains("removes node `d`"));
+
+    // The nodes were in `corosync.conf` all along.
+    let sandbox = change(&without(CLUSTER, "node "), CLUSTER);
+    sandbox.write("cib-lint.toml", "whole-cluster = true\n");
+    assert!(!headline(&sandbox).contains("adds node"));
+}
+
+#[test]
+fn headline_tells_a_switchover_from_a_demotion() {
+    let old = format!(
+        "{CLUSTER}primitive data ocf:pacemaker:Stateful\nclone copies data meta promotable=true\n\
+         location first copies role=Promoted 500: a\n"
+    );
+    let text = headline(&change(&old, &old.replace("500: a", "500: b")));
+    assert!(
+        text.contains("may move the promoted role of `data`"),
+        "{text}"
+    );
+    let demoted = old.replace("promotable=true", "promotable=true target-role=Unpromoted");
+    assert!(headline(&change(&old, &demoted)).contains("demotes `data`"));
+}
+
+#[test]
+fn new_script_is_no_new_cluster() {
+    let sandbox = change(CLUSTER, CLUSTER);
+    sandbox.write(
+        "new/changes/stop.sh",
+        "#!/bin/sh\npcs resource disable vip\n",
+    );
+    let text = headline(&sandbox);
+    assert!(text.ends_with("whose effects are not predicted"), "{text}");
+
+    sandbox.write(
+        "new/web/cib.crm",
+        CLUSTER
+            .replace("demo", "web")
+            .replace("systemd:job", "systemd:job op monitor interval=60s"),
+    );
+    assert!(headline(&sandbox).contains("adds the cluster `web`"));
+}
+
+/// Writes the `[[allow]]` entries that the summary prints, and returns the exit status with them.
+pub(super) fn accept_as_printed(sandbox: &Sandbox) -> i32 {
+    let ran = review(sandbox, "markdown");
+    assert_eq!(ran.code, 1, "{ran:?}");
+    let mut settings = String::new();
+    for code in ran.stdout.split('`') {
+        if code.starts_with("rule = ") {
+            settings.extend(["[[allow]]\nreason = 'planned'\n", code, "\n"]);
+        } else if code.starts_with("subject = ") {
+            settings.extend([code, "\n"]);
+        }
+    }
+    sandbox.write("cib-lint.toml", settings);
+    review(sandbox, "markdown").code
+}
+
+#[test]
+fn printed_entry_accepts_a_planned_state() {
+    for new in [
+        CLUSTER.replace("1: a", "1: a attributes standby=on"),
+        CLUSTER.replace("1: a", "1: a attributes maintenance=on"),
+        CLUSTER.replace("cluster-name", "maintenance-mode=true cluster-name"),
+        CLUSTER.replace("cluster-name", "stop-all-resources=true cluster-name"),
+        CLUSTER.replace("2.10", "2.10 meta is-managed=false"),
+        format!("{CLUSTER}rsc_defaults maintenance=true\n"),
+        format!("{CLUSTER}location cli-prefer-vip vip role=Started inf: b\n"),
+    ] {
+        let sandbox = change(CLUSTER, &new);
+        assert!(
+            review(&sandbox, "text").stdout.contains("[[allow]]"),
+            "{new}"
+        );
+        // An audit looks for forgotten states.
+        assert!(!sandbox.run(&["new"]).stdout.contains("to accept this"));
+        assert_eq!(accept_as_printed(&sandbox), 0, "{new}");
+    }
+}
+
+#[test]
+fn constraint_of_drbd_is_no_planned_state() {
+    let new =
+        format!("{CLUSTER}location drbd-fence-by-handler-r0-vip vip rule -inf: #uname ne a\n");
+    let summary = review(&change(CLUSTER, &new), "markdown").stdout;
+    assert!(
+        summary.contains("location-left-by-move") && !summary.contains("[[allow]]"),
+        "{summary}"
     );
 }

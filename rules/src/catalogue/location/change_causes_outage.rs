@@ -15,7 +15,8 @@ pub(crate) static RULE: Rule = Rule {
           example, stopping a file system also stops the later members of its group. The rule needs `--baseline` with a git \
           revision or a configuration.",
     remedy: "Correct the change; `cib-lint drill --why RESOURCE` explains what keeps a service from running. If the outage \
-             is intended, set `target-role` on the service in the same change.",
+             is intended, set `target-role` on the service in the same change. If it depends on a state that has \
+             ended, such as an offline node, commit a new export with its status, or accept the finding with an `[[allow]]`.",
     references: &[references::CONSTRAINTS],
     bad: &[],
     good: &[],

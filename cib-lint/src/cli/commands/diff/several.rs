@@ -13,6 +13,7 @@ use crate::cli::args::diff::{DiffArgs, DiffFormat};
 use crate::cli::input::{self, InputFile};
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR, output};
+use crate::compare::build::NewSide;
 use crate::compare::{self, DiffReport};
 use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
 use crate::linter::project::have_same_texts;
@@ -81,7 +82,12 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
             SettingsScope::for_report(&args.settings, new.settings.as_deref(), new.sources.iter())?
                 .with_rules()?;
         let mut report = match old {
-            Some(old) => DiffReport::of_versions(&old.sources, &new.sources, &scope.linter)?,
+            Some(old) => DiffReport::of_versions(
+                &old.sources,
+                &new.sources,
+                NewSide::Version,
+                &scope.linter,
+            )?,
             None => DiffReport::of_added(&new.sources, &scope.linter),
         };
         report.new = new.identity.title(&report.new);

@@ -1,0 +1,262 @@
+//! An outage names the state that it depends on, and the status of a new export can rule it out.
+
+use serde_json::json;
+
+use super::outages::{result, shop};
+use super::summary::{accept_as_printed, headline};
+use super::verdicts::{COROSYNC, change, review, without};
+use crate::support::sandbox::Sandbox;
+
+const ONLINE: &str = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
+const OFFLINE: &str = r#"in_ccm="false" crmd="offline" join="down" expected="down""#;
+
+/// The history of `db` on the node where it runs.
+const RUNS: &str = r#"<lrm id="l"><lrm_resources><lrm_resource id="db" class="systemd" type="db">
+<lrm_rsc_op id="db_last_0" operation_key="db_start_0" operation="start" call-id="5" rc-code="0" op-status="0" interval="0" transition-key="1:1:0:x"/>
+</lrm_resource></lrm_resources></lrm>"#;
+const FAIL_COUNT: &str = r#"<transient_attributes id="t"><instance_attributes id="t-set">
+<nvpair id="t-count" name="fail-count-db#start_0" value="INFINITY"/></instance_attributes></transient_attributes>"#;
+const GRANTED: &str = r#"<tickets><ticket_state id="site" granted="true"/></tickets>"#;
+
+const NOT_ON_A: &str = r#"<rsc_location id="not-a" rsc="db" node="a" score="-INFINITY"/>"#;
+const NOT_ON_B: &str = r#"<rsc_location id="not-b" rsc="db" node="b" score="-INFINITY"/>"#;
+const NEEDS_TICKET: &str = r#"<rsc_ticket id="with-site" rsc="db" ticket="site"/>"#;
+
+/// Returns an export of three nodes, in which `db` cannot run on `c`. `a` and `c` are online.
+fn export(constraints: &str, on_a: &str, (b, on_b): (&str, &str)) -> String {
+    format!(
+        r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1"><configuration>
+<crm_config><cluster_property_set id="options"><nvpair id="name" name="cluster-name" value="demo"/></cluster_property_set></crm_config>
+<nodes><node id="1" uname="a"/><node id="2" uname="b"/><node id="3" uname="c"/></nodes>
+<resources><primitive id="xvm" class="stonith" type="fence_xvm">
+<instance_attributes id="xvm-set"><nvpair id="xvm-list" name="pcmk_host_list" value="a b c"/></instance_attributes></primitive>
+<primitive id="db" class="systemd" type="db"/></resources>
+<constraints><rsc_location id="not-c" rsc="db" node="c" score="-INFINITY"/>{constraints}</constraints>
+<rsc_defaults><meta_attributes id="defaults"><nvpair id="sticky" name="resource-stickiness" value="100"/></meta_attributes></rsc_defaults>
+</configuration><status>
+<node_state id="1" uname="a" {ONLINE}>{on_a}</node_state>
+<node_state id="2" uname="b" {b}>{on_b}</node_state>
+<node_state id="3" uname="c" {ONLINE}/>
+</status></cib>"#
+    )
+}
+
+fn with_ticket(export: &str) -> String {
+    export.replace("</status>", &format!("{GRANTED}</status>"))
+}
+
+fn exports(old: &str, new: &str) -> Sandbox {
+    let sandbox = Sandbox::new(&[]);
+    for (folder, text) in [("old", old), ("new", new)] {
+        sandbox.write(&format!("{folder}/cib.xml"), text);
+        sandbox.write(&format!("{folder}/corosync.conf"), COROSYNC);
+    }
+    sandbox
+}
+
+#[test]
+fn new_export_rules_out_an_outage() {
+    let moved = export(NOT_ON_A, "", (ONLINE, RUNS));
+    for b in [(OFFLINE, ""), (ONLINE, FAIL_COUNT)] {
+        let sandbox = exports(&export("", RUNS, b), &moved);
+        assert_eq!(result(&sandbox, &[]), (0, json!([]), 1));
+        assert_eq!(
+            headline(&sandbox),
+            "passed with a warning: `db` cannot fail over if b fails; moves `db` in `demo`"
+        );
+    }
+}
+
+#[test]
+fn granted_ticket_rules_out_an_outage() {
+    let old = export("", RUNS, (ONLINE, ""));
+    for policy in ["stop", "fence"] {
+        let constraint = NEEDS_TICKET.replace("/>", &format!(r#" loss-policy="{policy}"/>"#));
+        let new = with_ticket(&export(&constraint, RUNS, (ONLINE, "")));
+        let summary = review(&exports(&old, &new), "markdown").stdout;
+        assert!(
+            summary.contains("the new export rules out")
+                && !summary.contains("takes down")
+                && !summary.contains("stop `db`")
+                && !summary.contains("fences `a`"),
+            "{summary}"
+        );
+    }
+}
+
+#[test]
+fn outage_stays_unless_the_service_keeps_running() {
+    let old = export("", RUNS, (OFFLINE, ""));
+    let banned = export(&format!("{NOT_ON_A}{NOT_ON_B}"), "", (ONLINE, RUNS));
+    let option = |name: &str, value: &str| {
+        let pair = format!(r#"<nvpair id="{name}" name="{name}" value="{value}"/>"#);
+        banned.replace("</cluster_p", &format!("{pair}</cluster_p"))
+    };
+    let frozen = option("no-quorum-policy", "freeze").replace(r#"quorum="1""#, r#"quorum="0""#);
+    for (case, new) in [
+        ("old status", export(NOT_ON_A, RUNS, (OFFLINE, ""))),
+        (
+            "no status",
+            without(&export(NOT_ON_A, "", (ONLINE, "")), "<node_state"),
+        ),
+        ("not running", export(NOT_ON_A, "", (ONLINE, ""))),
+        (
+            "no other node",
+            export(NOT_ON_A, RUNS, (ONLINE, FAIL_COUNT)),
+        ),
+        ("about to stop", banned.clone()),
+        ("in maintenance", option("maintenance-mode", "true")),
+        ("without quorum", frozen),
+    ] {
+        let (code, down, _) = result(&exports(&old, &new), &[]);
+        assert_eq!((code, down), (1, json!(["db"])), "{case}");
+    }
+}
+
+#[test]
+fn outage_with_all_nodes_needs_their_return() {
+    let down = |constraints: &str, on_a: &str| {
+        // `tool` runs only on `b`, which is offline in both exports.
+        let with_tool = |export: String| {
+            export.replace(
+                "</resources>",
+                r#"<primitive id="tool" class="systemd" type="tool"/></resources>"#,
+            )
+        };
+        let only_b = r##"<rsc_location id="only-b" rsc="tool"><rule id="only-b-rule" score="-INFINITY">
+<expression id="only-b-test" attribute="#uname" operation="ne" value="b"/></rule></rsc_location>"##;
+        let old = with_tool(export(only_b, on_a, (OFFLINE, "")));
+        let later = on_a.replace(r#"call-id="5""#, r#"call-id="6""#);
+        let new = with_tool(export(
+            &format!("{only_b}{constraints}"),
+            &later,
+            (OFFLINE, ""),
+        ));
+        result(&exports(&old, &new), &[]).1
+    };
+
+    let apart = r#"<rsc_colocation id="apart" rsc="db" with-rsc="tool" score="-INFINITY" node-attribute="rack"/>"#;
+    assert_eq!(down(apart, RUNS), json!(["db"]));
+
+    // A cold start would lose this attribute, but a node that returns does not.
+    let in_dmz = FAIL_COUNT.replace("fail-count-db#start_0", "dmz") + RUNS;
+    let needs_dmz = r#"<rsc_location id="in-dmz" rsc="db"><rule id="dmz-rule" score="-INFINITY">
+<expression id="dmz-test" attribute="dmz" operation="not_defined"/></rule></rsc_location>"#;
+    assert_eq!(down(needs_dmz, &in_dmz), json!([]));
+}
+
+#[test]
+fn new_status_adds_no_outage() {
+    let old = export("", RUNS, (ONLINE, ""));
+    let new = export(NOT_ON_A, RUNS, (OFFLINE, ""));
+    assert_eq!(result(&exports(&old, &new), &[]).1, json!([]));
+}
+
+#[test]
+fn outage_names_the_old_state() {
+    for (constraint, b, state) in [
+        (
+            NOT_ON_A,
+            (OFFLINE, ""),
+            " while `b` is offline (as in the old export)",
+        ),
+        (
+            NOT_ON_A,
+            (ONLINE, FAIL_COUNT),
+            " while `db` has a fail count on `b` (as in the old export)",
+        ),
+        (
+            NEEDS_TICKET,
+            (ONLINE, ""),
+            " unless the ticket `site` is granted",
+        ),
+        (
+            &format!("{NOT_ON_A}{NEEDS_TICKET}"),
+            (OFFLINE, ""),
+            " while `b` is offline (as in the old export), and otherwise unless the ticket `site` is granted",
+        ),
+        // The offline node is not the reason.
+        (&format!("{NOT_ON_A}{NOT_ON_B}"), (OFFLINE, ""), ""),
+    ] {
+        let sandbox = exports(&export("", RUNS, b), &export(constraint, RUNS, b));
+        assert_eq!(
+            headline(&sandbox),
+            format!("failed: takes down `db` in `demo`{state}")
+        );
+        assert!(review(&sandbox, "concise").stdout.contains(state));
+        // A ban on all nodes is also a finding of the lint.
+        assert_eq!(accept_as_printed(&sandbox), i32::from(state.is_empty()));
+    }
+}
+
+#[test]
+fn outage_names_an_attribute_that_no_node_has() {
+    let on_a = shop().replace("node 1: a", "node 1: a attributes zone=lan");
+    for (rule, state) in [
+        (
+            "-inf: not_defined dmz",
+            " unless a node has the attribute `dmz`",
+        ),
+        (
+            "-inf: not_defined rack or rack ne left",
+            " unless a node has the attribute `rack`",
+        ),
+        // The files show this attribute.
+        ("-inf: zone ne dmz", ""),
+        ("-inf: not_defined dmz or defined #uname", ""),
+    ] {
+        let sandbox = change(&on_a, &format!("{on_a}location where vip rule {rule}\n"));
+        assert_eq!(
+            headline(&sandbox),
+            format!("failed: takes down `vip` in `demo`{state}")
+        );
+    }
+}
+
+/// Adds the node `c` to a cluster of `a` and `b`. Both exports have the same status.
+fn third_node(constraints: &str) -> Sandbox {
+    let cluster = |constraints| {
+        let text = export(constraints, RUNS, (ONLINE, ""));
+        let text = text.replace(
+            r#"<rsc_location id="not-c" rsc="db" node="c" score="-INFINITY"/>"#,
+            "",
+        );
+        without(&text, r#"<node_state id="3""#)
+    };
+    let old = cluster("").replace(r#"<node id="3" uname="c"/>"#, "");
+    let sandbox = exports(&old, &cluster(constraints));
+    let two_nodes = COROSYNC
+        .replace(
+            " node {\n name: c\n nodeid: 3\n ring0_addr: 198.51.100.3\n }\n",
+            "",
+        )
+        .replace("votequorum", "votequorum\n two_node: 1");
+    sandbox.write("old/corosync.conf", two_nodes);
+    sandbox
+}
+
+#[test]
+fn failovers_count_a_new_node_as_joined() {
+    let sandbox = third_node("");
+    assert_eq!(result(&sandbox, &[]), (0, json!([]), 1));
+    assert_eq!(
+        headline(&sandbox),
+        "passed with a warning: adds node `c` (fenced unless started first) in `demo`"
+    );
+}
+
+#[test]
+fn new_node_hides_no_loss_and_no_outage() {
+    let pinned =
+        format!(r#"{NOT_ON_B}<rsc_location id="nor-c" rsc="db" node="c" score="-INFINITY"/>"#);
+    let text = headline(&third_node(&pinned));
+    assert!(
+        text.contains("`db` cannot fail over if a fails; adds node `c`"),
+        "{text}"
+    );
+
+    assert_eq!(
+        headline(&third_node(&format!("{NOT_ON_A}{NOT_ON_B}"))),
+        "failed: takes down `db` in `demo` unless `c` is started first"
+    );
+}
