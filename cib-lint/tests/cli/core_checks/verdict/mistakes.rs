@@ -216,16 +216,24 @@ primitive fence-b stonith:fence_gce params port=b zone=europe-west1-c project=sh
 location ban-a fence-a -inf: a
 location ban-b fence-b -inf: b
 property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync\n";
+    let outcome_of = |text: &str| {
+        let sandbox = Sandbox::new(&[("cib.crm", text.as_bytes())]);
+        parse(&sandbox.run(&["fencing", "--format=json", "cib.crm"]))["outcome"].take()
+    };
     for (right, wrong, outcome) in [
         ("", "", "passed"),
         ("port=b", "port=other", "unknown"),
         ("node 2: b", "node 2: b\nnode 3: c", "failed"),
-        ("location ban-b fence-b -inf: b", "", "failed"),
+        // The agent lists only the nodes in its own zone.
+        ("location ban-b fence-b -inf: b", "", "unknown"),
     ] {
-        let sandbox = Sandbox::new(&[("cib.crm", text.replace(right, wrong).as_bytes())]);
-        let report = parse(&sandbox.run(&["fencing", "--format=json", "cib.crm"]));
-        assert_eq!(report["outcome"], outcome, "{wrong}");
+        assert_eq!(outcome_of(&text.replace(right, wrong)), outcome, "{wrong}");
     }
+    let one_zone = text.replace("west1-c", "west1-b");
+    assert_eq!(
+        outcome_of(&one_zone.replace("location ban-b fence-b -inf: b", "")),
+        "failed"
+    );
 }
 
 #[test]

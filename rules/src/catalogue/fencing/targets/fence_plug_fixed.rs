@@ -237,6 +237,10 @@ fn lists_other_node<'c>(
     if device.agent() != "fence_gce" || cluster.device_parameter(device, "zone").is_none() {
         return Some(true);
     }
+    // No zone helps a node that every device misses.
+    if has_node_without_plug(cluster) {
+        return Some(true);
+    }
 
     let own_zones = zones(cluster, device)?;
     let mut located = BTreeSet::from([plug]);
@@ -263,6 +267,19 @@ fn lists_other_node<'c>(
     let are_all_located =
         cluster.node(plug).is_some() && nodes.all(|node| located.contains(&*node.name));
     are_all_located.then_some(false)
+}
+
+/// Returns whether each device has a node as its fixed plug, and a cluster node is left over.
+fn has_node_without_plug(cluster: &Cluster<'_>) -> bool {
+    let mut plugs = Vec::new();
+    for device in cluster.fence_devices() {
+        match cluster.fixed_plug(device).map(|plug| plug.value.as_str()) {
+            Some(plug) if cluster.node(plug).is_some() => plugs.push(plug),
+            _ => return false,
+        }
+    }
+    let mut members = cluster.members().unwrap_or_default().into_iter();
+    members.any(|node| !plugs.iter().any(|plug| node.is_named(plug)))
 }
 
 /// Returns the zones of a `fence_gce` device, if they are known.
