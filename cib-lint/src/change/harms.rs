@@ -44,6 +44,15 @@ pub(crate) fn review(prediction: &DiffReport, sources: &[SourceFile], linter: &L
             });
         }
     }
+    if let Some(clause) = services.describe_new_export() {
+        review.not_checked.push(NotChecked {
+            help: Some(
+                "run `cib-lint status` on the new export to see whether this change is the cause"
+                    .to_owned(),
+            ),
+            ..warning(format!("{clause}, unlike the old one"))
+        });
+    }
     for loss in &services.losses {
         let event = loss
             .event

@@ -16,7 +16,7 @@ impl Caveat {
     /// `redact` masks the secrets in a name.
     pub(super) fn new(preconditions: &Preconditions, redact: &dyn Fn(&str) -> String) -> Self {
         let name = |name: &str| quote_value(&redact(name));
-        // The facts of the old files, and the exceptions that no file can rule out.
+        // The facts of the status, and the exceptions that no file can rule out.
         let mut facts = Vec::new();
         let mut exceptions = Vec::new();
         let mut remedies = Vec::new();
@@ -35,7 +35,7 @@ impl Caveat {
                     facts.push(format!("{resource} has a fail count on {node}"));
                     remedies.push(format!("clean up {resource} on {node}"));
                 }
-                Precondition::OldStatus => {
+                Precondition::OtherStatus => {
                     facts.push("the nodes have their recorded state".to_owned());
                     remedies.push("check the cluster with `cib-lint status`".to_owned());
                 }
@@ -62,7 +62,8 @@ impl Caveat {
         let mut clauses = Vec::new();
         if !facts.is_empty() {
             let facts = prose_list(facts, of_facts);
-            clauses.push(format!("while {facts} (as in the old export)"));
+            let export = if preconditions.are_new { "new" } else { "old" };
+            clauses.push(format!("while {facts} (as in the {export} export)"));
         }
         if !exceptions.is_empty() {
             clauses.push(format!("unless {}", prose_list(exceptions, of_remedies)));

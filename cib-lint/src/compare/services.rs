@@ -33,6 +33,8 @@ pub(crate) struct Services {
     pub(crate) unmanaged: Vec<String>,
     /// The existing primitives whose constraints, stickiness or nodes change. Whether they move depends on where they run.
     pub(crate) may_move: Vec<String>,
+    /// The primitives that should work after the change, but do not with the status of the new export.
+    pub(crate) down_in_new_export: Vec<String>,
     pub(crate) added_nodes: Vec<String>,
     pub(crate) removed_nodes: Vec<String>,
 }
@@ -320,6 +322,13 @@ impl Services {
             Harm::Separated(other) => format!("lets {names} run apart from {}", quote_value(other)),
             _ => format!("removes a failover of {names}"),
         }
+    }
+
+    /// Returns a clause about the services that do not work with the status of the new export, if there are any.
+    pub(crate) fn describe_new_export(&self) -> Option<String> {
+        let down = &self.down_in_new_export;
+        (!down.is_empty())
+            .then(|| format!("the new export has {} down or unpromoted", self.list(down)))
     }
 
     /// Describes the first kind of loss for a headline, as in "`db` cannot fail over if n1 fails".

@@ -149,7 +149,45 @@ fn outage_with_all_nodes_needs_their_return() {
 fn new_status_adds_no_outage() {
     let old = export("", RUNS, (ONLINE, ""));
     let new = export(NOT_ON_A, RUNS, (OFFLINE, ""));
-    assert_eq!(result(&exports(&old, &new), &[]).1, json!([]));
+    let sandbox = exports(&old, &new);
+    let (status, outages, _) = result(&sandbox, &[]);
+    assert_eq!((status, outages), (0, json!([])));
+    let warning = "the new export has `db` down or unpromoted";
+    assert!(
+        headline(&sandbox).contains(warning),
+        "{}",
+        headline(&sandbox)
+    );
+
+    // A service that moves, or that only the state has stopped, is no news about the change.
+    let moving = export(NOT_ON_A, RUNS, (ONLINE, "<lrm id=\"m\"/>"));
+    let same_configuration = export("", FAIL_COUNT, (OFFLINE, ""));
+    for new in [moving, same_configuration] {
+        assert!(
+            !review(&exports(&old, &new), "markdown")
+                .stdout
+                .contains(warning)
+        );
+    }
+}
+
+#[test]
+fn outage_names_the_new_state_once_the_old_has_ended() {
+    let old = export("", RUNS, (OFFLINE, ""));
+    for (b, state) in [
+        (
+            (ONLINE, FAIL_COUNT),
+            "`db` has a fail count on `b` (as in the new export)",
+        ),
+        // Here, `db` is about to start, so only the old state explains the outage.
+        ((ONLINE, ""), "`b` is offline (as in the old export)"),
+    ] {
+        let sandbox = exports(&old, &export(NOT_ON_A, "", b));
+        assert_eq!(
+            headline(&sandbox),
+            format!("failed: takes down `db` in `demo` while {state}")
+        );
+    }
 }
 
 #[test]

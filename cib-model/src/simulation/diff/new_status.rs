@@ -1,4 +1,4 @@
-//! Drops the outages that the status of the new export contradicts.
+//! Checks a prediction against the status of the new export, and drops the outages that this contradicts.
 //!
 //! A prediction starts from the old status. If a node was offline then, a ban on the other node seems to stop a service that
 //! has long been running on the first.
@@ -9,7 +9,10 @@ use super::new_nodes::{absent_nodes, join};
 use super::normal_operation::{has_maintenance, lacks_nodes, without_maintenance, without_standby};
 use super::outages::judge_copy;
 use super::phases::{Phase, predictions};
-use super::{Action, ActionKind, Diff, DiffOptions, Effects, EventChange, Harm, Outage, TrapKind};
+use super::{
+    Action, ActionKind, Diff, DiffOptions, Effects, EventChange, Harm, Outage, TrapKind, sections,
+};
+use crate::cib::Parsed;
 use crate::cluster::Cluster;
 
 /// The nodes on which each service runs, or is promoted.
@@ -24,7 +27,7 @@ pub fn drop_contradicted_outages(
     new: &Cluster<'_>,
     options: &DiffOptions,
 ) -> Vec<String> {
-    if new.node_statuses().is_empty() || new.cib.status == old.cib.status {
+    if !has_new_status(old, new) {
         return Vec::new();
     }
     let running = contradicted_outages(diff, new, options);
@@ -42,6 +45,41 @@ pub fn drop_contradicted_outages(
         add_missed_effects(diff, &second, &running);
     }
     running.into_keys().collect()
+}
+
+/// Returns the services that should work after the change, but do not with the status of `new`. The state of the cluster can be
+/// the reason as well as the change, so these are no outages.
+pub fn down_with_new_status(
+    diff: &Diff,
+    old: &Cluster<'_>,
+    new: &Cluster<'_>,
+    options: &DiffOptions,
+) -> Vec<String> {
+    if !has_new_status(old, new) || diff.changes.iter().all(|change| change.is_state) {
+        return Vec::new();
+    }
+
+    let working = |parsed: &Parsed<'_>, cluster| {
+        judge_copy(
+            &without_maintenance(parsed),
+            cluster,
+            options,
+            |judgement| judgement.working_services(),
+        )
+    };
+    let before = working(old.parsed(), old);
+    let predicted = working(&sections::apply(old.parsed(), new.parsed()), new);
+    match (before, predicted, working(new.parsed(), new)) {
+        (Some(before), Some(predicted), Some(now)) => {
+            Vec::from_iter(&(&before & &predicted) - &now)
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Returns whether the new file is a fresh export, and not an edited copy of the old one.
+pub(super) fn has_new_status(old: &Cluster<'_>, new: &Cluster<'_>) -> bool {
+    !new.node_statuses().is_empty() && new.cib.status != old.cib.status
 }
 
 /// Returns whether a service stops or loses its promotion, although the change does not ask for that.

@@ -7,11 +7,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use candidates::Candidate;
 
-use super::new_status::is_unwanted;
+use super::new_status::{has_new_status, is_unwanted};
 use super::normal_operation::without_maintenance;
 use super::outages::judge_copy;
 use super::phases::predictions;
 use super::{Diff, DiffOptions, retired, sections};
+use crate::cib::Parsed;
 use crate::cluster::Cluster;
 use crate::cluster::changed::changed_cluster;
 use crate::cluster::node_files::with_files_of;
@@ -22,25 +23,25 @@ const MAX_CANDIDATES: usize = 16;
 /// A state that is no part of a change, but without which it would cause no outage.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Precondition {
-    /// The old status has this node offline.
+    /// The status has this node offline.
     Offline(String),
     /// The change adds this node, and the old status does not know it.
     NotJoined(String),
     /// This node is in standby before and after the change.
     Standby(String),
-    /// The old status has a failure that bans a resource.
+    /// The status has a failure that bans a resource.
     Failure {
         /// The primitive that has failed.
         resource: String,
         /// The node on which it has failed.
         node: String,
     },
-    /// The old files do not show this ticket as granted.
+    /// The files do not show this ticket as granted.
     MissingTicket(String),
     /// The files show this attribute on no node.
     MissingAttribute(String),
-    /// Something else in the old status, such as a promotion score.
-    OldStatus,
+    /// Something else in the status, such as a promotion score.
+    OtherStatus,
 }
 
 /// The preconditions of one outage.
@@ -50,6 +51,8 @@ pub struct Preconditions {
     pub states: Vec<Precondition>,
     /// Whether the outage remains until all of them end. Otherwise, it is enough that one ends.
     pub must_all_end: bool,
+    /// Whether they are states of the new export, and not of the old one.
+    pub are_new: bool,
 }
 
 /// Returns the preconditions of the outages in `diff` that have any, by primitive.
@@ -71,7 +74,35 @@ pub fn outage_preconditions(
 
     let mut applied = sections::apply(old.parsed(), new.parsed());
     retired::remove_nodes(&mut applied, old, new.parsed(), options);
-    let applied = without_maintenance(&applied);
+    let (mut found, _) = preconditions_in(&applied, &down, old, new, options);
+
+    // The old state may have ended. If the service is down with the new status too, that has the reason.
+    if has_new_status(old, new) {
+        let (now, still_down) = preconditions_in(new.parsed(), &down, old, new, options);
+        found.retain(|id, _| !still_down.contains(id));
+        for (id, preconditions) in now {
+            found.insert(
+                id,
+                Preconditions {
+                    are_new: true,
+                    ..preconditions
+                },
+            );
+        }
+    }
+    found
+}
+
+/// Finds the preconditions in `applied`, which is the new configuration with one of the statuses. Also returns those of the
+/// services `down` that do not work there.
+fn preconditions_in(
+    applied: &Parsed<'_>,
+    down: &BTreeSet<String>,
+    old: &Cluster<'_>,
+    new: &Cluster<'_>,
+    options: &DiffOptions,
+) -> (BTreeMap<String, Preconditions>, BTreeSet<String>) {
+    let applied = without_maintenance(applied);
     let applied = with_files_of(changed_cluster(old, &applied, &options.agents), new);
     let mut candidates = candidates::find(old, &applied);
     candidates.truncate(MAX_CANDIDATES);
@@ -87,7 +118,8 @@ pub fn outage_preconditions(
         working.unwrap_or_default()
     };
     // A service that works without any help has its outage for another reason, such as a node that returns.
-    let mut open = &down - &working_without(&[]);
+    let still_down = down - &working_without(&[]);
+    let mut open = still_down.clone();
     let mut found: BTreeMap<_, Preconditions> = BTreeMap::new();
 
     for candidate in &candidates {
@@ -113,12 +145,12 @@ pub fn outage_preconditions(
         open.retain(|id| !found.contains_key(id));
     }
 
-    if !open.is_empty() && !old.node_statuses().is_empty() {
-        let whole_status = Candidate::new(Precondition::OldStatus);
+    if !open.is_empty() && !applied.node_statuses().is_empty() {
+        let whole_status = Candidate::new(Precondition::OtherStatus);
         for id in &open & &working_without(&[&whole_status]) {
             let states = &mut found.entry(id).or_default().states;
-            states.push(Precondition::OldStatus);
+            states.push(Precondition::OtherStatus);
         }
     }
-    found
+    (found, still_down)
 }

@@ -135,7 +135,7 @@ impl Candidate {
             Precondition::MissingAttribute(name) => {
                 set_on_all_nodes(cib, cluster, name, self.value.as_deref().unwrap_or("1"));
             }
-            Precondition::OldStatus => {
+            Precondition::OtherStatus => {
                 cib.status.get_or_insert_default().node_states.clear();
                 cib.have_quorum = None;
             }
