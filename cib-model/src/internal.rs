@@ -102,7 +102,7 @@ pub use crate::readers::other_formats::status_line;
 pub use crate::readers::paste::lacks_backslash;
 #[cfg(feature = "readers")]
 pub use crate::readers::translation::{
-    Mistake, accept_commands, acts_on_cluster,
+    Mistake, accept_commands, acts_on_cluster, first_include,
     generated::{GeneratedFiles, generated_files},
     has_guessed_lines,
     literals::{is_editable, literal_edit},
@@ -141,7 +141,7 @@ pub use crate::simulation::diff::{
     failover::{FailoverCheck, lost_failover},
     interruptions::{Interruption, interruptions},
     manual_stops::{ManualStop, manual_stops},
-    new_status::drop_contradicted_outages,
+    new_status::{down_with_new_status, drop_contradicted_outages},
     normal_operation::{has_maintenance, without_maintenance},
     objects::placement_summaries,
     phases::{Phase, Prediction, predictions, unknown_failures},

@@ -7,7 +7,6 @@ use cib_model::input::Translation;
 use cib_model::internal::{StableSort as _, UnfollowedReason, accept_commands, unfollowed};
 use cib_model::secrets::Secrets;
 use cib_model::{Parsed, SourceFile};
-use cib_rules::reading::COMMAND_NOT_CHECKED;
 
 use super::CompareError;
 use crate::linter::allow::Directives;
@@ -33,8 +32,7 @@ pub(super) fn apply(
     options: &DiffOptions,
 ) -> Option<Translation> {
     let mut translation = apply_script(source, old, options)?;
-    let mut allows = Directives::of_script(source).allows;
-    allows.retain(|allow| allow.rule.covers(COMMAND_NOT_CHECKED));
+    let allows = Directives::accepted_calls(source);
     let lines: Vec<_> = allows.iter().map(|allow| allow.covers).collect();
     accept_commands(&mut translation, &lines);
     Some(translation)

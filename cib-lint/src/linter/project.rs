@@ -134,7 +134,7 @@ impl Project<'_> {
 pub(crate) struct Loader<'l> {
     sources: &'l [SourceFile],
     config: &'l Config,
-    /// Files of another configuration, whose secrets are hidden too.
+    /// Files of another version, whose secrets are hidden too.
     pub(crate) others: &'l [SourceFile],
     /// Whether a line that cannot be read is an error.
     is_strict: bool,
@@ -161,7 +161,8 @@ impl<'l> Loader<'l> {
         } = *self;
         let source = self.single_cib()?;
         let related = RelatedFiles::read(sources);
-        let translation = translate(source, &related.context(config));
+        let versions = [source].into_iter().chain(self.others);
+        let translation = translate(source, &related.context(versions, config));
         let translation = translation.as_ref();
         let parsed = translation.map_or_else(|| parse(source), Translation::parse);
         let trimmed = if parsed.is_err() {

@@ -10,6 +10,7 @@ use cib_rules::finding::Finding;
 use foldhash::HashMap;
 
 use super::Config;
+use super::allow::Directives;
 
 /// The parsed files that accompany a CIB.
 #[derive(Default)]
@@ -30,16 +31,29 @@ impl<'c> RelatedFiles<'c> {
 
     /// Translates the CIB, unless it is XML.
     pub(super) fn translate(&self, cib: &SourceFile, config: &Config) -> Option<Translation> {
-        translate_in_context(cib, &self.context(config))
+        translate_in_context(cib, &self.context([cib], config))
     }
 
     /// Returns what these files and the settings say about a crm file. One of several CIBs has no related files, and is
-    /// not whole.
-    pub(super) fn context(&self, config: &Config) -> CrmContext {
+    /// not whole. A call that one of the `versions` of a script accepts is accepted in all, so that the change that adds the
+    /// comment can be predicted.
+    pub(super) fn context<'v>(
+        &self,
+        versions: impl IntoIterator<Item = &'v SourceFile>,
+        config: &Config,
+    ) -> CrmContext {
+        let mut accepted_lines = Vec::new();
+        for script in versions {
+            for call in Directives::accepted_calls(script) {
+                let lines = script.slice(call.covers).lines();
+                accepted_lines.extend(lines.map(|line| line.trim().to_owned()));
+            }
+        }
         let nodes = corosync_nodes(&self.companions).into_iter();
         CrmContext {
             nodes: nodes.map(|(_, name)| name.value.to_owned()).collect(),
             is_whole: config.has_whole_crm_files && !self.sources.is_empty(),
+            accepted_lines,
         }
     }
 

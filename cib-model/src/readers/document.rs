@@ -27,7 +27,6 @@ mod task_conditions;
 mod template;
 
 use conditions::Condition;
-pub(super) use conditions::RunTimeChange;
 pub(super) use format::Format;
 pub(super) use invocation::Invocation;
 pub(super) use readable::contents;

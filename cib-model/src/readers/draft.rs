@@ -12,7 +12,6 @@ pub(super) use element::Element;
 pub(super) use repairs::{Repair, Repairs};
 pub(super) use spanned_text::SpannedText;
 
-use super::document::RunTimeChange;
 use crate::cib::gap::Gap;
 use crate::text::{Span, SyntaxError};
 use corosync::CorosyncSetup;
@@ -45,6 +44,14 @@ pub(crate) struct Draft {
     pub(crate) kind: DraftKind,
     /// The changes that this configuration assumes not to run, although no variable prevents them.
     pub(crate) omitted_changes: Vec<RunTimeChange>,
+}
+
+/// A change that depends only on the host or on a registered result.
+#[derive(Debug, Clone)]
+pub(crate) struct RunTimeChange {
+    pub(in crate::readers) span: Span,
+    /// The words that can be ids or the names of options.
+    pub(in crate::readers) names: Vec<String>,
 }
 
 /// The relation of a configuration to the cluster that its text describes.

@@ -4,13 +4,16 @@ use super::calls::{Call, CallText};
 use super::draft::SpannedText;
 use crate::text::Span;
 
-/// What is known about a hand-written crm file besides its text. Scripts and guides do not use it.
+/// What is known about a hand-written crm file or a script besides its commands.
 #[derive(Debug, Clone, Default)]
 pub struct CrmContext {
     /// The nodes of its `corosync.conf`. They count if the file has no `node` line.
     pub nodes: Vec<String>,
     /// Whether the user has declared that the file is the whole configuration.
     pub is_whole: bool,
+    /// The lines of a script that run another one, where the user has declared that it does not change the cluster. They are
+    /// trimmed.
+    pub accepted_lines: Vec<String>,
 }
 
 /// What a reader needs to know about the file that its parts come from.

@@ -36,7 +36,7 @@ use generated::GeneratedFiles;
 
 use super::calls::CallText;
 use super::draft::writer::SourceMap;
-use super::draft::{Draft, DraftKind, Element};
+use super::draft::{Draft, DraftKind, Element, RunTimeChange};
 use super::embedded::{EmbeddedCorosync, sibling_objects};
 use super::parts::CrmContext;
 use crate::cib::gap::Gap;
@@ -75,9 +75,11 @@ pub struct Translation {
     has_commands: bool,
     /// Whether the text runs `pcs cluster setup`.
     has_setup: bool,
+    /// The first line of such a text through which another file can add commands.
+    include: Option<Span>,
     implied_release: Option<Version>,
     kind: DraftKind,
-    omitted_changes: Vec<document::RunTimeChange>,
+    omitted_changes: Vec<RunTimeChange>,
     mistakes: Vec<(Mistake, SyntaxError)>,
     generated: Option<Box<GeneratedFiles>>,
     role: Option<Box<role::RoleVariables>>,
@@ -253,6 +255,7 @@ impl Translation {
             operations: Vec::new(),
             has_commands: false,
             has_setup: false,
+            include: None,
             implied_release: None,
             kind: DraftKind::Possible,
             omitted_changes: Vec::new(),
@@ -432,7 +435,7 @@ pub fn operations(translation: &Translation) -> &[Span] {
 /// can prevent them. If some of them mention the id or option `name`, it returns only those.
 pub fn omitted_changes(alternative: &Translation, name: &str) -> Vec<Span> {
     let mut changes: Vec<_> = alternative.omitted_changes.iter().collect();
-    let has_name = |change: &&document::RunTimeChange| change.names.iter().any(|own| own == name);
+    let has_name = |change: &&RunTimeChange| change.names.iter().any(|own| own == name);
     if changes.iter().any(has_name) {
         changes.retain(has_name);
     }
@@ -455,6 +458,11 @@ pub fn acts_on_cluster(translation: &Translation) -> bool {
         .steps
         .iter()
         .any(|step| step.operation.is_some())
+}
+
+/// Returns the line that keeps the script of a whole cluster from being complete, because it runs another script.
+pub fn first_include(translation: &Translation) -> Option<Span> {
+    translation.include
 }
 
 /// Returns the commands of an applied script that its result does not include, in the order in which they run.

@@ -1,11 +1,12 @@
 //! Parses `<!-- cib-lint: allow(RULE) REASON -->`, which accepts findings in the next element.
 
 use cib_model::input::comments_with;
-use cib_model::internal::comments_above_lines;
+use cib_model::internal::{Play, comments_above_lines};
 use cib_model::text::{quote_value, suggest};
 use cib_model::xml::Comment;
 use cib_model::{SourceFile, Span};
 use cib_rules::finding::Finding;
+use cib_rules::reading::COMMAND_NOT_CHECKED;
 use cib_rules::{Rule, Subject};
 
 use crate::linter::selector::EXTERNAL_PREFIX;
@@ -30,21 +31,48 @@ pub(crate) struct CommentAllow {
     pub(crate) covers: Span,
     /// The span of the rule name.
     place: Span,
+    /// Whether the comment accepts the call of another program, which has no finding.
+    pub(crate) accepts_program: bool,
 }
 
 impl Directives {
     pub(crate) fn parse(source: &SourceFile, known: &[&'static Rule]) -> Self {
-        Self::among(source, comments_with(source, PREFIX), known)
+        let mut directives = Self::among(source, comments_with(source, PREFIX), known);
+        if directives.allows.is_empty() && directives.mistakes.is_empty() {
+            return directives;
+        }
+
+        // The comments above apply to the next call of crm or pcs. One that is meant for a line before that is no mistake.
+        for call in Self::accepted_calls(source) {
+            let mistakes = &mut directives.mistakes;
+            mistakes.retain(|mistake| !mistake.primary.span.contains(call.place));
+            for allow in &mut directives.allows {
+                allow.accepts_program |=
+                    allow.place == call.place && call.covers.end() <= allow.covers.start();
+            }
+        }
+        directives
     }
 
-    /// Parses the comments of a script. Each applies to the next line, whichever program that runs.
-    pub(crate) fn of_script(source: &SourceFile) -> Self {
-        Self::among(source, comments_above_lines(source), &[])
+    /// Returns the comments of a script that accept that the next line is not followed.
+    pub(crate) fn accepted_calls(source: &SourceFile) -> Vec<CommentAllow> {
+        if !source.text().contains(PREFIX) {
+            return Vec::new();
+        }
+        let mut allows = Self::among(source, comments_above_lines(source), &[]).allows;
+        allows.retain(|allow| allow.rule.covers(COMMAND_NOT_CHECKED));
+        allows
     }
 
     fn among(source: &SourceFile, comments: Vec<Comment<'_>>, known: &[&'static Rule]) -> Self {
         let mut directives = Self::default();
-        for comment in comments {
+        let crm_files = Play::of(source).filter(|play| play.is_crm);
+        for mut comment in comments {
+            // A comment at the end of one file does not apply to the next.
+            if let Some(play) = crm_files {
+                let (_, file) = play.file_at(comment.span.start());
+                comment.covers.take_if(|next| next.start() >= file.end());
+            }
             // A comment may also just mention cib-lint further on.
             if comment.text.trim_start().starts_with(PREFIX) {
                 directives.read(source, &comment, known);
@@ -82,6 +110,7 @@ impl Directives {
                     reason: reason.clone(),
                     covers,
                     place,
+                    accepts_program: false,
                 });
                 continue;
             }

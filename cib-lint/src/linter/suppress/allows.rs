@@ -180,7 +180,9 @@ impl<'c> AllowFilter<'c> {
         let unused = comment_allows
             .iter()
             .zip(used_comments)
-            .filter(|(allow, used)| !used && linter.can_tell_unused(allow.rule));
+            .filter(|(allow, used)| {
+                !used && !allow.accepts_program && linter.can_tell_unused(allow.rule)
+            });
         let mut mistakes: Vec<Finding> = mistakes
             .into_iter()
             .chain(unused.map(|(allow, _)| allow.unused_finding()))

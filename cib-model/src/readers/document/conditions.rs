@@ -7,10 +7,9 @@ use super::{Contents, Part};
 use crate::facts::command_forms::ToolReleases;
 use crate::readers::calls::Call;
 use crate::readers::corosync_setup::Runs;
-use crate::readers::draft::SpannedText;
 use crate::readers::draft::values::is_listed;
+use crate::readers::draft::{RunTimeChange, SpannedText};
 use crate::readers::shell::Jump;
-use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
 
 /// The subcommands that change or remove what exists.
@@ -67,14 +66,6 @@ pub(in crate::readers) struct Remainder<'c> {
     pub(in crate::readers) parts: Vec<&'c Part>,
     /// The omitted changes that depend only on the host or on a registered result.
     pub(in crate::readers) run_time_changes: Vec<RunTimeChange>,
-}
-
-/// A change that depends only on the host or on a registered result.
-#[derive(Debug, Clone)]
-pub(crate) struct RunTimeChange {
-    pub(in crate::readers) span: Span,
-    /// The words that can be ids or the names of options.
-    pub(in crate::readers) names: Vec<String>,
 }
 
 impl Contents {

@@ -11,14 +11,20 @@ pub(in crate::readers) fn code_lines(text: &str) -> impl Iterator<Item = &str> {
 
 /// Returns whether shell text may run a script of its own.
 pub(in crate::readers) fn runs_other_script(text: &str) -> bool {
-    code_lines(text).any(|line| {
-        let mut extensions = line.split([' ', '"', '\'', ';']).filter_map(|word| {
-            word.rsplit_once('.')
-                .filter(|(name, _)| !name.contains('='))
-        });
-        ["source ", ". ", "./"]
-            .iter()
-            .any(|start| line.starts_with(start))
-            || extensions.any(|(_, extension)| matches!(extension, "sh" | "bash" | "py"))
-    })
+    code_lines(text).any(runs_script)
+}
+
+/// Returns whether a line may run another script, such as `./storage.sh` or `source lib`.
+pub(in crate::readers) fn runs_script(line: &str) -> bool {
+    let mut extensions = line.split([' ', '"', '\'', ';']).filter_map(|word| {
+        word.rsplit_once('.')
+            .filter(|(name, _)| !name.contains('='))
+    });
+    sources_script(line)
+        || line.starts_with("./")
+        || extensions.any(|(_, extension)| matches!(extension, "sh" | "bash" | "py"))
+}
+
+pub(in crate::readers) fn sources_script(line: &str) -> bool {
+    line.starts_with("source ") || line.starts_with(". ")
 }

@@ -37,6 +37,7 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     let mut operations = Vec::new();
     let mut has_commands = false;
     let mut has_setup = false;
+    let mut include = None;
     let mut needs_old_pcs = true;
     for mut contents in variants {
         contents.assign_pcs_releases();
@@ -57,6 +58,9 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
             call.is_setup_overruled || (call.implied_tools.is_none() && call.needs_new_pcs())
         });
         has_setup |= contents.setups().next().is_some();
+        if has_setup && contents.play.is_none() {
+            include = include.or_else(|| setup::first_include(source, &contents));
+        }
         has_commands |= contents.has_calls || contents.is_structured;
         call_texts.append(&mut contents.call_texts);
         operations.append(&mut contents.operations);
@@ -118,6 +122,7 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
         operations,
         has_commands,
         has_setup,
+        include,
         implied_release,
         ..notes
     }

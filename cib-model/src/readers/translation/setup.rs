@@ -7,11 +7,11 @@ use crate::readers::calls::Program;
 use crate::readers::corosync_setup::{CorosyncSetup, is_setup};
 use crate::readers::document::{Contents, PlayOutline};
 use crate::readers::draft::{Draft, DraftKind, Element, SpannedText, unapplied, values};
-use crate::readers::shell::includes::{code_lines, runs_other_script};
+use crate::readers::shell::includes::{code_lines, runs_script, sources_script};
 use crate::readers::skipped::Reason;
 use crate::readers::store::tree;
-use crate::text::SourceFile;
 use crate::text::hash::HashSet;
+use crate::text::{SourceFile, Span};
 
 /// The configurations of a text besides the main one.
 pub(super) struct Rest<'r> {
@@ -258,24 +258,31 @@ fn add_sections(draft: &mut Draft, nodes: Vec<SpannedText>) {
 
 /// Returns whether no other file can add commands to those of the text.
 pub(super) fn is_followed(source: &SourceFile, contents: &Contents) -> bool {
-    if let Some(play) = &contents.play {
-        return play.is_followed;
+    match &contents.play {
+        Some(play) => play.is_followed,
+        None => first_include(source, contents).is_none(),
     }
+}
 
+/// Returns the first line through which another file can add commands, unless the user has accepted it.
+pub(super) fn first_include(source: &SourceFile, contents: &Contents) -> Option<Span> {
     let text = source.text();
     let setup = contents.setups().next().map(|call| call.span.range().start);
     let (before, after) = text
         .split_at_checked(setup.unwrap_or(0))
         .unwrap_or(("", text));
-    // Before the set-up, another script can only define functions that this one calls later.
-    let defines_functions =
-        code_lines(before).any(|line| line.starts_with("source ") || line.starts_with(". "));
-    let includes = |line: &str| {
-        ["include", "import_", "roles:", "{%"]
-            .iter()
-            .any(|word| line.contains(word))
+    let includes = |line: &&str| {
+        let words = ["include", "import_", "roles:", "{%"];
+        !contents.is_guide && words.iter().any(|word| line.contains(word))
     };
-    !defines_functions
-        && !runs_other_script(after)
-        && (contents.is_guide || !code_lines(text).any(includes))
+
+    // Before the set-up, another script can only define functions that this one calls later.
+    let mut lines = code_lines(before)
+        .filter(|line| sources_script(line))
+        .chain(code_lines(after).filter(|line| runs_script(line)))
+        .chain(code_lines(text).filter(includes));
+    let accepted = &contents.context.accepted_lines;
+    let line = lines.find(|line| !accepted.iter().any(|it| it == line.trim_end()))?;
+    let start = line.as_ptr().addr() - text.as_ptr().addr();
+    Some(Span::from_range(&(start..start + line.len())))
 }
