@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ffi::OsStr;
-use std::path::{Component, Path};
+use std::path::{self, Path, PathBuf};
 
 use cib_model::SourceFile;
 use cib_model::input::{OtherFormat, Translation};
@@ -19,12 +19,18 @@ pub(crate) fn is_crm(source: &SourceFile) -> bool {
         && !source.text().starts_with("#!")
 }
 
+/// Returns whether crm text has a comment, and no statement.
+pub(crate) fn has_only_comments(text: &str) -> bool {
+    let mut lines = text
+        .lines()
+        .map(str::trim_start)
+        .filter(|line| !line.is_empty());
+    lines.clone().next().is_some() && lines.all(|line| line.starts_with('#'))
+}
+
 /// Splits the crm files of a folder into the parts of the cluster, and the others, such as `fencing.crm.disabled`.
 pub(crate) fn partition_parts<F>(files: Vec<F>, name: impl Fn(&F) -> &str) -> (Vec<F>, Vec<F>) {
-    let has_extension = |file: &F| {
-        let extension = Path::new(name(file)).extension();
-        extension.is_some_and(|extension| extension == "crm")
-    };
+    let has_extension = |file: &F| has_crm_extension(name(file));
     if files.iter().any(has_extension) {
         return files.into_iter().partition(has_extension);
     }
@@ -46,9 +52,11 @@ pub(crate) fn joined<'s>(sources: &'s [SourceFile], config: &Config) -> Cow<'s, 
         return Cow::Borrowed(sources);
     }
 
-    let mut folders: BTreeMap<Vec<Component<'_>>, Vec<(usize, &SourceFile)>> = BTreeMap::new();
+    let mut folders: BTreeMap<Option<PathBuf>, Vec<(usize, &SourceFile)>> = BTreeMap::new();
     for (index, source) in sources.iter().enumerate() {
-        if is_crm(source) && Play::of(source).is_none() {
+        // The command skips a file without statements. Alone, it would count as a broken CIB.
+        let is_blank = has_crm_extension(source.name()) && has_only_comments(source.content());
+        if (is_crm(source) || is_blank) && Play::of(source).is_none() {
             folders
                 .entry(folder(source))
                 .or_default()
@@ -103,8 +111,13 @@ fn file_name(source: &SourceFile) -> Option<&OsStr> {
     Path::new(source.name()).file_name()
 }
 
-fn folder(source: &SourceFile) -> Vec<Component<'_>> {
-    let parent = Path::new(source.name()).parent();
-    let components = parent.into_iter().flat_map(Path::components);
-    components.filter(|it| *it != Component::CurDir).collect()
+fn has_crm_extension(name: &str) -> bool {
+    let extension = Path::new(name).extension();
+    extension.is_some_and(|extension| extension == "crm")
+}
+
+/// Returns the same folder for a relative and an absolute name. WebAssembly has no working directory.
+fn folder(source: &SourceFile) -> Option<PathBuf> {
+    let path = path::absolute(source.name()).unwrap_or_else(|_| Path::new(".").join(source.name()));
+    path.parent().map(Path::to_owned)
 }

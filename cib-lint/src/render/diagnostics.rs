@@ -1,5 +1,6 @@
 //! Findings as diagnostics that the caller's miette renders.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use cib_model::SourceFile;
@@ -7,7 +8,7 @@ use cib_model::text::is_printable;
 use cib_rules::Severity;
 use miette::{LabeledSpan, MietteDiagnostic, NamedSource};
 
-use crate::report::{Report, ReportedFinding};
+use crate::report::{Location, Report, ReportedFinding};
 use crate::text::mask::MaskedText;
 use crate::text::sanitize::plain;
 
@@ -24,7 +25,7 @@ pub fn diagnostics(report: &Report, sources: &[SourceFile]) -> Vec<miette::Repor
         ));
         for finding in &file.findings {
             all.push(
-                miette::Report::new(diagnostic(finding, &masked))
+                miette::Report::new(diagnostic(finding, source, &masked))
                     .with_source_code(Arc::clone(&code)),
             );
         }
@@ -32,10 +33,14 @@ pub fn diagnostics(report: &Report, sources: &[SourceFile]) -> Vec<miette::Repor
     all
 }
 
-fn diagnostic(finding: &ReportedFinding, masked: &MaskedText<'_>) -> MietteDiagnostic {
+fn diagnostic(
+    finding: &ReportedFinding,
+    source: &SourceFile,
+    masked: &MaskedText<'_>,
+) -> MietteDiagnostic {
     let mut labels = Vec::new();
     for place in std::iter::once(&finding.primary).chain(&finding.related) {
-        let range = masked.map(place.span.range());
+        let range = masked.map(range_in(source, place));
         if place.elsewhere.is_none() && range.end <= masked.text().len() {
             let text = (!place.text.is_empty()).then(|| plain(&place.text).into_owned());
             labels.push(LabeledSpan::new_with_span(text, range));
@@ -56,6 +61,14 @@ fn diagnostic(finding: &ReportedFinding, masked: &MaskedText<'_>) -> MietteDiagn
         .as_deref()
         .map(|help| printable(help).trim_end().to_owned());
     diagnostic
+}
+
+/// Returns the bytes of a location. Where crm files were joined, its span does not count their byte order marks.
+fn range_in(source: &SourceFile, place: &Location) -> Range<usize> {
+    if source.text().starts_with('\u{feff}') {
+        return source.offset(place.start) as usize..source.offset(place.end) as usize;
+    }
+    place.span.range()
 }
 
 /// Replaces control characters without moving any offset. Adds a line break, because miette hides a label at the very end.

@@ -297,7 +297,7 @@ fn findings<S: Serializer>(
                 .collect(),
             effective_severity: Some(entry.severity.name()),
             fix: entry.finding.fix.as_ref().map(|fix| JsonFix {
-                unverified: entry.is_fix_unverified,
+                unverified: entry.has_untried_edits(),
                 ..JsonFix::new(fix)
             }),
             cause: entry.cause.map(|index| JsonCause {

@@ -37,6 +37,10 @@ pub(super) struct PlacedJob<'r> {
 /// A file of the report.
 pub(crate) struct RunFile<'r> {
     /// The text that its findings point into.
+    #[cfg_attr(
+        not(feature = "cli"),
+        allow(dead_code, reason = "a library call has its sources")
+    )]
     pub(crate) source: Cow<'r, SourceFile>,
     /// The index of its scope.
     pub(crate) scope: usize,

@@ -175,6 +175,61 @@ fn agrees_that_a_harmful_fix_is_manual() {
 }
 
 #[test]
+fn bare_report_marks_its_unsafe_fixes() {
+    let source = SourceFile::new("cib.xml", HARMFUL_FIX);
+    let linter = Linter::new(Config::standard());
+    let fixed = linter.fix_in_cluster(&source, [], Safety::Safe).unwrap();
+    for report in [linter.lint(&source), fixed.report] {
+        let sarif = json_of(|out| render::sarif(&report, out));
+        let mut results = sarif["runs"][0]["results"].as_array().unwrap().iter();
+        let result = results.find(|it| it["ruleId"] == "location-node-unknown");
+        assert_eq!(
+            result.unwrap()["fixes"][0]["properties"]["unverified"],
+            true
+        );
+    }
+}
+
+#[test]
+fn joins_parts_however_they_are_named() {
+    let sandbox = split_cluster();
+    let mut files = sources(&sandbox, &NEW);
+    let absolute = std::path::absolute(NEW[1]).unwrap();
+    files[1] = SourceFile::new(absolute.to_str().unwrap(), WEB);
+    files[2] = SourceFile::new(format!("./{}", NEW[2]), files[2].text());
+    files.push(SourceFile::new("new/40-later.crm", "# Nothing yet.\n"));
+
+    let review = linter(&sandbox).review(&files);
+    let rules = rules_by_file(&review)
+        .into_iter()
+        .flat_map(|(_, rules)| rules);
+    assert!(rules.eq(["node-without-fencing"]) && review.is_complete());
+    assert_eq!(review.core_checks().len(), 4);
+}
+
+#[test]
+fn allow_comment_ends_with_its_file() {
+    let sandbox = split_cluster();
+    let comment = "# cib-lint: allow(location-node-unknown) n11 comes later\n";
+    let constraint = "location prefer web 100: n11\n";
+    let rules = |in_web: &str, in_places: &str| {
+        sandbox.write(NEW[1], format!("{WEB}{in_web}"));
+        sandbox.write(NEW[2], format!("{in_places}{constraint}"));
+        let review = linter(&sandbox).review(&sources(&sandbox, &NEW));
+        let files = rules_by_file(&review).into_iter().skip(1);
+        files
+            .flat_map(|(_, rules)| rules)
+            .map(str::to_owned)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(
+        rules(comment, ""),
+        ["allow-without-effect", "location-node-unknown"]
+    );
+    assert!(rules("", comment).is_empty());
+}
+
+#[test]
 fn agrees_on_split_crm_files() {
     let sandbox = split_cluster();
     sandbox.write("new/30-places.crm", "\n\nlocation prefer web 100: n11\n");
@@ -201,7 +256,10 @@ fn agrees_on_split_crm_files() {
 #[test]
 fn renders_findings_in_their_own_crm_file() {
     let sandbox = split_cluster();
-    sandbox.write("new/30-places.crm", "\n\nlocation prefer web 100: n11\n");
+    sandbox.write(
+        "new/30-places.crm",
+        "\u{feff}\n\nlocation prefer web 100: n11\n",
+    );
     let files = sources(&sandbox, &[NEW[3], NEW[2], NEW[1], NEW[0]]);
     let review = linter(&sandbox).review(&files);
 

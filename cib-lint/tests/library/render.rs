@@ -333,7 +333,7 @@ fn every_format_but_concise_offers_the_fix() {
     let result = &sarif(&report)["runs"][0]["results"][0];
     assert_eq!(
         result["fixes"][0]["description"]["text"],
-        "make \u{1b}{{it}} even"
+        "make \u{1b}{{it}} even (not verified: this may disturb a service)"
     );
     assert_eq!(concise(&report).lines().count(), 2);
     let shown = fancy(source, &report);

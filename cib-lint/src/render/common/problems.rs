@@ -6,8 +6,8 @@ use std::iter;
 
 use cib_model::internal::StableSort as _;
 use cib_model::text::truncated_list;
-use cib_rules::Severity;
 use cib_rules::internal::ids;
+use cib_rules::{Safety, Severity};
 use foldhash::HashMap;
 
 use super::consequence::Consequence;
@@ -178,6 +178,16 @@ impl<'r> Entry<'r> {
                     .map(|file_info| file_info.main_file),
             ),
         }
+    }
+
+    /// Returns whether the edits of the fix may not have been tried. For an unsafe one, a report without its review does not tell.
+    pub(crate) fn has_untried_edits(&self) -> bool {
+        let is_unsafe = self
+            .finding
+            .fix
+            .as_ref()
+            .is_some_and(|fix| fix.safety == Safety::Unsafe);
+        self.is_fix_unverified || (is_unsafe && self.record.is_none())
     }
 
     /// Returns the help without the command and the effect of its suggestion.

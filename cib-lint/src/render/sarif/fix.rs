@@ -37,13 +37,15 @@ struct Content<'a> {
 #[derive(Serialize)]
 struct FixProperties {
     safety: &'static str,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    unverified: bool,
 }
 
 impl<'a> SarifFix<'a> {
-    /// Returns the fix of a finding if an editor may apply it: it was tried, contains no secret, and needs no manual decision.
+    /// Returns the fix of a finding if an editor may apply it: it contains no secret, and needs no manual decision.
     pub(super) fn from_entry(file: &FileReport, entry: &Entry<'a>) -> Vec<Self> {
         let fix = entry.finding.fix.iter();
-        let fix = fix.filter(|fix| fix.safety != Safety::Manual && !entry.is_fix_unverified);
+        let fix = fix.filter(|fix| fix.safety != Safety::Manual);
         let fixes = fix.map(|fix| {
             let replacements = fix.shown_edits().map(|(place, text)| Replacement {
                 deleted_region: Region::new(place),
@@ -53,11 +55,18 @@ impl<'a> SarifFix<'a> {
                 artifact_location: ArtifactLocation::new(&file.name),
                 replacements: replacements.collect(),
             };
+            // An editor shows only the description.
+            let remark = if entry.has_untried_edits() {
+                " (not verified: this may disturb a service)"
+            } else {
+                ""
+            };
             Self {
-                description: message(&fix.title),
+                description: message(&format!("{}{remark}", fix.title)),
                 artifact_changes: [change],
                 properties: FixProperties {
                     safety: fix.safety.name(),
+                    unverified: entry.has_untried_edits(),
                 },
             }
         });

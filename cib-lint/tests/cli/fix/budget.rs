@@ -70,7 +70,7 @@ fn huge_clone_is_not_simulated_and_not_fixed() {
 }
 
 #[test]
-fn fix_that_was_not_tried_is_marked_or_left_out() {
+fn fix_that_was_not_tried_is_marked() {
     let cib = |instances: usize| {
         format!(
             r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/>
@@ -91,11 +91,21 @@ fn fix_that_was_not_tried_is_marked_or_left_out() {
 
     sandbox.write("cib.xml", cib(1_000_000));
     assert_eq!(report("json")["findings"][0]["fix"]["unverified"], true);
-    assert!(sarif_fixes().is_null());
+    let fix = &sarif_fixes()[0];
+    assert_eq!(fix["properties"]["unverified"], true);
+    assert!(
+        fix["description"]["text"]
+            .as_str()
+            .unwrap()
+            .contains("not verified")
+    );
 
     sandbox.write("cib.xml", cib(2));
     assert!(report("json")["findings"][0]["fix"]["unverified"].is_null());
-    assert!(sarif_fixes().is_array());
+    assert_eq!(
+        sarif_fixes()[0]["properties"],
+        serde_json::json!({"safety": "unsafe"})
+    );
 
     let allow =
         "[[allow]]\nrule = 'parameter-unknown'\nsubject = 'ip'\nreason = 'our agent has it'\n";
