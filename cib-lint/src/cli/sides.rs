@@ -2,12 +2,15 @@
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
+use std::slice;
 
+use cib_model::input::FileKind;
 use cib_model::internal::{Play, StableSort as _};
 
 use super::args::LintArgs;
 use super::input::{self, Extent, Inputs, SearchSettings};
 use super::output;
+use crate::names;
 use crate::system::git::{Checkout, GitError, Rest, Revision};
 use crate::text::sanitize::plain;
 
@@ -98,6 +101,8 @@ pub(super) struct RevisionFiles {
     paths: Vec<(PathBuf, String)>,
     /// The folder of each of them, likewise. Both end with their separator.
     folders: Vec<(PathBuf, String)>,
+    /// The deleted files that a new, named one may replace, such as `cib.xml` for `cluster.crm`.
+    replaced: Vec<PathBuf>,
     /// The name in this revision of each file of the other side that has been renamed since.
     old_names: HashMap<String, String>,
 }
@@ -173,6 +178,7 @@ impl RevisionFiles {
         let mut files = Self::new(revision, named, other, &format!("{name}:"), rest)?;
         // The user has named what belongs to this side.
         files.paths.truncate(1);
+        files.replaced.clear();
         Ok(files)
     }
 
@@ -226,8 +232,12 @@ impl RevisionFiles {
             old_names.insert((*name).clone(), shown);
         }
 
-        let tracked = named.iter().map(|(tracked, _)| tracked.clone());
-        let files: Vec<_> = tracked.chain(current.into_keys()).collect();
+        let named_files = named.iter().map(|(tracked, _)| tracked);
+        let named_files: Vec<_> = named_files.filter(|it| current.contains_key(*it)).collect();
+        let replaced = replaced_files(&revision, &named_files, other.revision);
+
+        let tracked = named.iter().map(|(tracked, _)| tracked).chain(&replaced);
+        let files: Vec<_> = tracked.cloned().chain(current.into_keys()).collect();
         let checkout = revision.check_out(&files, rest)?;
         let paths = named
             .into_iter()
@@ -239,6 +249,10 @@ impl RevisionFiles {
             revision,
             paths: paths.collect(),
             folders: folders.collect(),
+            replaced: replaced
+                .iter()
+                .map(|file| checkout.root.join(file))
+                .collect(),
             checkout,
             old_names,
         })
@@ -257,9 +271,21 @@ impl RevisionFiles {
     /// Reads the files. A path that the revision lacks has none.
     pub(super) fn read(&self, args: &LintArgs, extent: Extent) -> Result<Inputs, SideError> {
         let copies = self.paths.iter().map(|(copy, _)| copy.clone());
-        let copies: Vec<_> = copies.filter(|copy| copy.exists()).collect();
+        let mut copies: Vec<_> = copies.filter(|copy| copy.exists()).collect();
         let settings = SearchSettings::new(args, Some(&self.checkout));
-        let mut inputs = input::read_paths(&copies, false, extent, &settings);
+        let read_paths = |paths: &[PathBuf]| input::read_paths(paths, false, extent, &settings);
+        let mut inputs = read_paths(&copies);
+
+        // A deleted file counts if it is a configuration, and its folder has no other.
+        let replaced = self.replaced.iter().filter(|&file| {
+            !has_cib_beside(&inputs, file)
+                && has_cib_beside(&read_paths(slice::from_ref(file)), file)
+        });
+        let replaced: Vec<_> = replaced.cloned().collect();
+        if !replaced.is_empty() {
+            copies.extend(replaced);
+            inputs = read_paths(&copies);
+        }
 
         let read = inputs.paths();
         if let Some(link) = read
@@ -308,6 +334,30 @@ impl RevisionFiles {
             ));
         }
     }
+}
+
+/// Returns the files that are deleted since a revision, and lie beside one of the `named` files that it lacks. After a change of
+/// syntax, git sees no rename.
+fn replaced_files(revision: &Revision, named: &[&String], until: Option<&Revision>) -> Vec<String> {
+    if named.is_empty() {
+        return Vec::new();
+    }
+    let mut deleted = revision.deletions(until);
+    deleted.retain(|old| {
+        let old = Path::new(old);
+        let is_successor =
+            |new: &&String| Path::new(new).parent() == old.parent() && !revision.has(new);
+        !names::is_backup(old) && named.iter().any(is_successor)
+    });
+    deleted
+}
+
+/// Returns whether a CIB was read from the folder of a file.
+fn has_cib_beside(inputs: &Inputs, file: &Path) -> bool {
+    inputs.clusters.iter().flatten().any(|read| {
+        let source = &read.source;
+        FileKind::is_read_as_cib(source) && Path::new(source.name()).parent() == file.parent()
+    })
 }
 
 /// Replaces the start of a path, if that is a whole file or folder.

@@ -132,29 +132,45 @@ impl Revision {
     /// Returns the old and the new path of each file that git sees as renamed since, up to another revision or else to the
     /// working tree. The paths are those of [`path_of`](Self::path_of).
     pub(crate) fn renames(&self, until: Option<&Self>) -> Vec<[String; 2]> {
+        self.changed_paths("R", until)
+    }
+
+    /// Like [`renames`](Self::renames), for the files that are deleted and not renamed.
+    pub(crate) fn deletions(&self, until: Option<&Self>) -> Vec<String> {
+        let deleted = self.changed_paths("D", until).into_iter();
+        deleted.map(|[path]| path).collect()
+    }
+
+    /// Returns the `N` paths of each change with this status letter.
+    fn changed_paths<const N: usize>(
+        &self,
+        status: &str,
+        until: Option<&Self>,
+    ) -> Vec<[String; N]> {
         let command = if until.is_some() {
             "diff-tree"
         } else {
             "diff-index"
         };
+        let filter = format!("--diff-filter={status}");
         let mut arguments = vec![
             command,
             "-r",
             "-M",
             "-z",
             "--name-status",
-            "--diff-filter=R",
+            &filter,
             &self.id,
         ];
         arguments.extend(until.map(|revision| revision.id.as_str()));
 
-        // Without the renames, clusters are still paired by their names and nodes.
+        // Without this list, clusters are still paired by their names and nodes.
         let listed = self.repository.run(&arguments, &[]).unwrap_or_default();
         let listed = String::from_utf8_lossy(&listed);
         let fields: Vec<_> = listed.split_terminator('\0').collect();
-        let records = fields.chunks_exact(3);
+        let records = fields.chunks_exact(N + 1);
         records
-            .map(|record| [record[1], record[2]].map(|path| format!("./{path}")))
+            .map(|record| std::array::from_fn(|index| format!("./{}", record[index + 1])))
             .collect()
     }
 

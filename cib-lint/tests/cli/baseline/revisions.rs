@@ -382,3 +382,52 @@ fn diff_lists_what_changes_and_nothing_else() {
         );
     }
 }
+
+#[test]
+#[ignore = "offline: needs git"]
+fn named_file_finds_the_one_that_it_replaces() {
+    let runner = repository("");
+    let xml = crate::support::sample::healthy();
+    runner.0.write("lab/cib.xml", &xml);
+    runner.0.write("lab/README", "Our test cluster.\n");
+    shell(&runner, &format!("{COMMIT}; git rm -q lab/*"));
+    let crm = "node 1: alpha1\nnode 2: alpha2
+primitive fence1 stonith:fence_xvm params pcmk_host_list=alpha1 key_file=/etc/cluster/host1.key pcmk_delay_base=10s op monitor interval=60s timeout=60s
+primitive fence2 stonith:fence_xvm params pcmk_host_list=alpha2 key_file=/etc/cluster/host2.key op monitor interval=60s timeout=60s
+location ban1 fence1 -inf: alpha1\nlocation ban2 fence2 -inf: alpha2
+property cib-bootstrap-options: dc-version=2.1.5 stonith-enabled=true\n";
+    let summary = |path: &str| {
+        runner
+            .0
+            .run(&["--format=markdown", "--baseline=HEAD", path])
+            .stdout
+    };
+
+    runner
+        .0
+        .write("lab/cluster.crm", crm.replace("=true", "=false"));
+    let headline = "### cib-lint failed: disables fencing";
+    assert!(
+        summary("lab/cluster.crm").starts_with(headline),
+        "{}",
+        summary("lab/cluster.crm")
+    );
+    let diff = runner.0.run(&["diff", "HEAD", "lab/cluster.crm"]);
+    assert!(
+        diff.code == 1 && diff.stdout.contains("stonith-enabled"),
+        "{diff:?}"
+    );
+
+    // Another cluster is no earlier version, and a deleted file in another folder is not even read.
+    runner
+        .0
+        .write("lab/cluster.crm", crm.replace("alpha", "beta"));
+    runner.0.write("other/cluster.crm", crm);
+    for path in ["lab/cluster.crm", "other/cluster.crm"] {
+        assert!(
+            !summary(path).contains("When you apply this"),
+            "{}",
+            summary(path)
+        );
+    }
+}
