@@ -45,7 +45,9 @@ pub use change::markdown_change;
 #[cfg(feature = "cli")]
 pub use checkstyle::checkstyle_review;
 #[cfg(feature = "cli")]
-pub(crate) use closing::{log_ending, not_checked_lines, summary_line};
+pub(crate) use closing::{log_ending, not_checked_lines};
+#[cfg(feature = "cli")]
+pub(crate) use common::result_line::result_line;
 #[cfg(feature = "cli")]
 pub(crate) use common::summary::solved_note;
 #[cfg(feature = "html")]

@@ -1,5 +1,8 @@
 //! Finds the findings that only one side of a comparison has.
 
+use cib_rules::Severity;
+use foldhash::HashMap;
+
 use super::Consequence;
 use super::harms::consequence;
 use crate::linter::known::{Form, KnownFindings, Novelty};
@@ -79,5 +82,29 @@ pub(super) fn describe_finding(finding: &ReportedFinding) -> Consequence {
         subject: Some(subject.id.clone()),
         nodes: Vec::from_iter((subject.kind == "node").then(|| subject.id.clone())),
         ..consequence("finding", finding.message.clone())
+    }
+}
+
+/// Gives the findings among these consequences their effective severity. `lint` reviews their side, with the causes and
+/// verdicts that a comparison does not need otherwise.
+pub(super) fn raise_severities(consequences: &mut [Consequence], lint: impl FnOnce() -> Review) {
+    let may_be_raised = |it: &Consequence| {
+        it.severity
+            .is_some_and(|name| name != Severity::Error.name())
+    };
+    if !consequences.iter().any(may_be_raised) {
+        return;
+    }
+
+    let review = lint();
+    let mut raised = HashMap::default();
+    for (finding, severity) in review.effective_severities() {
+        if severity > finding.severity {
+            raised.insert((finding.rule.id, &*finding.subject.id), severity.name());
+        }
+    }
+    for consequence in consequences.iter_mut().filter(|it| may_be_raised(it)) {
+        let finding = consequence.rule.zip(consequence.subject.as_deref());
+        consequence.raised_severity = finding.and_then(|key| raised.get(&key).copied());
     }
 }

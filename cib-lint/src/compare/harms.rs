@@ -257,6 +257,7 @@ pub(super) fn consequence(kind: &'static str, message: String) -> Consequence {
         message,
         rule: None,
         severity: None,
+        raised_severity: None,
         subject: None,
         is_loss: false,
         nodes: Vec::new(),

@@ -132,14 +132,10 @@ impl<'s, 'p> Side<'s, 'p> {
 
     /// Returns the fencing and the findings. A side without related files, such as a script, keeps those of the other.
     fn check(&self, other: &Side<'_, '_>, old: &Cluster<'_>, linter: &Linter) -> SideState {
-        let (related, companions, hosts) = if self.has_own_files {
-            (&self.related, self.project.companions, self.project.hosts)
+        let (companions, hosts) = if self.has_own_files {
+            (self.project.companions, self.project.hosts)
         } else {
-            (
-                &other.related,
-                other.project.companions,
-                other.project.hosts,
-            )
+            (other.project.companions, other.project.hosts)
         };
         let cluster = changed_cluster(old, self.project.cluster.parsed(), &linter.config().agents)
             .with_platform(linter.config().current_platform)
@@ -150,16 +146,24 @@ impl<'s, 'p> Side<'s, 'p> {
         let fencing = cluster
             .nodes()
             .and_then(|_| FencingReport::build(&cluster, companions, &found, ListDetail::Whole));
-        let sources: Vec<_> = [&self.cib]
-            .into_iter()
-            .chain(related)
-            .map(|file| file.with_text(file.text()))
-            .collect();
         SideState {
             fencing,
             verdicts: found.verdicts,
-            review: linter.without_previews().open_findings(&sources),
+            review: linter
+                .without_previews()
+                .open_findings(&self.sources(other)),
         }
+    }
+
+    /// Returns the files to lint. A side without related files keeps those of the other.
+    pub(super) fn sources(&self, other: &Side<'_, '_>) -> Vec<SourceFile> {
+        let related = if self.has_own_files {
+            &self.related
+        } else {
+            &other.related
+        };
+        let files = [&self.cib].into_iter().chain(related);
+        files.map(|file| file.with_text(file.text())).collect()
     }
 }
 

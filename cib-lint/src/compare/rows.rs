@@ -418,7 +418,10 @@ fn describe_state(change: &Change) -> String {
 pub(super) fn describe_consequences(consequences: &[Consequence], state: &str) -> Vec<String> {
     let describe = |consequence: &Consequence| {
         let message = line(&consequence.message);
-        match consequence.rule.zip(consequence.severity) {
+        match consequence
+            .rule
+            .zip(consequence.raised_severity.or(consequence.severity))
+        {
             Some((rule, severity)) => format!("{state} {severity}: {message} [{rule}]"),
             None => message,
         }

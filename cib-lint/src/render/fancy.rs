@@ -51,7 +51,7 @@ pub fn fancy(
     if report.files.is_empty() {
         return Ok(());
     }
-    view.write_result(&view.totals.in_report(report), out)
+    view.write_result(&Totals::of(&view.problems).in_report(report), out)
 }
 
 /// Writes the report for a terminal, the worst first: each cause with its consequences, the number of accepted findings, the
@@ -68,7 +68,6 @@ pub fn fancy_review(
 /// A report as the terminal shows it.
 pub(crate) struct TerminalView<'r> {
     problems: Vec<Problem<'r>>,
-    totals: Totals,
     look: TerminalOptions,
     /// Whether every finding is shown on its own, and in full.
     is_verbose: bool,
@@ -90,26 +89,9 @@ impl<'r> TerminalView<'r> {
                 .map(Problem::new)
                 .collect()
         } else {
-            problems(report, file_infos)
+            merge_similar(problems(report, file_infos))
         };
-        let count_alarms = |problems: &[Problem<'_>]| {
-            problems
-                .iter()
-                .filter(|problem| problem.severity > Severity::Info)
-                .count()
-        };
-        let places = count_alarms(&problems);
-        let problems = if is_verbose {
-            problems
-        } else {
-            merge_similar(problems)
-        };
-
-        let mut totals = Totals::of(&problems);
-        let merged = places - count_alarms(&problems);
-        totals.further = (merged > 0).then(|| format!("{merged} more of the same kind"));
         Self {
-            totals,
             omits_read_errors: false,
             problems: by_urgency(problems),
             look,
@@ -147,7 +129,7 @@ impl<'r> TerminalView<'r> {
         if !rows.is_empty() {
             writeln!(out)?;
         }
-        self.write_result(&result_line(review, &self.totals), out)
+        self.write_result(&result_line(review), out)
     }
 
     pub(crate) fn write_findings(

@@ -25,7 +25,7 @@ pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     let problems = problems(&review.report, &review.file_infos);
     let mut findings = Vec::new();
     write(
-        &result_line(review, &Totals::of(&problems)),
+        &result_line(review),
         &fleet::rows(review),
         problems,
         &mut findings,

@@ -9,12 +9,12 @@ use cib_rules::Safety;
 
 use super::common::problems::with_effective_severities;
 use super::common::result_line::result_line;
-use super::common::summary::{Totals, suppressed_note};
+use super::common::summary::suppressed_note;
 use crate::linter::review::Review;
 
 /// Writes the table of [`statistics`], and the totals.
 pub(crate) fn statistics_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    let report = &*with_effective_severities(&review.report, &review.file_infos);
+    let report = &review.report;
     if report.files.is_empty() {
         return Ok(());
     }
@@ -22,8 +22,7 @@ pub(crate) fn statistics_review(review: &Review, out: &mut dyn Write) -> io::Res
     if report.worst().is_some() {
         writeln!(out)?;
     }
-    let totals = Totals::new(report.findings().map(|it| it.severity));
-    writeln!(out, "{}", result_line(review, &totals))?;
+    writeln!(out, "{}", result_line(review))?;
     suppressed_note(review)
         .iter()
         .try_for_each(|note| writeln!(out, "{note}"))

@@ -2,6 +2,7 @@
 
 mod causes;
 mod closing;
+mod counts;
 mod endings;
 mod exit_codes;
 mod formats;

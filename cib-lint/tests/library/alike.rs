@@ -72,10 +72,7 @@ fn groups_fifty_findings_but_counts_all() {
     assert_eq!(count_excerpts(&report), 1);
     let also = "  also: `r1` (line 3), `r2` (line 4), `r3` (line 5), `r4` (line 6), `r5` (line 7) and 44 more\n";
     assert!(report.contains(also), "{report}");
-    assert!(
-        report.contains("1 warning (and 49 more of the same kind)"),
-        "{report}"
-    );
+    assert!(report.contains("50 warnings in "), "{report}");
 }
 
 #[test]

@@ -3,13 +3,13 @@
 use cib_model::text::prose_list;
 use cib_rules::Severity;
 
-use super::problems::Problem;
+use super::problems::{Problem, causes};
 use crate::linter::review::Review;
 use crate::report::Report;
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
-/// The numbers of findings or problems.
+/// The numbers of findings.
 #[derive(Clone)]
 pub(crate) struct Totals {
     /// The number for each severity that occurs, worst first.
@@ -33,24 +33,33 @@ impl Totals {
         }
     }
 
+    /// Counts the findings that these problems stand for, apart from their consequences.
     pub(crate) fn of(problems: &[Problem<'_>]) -> Self {
-        Self::new(problems.iter().map(|it| it.severity))
+        Self::new(
+            problems
+                .iter()
+                .flat_map(Problem::members)
+                .map(|it| it.severity),
+        )
     }
 
-    /// Also counts the errors and warnings that follow from these problems.
-    #[cfg(feature = "cli")]
-    pub(crate) fn with_consequences(mut self, problems: &[Problem<'_>]) -> Self {
-        let consequences = problems.iter().flat_map(|problem| &problem.consequences);
+    /// Counts the causes of a review, and in parentheses the errors and warnings that follow from them. Together, these are all
+    /// its errors and warnings.
+    pub(crate) fn of_review(review: &Review) -> Self {
+        let causes = causes(&review.report, &review.file_infos);
+        let consequences = causes.iter().flat_map(|cause| &cause.consequences);
         let number = consequences
             .filter(|entry| entry.severity > Severity::Info)
             .count();
-        let causes = problems
+        let alarms = causes
             .iter()
-            .filter(|problem| problem.severity > Severity::Info);
+            .filter(|cause| cause.severity > Severity::Info);
         let verb = if number == 1 { "follows" } else { "follow" };
-        let object = if causes.count() == 1 { "it" } else { "them" };
-        self.further = (number > 0).then(|| format!("{number} that {verb} from {object}"));
-        self
+        let object = if alarms.count() == 1 { "it" } else { "them" };
+        Self {
+            further: (number > 0).then(|| format!("{number} that {verb} from {object}")),
+            ..Self::of(&causes)
+        }
     }
 
     /// Returns the totals for each of a report's files.
@@ -61,7 +70,7 @@ impl Totals {
             severities
                 .get_mut(problem.first.file)
                 .into_iter()
-                .for_each(|it| it.push(problem.severity));
+                .for_each(|it| it.extend(problem.members().map(|entry| entry.severity)));
         }
         severities
             .into_iter()
@@ -118,9 +127,17 @@ fn files(report: &Report) -> String {
     }
 }
 
-/// Returns what was checked: the files, and with `--target` both ends of the upgrade.
+/// Returns what was checked: the files or the running cluster, and with `--target` both ends of the upgrade.
 pub(crate) fn scope(review: &Review) -> String {
-    let files = files(&review.report);
+    let clusters = review
+        .file_infos
+        .iter()
+        .filter(|file_info| file_info.core.is_some());
+    let files = if review.is_live && clusters.count() == 1 {
+        "the running cluster".to_owned()
+    } else {
+        files(&review.report)
+    };
     if review.upgrades.is_empty() {
         return files;
     }

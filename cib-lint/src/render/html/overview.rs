@@ -99,7 +99,7 @@ pub(super) fn verdict(review: &Review, totals: &Totals, clusters: &[ClusterView<
     {
         format!("A risk of outages in {}", scope(review))
     } else {
-        result_line(review, totals)
+        result_line(review)
     }
 }
 

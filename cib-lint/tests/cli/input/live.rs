@@ -50,6 +50,12 @@ fn live_lints_what_cibadmin_prints() {
         "{}",
         result.stdout
     );
+    assert!(
+        result
+            .stderr
+            .contains("Failed: 1 error in the running cluster"),
+        "{result:?}"
+    );
 }
 
 #[test]

@@ -61,7 +61,9 @@ fn formats_for_people_show_cause_once() {
 fn cause_has_highest_severity_of_consequences() {
     let sandbox = healthy_with(DISABLED);
     assert_eq!(shown(&sandbox, &[]), ["error[fence-device-stopped]"]);
-    assert!(report(&sandbox, "text", &[]).contains("\nFailed: 1 error"));
+    assert!(
+        report(&sandbox, "text", &[]).contains("\nFailed: 2 errors (and 2 that follow from them)")
+    );
     assert!(report(&sandbox, "github", &[]).starts_with("::error file=cib.crm,line=9,"));
 }
 

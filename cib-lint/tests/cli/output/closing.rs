@@ -30,7 +30,7 @@ fn terminal_has_the_remedy_only_in_the_finding() {
     let ran = lint(TYPO, &["--format=text"]);
     let ending = format!(
         "\n\n{TYPO_CHECKS}
-Failed: 1 error in cib.xml
+Failed: 1 error (and 1 that follows from it) in cib.xml
 1 finding has a fix [*]. Preview with `--diff --unsafe-fixes`, which changes nothing.\n"
     );
     assert!(ran.stdout.ends_with(&ending), "{ran:?}");

@@ -10,7 +10,7 @@ pub(super) fn print_ending(review: &Review, args: &LintArgs, stream: Stream, has
     let writes_only_files = !args.report.prints() && !args.statistics;
     if !args.writes_log(stream) {
         if writes_only_files {
-            output::print_message(&render::summary_line(review));
+            output::print_message(&render::result_line(review));
         }
         return;
     }
