@@ -27,10 +27,11 @@ if __name__ == "__main__":
         for node in cluster["verdicts"]:
             print(node["node"], node["verdict"])
 
-    # A run also passes if the settings or a baseline accept what fails a check.
-    failed = [it["check"] for it in report["core_checks"] if it["result"] == "failed"]
-    if failed and report["outcome"] != "failed":
-        print(f"{report['outcome']}, but these checks fail:", *failed)
+    # A run also passes if the settings accept what fails a check, or leave a check out.
+    good = ("passed", "not-applicable")
+    others = [it["check"] for it in report["core_checks"] if it["result"] not in good]
+    if others and report["outcome"] != "failed":
+        print(f"{report['outcome']}, but these checks have not passed:", *others)
     else:
         print(report["outcome"])
-    sys.exit(0 if report["outcome"] == "passed" and not failed else 1)
+    sys.exit(0 if report["outcome"] == "passed" and not others else 1)

@@ -84,7 +84,14 @@ fn python_example_fails_for_a_broken_cluster_despite_ignored_rules() {
     shell.write("cib-lint.toml", "ignore = [\"fencing-disabled\"]\n");
     let output = shell.run("python3 docs/examples/findings.py cib.crm corosync.conf; echo $?");
     assert!(
-        output.ends_with("passed, but these checks fail: fencing\n1\n"),
+        output.ends_with("passed, but these checks have not passed: fencing\n1\n"),
+        "{output}"
+    );
+
+    shell.write("cib-lint.toml", "select = [\"area:location\"]\n");
+    let output = shell.run("python3 docs/examples/findings.py cib.crm corosync.conf; echo $?");
+    assert!(
+        output.contains("have not passed: fencing") && output.ends_with("\n1\n"),
         "{output}"
     );
 }
