@@ -1,6 +1,7 @@
 //! Predicts what applying a change does, for a lint with a baseline.
 
 pub(crate) mod harms;
+pub(crate) mod omission;
 
 use std::collections::BTreeMap;
 

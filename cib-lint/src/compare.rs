@@ -30,6 +30,7 @@ mod harms;
 mod json;
 pub(crate) mod machines;
 pub(crate) mod markdown;
+pub(crate) mod obstacle;
 mod outdated;
 pub(crate) mod plan;
 pub(crate) mod preconditions;
@@ -124,6 +125,9 @@ pub struct DiffReport {
     state_warnings: Vec<Consequence>,
     #[serde(skip)]
     pub(crate) services: services::Services,
+    /// Set if the configuration has changed, but its effect is not predicted.
+    #[serde(skip)]
+    pub(crate) obstacle: Option<obstacle::Obstacle>,
 }
 
 /// The actions that a change causes once Pacemaker manages all nodes and resources again.
@@ -279,6 +283,9 @@ pub struct Consequence {
     pub rule: Option<&'static str>,
     /// The severity of a finding.
     pub severity: Option<&'static str>,
+    /// The severity that the lint shows for a finding, if that is higher.
+    #[serde(skip)]
+    raised_severity: Option<&'static str>,
     /// The id of the subject of a finding.
     #[serde(skip)]
     pub subject: Option<String>,

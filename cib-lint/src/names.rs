@@ -42,6 +42,14 @@ pub(crate) fn is_named_like_configuration(path: &Path) -> bool {
     is_named_like_cib(path) || (name.starts_with("corosync") && is_conf && !is_sidecar(path))
 }
 
+/// Returns whether a file has an extension that only cluster configurations have: `db.crm`, `db.cib`.
+#[cfg(feature = "cli")]
+pub(crate) fn has_cluster_extension(path: &Path) -> bool {
+    let name = name(path);
+    let extension = name.rsplit_once('.').map(|(_, extension)| extension);
+    matches!(extension, Some("crm" | "cib")) && !is_sidecar(path)
+}
+
 /// Returns whether an editor, an operating system or a checksum tool has created the file for another one.
 pub(crate) fn is_sidecar(path: &Path) -> bool {
     let name = name(path);

@@ -15,7 +15,7 @@ pub(crate) use files::{Job, RunFiles, Scope};
 pub use library::ReviewedChange;
 pub(crate) use workers::{Step, Workers};
 
-use crate::change::{Predictions, harms, predict};
+use crate::change::{Predictions, harms, omission, predict};
 use crate::linter::review::Review;
 use crate::linter::review::plays::locate_in_parts;
 use crate::linter::suppress::baseline::{Baseline, NewFiles, OldFiles};
@@ -33,6 +33,10 @@ pub(crate) struct Run<'r, W> {
 /// The result of a [`Run`].
 pub(crate) struct Finished<'r> {
     pub(crate) review: Review,
+    #[cfg_attr(
+        not(feature = "cli"),
+        allow(dead_code, reason = "a library call has its sources")
+    )]
     pub(crate) files: RunFiles<'r>,
     /// `None` without a baseline.
     pub(crate) predictions: Option<Predictions>,
@@ -88,6 +92,12 @@ impl<'r, W: Workers> Run<'r, W> {
     #[cfg(feature = "cli")]
     pub(crate) fn review(&self) -> &Review {
         &self.review
+    }
+
+    /// Returns the record of what was not checked, for what the caller learns about its input from a baseline.
+    #[cfg(feature = "cli")]
+    pub(crate) fn not_checked_mut(&mut self) -> &mut Vec<NotChecked> {
+        &mut self.review.not_checked
     }
 
     #[cfg(feature = "cli")]
@@ -170,6 +180,9 @@ impl<'r, W: Workers> Run<'r, W> {
         let predictions: Predictions = reports.into_iter().flatten().collect();
 
         for (&main_file, prediction) in &predictions {
+            let omitted = omission::entry(prediction, &self.review, main_file);
+            self.review.not_checked.extend(omitted);
+
             let sources = self.files.cluster(main_file);
             let mut harms = harms::review(prediction, &sources, self.files.linter_of(main_file));
             let parts = harms.split_plays(&Vec::from_iter(&sources));

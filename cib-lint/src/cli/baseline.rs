@@ -1,5 +1,7 @@
 //! `--baseline`: an earlier JSON report, an earlier configuration in any form that cib-lint checks, or a git revision.
 
+mod copies;
+
 use std::collections::HashMap;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -8,7 +10,7 @@ use cib_model::SourceFile;
 use cib_model::input::SourceError;
 
 use super::args::LintArgs;
-use super::input::{self, Extent, Inputs};
+use super::input::{self, Extent, Inputs, SkippedCopy};
 use super::output;
 use super::parallel::Parallel;
 use super::settings::scope::SettingsScope;
@@ -38,6 +40,7 @@ pub(super) enum UnusableBaseline {
 /// once, so that each of its findings matches in one cluster only.
 pub(super) fn apply_all(
     scopes: &[SettingsScope],
+    skipped: &[SkippedCopy],
     run: &mut Run<'_, Parallel>,
 ) -> Result<(), UnusableBaseline> {
     let mut done = Vec::new();
@@ -47,7 +50,7 @@ pub(super) fn apply_all(
         };
         if !done.contains(&canonical_path(path)) {
             done.push(canonical_path(path));
-            apply(path, scope, scopes, run)?;
+            apply(path, scope, scopes, skipped, run)?;
         }
     }
     Ok(())
@@ -61,6 +64,7 @@ fn apply(
     path: &Path,
     scope: &SettingsScope,
     scopes: &[SettingsScope],
+    skipped: &[SkippedCopy],
     run: &mut Run<'_, Parallel>,
 ) -> Result<(), UnusableBaseline> {
     let own = Some(canonical_path(path));
@@ -85,10 +89,10 @@ fn apply(
         files: run.files(),
         current,
     };
-    let (baseline, in_git) = reader.read(path)?;
+    let (mut old, in_git) = reader.read(path)?;
 
     let name_has_path = name.contains(':');
-    let names = |file: usize, name: &str| {
+    let old_names = |name: &str| {
         let renamed = in_git.as_ref().and_then(|files| files.old_name(name));
         let moved = match &in_git {
             Some(_) if !name_has_path => None,
@@ -99,12 +103,37 @@ fn apply(
                 .find_map(|input| replace_start(name, input.to_str()?, path.to_str()?)),
             None => name_in_baseline(name, path, scope),
         };
-        let all = [renamed, moved, Some(name.to_owned())]
+        [renamed, moved, Some(name.to_owned())]
             .into_iter()
-            .flatten();
-        all.filter(|_| is_wanted(file)).collect()
+            .flatten()
     };
-    run.apply_baseline(baseline, &names);
+
+    // The files of a revision have their plain paths as names.
+    let prefix = match old {
+        Old::Revision(_) => format!("{name}:"),
+        _ => String::new(),
+    };
+    let mut changed = Vec::new();
+    if let Old::Folder(inputs) | Old::Revision(inputs) = &mut old {
+        for copy in copies::changed(skipped, &reader.current, inputs) {
+            let original = copies::find_old(inputs, old_names(&copy.original.name));
+            changed.push((copy, original.map(|file| format!("{prefix}{file}"))));
+        }
+        if !inputs.copies.is_empty() {
+            let checked = reader
+                .current
+                .iter()
+                .flat_map(|file| old_names(file.name()));
+            copies::restore(inputs, checked);
+        }
+    }
+    let baseline = reader.lint(old, in_git.as_ref())?;
+    for (copy, original) in changed {
+        copies::record(copy, original.as_deref(), skipped, run.not_checked_mut());
+    }
+    run.apply_baseline(baseline, &|file, name| {
+        old_names(name).filter(|_| is_wanted(file)).collect()
+    });
 
     let review = run.review();
     for (at, (file, file_info)) in review
@@ -129,7 +158,11 @@ fn apply(
 fn name_in_baseline(name: &str, baseline: &Path, scope: &SettingsScope) -> Option<String> {
     let path = if baseline.is_dir() {
         let mut inputs = scope.args.paths.iter();
-        baseline.join(inputs.find_map(|input| Path::new(name).strip_prefix(input).ok())?)
+        let path = Path::new(name);
+        let below = inputs.find_map(|input| path.strip_prefix(input).ok());
+        // A file that was named itself lies directly in the folder.
+        let below = below.filter(|rest| !rest.as_os_str().is_empty());
+        baseline.join(below.or(path.file_name().map(Path::new))?)
     } else {
         let (file, member) = name.split_at(name.find('!').unwrap_or(name.len()));
         let file = Path::new(file).canonicalize().ok()?;
@@ -138,6 +171,16 @@ fn name_in_baseline(name: &str, baseline: &Path, scope: &SettingsScope) -> Optio
         return Some(format!("{}{member}", relative.to_string_lossy()));
     };
     Some(path.to_string_lossy().into_owned())
+}
+
+/// What a baseline names.
+enum Old {
+    Report(Baseline),
+    /// A file or an archive.
+    File(Inputs),
+    Folder(Inputs),
+    /// The checked paths, as a revision has them.
+    Revision(Inputs),
 }
 
 /// Reads one baseline.
@@ -153,8 +196,8 @@ struct Reader<'r> {
 }
 
 impl Reader<'_> {
-    /// Reads the baseline, and lints it if it is a configuration. Also returns its files if they are from git.
-    fn read(&self, path: &Path) -> Result<(Baseline, Option<RevisionFiles>), UnusableBaseline> {
+    /// Reads the baseline. Also returns its files if they are from git.
+    fn read(&self, path: &Path) -> Result<(Old, Option<RevisionFiles>), UnusableBaseline> {
         let args = &self.scope.args;
         let names: Vec<_> = self
             .current
@@ -175,8 +218,8 @@ impl Reader<'_> {
                 let files = RevisionFiles::one_path(revision, path, other)
                     .map_err(|reason| self.failed(reason))?;
                 files.note_later_commits(revision);
-                let baseline = self.read_path(files.first_path().unwrap_or(path), Some(&files))?;
-                Ok((baseline, Some(files)))
+                let old = self.read_path(files.first_path().unwrap_or(path), Some(&files))?;
+                Ok((old, Some(files)))
             }
             Source::Revision(revision) => {
                 if args.live || args.paths.iter().any(|path| path == Path::new("-")) {
@@ -188,9 +231,7 @@ impl Reader<'_> {
                 let read = || {
                     let files = RevisionFiles::same_paths(revision, &args.paths, other, "", args)?;
                     self.note_wrong_revision(&files)?;
-                    // A file that is new, or that was unreadable then, has no known findings.
-                    let baseline = self.lint_revision(files.read(args, Extent::All)?, &files);
-                    Ok((baseline, Some(files)))
+                    Ok((Old::Revision(files.read(args, Extent::All)?), Some(files)))
                 };
                 read().map_err(|reason| self.failed(reason))
             }
@@ -232,7 +273,7 @@ impl Reader<'_> {
         &self,
         path: &Path,
         in_git: Option<&RevisionFiles>,
-    ) -> Result<Baseline, UnusableBaseline> {
+    ) -> Result<Old, UnusableBaseline> {
         let name = self.name.to_owned();
         let mut args = LintArgs::with_settings(&self.scope.args.settings);
         args.paths = vec![path.to_owned()];
@@ -242,8 +283,11 @@ impl Reader<'_> {
                 .map_err(|reason| self.failed(reason)),
             None => Ok(input::read_all(&args)),
         };
+        if path.is_dir() {
+            return Ok(Old::Folder(read_all()?));
+        }
         if input::is_folder_or_archive(path) {
-            return self.lint_files(read_all()?);
+            return Ok(Old::File(read_all()?));
         }
 
         let bytes = match input::bytes(path) {
@@ -252,7 +296,7 @@ impl Reader<'_> {
         };
         let text = SourceFile::from_bytes(&*name, bytes.clone());
         if let Some(saved) = text.as_ref().ok().and_then(Baseline::if_saved) {
-            return Ok(saved?);
+            return Ok(Old::Report(saved?));
         }
 
         // A pipe can be read only once.
@@ -266,7 +310,17 @@ impl Reader<'_> {
             Err(reason) if inputs.clusters.is_empty() => {
                 Err(UnusableBaseline::NotText { name, reason })
             }
-            _ => self.lint_files(inputs),
+            _ => Ok(Old::File(inputs)),
+        }
+    }
+
+    /// Lints the baseline, unless it is a report.
+    fn lint(&self, old: Old, in_git: Option<&RevisionFiles>) -> Result<Baseline, UnusableBaseline> {
+        match old {
+            Old::Report(baseline) => Ok(baseline),
+            Old::File(inputs) | Old::Folder(inputs) => self.lint_files(inputs),
+            // A file that is new, or that was unreadable then, has no known findings.
+            Old::Revision(inputs) => Ok(self.lint_revision(inputs, in_git)),
         }
     }
 
@@ -287,11 +341,12 @@ impl Reader<'_> {
     }
 
     /// Lints each old cluster with the settings that it has now.
-    fn lint_revision(&self, inputs: Inputs, files: &RevisionFiles) -> Baseline {
+    fn lint_revision(&self, inputs: Inputs, in_git: Option<&RevisionFiles>) -> Baseline {
         let mut scope_by_name = HashMap::new();
         for file in self.files.list() {
             let name = file.source.name();
-            let name = files.old_name(name).unwrap_or_else(|| name.to_owned());
+            let old_name = in_git.and_then(|files| files.old_name(name));
+            let name = old_name.unwrap_or_else(|| name.to_owned());
             scope_by_name.insert(name, &self.scopes[file.scope]);
         }
         lint(inputs, &[], OldSide::Revision, |sources| {

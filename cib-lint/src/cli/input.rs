@@ -27,6 +27,7 @@ use archive::Archive;
 use cib_model::SourceFile;
 use cib_model::internal::Play;
 pub(super) use clusters::{Extent, Inputs, read, read_all, read_bytes, read_paths};
+pub(super) use copies::SkippedCopy;
 use found::FoundFile;
 pub(super) use node_folders::identity;
 pub(super) use repository::is_yaml;

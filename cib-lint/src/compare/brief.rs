@@ -256,11 +256,15 @@ impl DiffReport {
         lines
     }
 
-    /// Writes the actions, and the limits of the prediction. What a finding or a warning reports is left out.
+    /// Writes the actions, and the limits of the prediction. What a finding, a warning or the entry for an
+    /// [obstacle](Self::obstacle) reports is left out.
     pub(crate) fn write_brief(&self, out: &mut dyn Write) -> io::Result<()> {
-        let not_predicted = |reason: &String| format!("not predicted, because {}", line(reason));
+        let not_predicted = |reason: &String| {
+            let is_reported = self.obstacle.is_some();
+            (!is_reported).then(|| format!("not predicted, because {}", line(reason)))
+        };
         let mut lines = self.action_lines(&self.actions, &self.fencing);
-        lines.extend(self.reason.as_ref().map(not_predicted));
+        lines.extend(self.reason.as_ref().and_then(not_predicted));
         let acting: BTreeSet<_> = self.actions.iter().map(|action| &action.resource).collect();
         let mut others = self
             .possible_moves()
@@ -279,6 +283,10 @@ impl DiffReport {
         if !self.possible_moves().is_empty() || (self.lacks_status() && has_moves) {
             notes.push("the files have no status section, so what moves depends on where the resources run".to_owned());
         }
+        if self.lacks_status() && !self.services.added_nodes.is_empty() {
+            let nodes = quoted_names(&self.services.added_nodes);
+            notes.push(format!("start {nodes} before you apply this, because Pacemaker can fence a node that it has never seen"));
+        }
         // Otherwise a note says what is not predicted.
         if lines.is_empty() && self.is_fully_predicted() {
             lines.push("no resource starts, stops or moves".to_owned());
@@ -287,7 +295,7 @@ impl DiffReport {
 
         if let Some(later) = &self.after_maintenance {
             let mut lines = self.action_lines(&later.actions, &later.fencing);
-            lines.extend(later.reason.as_ref().map(not_predicted));
+            lines.extend(later.reason.as_ref().and_then(not_predicted));
             labelled("When the maintenance ends", &lines, out)?;
         }
         labelled("Hidden side effects", &rows::traps(self), out)?;

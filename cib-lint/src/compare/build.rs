@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use cib_model::diff::{self, ActionKind, Diff, DiffOptions, PropertyKind};
 use cib_model::input::Translation;
 use cib_model::internal::{
-    CrmContext, Phase, Play, drop_contradicted_outages, outage_preconditions, predictions,
-    translate_in_context, unknown_failures, verify_causes,
+    CrmContext, Phase, Play, down_with_new_status, drop_contradicted_outages, outage_preconditions,
+    predictions, translate_in_context, unknown_failures, verify_causes,
 };
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
@@ -15,7 +15,9 @@ use cib_model::{SourceFile, Span};
 use super::CompareError;
 use super::fencing::describe_unknown;
 use super::files::changed_files;
+use super::findings::raise_severities;
 use super::machines::changed_machines;
+use super::obstacle::Obstacle;
 use super::quorum::QuorumChange;
 use super::regressions::{Regressions, Side};
 use super::services::Services;
@@ -67,7 +69,13 @@ impl DiffReport {
                 preconditions = outage_preconditions(&diff, before, after, &options);
             }
 
-            let services = Services::new(&diff, &preconditions, before, new.project);
+            let mut services = Services::new(&diff, &preconditions, before, new.project);
+            if kind == NewSide::Reviewed {
+                services.down_in_new_export = down_with_new_status(&diff, before, after, &options);
+                for id in &mut services.down_in_new_export {
+                    new.project.secrets.hide_in_value(id);
+                }
+            }
             let mut report = Comparison::new(old, new, diff, linter).report;
             if !running.is_empty() {
                 for id in &mut running {
@@ -78,7 +86,17 @@ impl DiffReport {
                     services.list(&running)
                 ));
             }
-            Ok(Self { services, ..report })
+            // A review shows the findings of its own lint.
+            if kind != NewSide::Reviewed {
+                let lint = |sources: Vec<_>| linter.without_previews().open_review(&sources);
+                raise_severities(&mut report.worse, || lint(new.sources(old)));
+                raise_severities(&mut report.better, || lint(old.sources(new)));
+            }
+            Ok(Self {
+                services,
+                obstacle: Obstacle::of(&report, new.project),
+                ..report
+            })
         })
     }
 }
@@ -189,6 +207,7 @@ impl Comparison {
             not_checked: [&old.unread[..], &new.unread, &skipped].concat(),
             unfollowed,
             services: Services::default(),
+            obstacle: None,
         };
         Self {
             report,

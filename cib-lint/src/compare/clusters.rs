@@ -5,6 +5,7 @@ use cib_model::SourceFile;
 use cib_model::internal::{Budget, Play};
 
 use super::build::NewSide;
+use super::obstacle::Obstacle;
 use super::services::Services;
 #[cfg(feature = "cli")]
 use super::{Change, ChangeKind, findings::describe_finding};
@@ -66,11 +67,11 @@ impl DiffReport {
         })
     }
 
-    /// Like [`of_versions`](Self::of_versions), for a report of the lint, whose budget a large cluster exceeds.
+    /// Like [`of_versions`](Self::of_versions), for the review of a change, whose budget a large cluster exceeds.
     pub(crate) fn within_budget(old: &[SourceFile], new: &[SourceFile], linter: &Linter) -> Self {
         let fits = |project: &Project<'_>| {
             let cluster = project.cluster;
-            Budget::admits_events(
+            Budget::admits_change(
                 cluster,
                 cluster.known_nodes().len() + cluster.primitives().len(),
             )
@@ -79,11 +80,9 @@ impl DiffReport {
             Project::load(side, linter.config(), fits).is_ok_and(|fits| !fits)
         };
         if !linter.config().drill && (is_too_large(new) || is_too_large(old)) {
-            return Self::unpredicted(
-                old,
-                new,
-                "the cluster is too large for this report; run `cib-lint diff`",
-            );
+            let mut report = Self::unpredicted(old, new, "the cluster is too large");
+            report.obstacle = report.obstacle.and(Some(Obstacle::Size));
+            return report;
         }
 
         Self::of_versions(old, new, NewSide::Reviewed, linter).unwrap_or_else(|error| {
@@ -125,7 +124,11 @@ impl DiffReport {
     }
 
     fn unpredicted(old: &[SourceFile], new: &[SourceFile], reason: &str) -> Self {
+        let has_same_cib = cibs(old)
+            .map(SourceFile::text)
+            .eq(cibs(new).map(SourceFile::text));
         Self {
+            obstacle: (!has_same_cib).then_some(Obstacle::Other),
             known: false,
             reason: Some(reason.to_owned()),
             // Like a script, such files may change the cluster although no change is listed.
@@ -162,6 +165,7 @@ impl DiffReport {
             requested_outages: Vec::new(),
             state_warnings: Vec::new(),
             services: Services::default(),
+            obstacle: None,
         }
     }
 }

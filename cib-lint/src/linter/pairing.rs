@@ -138,7 +138,7 @@ fn single_item<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
 }
 
 /// Splits a path into its components, ignoring `./` and repeated slashes. A revision, as in `main:./cib.xml`, is the first.
-fn normalized(name: &str) -> Vec<String> {
+pub(crate) fn normalized(name: &str) -> Vec<String> {
     let steps = name
         .split(['/', '\\', ':'])
         .enumerate()

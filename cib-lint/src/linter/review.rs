@@ -21,7 +21,7 @@ pub use gate::Gate;
 
 use super::core_checks::verdict::NodeVerdict;
 use crate::report::effect::Effect;
-use crate::report::not_checked::{Cause, NotChecked, Topic};
+use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 use crate::report::record::Record;
 use crate::report::suggestion::Suggestion;
 use crate::report::{FileReport, Report, ReportedFinding, objects};
@@ -49,6 +49,8 @@ pub struct Review {
     pub(crate) gates: Vec<Gate>,
     /// Whether no finding fails the run, as with `--exit-zero`.
     pub(crate) is_tolerated: bool,
+    /// Whether the CIB of the running cluster is among the files.
+    pub(crate) is_live: bool,
     /// The upgrades that were checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
     pub(crate) upgrades: BTreeSet<String>,
     /// Whether the clusters can be upgraded node by node, the worst answer first.
@@ -87,6 +89,12 @@ impl Review {
     pub fn regressions(&self) -> impl Iterator<Item = &NotChecked> {
         let entries = self.not_checked.iter();
         entries.filter(|entry| entry.cause == Cause::Regression)
+    }
+
+    /// Returns the entries about the predictions and files that were left out.
+    pub(crate) fn omissions(&self) -> impl Iterator<Item = (&NotChecked, Omission)> {
+        let entries = self.not_checked.iter();
+        entries.filter_map(|entry| Some((entry, entry.omission()?)))
     }
 
     /// Returns every object that a finding affects. That is usually its subject, and nothing for the cluster as a whole.
@@ -194,7 +202,9 @@ impl Review {
         let entries = self.not_checked.iter();
         entries
             .filter(|entry| {
-                entry.position.is_none() || entry.cause == Cause::Regression || !is_reported(entry)
+                let is_always_shown =
+                    entry.cause == Cause::Regression || entry.omission().is_some();
+                entry.position.is_none() || is_always_shown || !is_reported(entry)
             })
             .collect()
     }

@@ -56,7 +56,7 @@ pub(crate) fn change_summary(
     }
     let mut entries: BTreeMap<Option<usize>, Vec<&NotChecked>> = BTreeMap::new();
     for entry in review.unreported() {
-        if entry.cause.severity() > Severity::Info {
+        if entry.cause.severity() > Severity::Info || entry.omission().is_some() {
             entries.entry(entry.main_file).or_default().push(entry);
         }
     }
@@ -65,11 +65,17 @@ pub(crate) fn change_summary(
     let mut sections = Vec::new();
     for results in results.chunk_by(|one, next| one.file == next.file) {
         let main_file = results[0].file;
+        let own = entries
+            .remove(&Some(main_file))
+            .unwrap_or_default()
+            .into_iter();
+        let (omissions, own) = own.partition(|entry| entry.omission().is_some());
         let section = Section {
             review,
             results,
             problems: findings.remove(&Some(main_file)).unwrap_or_default(),
-            entries: entries.remove(&Some(main_file)).unwrap_or_default(),
+            entries: own,
+            omissions,
             prediction: predictions.get(&main_file),
         };
         if section.is_touched() {
@@ -140,6 +146,8 @@ struct Section<'r> {
     problems: Vec<Problem<'r>>,
     /// The warnings about the change, and the input that could not be read.
     entries: Vec<&'r NotChecked>,
+    /// The entry about a missing prediction, if there is one.
+    omissions: Vec<&'r NotChecked>,
     prediction: Option<&'r DiffReport>,
 }
 
@@ -186,7 +194,8 @@ impl Section<'_> {
             title = format!("{name} ({title})");
         }
         writeln!(out, "\n#### {}", inline(&title))?;
-        write_findings(&self.problems, &self.entries, Some(self.file()), out)?;
+        let entries = [&self.entries[..], &self.omissions].concat();
+        write_findings(&self.problems, &entries, Some(self.file()), out)?;
         self.write_checks(out)?;
         let Some(past) = self.past() else {
             return Ok(());
@@ -242,7 +251,7 @@ impl Section<'_> {
     }
 }
 
-/// Writes the new findings and the warnings. A place in the `main_file` needs only its line.
+/// Writes the new findings, the warnings, and what was not read or checked. A place in the `main_file` needs only its line.
 fn write_findings(
     problems: &[Problem<'_>],
     entries: &[&NotChecked],
@@ -270,14 +279,17 @@ fn write_findings(
     }
     labelled("New", &lines, out)?;
 
-    let (warnings, unread): (Vec<&NotChecked>, Vec<_>) = entries
-        .iter()
-        .partition(|entry| entry.cause == Cause::Regression);
-    let warnings: Vec<_> = warnings
-        .iter()
-        .map(|entry| entry.message_and_help())
-        .collect();
+    let (mut warnings, mut unread, mut omitted) = (Vec::new(), Vec::new(), Vec::new());
+    for entry in entries {
+        let text = entry.message_and_help();
+        match (entry.omission(), entry.position) {
+            (Some(_), Some(position)) => omitted.push(format!("line {}: {text}", position.line)),
+            (Some(_), None) => omitted.push(text),
+            (None, _) if entry.cause == Cause::Regression => warnings.push(text),
+            (None, _) => unread.push(entry.to_string()),
+        }
+    }
     labelled("Warning", &warnings, out)?;
-    let unread: Vec<_> = unread.iter().map(ToString::to_string).collect();
-    labelled("Not read", &unread, out)
+    labelled("Not read", &unread, out)?;
+    labelled("Not checked", &omitted, out)
 }

@@ -6,9 +6,9 @@ use foldhash::HashSet;
 
 use super::common::core_rows::{self, Row};
 use super::common::fragments::Fragments;
-use super::common::problems::{Problem, by_urgency, causes, problems};
+use super::common::problems::{Problem, by_urgency, causes};
 use super::common::result_line::result_line;
-use super::common::summary::{Totals, scope};
+use super::common::summary::scope;
 use crate::linter::review::Review;
 use crate::report::core_outcome::Status;
 use crate::report::core_reason::Reason;
@@ -28,38 +28,36 @@ const MAX_HELPS: usize = 5;
 /// The length of the longest text that a second check repeats.
 const MAX_REPEATED: usize = 60;
 
-/// Returns the notes that the rows of the core checks do not replace.
+/// Returns the omissions, and the notes that the rows of the core checks do not replace.
 pub(super) fn notes(review: &Review, rows: &[Row]) -> Vec<String> {
-    note_lines(review, rows, &Fragments::of(review))
+    let mut lines = omission_lines(review);
+    lines.extend(note_lines(review, rows, &Fragments::of(review)));
+    lines
 }
 
-/// Returns the result line for a format that shows each cause once.
-pub(crate) fn summary_line(review: &Review) -> String {
-    result_line(
-        review,
-        &Totals::of(&problems(&review.report, &review.file_infos)),
-    )
+fn omission_lines(review: &Review) -> Vec<String> {
+    let omissions = review.omissions();
+    omissions.map(|(entry, _)| entry.to_string()).collect()
 }
 
 /// Returns the notes and the lines with which a log ends. Its lines are not wrapped, so that they can be searched.
 /// `follows_concise` tells whether the log has each finding on a line of its own, and without help.
 pub(crate) fn log_ending(review: &Review, follows_concise: bool) -> (Vec<String>, Vec<String>) {
     let rows = core_rows::rows(review);
-    let (mut lines, result) = if follows_concise {
+    let mut lines = Vec::new();
+    if follows_concise {
         let causes = by_urgency(causes(&review.report, &review.file_infos));
-        let totals = Totals::of(&causes).with_consequences(&causes);
-        (help_lines(review, &causes), result_line(review, &totals))
-    } else {
-        (Vec::new(), summary_line(review))
-    };
+        lines = help_lines(review, &causes);
+    }
     if rows
         .iter()
         .any(|row| row.outcome.status != Status::NotSelected)
     {
         lines.extend(check_lines(&rows, false, None));
     }
-    lines.push(result);
-    (first_notes(review, &notes(review, &rows)), lines)
+    lines.push(result_line(review));
+    let notes = note_lines(review, &rows, &Fragments::of(review));
+    (first_notes(review, &notes), lines)
 }
 
 /// Returns the help for the errors, and for the findings that keep a check from passing. If there are none, returns that for
@@ -154,7 +152,7 @@ pub(crate) fn not_checked_lines(review: &Review) -> Vec<String> {
     first_notes(review, &lines)
 }
 
-/// Returns the first few notes, each with the name of the file, and counts the others.
+/// Returns all omissions and the first few notes, each with the name of the file, and counts the other notes.
 fn first_notes(review: &Review, lines: &[String]) -> Vec<String> {
     let mut items: Vec<_> = lines.iter().take(MAX_ITEMS).cloned().collect();
     if lines.len() > MAX_ITEMS {
@@ -167,10 +165,9 @@ fn first_notes(review: &Review, lines: &[String]) -> Vec<String> {
         [file] => plain(file).into_owned(),
         _ => scope(review),
     };
-    items
-        .iter()
-        .map(|item| format!("{place}: {item}"))
-        .collect()
+    let mut all = omission_lines(review);
+    all.extend(items.iter().map(|item| format!("{place}: {item}")));
+    all
 }
 
 /// Returns the name of the main file of each cluster.

@@ -108,6 +108,34 @@ pub(crate) enum Topic {
     Accepted,
     /// The objects that an allow accepts without naming them.
     WiderAllow,
+    /// Something that keeps the run from passing, although nothing was found.
+    Omitted(Omission),
+}
+
+/// What a run has left out, although the user would expect it to be checked. Every format shows each of these.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[cfg_attr(
+    not(feature = "cli"),
+    allow(dead_code, reason = "only the command skips files")
+)]
+pub(crate) enum Omission {
+    /// The effect of a change, because the files do not show enough.
+    Prediction,
+    /// The effect of a change, because the cluster is too large.
+    LargePrediction,
+    /// A copy of a checked file, which the change adds or edits.
+    ChangedCopy,
+    /// A `*.crm` or `*.cib` file without any text, as a failed export leaves it.
+    EmptyFile,
+    /// Such a file with a text that is no configuration.
+    UnknownFile,
+}
+
+impl Omission {
+    /// Returns whether `--strict` fails for it.
+    pub(crate) fn fails_strict(self) -> bool {
+        matches!(self, Self::LargePrediction | Self::EmptyFile)
+    }
 }
 
 impl Cause {
@@ -179,6 +207,13 @@ impl NotChecked {
         Self { topic, ..self }
     }
 
+    pub(crate) fn omission(&self) -> Option<Omission> {
+        match self.topic {
+            Topic::Omitted(omission) => Some(omission),
+            _ => None,
+        }
+    }
+
     /// Returns whether the cluster may differ from what the rules saw, and the user has not accepted that.
     pub(crate) fn leaves_cluster_open(&self) -> bool {
         match self.cause {
@@ -190,6 +225,7 @@ impl NotChecked {
     /// Returns the words that introduce the message, such as "not checked". `None` if it needs none.
     pub(crate) fn label(&self) -> Option<&'static str> {
         match self.cause {
+            _ if self.omission().is_some() => Some("not checked"),
             Cause::Input | Cause::Skipped | Cause::Regression => None,
             Cause::Syntax => Some("could not be read"),
             Cause::Assumed => Some("assumed"),

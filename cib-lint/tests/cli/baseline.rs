@@ -2,6 +2,7 @@
 
 mod hand_written;
 mod matching;
+mod omissions;
 mod outages;
 mod revisions;
 mod state;

@@ -22,6 +22,7 @@ use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline};
 use crate::input::{Note, multiple_cibs_note};
 use crate::linter::review::Gate;
+use crate::report::not_checked::NotChecked;
 use crate::run::{Finished, Job, Run, Scope};
 
 pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
@@ -35,7 +36,13 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     args.settings.agents.shipped = std::mem::take(&mut inputs.agents);
     args.settings.fencer = fencing_history::of_inputs(&inputs);
     let coverage = Coverage::new(&inputs);
+    let is_live = inputs
+        .clusters
+        .iter()
+        .flatten()
+        .any(|file| file.input == Input::Live);
     let mut not_checked = inputs.not_checked();
+    let copies = inputs.copies;
     let (scopes, jobs) = scope::assign(&args, inputs.clusters)?;
 
     // `--diff` prints the fixes instead of a report.
@@ -65,7 +72,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     let run_scopes: Vec<_> = scopes.iter().map(run_scope).collect();
     let run_jobs = run_jobs(&jobs);
     let mut run = Run::lint(&run_scopes, &run_jobs, not_checked, Parallel);
-    baseline::apply_all(&scopes, &mut run)?;
+    baseline::apply_all(&scopes, &copies, &mut run)?;
     let Finished {
         mut review,
         files,
@@ -77,6 +84,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     for (file_info, summary) in review.file_infos.iter_mut().zip(summaries) {
         file_info.release_and_fencing = summary;
     }
+    review.is_live = is_live;
     review.is_tolerated = args.report.exit_zero;
     let status = review.stated_outcome().exit_status();
     if args.hide_infos {
@@ -136,7 +144,11 @@ fn read_inputs(args: &LintArgs) -> Inputs {
     }
 
     if !(args.quiet && inputs.is_complete()) {
-        inputs.print_notes();
+        // Omissions are listed with the result.
+        let has_report = !inputs.clusters.is_empty() && !args.fixes.diff;
+        inputs.print_notes_if(|note| {
+            !has_report || note.entry().and_then(NotChecked::omission).is_none()
+        });
     }
     inputs
 }

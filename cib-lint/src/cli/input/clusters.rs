@@ -10,6 +10,7 @@ use cib_model::input::FileKind;
 use cib_model::internal::{Play, renamed};
 
 use super::archive::Archive;
+use super::copies::SkippedCopy;
 use super::folder::{self, Discovery, Folder};
 use super::plays;
 use super::search_settings::SearchSettings;
@@ -28,6 +29,8 @@ pub(in crate::cli) struct Inputs {
     pub(in crate::cli) clusters: Vec<Vec<InputFile>>,
     /// Notes about files that were unreadable, skipped, or chosen among alternatives.
     pub(in crate::cli) notes: Vec<Note>,
+    /// The files of folders that were skipped as copies.
+    pub(in crate::cli) copies: Vec<SkippedCopy>,
     /// The file names of the agents that were found in folders.
     pub(in crate::cli) agents: Vec<String>,
     /// The fencing history of the first cluster, if it comes from an archive that has one.
@@ -58,6 +61,7 @@ enum InputItem {
     Document(InputFile),
     Archive(Archive, Discovery),
     Agent(String),
+    Copy(SkippedCopy),
     PlayPath(PathBuf),
     /// A note about a playbook as a whole.
     PlayNote(Note),
@@ -290,6 +294,7 @@ fn is_generic(file: &InputFile) -> bool {
 fn add_contents(folder: Folder, part: fn(Vec<InputFile>) -> InputItem, parts: &mut Vec<InputItem>) {
     parts.extend(folder.notes.into_iter().map(InputItem::Note));
     parts.push(part(folder.files));
+    parts.extend(folder.copies.into_iter().map(InputItem::Copy));
     parts.extend(folder.agents.into_iter().map(InputItem::Agent));
     parts.extend(folder.documents.into_iter().map(InputItem::Document));
     let archives = folder.archives.into_iter();
@@ -317,6 +322,7 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
         match part {
             InputItem::Note(note) | InputItem::PlayNote(note) => inputs.notes.push(note),
             InputItem::Agent(name) => inputs.agents.push(name),
+            InputItem::Copy(copy) => inputs.copies.push(copy),
             InputItem::PlayPath(path) => inputs.play_paths.push(path),
             InputItem::File(file) => inputs.add(&mut of_files, vec![file]),
             InputItem::HostFiles(files) if named_cibs == 1 => inputs.add(&mut of_files, files),
@@ -424,6 +430,10 @@ impl Inputs {
         for file in self.clusters.iter_mut().flatten() {
             file.source = renamed(&file.source, rename(file.source.name()));
         }
+        for SkippedCopy { file, original } in &mut self.copies {
+            file.source = renamed(&file.source, rename(file.source.name()));
+            original.name = rename(&original.name);
+        }
         for note in &mut self.notes {
             match note {
                 Note::Choice(message) => *message = rename(message),
@@ -437,11 +447,17 @@ impl Inputs {
 
     /// Prints the notes on stderr. A repository can have many skipped files: only the first ones get a line.
     pub(in crate::cli) fn print_notes(&self) {
+        self.print_notes_if(|_| true);
+    }
+
+    /// Like [`print_notes`](Self::print_notes), for some of the notes.
+    pub(in crate::cli) fn print_notes_if(&self, is_wanted: impl Fn(&Note) -> bool) {
         const MAX_SKIPPED: usize = 3;
-        let all = self.notes.iter().filter(|it| it.is_skipped()).count();
+        let notes = self.notes.iter().filter(|note| is_wanted(note));
+        let all = notes.clone().filter(|it| it.is_skipped()).count();
         let mut skipped = 0;
         // Each command states its assumptions beside its result.
-        for note in self.notes.iter().filter(|note| !note.is_assumption()) {
+        for note in notes.filter(|note| !note.is_assumption()) {
             skipped += usize::from(note.is_skipped());
             if !note.is_skipped() || skipped < MAX_SKIPPED || all == MAX_SKIPPED {
                 output::print_message(note);
@@ -526,6 +542,7 @@ impl InputItem {
             | Self::Agent(_)
             | Self::PlayPath(_)
             | Self::PlayNote(_)
+            | Self::Copy(_)
             | Self::Note(_) => false,
         }
     }

@@ -1,6 +1,7 @@
 //! Detects copies of a configuration in the same folder. Two CIBs would count as two clusters, and `corosync.conf`
 //! could not be assigned to either. A mere backup must not have that effect.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
@@ -8,6 +9,7 @@ use cib_model::input::FileKind;
 use cib_model::internal::StableSort as _;
 use cib_model::{Cib, Parsed, SourceFile, parse};
 
+use super::InputFile;
 use crate::input::host;
 use crate::names;
 use crate::report::identity::Identity;
@@ -21,9 +23,42 @@ pub(super) struct Copies {
     pub(super) names: Vec<String>,
 }
 
-/// Finds the copies among the files of a folder, as pairs of indexes: (copy, original). An unreadable file never counts
+impl Copies {
+    pub(super) fn by_original(copies: &[SkippedCopy]) -> Vec<Self> {
+        let mut groups: Vec<Self> = Vec::new();
+        for copy in copies {
+            let name = copy.file.source.name().to_owned();
+            let mut known = groups.iter_mut();
+            match known.find(|group| group.original_name == copy.original.name) {
+                Some(group) => group.names.push(name),
+                None => groups.push(Self {
+                    original_name: copy.original.name.clone(),
+                    names: vec![name],
+                }),
+            }
+        }
+        groups
+    }
+}
+
+/// A file that is skipped as a copy. The review of a change still needs it, because the change can edit it.
+#[derive(Debug)]
+pub(in crate::cli) struct SkippedCopy {
+    pub(in crate::cli) file: InputFile,
+    pub(in crate::cli) original: Original,
+}
+
+/// The file that is checked instead of a copy.
+#[derive(Debug)]
+pub(in crate::cli) struct Original {
+    pub(in crate::cli) name: String,
+    /// Whether it has the same configuration as the copy.
+    pub(in crate::cli) is_equal: bool,
+}
+
+/// Finds the copies among the files of a folder. Returns the original for the index of each. An unreadable file never counts
 /// as a copy, because its original is unknown.
-pub(super) fn find(files: &[(PathBuf, SourceFile)]) -> Vec<(usize, usize)> {
+pub(super) fn find(files: &[(PathBuf, SourceFile)]) -> BTreeMap<usize, Original> {
     let mut candidates: Vec<_> = files
         .iter()
         .enumerate()
@@ -35,18 +70,21 @@ pub(super) fn find(files: &[(PathBuf, SourceFile)]) -> Vec<(usize, usize)> {
     candidates.stable_sort_by_key(|it| (it.is_backup, std::cmp::Reverse(it.version())));
 
     let mut kept: Vec<Candidate<'_>> = Vec::new();
-    let mut copies = Vec::new();
+    let mut copies = BTreeMap::new();
     for candidate in candidates {
         let originals = kept.iter().filter(|kept| candidate.is_copy_of(kept));
         let original =
             originals.min_by_key(|kept| !names::is_named_after(candidate.path, kept.path));
-        match original {
-            Some(original) => copies.push((candidate.at, original.at)),
-            None => kept.push(candidate),
-        }
+        let Some(original) = original else {
+            kept.push(candidate);
+            continue;
+        };
+        let original = Original {
+            name: original.source.name().to_owned(),
+            is_equal: candidate.has_same_configuration(original),
+        };
+        copies.insert(candidate.at, original);
     }
-
-    copies.sort_unstable();
     copies
 }
 

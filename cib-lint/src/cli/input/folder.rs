@@ -9,12 +9,12 @@ use cib_model::input::FileKind;
 use cib_model::text::limits;
 
 use super::archive::Archive;
-use super::copies::{self, Copies};
-use super::found::FoundFile;
+use super::copies::{self, Copies, SkippedCopy};
+use super::found::{self, FoundFile};
 use super::{Input, InputError, InputFile, unreadable};
 use crate::input::{InputRejection, Note, host};
 use crate::names;
-use crate::report::not_checked::{Cause, NotChecked};
+use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 use crate::text::sanitize::plain;
 
 /// The maximum number of scheduler inputs that are all read, to distinguish clusters. The scheduler keeps thousands.
@@ -38,6 +38,7 @@ pub(super) struct Folder {
     /// The names of the agents, without an extension such as `.j2`.
     pub(super) agents: Vec<String>,
     pub(super) notes: Vec<Note>,
+    pub(super) copies: Vec<SkippedCopy>,
 }
 
 impl Folder {
@@ -112,12 +113,21 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
             continue;
         }
 
-        let input = Input::Found(path.clone());
-        match input.bytes().and_then(|bytes| FoundFile::new(&path, bytes)) {
+        let bytes = Input::Found(path.clone()).bytes();
+        let omission = bytes
+            .as_ref()
+            .ok()
+            .and_then(|bytes| found::omission(&path, bytes));
+        match bytes.and_then(|bytes| FoundFile::new(&path, bytes)) {
             Ok(FoundFile::Cluster(source))
                 if depth == Discovery::Named || is_certainly_cluster_file(&path, &source) =>
             {
                 texts.push((path, source));
+            }
+            Ok(
+                FoundFile::Cluster(_) | FoundFile::Program | FoundFile::Status | FoundFile::Other,
+            ) if omission.is_some() => {
+                folder.notes.extend(omission.map(|it| omitted(&path, it)));
             }
             Ok(FoundFile::Cluster(source)) if source.text().contains("<cib") => {
                 folder.skip(&path, "quotes a CIB");
@@ -161,8 +171,8 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
             .into_iter()
             .map(|(path, source)| found(path, source)),
     );
-    let (files, mut copies) = without_copies(texts);
-    folder.files = files;
+    (folder.files, folder.copies) = without_copies(texts);
+    let mut copies = Copies::by_original(&folder.copies);
     if let Some((newest, names)) = older {
         match copies
             .iter_mut()
@@ -187,6 +197,17 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
         folder.add_archive(path);
     }
     folder
+}
+
+fn omitted(path: &Path, omission: Omission) -> Note {
+    let name = path_name(path);
+    let problem = if omission == Omission::EmptyFile {
+        "is empty; export the configuration again, or delete the file"
+    } else {
+        "is not a configuration that cib-lint can read; name the file to see why, or add it to `exclude`"
+    };
+    let message = format!("`{}` {problem}", plain(&name));
+    Note::NotChecked(NotChecked::new(Cause::Skipped, name, message).about(Topic::Omitted(omission)))
 }
 
 /// Returns whether a file is an archive, or has the name of one. Documents and Java libraries are zip files too, and are left out.
@@ -220,40 +241,17 @@ fn is_certainly_cluster_file(path: &Path, source: &SourceFile) -> bool {
         }
 }
 
-fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<InputFile>, Vec<Copies>) {
-    let pairs = copies::find(&files);
-    let mut all: Vec<Copies> = Vec::new();
-    for (copy, original) in &pairs {
-        let name = |at: &usize| {
-            files
-                .get(*at)
-                .map(|(path, _)| path_name(path))
-                .unwrap_or_default()
-        };
-        let copy = name(copy);
-        let original_name = name(original);
-        match all
-            .iter_mut()
-            .find(|copies| copies.original_name == original_name)
-        {
-            Some(copies) => copies.names.push(copy),
-            None => all.push(Copies {
-                original_name,
-                names: vec![copy],
-            }),
+fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<InputFile>, Vec<SkippedCopy>) {
+    let mut originals = copies::find(&files);
+    let (mut kept, mut skipped) = (Vec::new(), Vec::new());
+    for (index, (path, source)) in files.into_iter().enumerate() {
+        let file = found(path, source);
+        match originals.remove(&index) {
+            Some(original) => skipped.push(SkippedCopy { file, original }),
+            None => kept.push(file),
         }
     }
-
-    let is_copy = |at| pairs.iter().any(|(copy, _)| *copy == at);
-    let rest = files
-        .into_iter()
-        .enumerate()
-        .filter(|(at, _)| !is_copy(*at));
-    (
-        rest.map(|(_, (path, source))| found(path, source))
-            .collect(),
-        all,
-    )
+    (kept, skipped)
 }
 
 fn found(path: PathBuf, source: SourceFile) -> InputFile {

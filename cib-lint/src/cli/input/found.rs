@@ -10,7 +10,9 @@ use cib_model::text::Compression;
 
 use super::InputError;
 use crate::input::{self, InputRejection, content, host, reports};
+use crate::linter::whole::has_only_comments;
 use crate::names;
+use crate::report::not_checked::Omission;
 
 /// The texts that show that a file configures a cluster.
 const DEFINITIONS: [&str; 7] = [
@@ -113,6 +115,24 @@ impl FoundFile {
             Self::Other
         })
     }
+}
+
+/// Returns what the run omits if it skips this file. `None` if its name promises no configuration, or if it has only comments.
+pub(super) fn omission(path: &Path, bytes: &[u8]) -> Option<Omission> {
+    if !names::has_cluster_extension(path) {
+        return None;
+    }
+
+    // A byte order mark is no text, in any encoding.
+    let text = ascii_prefix(bytes);
+    let text = text
+        .trim_start_matches(['\u{feff}', char::REPLACEMENT_CHARACTER])
+        .trim();
+    if text.is_empty() {
+        return Some(Omission::EmptyFile);
+    }
+    let is_xml_comment = text.starts_with("<!--") && text.find("-->") == Some(text.len() - 3);
+    (!has_only_comments(text) && !is_xml_comment).then_some(Omission::UnknownFile)
 }
 
 /// Returns whether a text has nothing to do with a cluster, even if it starts like XML.

@@ -53,8 +53,7 @@ impl Review {
     }
 
     fn outcome_by_file(&self, gate_of: impl Fn(usize) -> Gate) -> Outcome {
-        let undecided = self.undecided();
-        if undecided.iter().any(|(file, _)| gate_of(*file).strict) {
+        if !self.strict_failures(&gate_of).is_empty() {
             return Outcome::Incomplete;
         }
 
@@ -76,12 +75,33 @@ impl Review {
             Outcome::Failed
         } else if self.report.files.is_empty() {
             Outcome::Incomplete
-        } else if undecided.is_empty() && !has_failures_in_status {
+        } else if self.undecided().is_empty()
+            && self.omissions().next().is_none()
+            && !has_failures_in_status
+        {
             Outcome::Passed
         } else {
             Outcome::Unknown
         };
         outcome.with_unread(&self.not_checked)
+    }
+
+    /// Describes each undecided check and omission for which a strict gate fails.
+    pub(crate) fn strict_failures(&self, gate_of: impl Fn(usize) -> Gate) -> Vec<String> {
+        if !(0..self.report.files.len()).any(|file| gate_of(file).strict) {
+            return Vec::new();
+        }
+
+        let mut failures = self.undecided();
+        failures.retain(|(file, _)| gate_of(*file).strict);
+        let mut failures: Vec<_> = failures.into_iter().map(|(_, text)| text).collect();
+        for (entry, omission) in self.omissions() {
+            // A skipped file can belong to any cluster.
+            if omission.fails_strict() && entry.main_file.is_none_or(|file| gate_of(file).strict) {
+                failures.push(entry.to_string());
+            }
+        }
+        failures
     }
 
     /// Describes each check that was not decided, with the index of its cluster's main file.

@@ -187,6 +187,7 @@ impl Baseline {
             }
             planned::offer_allows(review, file);
         }
+        worse::report_ambiguous(&self, review, &main_files, &clusters);
         // A cluster that has another baseline is not paired, but still there.
         if self.side == OldSide::Revision && wanted.len() == clusters.len() {
             worse::report_removed(&self, review, &clusters);

@@ -2,7 +2,7 @@
 
 use cib_model::text::quote_value;
 use cib_rules::internal::ids;
-use cib_rules::{CoreCheck, Severity};
+use cib_rules::{Category, CoreCheck, Severity};
 
 use super::Section;
 use crate::compare::DiffReport;
@@ -10,7 +10,7 @@ use crate::compare::brief::Detail;
 use crate::linter::review::Review;
 use crate::render::common::problems::Problem;
 use crate::report::core_outcome::Status;
-use crate::report::not_checked::{Cause, NotChecked};
+use crate::report::not_checked::{Cause, NotChecked, Omission};
 use crate::report::objects::quoted_names;
 use crate::report::outcome::Outcome;
 use crate::text::phrases::{count, first_clause};
@@ -25,6 +25,8 @@ pub(super) enum Rank {
     Warning,
     /// A warning that cannot fail the run.
     Regression,
+    /// A file that the change may depend on is not checked.
+    Skipped,
     Effect,
     NotPredicted,
     Harmless,
@@ -43,8 +45,17 @@ pub(super) fn headline(
     news.extend(worst(problems).map(|(rank, problem)| (rank, Some(describe_problem(problem)))));
     for entry in entries {
         let file = quote_value(&entry.file);
-        news.push(match entry.cause {
-            Cause::Regression => (
+        news.push(match (entry.omission(), entry.cause) {
+            (Some(Omission::ChangedCopy), _) => (
+                Rank::Skipped,
+                Some(format!("changes {file}, which is skipped as a copy")),
+            ),
+            (Some(Omission::EmptyFile), _) => (Rank::Skipped, Some(format!("{file} is empty"))),
+            (Some(_), _) => (
+                Rank::Skipped,
+                Some(format!("skips {file}, which is no configuration")),
+            ),
+            (None, Cause::Regression) => (
                 Rank::Regression,
                 Some(format!("cannot compare {file} with the baseline")),
             ),
@@ -123,6 +134,19 @@ fn describe_problem(problem: &Problem<'_>) -> String {
 impl Section<'_> {
     /// Returns the most important thing that the change does to the cluster. There is no text if it does nothing.
     pub(super) fn news(&self) -> (Rank, Option<String>) {
+        let (rank, text) = self.main_news();
+        // A warning must not read as if it were all that the change does.
+        let hides_omission =
+            matches!(rank, Rank::Warning | Rank::Regression) && !self.omissions.is_empty();
+        match text {
+            Some(text) if hides_omission => {
+                (rank, Some(format!("{text}; other effects not predicted")))
+            }
+            text => (rank, text),
+        }
+    }
+
+    fn main_news(&self) -> (Rank, Option<String>) {
         let identity = &self.file_info().identity;
         let name = quote_value(identity.name().unwrap_or(&identity.title(self.file())));
         let in_cluster = |rank, text: String| (rank, Some(format!("{text} in {name}")));
@@ -145,11 +169,11 @@ impl Section<'_> {
             return (Rank::Regression, Some(text));
         }
 
-        let not_predicted = (
-            Rank::NotPredicted,
-            Some(format!("effects not predicted for {name}")),
-        );
+        let mut clauses = Vec::from_iter(self.telling_info());
+        clauses.push(format!("effects not predicted for {name}"));
+        let not_predicted = (Rank::NotPredicted, Some(clauses.join("; ")));
         let past = match &self.file_info().past {
+            Some(past) if !past.is_paired && !self.omissions.is_empty() => return not_predicted,
             // A script that changes a cluster does not list its nodes.
             Some(past) if !past.is_paired && self.file_info().verdicts.is_empty() => {
                 let text = format!("adds {name}, whose effects are not predicted");
@@ -188,10 +212,21 @@ impl Section<'_> {
 
     /// Describes a new finding, followed by what the change loses and does.
     fn problem_and_effects(&self, problem: &Problem<'_>, cluster: &str) -> String {
-        let message = describe_problem(problem);
+        let mut message = describe_problem(problem);
+        let rule = problem.first.finding.rule;
+        let mut others = self.problems.iter();
+        // A second planned state, such as a maintenance beside a standby, is rarely a consequence of the first.
+        let other = others.find(|other| {
+            let own = other.first.finding.rule;
+            other.severity > Severity::Info && own != rule && own.category == Category::State
+        });
+        if let Some(other) = other {
+            message = format!("{message}; {}", first_clause(&other.first.finding.message));
+        }
+
         let mut clauses = Vec::from_iter(self.loss());
         // The message of this rule has the lost failover already.
-        if problem.first.finding.rule.id == ids::LOCATION_LEFT_BY_MOVE && !clauses.is_empty() {
+        if rule.id == ids::LOCATION_LEFT_BY_MOVE && other.is_none() && !clauses.is_empty() {
             clauses.extend(self.effects(Detail::All));
             return format!("{} in {cluster}", clauses.join("; "));
         }
@@ -210,6 +245,7 @@ impl Section<'_> {
         let fenced = self.prediction.map(DiffReport::fenced_new_nodes);
         let is_among_effects = fenced.unwrap_or_default().len() == self.entries.len();
         if clauses.is_empty() && !is_among_effects {
+            clauses.extend(self.telling_info());
             clauses.push(match &first.nodes[..] {
                 [] => first_clause(&first.message).to_owned(),
                 nodes => format!("leaves the fencing of {} unknown", quoted_names(nodes)),
@@ -217,6 +253,16 @@ impl Section<'_> {
         }
         clauses.extend(self.effects(Detail::CertainDisruptions));
         format!("{} in {cluster}", clauses.join("; "))
+    }
+
+    /// Returns the message of a new info that shows what the change may do: a state such as a disabled resource, or a warning
+    /// that rests on an assumption.
+    fn telling_info(&self) -> Option<String> {
+        let mut findings = self.problems.iter().map(|problem| problem.first.finding);
+        let info = findings.find(|finding| {
+            finding.rule.category == Category::State || finding.rule.severity > Severity::Info
+        });
+        Some(info?.message.clone())
     }
 
     fn effects(&self, detail: Detail) -> Option<String> {
@@ -259,10 +305,14 @@ impl Section<'_> {
         Some(format!("{} {}", quoted_names(nodes), decline.predicate()))
     }
 
-    /// Describes a lost failover, colocation or fencing level.
+    /// Describes a service that is down in the new export, or else a lost failover, colocation or fencing level.
     fn loss(&self) -> Option<String> {
         let report = self.prediction?;
-        if let Some(loss) = report.services.main_loss() {
+        let services = &report.services;
+        if let Some(loss) = services
+            .describe_new_export()
+            .or_else(|| services.main_loss())
+        {
             return Some(loss);
         }
         let nodes: Vec<_> = report

@@ -9,15 +9,16 @@ use super::core_rows::{self, Row};
 use super::summary::{Totals, scope};
 use crate::linter::review::Review;
 use crate::report::core_outcome::Status;
-use crate::report::not_checked::{Cause, Topic, unjudged};
+use crate::report::not_checked::{Cause, Omission, Topic, unjudged};
 use crate::report::outcome::Outcome;
 use crate::text::sanitize::plain;
 
 /// The maximum number of unread files that the line names.
 const MAX_FILES: usize = 2;
 
-/// Returns a line such as "Failed: 2 errors in cib.xml". `totals` counts the findings that the report shows.
-pub(crate) fn result_line(review: &Review, totals: &Totals) -> String {
+/// Returns a line such as "Failed: 2 errors in cib.xml".
+pub(crate) fn result_line(review: &Review) -> String {
+    let totals = &Totals::of_review(review);
     let place = scope(review);
     let rows = core_rows::rows(review);
     let found = format!("{} in {place}", describe_worst(totals));
@@ -149,7 +150,7 @@ fn failing_checks(review: &Review, rows: &[Row]) -> Option<String> {
     })
 }
 
-/// Returns a clause about the core checks that were not made, or else about another undecided check.
+/// Returns a clause about an omission, or else about the core checks that were not made, or about another undecided check.
 fn open_question(review: &Review, rows: &[Row]) -> Option<String> {
     let names_with = |status| -> Vec<_> {
         let open = rows.iter().filter(|row| row.outcome.status == status);
@@ -190,7 +191,23 @@ fn open_question(review: &Review, rows: &[Row]) -> Option<String> {
         })
     };
 
-    not_checked(names_with(Status::NotChecked))
+    // An omission for which `--strict` does not fail is never the reason for an incomplete run.
+    let omitted = |fails_strict: bool| {
+        let mut omissions = review.omissions();
+        let (entry, omission) = omissions.find(|(_, it)| it.fails_strict() == fails_strict)?;
+        Some(match omission {
+            Omission::Prediction | Omission::LargePrediction => {
+                "the effect of the change was not predicted".to_owned()
+            }
+            Omission::EmptyFile => format!("{} is empty", entry.file),
+            Omission::ChangedCopy | Omission::UnknownFile => format!("{} was skipped", entry.file),
+        })
+    };
+    let is_incomplete = review.stated_outcome() == Outcome::Incomplete;
+
+    omitted(true)
+        .or_else(|| omitted(false).filter(|_| !is_incomplete))
+        .or_else(|| not_checked(names_with(Status::NotChecked)))
         .or(other.map(str::to_owned))
         .or_else(hidden)
         .or_else(|| not_checked(names_with(Status::NotSelected)))

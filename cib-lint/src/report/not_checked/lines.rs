@@ -43,7 +43,7 @@ impl Note<'_> {
 }
 
 /// Returns one note for each kind of entry, however many clusters there are, and one for each of the team's own checks, up
-/// to a limit.
+/// to a limit. Omissions get no note, because each has a line of its own.
 #[cfg(feature = "cli")]
 pub(crate) fn notes(entries: &[NotChecked]) -> Vec<Note<'_>> {
     let causes = [
@@ -60,10 +60,9 @@ pub(crate) fn notes(entries: &[NotChecked]) -> Vec<Note<'_>> {
     let mut all = Vec::new();
     for cause in causes {
         let mut notes: Vec<Note<'_>> = Vec::new();
-        for entry in entries
-            .iter()
-            .filter(|entry| entry.cause == cause && entry.position.is_none())
-        {
+        for entry in entries.iter().filter(|entry| {
+            entry.cause == cause && entry.position.is_none() && entry.omission().is_none()
+        }) {
             let similar = match cause {
                 Cause::Check => notes.get_mut(MAX_UNREAD_LINES - 1),
                 Cause::Rule => notes.iter_mut().find(|note| note.entry.help == entry.help),

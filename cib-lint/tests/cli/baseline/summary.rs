@@ -149,21 +149,26 @@ fn summary_fits_in_a_comment() {
 
 #[test]
 fn summary_says_what_is_not_predicted() {
-    let remotes = (0..200).map(|number| {
-        format!("primitive r{number} ocf:pacemaker:remote op monitor interval=60s\n")
-    });
-    let large = CLUSTER.to_owned() + &remotes.collect::<Vec<_>>().concat();
-    let typed = super::hand_written::typed();
-    for (old, reason) in [
-        (&large, "the cluster is too large"),
-        (&typed, "the input may lack"),
+    let with_remotes = |count: usize| {
+        let remotes = (0..count).map(|number| {
+            format!("primitive r{number} ocf:pacemaker:remote op monitor interval=60s\n")
+        });
+        CLUSTER.to_owned() + &remotes.collect::<Vec<_>>().concat()
+    };
+    for (old, text) in [
+        // This exceeds the budget of a report, but not that of a change.
+        (with_remotes(200), "restarts `vip`"),
+        (
+            with_remotes(400),
+            "the effect of this change, because the cluster is too large",
+        ),
+        (
+            super::hand_written::typed(),
+            "the effect of this change, because the input may lack",
+        ),
     ] {
-        let ran = review(&change(old, &old.replace("2.10", "2.11")), "markdown");
-        assert!(
-            ran.stdout
-                .contains(&format!("not predicted, because {reason}")),
-            "{ran:?}"
-        );
+        let ran = review(&change(&old, &old.replace("2.10", "2.11")), "markdown");
+        assert!(ran.stdout.contains(text), "{ran:?}");
     }
 
     let sandbox = change(CLUSTER, &without(CLUSTER, "fence-b"));

@@ -8,6 +8,8 @@ use crate::value::{Integer, Scalar as _};
 
 /// The work of one report, which takes about a second.
 const TOTAL: usize = 128_000;
+/// The prediction of a change may take as long as this many reports.
+const REPORTS_PER_CHANGE: usize = 10;
 /// In a cluster with this work for one run, a rule may simulate any number of events.
 const SMALL_RUN: usize = 2_000;
 /// The work of a trial in the smallest cluster.
@@ -53,6 +55,11 @@ impl Budget {
     /// Returns whether a report may have a drill with this many events.
     pub fn admits_events(cluster: &Cluster<'_>, events: usize) -> bool {
         run_work(cluster).saturating_mul(events) / EVENTS_PER_RUN <= TOTAL
+    }
+
+    /// Returns whether the review of a change may predict this many events.
+    pub fn admits_change(cluster: &Cluster<'_>, events: usize) -> bool {
+        run_work(cluster).saturating_mul(events) / EVENTS_PER_RUN <= TOTAL * REPORTS_PER_CHANGE
     }
 
     /// Returns what is left after some work.

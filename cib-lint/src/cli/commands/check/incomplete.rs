@@ -11,10 +11,9 @@ use crate::text::sanitize::plain;
 
 /// Describes the first check that was not decided in a cluster with `--strict` or its setting.
 fn describe_strict_failure(review: &Review) -> Option<String> {
-    let mut undecided = review.undecided();
-    undecided.retain(|(file, _)| review.gate_of(*file).strict);
-    let (_, first) = undecided.first()?;
-    let checks = count(undecided.len(), "undecided check");
+    let failures = review.strict_failures(|file| review.gate_of(file));
+    let first = failures.first()?;
+    let checks = count(failures.len(), "undecided check");
     Some(format!("--strict fails with {checks}; {}", plain(first)))
 }
 

@@ -29,7 +29,7 @@ use crate::linter::project::cibs;
 use crate::linter::review::{Excuse, Review};
 use crate::report::ReportedFinding;
 use crate::report::core_outcome::Status;
-use crate::report::not_checked::{Cause, NotChecked};
+use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 use crate::report::objects::{quoted_names, with_open_objects};
 use crate::report::record::FindingId;
 use crate::text::sanitize::plain;
@@ -102,6 +102,43 @@ pub(super) fn report_removed(baseline: &Baseline, review: &mut Review, clusters:
             review
                 .not_checked
                 .push(NotChecked::new(Cause::Regression, file, message));
+        }
+    }
+}
+
+/// Records that nothing is predicted for a cluster that is not paired, although an old one may be its earlier version.
+pub(super) fn report_ambiguous(
+    baseline: &Baseline,
+    review: &mut Review,
+    main_files: &[usize],
+    clusters: &[Option<usize>],
+) {
+    let paired: HashSet<_> = clusters.iter().flatten().collect();
+    let mut candidates = Vec::new();
+    for (index, cluster) in baseline.clusters.iter().enumerate() {
+        let has_nodes = cluster.verdicts.iter().flatten().next().is_some();
+        if has_nodes && !cluster.sources.is_empty() && !paired.contains(&index) {
+            candidates.push(&cluster.identity);
+        }
+    }
+
+    for &main_file in main_files {
+        let file_info = &review.file_infos[main_file];
+        let may_be_old = candidates
+            .iter()
+            .any(|old| !file_info.identity.differs_from(old));
+        if clusters[main_file].is_none() && !file_info.verdicts.is_empty() && may_be_old {
+            let file = &review.report.files[main_file].name;
+            let message =
+                "the effect of this change, because the old and the new files cannot be paired";
+            review.not_checked.push(NotChecked {
+                help: Some(
+                    "pass only one CIB of each cluster, or keep the names of the files".to_owned(),
+                ),
+                main_file: Some(main_file),
+                ..NotChecked::new(Cause::Rule, file, message)
+                    .about(Topic::Omitted(Omission::Prediction))
+            });
         }
     }
 }
