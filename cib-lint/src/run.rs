@@ -55,8 +55,10 @@ impl<'r, W: Workers> Run<'r, W> {
             workers.with_files(job.sources, || linter.open_review(job.sources))
         });
 
-        let mut review = Review::default();
-        review.not_checked = not_checked;
+        let mut review = Review {
+            not_checked,
+            ..Review::default()
+        };
         // An `[[allow]]` entry is unused if it matches nothing in any cluster of its scope.
         let mut unused: Vec<Option<Vec<usize>>> = vec![None; scopes.len()];
         for (job, mut own) in jobs.iter().zip(reviews) {

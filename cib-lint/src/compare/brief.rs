@@ -284,8 +284,8 @@ impl DiffReport {
             notes.push("the files have no status section, so what moves depends on where the resources run".to_owned());
         }
         if self.lacks_status() && !self.services.added_nodes.is_empty() {
-            let nodes = quoted_names(&self.services.added_nodes);
-            notes.push(format!("start {nodes} before you apply this, because Pacemaker can fence a node that it has never seen"));
+            let added = quoted_names(&self.services.added_nodes);
+            notes.push(format!("start {added} before you apply this, because Pacemaker can fence a node that it has never seen"));
         }
         // Otherwise a note says what is not predicted.
         if lines.is_empty() && self.is_fully_predicted() {

@@ -30,7 +30,7 @@ impl fmt::Debug for ReportedFix {
         f.debug_struct("ReportedFix")
             .field("title", &self.title)
             .field("safety", &self.safety)
-            .field("edits", &Vec::from_iter(self.shown_edits()))
+            .field("edits", &self.shown_edits().collect::<Vec<_>>())
             .field("has_secret", &self.has_secret)
             .finish_non_exhaustive()
     }

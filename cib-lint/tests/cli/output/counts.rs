@@ -1,5 +1,6 @@
 //! All formats count errors and warnings in the same way, by their effective severity.
 
+use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
@@ -31,7 +32,7 @@ fn result_line(sandbox: &Sandbox, name: &str) -> String {
 fn counts_findings_that_are_shown_together() {
     let mut text = nodes(2, "");
     for id in 1..=2 {
-        text += &format!(
+        let _ = write!(text,
             "primitive st{id} stonith:external/libvirt params hostlist=n{id} hypervisor_uri=qemu+shh://kvm/system op monitor interval=60s
 location ban{id} st{id} -inf: n{id}\n"
         );

@@ -28,10 +28,10 @@ primitive st2 stonith:external/libvirt params hostlist=n2 hypervisor_uri=\"qemu+
 #[track_caller]
 fn assert_hidden(result: &dyn Debug) {
     let shown = format!("{result:?}");
-    if let Some(at) = shown.find(PASSWORD) {
-        let before = shown.get(at.saturating_sub(300)..at);
-        panic!("the password follows {before:?}");
-    }
+    let before = shown
+        .find(PASSWORD)
+        .map(|at| shown.get(at.saturating_sub(300)..at));
+    assert!(before.is_none(), "the password follows {before:?}");
     assert!(shown.contains("cib.txt"), "{shown}");
 }
 

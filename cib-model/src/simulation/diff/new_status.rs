@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use super::new_nodes::{absent_nodes, join};
 use super::normal_operation::{has_maintenance, lacks_nodes, without_maintenance, without_standby};
-use super::outages::judge_copy;
+use super::outages::{judge_copy, working_in_copy};
 use super::phases::{Phase, predictions};
 use super::{
     Action, ActionKind, Diff, DiffOptions, Effects, EventChange, Harm, Outage, TrapKind, sections,
@@ -60,12 +60,7 @@ pub fn down_with_new_status(
     }
 
     let working = |parsed: &Parsed<'_>, cluster| {
-        judge_copy(
-            &without_maintenance(parsed),
-            cluster,
-            options,
-            |judgement| judgement.working_services(),
-        )
+        working_in_copy(&without_maintenance(parsed), cluster, options)
     };
     let before = working(old.parsed(), old);
     let predicted = working(&sections::apply(old.parsed(), new.parsed()), new);
@@ -122,9 +117,7 @@ fn contradicted_outages(diff: &Diff, new: &Cluster<'_>, options: &DiffOptions) -
         for node in absent_nodes(new) {
             join(&mut complete.cib, node);
         }
-        let working = judge_copy(&complete, new, options, |judgement| {
-            judgement.working_services()
-        });
+        let working = working_in_copy(&complete, new, options);
         let working = working.unwrap_or_default();
         running.retain(|id, _| !needs_all_nodes(id) || working.contains(id));
     }

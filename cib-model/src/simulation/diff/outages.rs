@@ -1,5 +1,7 @@
 //! Finds the services that a change leaves down, unpromoted, or apart from what they need.
 
+use std::collections::BTreeSet;
+
 use super::{Change, DiffOptions, Harm};
 use crate::cib::Parsed;
 use crate::cluster::Cluster;
@@ -42,6 +44,17 @@ pub(super) fn judge_copy<T>(
     let cluster = with_files_of(changed_cluster(original, copy, &options.agents), original);
     let settled = Reconfiguration::start(&cluster, options.now).ok()?;
     Some(read(&Judgement::new(&settled.before).ok()?))
+}
+
+/// Returns the services that work once an edited copy has settled.
+pub(super) fn working_in_copy(
+    copy: &Parsed<'_>,
+    original: &Cluster<'_>,
+    options: &DiffOptions,
+) -> Option<BTreeSet<String>> {
+    judge_copy(copy, original, options, |judgement| {
+        judgement.working_services()
+    })
 }
 
 /// Returns the old id of each renamed object, by its new one.

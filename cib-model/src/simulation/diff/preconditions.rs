@@ -9,7 +9,7 @@ use candidates::Candidate;
 
 use super::new_status::{has_new_status, is_unwanted};
 use super::normal_operation::without_maintenance;
-use super::outages::judge_copy;
+use super::outages::working_in_copy;
 use super::phases::predictions;
 use super::{Diff, DiffOptions, retired, sections};
 use crate::cib::Parsed;
@@ -112,9 +112,7 @@ fn preconditions_in(
         for candidate in ended {
             candidate.end(&mut copy.cib, &applied);
         }
-        let working = judge_copy(&copy, &applied, options, |judgement| {
-            judgement.working_services()
-        });
+        let working = working_in_copy(&copy, &applied, options);
         working.unwrap_or_default()
     };
     // A service that works without any help has its outage for another reason, such as a node that returns.
