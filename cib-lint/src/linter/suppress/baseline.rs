@@ -218,10 +218,10 @@ impl Baseline {
         }
         review.accept_unread_commands();
 
-        let take_sources = |(file, index): (usize, usize)| {
-            (file, std::mem::take(&mut self.clusters[index].sources))
-        };
-        pairs.into_iter().map(take_sources).collect()
+        // Two clusters can have the same earlier version.
+        let with_sources =
+            |(file, index): (usize, usize)| (file, self.clusters[index].sources.clone());
+        pairs.into_iter().map(with_sources).collect()
     }
 
     /// Returns the indexes of the files that the baseline applies to, and its cluster for each file of the review.

@@ -320,3 +320,15 @@ fn named_backup_does_not_hide_the_old_version() {
     sandbox.write("new/b.crm", old.replace("demo", "test"));
     assert!(!review().contains("cannot be paired"), "{}", review());
 }
+
+#[test]
+fn predicts_for_each_file_with_the_same_old_version() {
+    let old = format!("{CLUSTER}group app vip job\n");
+    let sandbox = change(&old, &old);
+    sandbox.write(
+        "next/cib.crm",
+        old.replace("192.0.2.10", "192.0.2.10 meta target-role=Stopped"),
+    );
+    let run = sandbox.run(&["--baseline=old", "new/cib.crm", "next/cib.crm"]);
+    assert!(run.stdout.contains("takes down `job`"), "{run:?}");
+}
