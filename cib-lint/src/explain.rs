@@ -17,7 +17,8 @@ mod terminal;
 use std::fmt::Write as _;
 
 use cib_model::facts;
-use cib_model::text::Language;
+use cib_model::text::{Language, prose_list};
+use cib_rules::internal::severities;
 use cib_rules::{Area, Category, Example, Rule};
 use example::ExampleFile;
 #[cfg(feature = "html")]
@@ -45,7 +46,9 @@ pub fn markdown(rule: &'static Rule) -> String {
     let _ = writeln!(
         page,
         "| {} | {} | {} |",
-        rule.severity, rule.category, rule.area
+        severity_list(rule),
+        rule.category,
+        rule.area
     );
     if rule.requires_profile() {
         page.push_str("\nThis rule runs only with a [profile](../profiles.md) (`--profile`).\n");
@@ -78,6 +81,11 @@ pub fn markdown(rule: &'static Rule) -> String {
     page
 }
 
+/// Returns the severities that the findings of a rule can have, such as "info or warning".
+fn severity_list(rule: &Rule) -> String {
+    prose_list(severities(rule).iter().map(ToString::to_string), "or")
+}
+
 fn example_text(text: &ExampleFile, page: &mut String) -> std::fmt::Result {
     if let Some(name) = text.name {
         write!(page, "\n`{name}`:\n")?;
@@ -88,7 +96,8 @@ fn example_text(text: &ExampleFile, page: &mut String) -> std::fmt::Result {
 /// Returns a Markdown index of these rules, with links to their pages.
 pub fn index(rules: &[&Rule]) -> String {
     let mut page = String::from(
-        "# Rules\n\nAll rules, by category. `cib-lint explain RULE` prints the page of a rule.\n",
+        "# Rules\n\nAll rules, by category. `cib-lint explain RULE` prints the page of a rule. \
+         Where a rule has [several severities](severities.md#rules-with-several-severities), the cluster decides which one a finding gets.\n",
     );
     for category in Category::ALL {
         let mut rules = rules
@@ -112,12 +121,9 @@ pub fn index(rules: &[&Rule]) -> String {
 
         for rule in rules {
             let Rule {
-                id,
-                severity,
-                area,
-                summary,
-                ..
+                id, area, summary, ..
             } = rule;
+            let severity = severity_list(rule);
             let _ = writeln!(
                 page,
                 "| [{id}](rules/{id}.md) | {severity} | {area} | {summary} |"

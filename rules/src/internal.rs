@@ -13,6 +13,7 @@ pub use crate::host_lists::doubt::{Doubt, DoubtKind, TargetEvidence};
 pub use crate::host_lists::intent::{node_of_copy, node_of_domain, unlisted_nodes};
 pub use crate::host_lists::reading::IntendedList;
 use crate::rule::Rule;
+use crate::severity::Severity;
 pub use crate::shared::absent_nodes::{
     absent_node_advice, confirmation_advice, split_warning, wait_for_all_advice,
 };
@@ -23,6 +24,14 @@ pub use crate::traits::{Classification, CoreCheck, Fact, FencingEffect, Impact, 
 /// Returns the traits of a rule. A rule that declares none, such as a team's own check, has [`Traits::NOT_CORE`].
 pub fn traits(rule: &Rule) -> &'static Traits {
     declared_traits(rule).unwrap_or(&Traits::NOT_CORE)
+}
+
+/// Returns the default severity of a rule and the others that its findings can have, from lowest to highest.
+pub fn severities(rule: &Rule) -> Vec<Severity> {
+    let mut severities = traits(rule).other_severities.to_vec();
+    severities.push(rule.severity);
+    severities.sort_unstable();
+    severities
 }
 
 /// Returns whether the help of a finding asks for a change that its fix and its commands would skip.

@@ -8,6 +8,8 @@
 //!
 //! A rule declares the first two in its [`Traits`]. `classify` derives all three for one finding, as its [`Classification`].
 
+use crate::severity::Severity;
+
 /// One of the four questions that every report answers.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize,
@@ -130,6 +132,8 @@ pub struct Traits {
     pub effect: FencingEffect,
     /// The words for the line of its core check, if neither the summary nor the effect says it well.
     pub fact: Option<Fact>,
+    /// The severities that the rule gives to some findings instead of its default one.
+    pub other_severities: &'static [Severity],
     /// Whether the rule checks all resources, so that the check and the effect apply only to fence devices.
     pub checks_any_resource: bool,
     /// Whether a cluster with a warning of this rule may still work, depending on what its files do not show.
@@ -164,6 +168,7 @@ impl Traits {
         core_check: None,
         effect: FencingEffect::None,
         fact: None,
+        other_severities: &[],
         checks_any_resource: false,
         has_uncertain_warnings: false,
         concerns_whole_list: false,

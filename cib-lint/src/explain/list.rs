@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use cib_rules::Rule;
 use cib_rules::internal::traits;
 
+use super::severity_list;
 use super::terminal::paint_severity;
 use crate::report::hints::FIX;
 use crate::text::phrases::count;
@@ -43,7 +44,10 @@ pub(crate) fn list(rules: &[&'static Rule], color: bool, width: usize) -> String
         let severity = paint_severity(rule.severity, &severity, color);
         let _ = writeln!(text, "{id}{severity}{category:categories$}{area}");
         let profile = rule.requires_profile().then_some("(only with --profile)");
-        let words = rule.summary.split(' ').chain(profile);
+        let varies = !traits(rule).other_severities.is_empty();
+        let range = varies.then(|| format!("(severity varies: {})", severity_list(rule)));
+        let notes = profile.into_iter().chain(range.as_deref());
+        let words = rule.summary.split(' ').chain(notes);
         for line in wrap_unbroken(words, width - INDENT.len()) {
             text.extend([INDENT, &line, "\n"]);
         }

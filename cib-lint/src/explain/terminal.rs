@@ -1,7 +1,8 @@
 //! The page of a rule for a terminal.
 
 use anstyle::AnsiColor;
-use cib_model::text::Language;
+use cib_model::text::{Language, prose_list};
+use cib_rules::internal::severities;
 use cib_rules::{Rule, Severity};
 
 use super::{COMMANDS, Part, sections_in};
@@ -19,10 +20,13 @@ pub fn terminal(rule: &'static Rule, color: bool, width: usize) -> String {
 /// that syntax stays in XML, and its title says so.
 pub fn terminal_in(rule: &'static Rule, language: Language, color: bool, width: usize) -> String {
     let mut page = Page::new(color, width.clamp(40, 100));
+    let painted = severities(rule)
+        .into_iter()
+        .map(|severity| paint_severity(severity, severity.name(), color));
     let title = format!(
         "{}  {}\n{}.\ncategory {}, area {}, since {}{}",
         page.paint(rule.id, Style::Strong),
-        paint_severity(rule.severity, rule.severity.name(), color),
+        prose_list(painted, "or"),
         rule.summary,
         rule.category,
         rule.area,

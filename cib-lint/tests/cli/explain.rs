@@ -68,6 +68,34 @@ fn rules_applies_all_filters() {
 }
 
 #[test]
+fn shows_when_a_severity_varies() {
+    let sandbox = Sandbox::new(&[]);
+    for (rule, default, all) in [
+        ("fence-device-without-ban", "info", "info or warning"),
+        ("hypervisor-uri-local", "warning", "info, warning or error"),
+    ] {
+        let page = sandbox.run(&["explain", rule]).stdout;
+        assert!(page.starts_with(&format!("{rule}  {all}\n")), "{page}");
+        let list = sandbox.run(&["rules", rule]).stdout;
+        assert!(
+            list.contains(&format!("(severity varies: {all})")),
+            "{list}"
+        );
+
+        let json = sandbox.run(&["rules", "--format=json", rule]).stdout;
+        let json: serde_json::Value = serde_json::from_str(&json).unwrap();
+        assert_eq!(json["rules"][0]["severity"], default);
+        assert_eq!(json["rules"][0]["severities"][1], "warning");
+    }
+    assert!(
+        !sandbox
+            .run(&["rules", "xml-syntax"])
+            .stdout
+            .contains("varies")
+    );
+}
+
+#[test]
 fn explain_lists_the_rules_of_a_category_or_area() {
     let sandbox = Sandbox::new(&[]);
     for (name, start, rule) in [

@@ -1,11 +1,12 @@
 //! The rules declare their traits, and no other crate keeps a list of them.
 
+use std::collections::BTreeSet;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use cib_model::input::HostFiles;
-use cib_rules::internal::{FencingEffect, declared_traits, traits};
-use cib_rules::{ALL, Area};
+use cib_rules::internal::{FencingEffect, declared_traits, severities, traits};
+use cib_rules::{ALL, Area, Rule, Severity};
 
 use crate::example_reports::{findings, sources};
 use crate::layers::rust_files;
@@ -47,6 +48,50 @@ fn rule_declares_the_fix_of_its_examples() {
         .map(|(_, finding)| finding.rule.id)
         .collect();
     assert!(undeclared.is_empty(), "set `has_fix` in {undeclared:?}");
+}
+
+/// Returns the severities that the files of a rule name outside of their declaration. Not all of them have a case.
+fn severities_in_code(rule: &Rule, files: &[PathBuf]) -> BTreeSet<Severity> {
+    let module = rule.id.replace('-', "_");
+    let mut code = String::new();
+    for path in files {
+        let is_main_file = path.with_extension("").ends_with(&module);
+        if is_main_file || path.parent().unwrap().ends_with(&module) {
+            code += &fs::read_to_string(path).unwrap();
+        }
+    }
+
+    let mut named = BTreeSet::new();
+    for line in code.lines() {
+        for severity in Severity::ALL {
+            let is_named = line.contains(&format!("Severity::{severity:?}"));
+            if is_named && !line.contains("other_severities") {
+                named.insert(*severity);
+            }
+        }
+    }
+    named
+}
+
+#[test]
+fn rule_declares_exactly_the_severities_that_it_uses() {
+    let files = rust_files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../rules/src/catalogue"));
+    let mut wrong = Vec::new();
+    for rule in ALL {
+        let mut used = severities_in_code(rule, &files);
+        for (_, finding) in findings().filter(|(_, finding)| finding.rule == *rule) {
+            used.insert(finding.severity);
+        }
+        // The linter reports an unused `[[allow]]` as an info, and a case has no settings.
+        if rule.id == "allow-without-effect" {
+            used.insert(Severity::Info);
+        }
+
+        if !used.iter().eq(&severities(rule)) {
+            wrong.push(format!("{} uses {used:?}", rule.id));
+        }
+    }
+    assert!(wrong.is_empty(), "correct `other_severities`: {wrong:#?}");
 }
 
 #[test]

@@ -3,8 +3,8 @@
 use std::io::{self, Write};
 
 use cib_model::text::Language;
-use cib_rules::internal::{CoreCheck, Words, traits};
-use cib_rules::{Area, Category, Example, Rule};
+use cib_rules::internal::{CoreCheck, Words, severities, traits};
+use cib_rules::{Area, Category, Example, Rule, Severity};
 use serde::Serialize;
 
 use crate::cli::args::{Color, ExplainArgs, RulesArgs, TableFormat};
@@ -210,6 +210,7 @@ fn json(rules: &[&'static Rule], out: &mut dyn Write) -> io::Result<()> {
     let rules = rules.iter().map(|rule| JsonRule {
         id: rule.id,
         severity: rule.severity.name(),
+        severities: severities(rule),
         category: rule.category.name(),
         area: rule.area.name(),
         since: rule.since,
@@ -237,7 +238,10 @@ struct JsonRules {
 #[derive(Serialize)]
 struct JsonRule {
     id: &'static str,
+    /// The default severity.
     severity: &'static str,
+    /// All severities that its findings can have, from lowest to highest.
+    severities: Vec<Severity>,
     category: &'static str,
     area: &'static str,
     since: &'static str,

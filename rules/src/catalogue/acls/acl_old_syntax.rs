@@ -67,6 +67,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning, Severity::Error],
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let affected =
         |upgrade: &Upgrade| upgrade.transforms(NEW_SYNTAX_SCHEMA) || upgrade.reaches(REMOVED);

@@ -52,6 +52,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (resource, bundle) in cluster.bundles() {

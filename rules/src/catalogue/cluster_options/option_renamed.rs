@@ -63,6 +63,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
     has_fix: true,
     ..Traits::NOT_CORE
 };

@@ -78,6 +78,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // A loop needs a score that a move reverses: a negative one, one for the other role, or an attribute that moves.

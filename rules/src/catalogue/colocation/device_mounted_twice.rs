@@ -70,6 +70,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
     reports_conflict: true,
     ..Traits::NOT_CORE
 };

@@ -48,6 +48,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         let Some(entry) = conf.value("totem.consensus") else {

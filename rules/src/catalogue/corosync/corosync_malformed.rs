@@ -55,7 +55,10 @@ totem {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
+    ..Traits::STOPS_COROSYNC
+};
 
 fn check(cx: &mut Context<'_>) {
     let companions = cx.companions;

@@ -59,7 +59,10 @@ nodelist {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::STOPS_COROSYNC
+};
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {

@@ -62,6 +62,7 @@ nodelist {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Error],
     is_about_node_list: true,
     ..Traits::STOPS_COROSYNC
 };

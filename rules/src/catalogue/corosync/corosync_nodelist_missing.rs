@@ -58,6 +58,7 @@ nodelist {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
     is_about_node_list: true,
     ..Traits::STOPS_COROSYNC
 };

@@ -68,6 +68,11 @@ quorum {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     for conf in confs_after_corosync_1(cx) {
         let is_corosync_3 = conf.is_read_by_corosync_3();

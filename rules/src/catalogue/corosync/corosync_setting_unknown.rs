@@ -61,7 +61,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info, Severity::Error],
+    ..Traits::STOPS_COROSYNC
+};
 
 fn check(cx: &mut Context<'_>) {
     for conf in confs_and_excerpts(cx) {

@@ -64,7 +64,10 @@ nodelist {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::STOPS_COROSYNC
+};
 
 /// The highest link number that knet supports.
 const LAST_LINK: u32 = 7;

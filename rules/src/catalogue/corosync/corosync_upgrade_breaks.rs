@@ -67,6 +67,11 @@ nodelist {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let upgrade = cx.upgrade;
     if !upgrade.is_some_and(|it| {

@@ -46,7 +46,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::Unreliable);
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::Unreliable)
+};
 
 /// The LVM settings that matter in a cluster, with their sections.
 const LVM_SETTINGS: [(&str, &str); 7] = [

@@ -44,6 +44,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Error],
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     for name in cx
         .cluster

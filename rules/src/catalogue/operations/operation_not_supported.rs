@@ -56,6 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
     uses_agent_metadata: true,
     ..Traits::NOT_CORE
 };

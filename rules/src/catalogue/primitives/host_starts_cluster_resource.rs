@@ -46,7 +46,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::NOT_CORE
+};
 
 const CIB: &str = r#"<resources>
   <primitive id="files" class="ocf" provider="heartbeat" type="Filesystem">

@@ -54,6 +54,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
     checks_any_resource: true,
     uses_agent_metadata: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)

@@ -61,6 +61,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Error],
     uses_agent_metadata: true,
     has_fix: true,
     checks_any_resource: true,

@@ -71,6 +71,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Error],
     has_uncertain_warnings: true,
     checks_any_resource: true,
     uses_agent_metadata: true,

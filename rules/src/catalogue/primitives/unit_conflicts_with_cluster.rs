@@ -44,7 +44,10 @@ Restart=no
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::NOT_CORE
+};
 
 const CIB: &str = r#"<resources>
   <primitive id="web" class="systemd" type="httpd"/>

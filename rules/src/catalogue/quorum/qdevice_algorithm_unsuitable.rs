@@ -80,7 +80,10 @@ quorum {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Error],
+    ..Traits::LOST_QUORUM
+};
 
 /// Sources: corosync-qdevice(8), `qnetd-algo-2nodelms.c` and `qdevice-net-instance.c`.
 fn check(cx: &mut Context<'_>) {

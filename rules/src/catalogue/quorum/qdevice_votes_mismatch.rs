@@ -68,7 +68,10 @@ quorum {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Error],
+    ..Traits::LOST_QUORUM
+};
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {

@@ -56,7 +56,10 @@ quorum {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_COROSYNC;
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info, Severity::Warning],
+    ..Traits::STOPS_COROSYNC
+};
 
 const NAME: &str = "quorum.provider";
 

@@ -58,7 +58,10 @@ quorum {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::core(CoreCheck::Quorum, FencingEffect::None)
+};
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {

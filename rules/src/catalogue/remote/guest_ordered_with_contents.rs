@@ -61,6 +61,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let guests: HashMap<&str, Setting<'_>> = cluster

@@ -49,6 +49,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.scoped_rules() {
         for expression in held.rule().date_expressions().filter(|it| it.is_in_range()) {

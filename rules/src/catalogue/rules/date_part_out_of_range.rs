@@ -57,6 +57,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.scoped_rules() {
         for expression in held.rule().date_expressions() {

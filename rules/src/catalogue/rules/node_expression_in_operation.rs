@@ -47,6 +47,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx
         .upgrade

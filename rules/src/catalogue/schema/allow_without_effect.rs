@@ -34,3 +34,8 @@ pub(crate) static RULE: Rule = Rule {
     )],
     check: |_| {},
 };
+
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::NOT_CORE
+};

@@ -39,3 +39,8 @@ pcs constraint location fence-web2 avoids web2
     )],
     check: |_| {},
 };
+
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Error],
+    ..Traits::NOT_CORE
+};

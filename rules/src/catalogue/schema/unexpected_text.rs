@@ -36,6 +36,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Error],
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     for violation in &cx.judgement.violations {
         let Problem::UnexpectedText { parent } = &violation.problem else {

@@ -51,6 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info, Severity::Error],
     fact: Some(Fact::OfDevices("has a local URI", "have a local URI")),
     has_uncertain_warnings: true,
     ..Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails)

@@ -50,7 +50,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::NOT_CORE
+};
 
 fn check(cx: &mut Context<'_>) {
     let one_host = cx.cluster.has_one_hypervisor();

@@ -42,6 +42,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
     has_uncertain_warnings: true,
     ..Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails)
 };

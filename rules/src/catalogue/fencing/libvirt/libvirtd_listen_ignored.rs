@@ -44,7 +44,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
+    ..Traits::core(CoreCheck::Connections, FencingEffect::None)
+};
 
 fn check(cx: &mut Context<'_>) {
     for daemon in &cx.companions.daemons {

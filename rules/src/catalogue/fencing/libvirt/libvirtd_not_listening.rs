@@ -34,6 +34,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
     has_uncertain_warnings: true,
     ..Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails)
 };

@@ -43,8 +43,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits =
-    Traits::core(CoreCheck::Connections, FencingEffect::HypervisorFails);
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
+    ..Traits::core(CoreCheck::Connections, FencingEffect::HypervisorFails)
+};
 
 fn check(cx: &mut Context<'_>) {
     for conf in &cx.companions.daemons {

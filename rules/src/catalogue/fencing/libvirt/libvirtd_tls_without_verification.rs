@@ -45,7 +45,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::Unreliable);
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
+    ..Traits::core(CoreCheck::Connections, FencingEffect::Unreliable)
+};
 
 const CIB_WITH_DEVICE: &str = r#"<resources>
   <primitive id="fence-node1" class="stonith" type="external/libvirt">

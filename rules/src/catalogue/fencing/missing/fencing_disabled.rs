@@ -46,6 +46,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
     has_fix: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::NodeUnfenced)
 };

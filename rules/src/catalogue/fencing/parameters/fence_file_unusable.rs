@@ -49,6 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
     has_fix: true,
     ..Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails)
 };

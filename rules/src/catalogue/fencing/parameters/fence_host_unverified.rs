@@ -46,7 +46,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::core(CoreCheck::Connections, FencingEffect::None)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;

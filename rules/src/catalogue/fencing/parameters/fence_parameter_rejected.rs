@@ -53,6 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info, Severity::Warning],
     has_fix: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
 };

@@ -58,6 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
     fact: Some(Fact::OfDevices(
         "depends on a cluster resource",
         "depend on a cluster resource",

@@ -39,7 +39,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
+    ..Traits::NOT_CORE
+};
 
 fn check(cx: &mut Context<'_>) {
     let mut seen: Vec<&Group<'_>> = Vec::new();

@@ -70,6 +70,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
     fact: Some(Fact::Clause("fencing works unless a hypervisor fails")),
     needs_working_devices: true,
     ..Traits::NOT_CORE

@@ -45,7 +45,10 @@ SBD_PACEMAKER=yes
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails);
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails)
+};
 
 const CIB: &str = r#"<resources>
   <primitive id="fence-sbd" class="stonith" type="fence_sbd">

@@ -55,6 +55,7 @@ SBD_WATCHDOG_DEV=/dev/watchdog
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
     has_uncertain_warnings: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails)
 };

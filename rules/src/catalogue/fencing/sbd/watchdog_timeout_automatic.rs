@@ -53,7 +53,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::Unreliable);
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::Unreliable)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;

@@ -61,6 +61,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
     fact: Some(Fact::OfDevices(
         "can run on its own target",
         "can run on their own targets",

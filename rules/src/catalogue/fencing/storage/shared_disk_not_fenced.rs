@@ -64,7 +64,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess);
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess)
+};
 
 fn check(cx: &mut Context<'_>) {
     for unguarded in unguarded_disks(cx.cluster) {

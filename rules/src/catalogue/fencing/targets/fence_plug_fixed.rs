@@ -55,6 +55,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
     has_fix: true,
     spares_owner_of_plug: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess)

@@ -51,7 +51,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails);
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;

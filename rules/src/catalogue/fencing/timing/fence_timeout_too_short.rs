@@ -65,6 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Error],
     has_fix: true,
     is_about_timeout: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)

@@ -62,6 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Warning],
     is_about_timeout: true,
     has_fix: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)

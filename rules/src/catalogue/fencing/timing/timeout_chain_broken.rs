@@ -66,6 +66,7 @@ Timeout (msgwait)  : 120
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info, Severity::Error],
     has_fix: true,
     is_about_timeout: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails)
