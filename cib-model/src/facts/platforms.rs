@@ -77,20 +77,22 @@ pub fn platforms() -> &'static [Platform] {
 /// ```
 pub fn platform(name: &str) -> Option<&'static Platform> {
     let key = |name: &str| name.replace(['-', '_', ' '], "").to_ascii_lowercase();
-    let wanted = key(name).replace("sp", ".");
-    let (major, minor) = match wanted.split_once('.') {
-        Some((major, minor)) => (major, Some(minor.parse::<usize>().ok()?)),
-        None => (wanted.as_str(), None),
+    let find = |wanted: &str| {
+        let mut platforms = PLATFORMS.iter().zip(PLATFORM_DETAILS);
+        platforms.find(|(platform, details)| {
+            key(platform.name) == wanted || details.aliases.iter().any(|alias| key(alias) == wanted)
+        })
     };
-    let mut platforms = PLATFORMS.iter().zip(PLATFORM_DETAILS);
-    let (platform, details) = platforms.find(|(platform, details)| {
-        key(platform.name) == major || details.aliases.iter().any(|alias| key(alias) == major)
-    })?;
-    Some(
-        minor
-            .and_then(|minor| details.minors.get(minor))
-            .unwrap_or(platform),
-    )
+    let wanted = key(name).replace("sp", ".");
+    // The dot in `ubuntu-24.04` is part of the name, so the whole name is tried first.
+    if let Some((platform, _)) = find(&wanted) {
+        return Some(platform);
+    }
+
+    let (major, minor) = wanted.rsplit_once('.')?;
+    let minor = minor.parse::<usize>().ok()?;
+    let (platform, details) = find(major)?;
+    Some(details.minors.get(minor).unwrap_or(platform))
 }
 
 /// An agent that another one replaced, or that a platform does not ship.

@@ -132,6 +132,8 @@ fn platform_decides_whether_fence_sbd_needs_devices() {
         ("debian-13", true, false),
         ("rhel-9.4", true, false),
         ("sles-16", false, false),
+        ("ubuntu-24.04", true, false),
+        ("ubuntu-26.04", false, false),
         ("", false, true),
     ] {
         let config = Config::default().running_on(facts::platform(platform));

@@ -126,3 +126,24 @@ fn ignore_info_points_to_hide_infos() {
         "{ran:?}"
     );
 }
+
+#[test]
+fn platform_accepts_the_names_of_ubuntu() {
+    let sandbox = cluster();
+    for (name, release) in [
+        ("ubuntu-22.04", "2.1.2"),
+        ("Ubuntu24.04", "2.1.6"),
+        ("ubuntu-24.04.3", "2.1.6"),
+        ("noble", "2.1.6"),
+        ("ubuntu-26.04", "3.0.1"),
+        ("rhel-9.4", "2.1.7"),
+    ] {
+        let platform = cib_model::facts::platform(name).unwrap();
+        assert_eq!(platform.release.to_string(), release, "{name}");
+        assert_eq!(sandbox.run(&["--platform", name, "cib.xml"]).code, 1);
+    }
+    // An interim release has other packages than the LTS release of its year.
+    for name in ["ubuntu-24.10", "ubuntu-24", "rhel-9.4.1"] {
+        assert_eq!(sandbox.run(&["--platform", name, "cib.xml"]).code, 2);
+    }
+}
