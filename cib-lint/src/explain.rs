@@ -30,9 +30,10 @@ use syntax::Rewritten;
 pub use terminal::{terminal, terminal_in};
 
 /// The end of the remedy of each rule about `corosync.conf`.
-const APPLYING_COROSYNC_CONF: &str = "Check an edited corosync.conf with `corosync -t`, and copy it to all nodes. \
-    `corosync-cfgtool -R` then loads most settings. Stop the whole cluster to change its name, the transport, or the name, \
-    id or address of a node. If sbd runs without a disk, do that for `two_node` and the quorum device too.";
+const LOADING_COROSYNC_CONF: Part = Part::SeeManual {
+    markdown: "To put an edit of corosync.conf into effect, see [Changes to corosync.conf](../fencing.md#changes-to-corosyncconf).",
+    plain: "To put an edit of corosync.conf into effect, see \"Changes to corosync.conf\" in the manual, docs/reference/fencing.md.",
+};
 
 /// Returns the page of a rule as Markdown.
 ///
@@ -58,7 +59,10 @@ pub fn markdown(rule: &'static Rule) -> String {
         let _ = write!(page, "\n## {}\n", section.title);
         for part in section.parts {
             let _ = match part {
-                Part::Prose(words) => write!(page, "\n{words}\n"),
+                Part::Prose(words)
+                | Part::SeeManual {
+                    markdown: words, ..
+                } => write!(page, "\n{words}\n"),
                 Part::Example { title, texts } => {
                     let _ = write!(page, "\n{title}:\n");
                     texts
@@ -160,6 +164,11 @@ struct Section {
 enum Part {
     /// Markdown text.
     Prose(&'static str),
+    /// A reference to the manual. Only a page of the manual can have a link.
+    SeeManual {
+        markdown: &'static str,
+        plain: &'static str,
+    },
     /// An example configuration and its related files.
     Example {
         title: String,
@@ -214,7 +223,7 @@ fn sections_in(rule: &'static Rule, language: Language) -> impl Iterator<Item = 
     let links = rule.references.iter().copied().map(Part::Link);
     let mut remedy = vec![Part::Prose(rule.remedy)];
     if rule.area == Area::Corosync {
-        remedy.push(Part::Prose(APPLYING_COROSYNC_CONF));
+        remedy.push(LOADING_COROSYNC_CONF);
     }
     let sections = [
         ("Why", vec![Part::Prose(rule.why)]),

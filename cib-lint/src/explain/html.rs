@@ -38,7 +38,7 @@ pub(crate) fn html(rule: &'static Rule) -> Markup {
 fn render_part(part: &Part) -> Markup {
     html! {
         @match part {
-            Part::Prose(text) => p { (inline_markup(text)) },
+            Part::Prose(text) | Part::SeeManual { plain: text, .. } => p { (inline_markup(text)) },
             Part::Example { title, texts } => {
                 p { (inline_markup(title)) ":" }
                 @for text in texts {

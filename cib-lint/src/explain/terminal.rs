@@ -44,7 +44,9 @@ pub fn terminal_in(rule: &'static Rule, language: Language, color: bool, width: 
         page.line(0, section.title, Style::Strong);
         for part in section.parts {
             match part {
-                Part::Prose(words) => add_prose(&mut page, words),
+                Part::Prose(words) | Part::SeeManual { plain: words, .. } => {
+                    add_prose(&mut page, words)
+                }
                 Part::Example { title, texts } => {
                     add_prose(&mut page, &format!("{title}:"));
                     for text in texts {

@@ -1,7 +1,9 @@
-//! Checks that the cib-lint commands and flags mentioned in rule texts exist.
+//! Checks the commands, flags and safety steps that rule texts mention.
 
 use cib_lint::Config;
 use cib_tests::run::Invocation;
+
+use crate::support::sandbox::Sandbox;
 
 #[test]
 fn commands_mentioned_in_rules_exist() {
@@ -22,5 +24,22 @@ fn commands_mentioned_in_rules_exist() {
         assert_eq!(ran.code, 0, "{call}: {ran:?}");
         let mut flags = words.iter().filter(|word| word.starts_with("--"));
         assert!(flags.all(|flag| ran.stdout.contains(flag)), "{call}");
+    }
+}
+
+#[test]
+fn corosync_page_has_only_its_own_safety_step() {
+    for (rule, needs_stop) in [
+        ("corosync-debug-left-on", false),
+        ("corosync-consensus-short", false),
+        ("corosync-multicast", true),
+        ("corosync-node-id-repeated", true),
+        ("corosync-value-ignored", true),
+        ("node-not-in-corosync", true),
+    ] {
+        let page = Sandbox::new(&[]).run(&["explain", rule]).stdout;
+        let page = page.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert_eq!(page.contains("the whole cluster"), needs_stop, "{page}");
+        assert!(page.contains("docs/reference/fencing.md"), "{page}");
     }
 }

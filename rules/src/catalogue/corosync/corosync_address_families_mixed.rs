@@ -17,7 +17,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "All nodes must use the same IP version on a link, otherwise corosync refuses to start. \
           Host names can cause the same problem if some nodes resolve them to IPv4 and others to \
           IPv6. The file does not show this.",
-    remedy: "Use only IPv4 or only IPv6 addresses on each link.",
+    remedy: "Use only IPv4 or only IPv6 addresses on each link. Change the address of a node only while the whole \
+          cluster is stopped.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "IPv4 and IPv6 on one link",

@@ -17,7 +17,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "With `ip_version: ipv4` corosync uses only IPv4 addresses, with `ipv6` only IPv6 \
           addresses. It refuses to start if a node has another address. Without `ip_version`, the \
           transport `udp` uses only IPv4 addresses; `knet` and `udpu` use both.",
-    remedy: "Remove `ip_version`, or set it to the family of the addresses.",
+    remedy: "Remove `ip_version`, or set it to the family of the addresses. If other nodes run with another \
+          `ip_version`, stop the whole cluster to change it.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "An IPv4 address with `ip_version: ipv6`",

@@ -16,7 +16,8 @@ pub(crate) const RULE: Rule = Rule {
           `broadcast` have no effect. `broadcast: yes` replaces `mcastaddr`. If there is a \
           `nodelist`, corosync uses its addresses, and logs that it ignores those in `interface`. \
           Changes to such a line have no effect.",
-    remedy: "Remove the line, and write the addresses into the `nodelist`.",
+    remedy: "Remove the line, and write the addresses into the `nodelist`. Change the address of a node only \
+          while the whole cluster is stopped.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "`mcastaddr` with the transport `knet`",

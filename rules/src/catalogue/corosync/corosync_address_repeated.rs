@@ -15,7 +15,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Corosync reaches a node by its addresses. If two nodes have the same address, one of \
           them cannot join. If a node has the same address for two links, the second link is \
           useless: it fails together with the first.",
-    remedy: "Give every node a different address for every link.",
+    remedy: "Give every node a different address for every link. Change the address of a node only while the \
+          whole cluster is stopped.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "Two links with the same address",

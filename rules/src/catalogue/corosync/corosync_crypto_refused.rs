@@ -15,7 +15,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Without a hash, an attacker could change encrypted messages, so corosync rejects a \
           cipher without a hash. Since corosync 3 only the transport `knet` encrypts: with `udp` \
           or `udpu`, corosync rejects any cipher or hash.",
-    remedy: "Set both `crypto_cipher` and `crypto_hash`, with the transport `knet`.",
+    remedy: "Set both `crypto_cipher` and `crypto_hash`, with the transport `knet`. Change the encryption or the \
+          transport only while the whole cluster is stopped: nodes with different settings cannot communicate.",
     references: &[references::COROSYNC_CONF],
     bad: &[
         Example::with_files(

@@ -20,8 +20,10 @@ pub(crate) const RULE: Rule = Rule {
           undefined: if nodes count different votes, both partitions can have quorum after a \
           split. Corosync does not compare the files. The usual cause is a change that was not \
           copied to all nodes.",
-    remedy: "Copy the correct file to all nodes. If only one node differs from the running nodes, only that node needs \
-          a restart.",
+    remedy: "Copy the correct file to all nodes. If only one node differs from the running nodes, only that node \
+          needs a restart. Otherwise stop the whole cluster to change its name, the transport, encryption, or \
+          the name, id or address of a node. If sbd runs without a disk, do that for `two_node` and the quorum \
+          device too.",
     references: &[references::COROSYNC_CONF, references::VOTEQUORUM],
     bad: &[Example::with_files(
         "Different token timeouts",

@@ -18,7 +18,8 @@ pub(crate) const RULE: Rule = Rule {
           With another transport, corosync refuses to start if the value is not 1. The transport \
           `udp` also needs a multicast address, which corosync takes from `mcastaddr` or derives \
           from `cluster_name`.",
-    remedy: "Remove the setting, or use the transport that supports it.",
+    remedy: "Remove the setting, or use the transport that supports it. Change the transport, a port or an \
+          address only while the whole cluster is stopped.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "`ttl` with the transport `knet`",

@@ -17,7 +17,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Every link connects all nodes. Corosync refuses to start if a node has no address for a \
           link that another node has, or if an `interface` belongs to a link for which no node \
           has an address.",
-    remedy: "Give every node a `ringX_addr` for every link.",
+    remedy: "Give every node a `ringX_addr` for every link. Unless the transport is already `knet`, stop the \
+          whole cluster to add a link.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "`node2` has no second address",

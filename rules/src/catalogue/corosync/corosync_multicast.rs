@@ -16,8 +16,9 @@ pub(crate) const RULE: Rule = Rule {
           queries for its receivers, and clouds do not support it at all. The nodes then lose \
           each other without a visible cause. It was the default of corosync 1 and 2; the default \
           of corosync 3 does not need it.",
-    remedy: "Use the transport `knet` (`udpu` with corosync 2) and a `nodelist` with the addresses of \
-          all nodes.",
+    remedy: "Use the transport `knet` (`udpu` with corosync 2) and a `nodelist` with the addresses of all nodes. \
+          Change the transport only while the whole cluster is stopped: nodes with different transports cannot \
+          communicate.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "Multicast, the default of corosync 1",

@@ -12,7 +12,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Two nodes in corosync.conf have the same `nodeid`",
     why: "Corosync counts votes by node id, and Pacemaker identifies a node by it. Corosync \
           refuses to start if two nodes have the same id.",
-    remedy: "Give every node a unique `nodeid`, and use the same file on all nodes.",
+    remedy: "Give every node a unique `nodeid`, and use the same file on all nodes. Change the id of a running \
+          node only while the whole cluster is stopped.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "Two nodes with the same id",

@@ -13,7 +13,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Corosync accepts this, but Pacemaker treats the two as one node that changed its id. It \
           forgets one of them, and an action for one node, such as fencing, can hit the other. \
           Names that differ only in case are the same name.",
-    remedy: "Give every node its own name.",
+    remedy: "Give every node its own name. Rename a running node only while the whole cluster is stopped.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "Two nodes with the same name",

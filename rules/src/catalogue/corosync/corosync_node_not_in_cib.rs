@@ -14,9 +14,11 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker adds a node to the CIB when it joins for the first time. Either this node has \
           never joined, or the two files belong to different clusters. Until the node joins, its \
           vote is missing, and constraints and fence devices for it have no effect.",
-    remedy: "Start the cluster on that node. If the node has another name in the CIB, use that \
-          name in corosync.conf, and restart the whole cluster: a reload ignores a new name. If it was removed from the cluster, remove its entry on all nodes: corosync \
-          still expects its vote.",
+    remedy: "Start the cluster on that node. If the node has another name in the CIB, use that name in \
+          corosync.conf, and restart the whole cluster: a reload ignores a new name. If it was removed from \
+          the cluster, remove its entry on all nodes: corosync still expects its vote. If that changes \
+          `two_node` and sbd runs without a disk, restart the whole cluster: after a reload, sbd can reset \
+          every node.",
     references: &[references::COROSYNC_CONF, references::CLUSTER_OPTIONS],
     bad: &[Example::with_files(
         "`web1` is not in the CIB",

@@ -13,8 +13,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Every node needs at least `ring0_addr`. If a node has no address at all, corosync \
           starts without it: the node is not a member, and its vote does not count. If \
           `ring0_addr` is empty, corosync refuses to start.",
-    remedy: "Set `ring0_addr` to the address at which the other nodes reach this node, or remove \
-          the node from the list.",
+    remedy: "Set `ring0_addr` to the address at which the other nodes reach this node, or remove the node from \
+          the list. Change the address of a node only while the whole cluster is stopped.",
     references: &[references::COROSYNC_CONF, references::VOTEQUORUM],
     bad: &[Example::with_files(
         "`node2` has no address",

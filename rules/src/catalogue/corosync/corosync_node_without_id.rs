@@ -17,8 +17,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "With the transport `knet`, corosync refuses to start if a node has no id or the id 0. \
           With `udp` and `udpu` it derives a missing id from the IPv4 address, which is \
           impossible with an IPv6 address.",
-    remedy: "Give every node a unique `nodeid`, starting at 1. In a running cluster, use the ids \
-          that `corosync-quorumtool -l` shows.",
+    remedy: "Give every node a unique `nodeid`, starting at 1. In a running cluster, use the ids that \
+          `corosync-quorumtool -l` shows. To use other ids, stop the whole cluster first.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "An IPv6 address without an id",

@@ -16,7 +16,8 @@ pub(crate) const RULE: Rule = Rule {
           the output of `uname -n`, which can differ from the name in the configuration: \
           constraints and fence devices then refer to a node that never joins. With several \
           links, corosync refuses to start.",
-    remedy: "Give every node a `name`, as `crm_node -n` shows it on that node.",
+    remedy: "Give every node a `name`, as `crm_node -n` shows it on that node. To use another name, stop the \
+          whole cluster first.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "A node without a name",

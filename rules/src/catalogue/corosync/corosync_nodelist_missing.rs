@@ -17,8 +17,8 @@ pub(crate) const RULE: Rule = Rule {
           it stops with \"No interfaces defined\" or \"No valid name found for local host\". \
           Older releases found the nodes by multicast and needed no list, so a cluster can also \
           fail this way after an upgrade.",
-    remedy: "Add a `nodelist` with a `node` for every cluster node, each with `name`, `nodeid` \
-          and `ring0_addr`.",
+    remedy: "Add a `nodelist` with a `node` for every cluster node, each with `name`, `nodeid` and `ring0_addr`. \
+          If this changes the transport, or the name, id or address of a node, stop the whole cluster first.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "No `nodelist`",

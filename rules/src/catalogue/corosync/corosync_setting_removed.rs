@@ -16,7 +16,9 @@ pub(crate) const RULE: Rule = Rule {
     why: "Corosync 3 silently ignores removed settings, so their effect is lost. Links of the \
           transport `knet` replace redundant rings, and Pacemaker has not been a corosync plugin \
           since corosync 2.",
-    remedy: "Remove the line. If cib-lint names a replacement, use it.",
+    remedy: "Remove the line. If cib-lint names a replacement, use it. If this changes the transport, encryption \
+          or an address, stop the whole cluster first. A change in `quorum` can need a restart of the whole \
+          cluster too, above all if sbd runs without a disk.",
     references: &[references::COROSYNC_CONF],
     bad: &[
         Example::with_files(

@@ -16,7 +16,9 @@ pub(crate) const RULE: Rule = Rule {
     summary: "corosync.conf has an unknown setting or section",
     why: "Corosync ignores unknown names and logs nothing: the intended setting keeps its \
           default. A valid key in the wrong section is unknown, too.",
-    remedy: "Correct the name, or remove the line.",
+    remedy: "Correct the name, or remove the line. If this changes the transport, encryption or an address, stop \
+          the whole cluster first. A change in `quorum` can need a restart of the whole cluster too, above all \
+          if sbd runs without a disk.",
     references: &[references::COROSYNC_CONF, references::VOTEQUORUM],
     bad: &[
         Example::with_files(

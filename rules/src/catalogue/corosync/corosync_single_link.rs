@@ -15,7 +15,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "When this network fails, the nodes are alive but lose each other, and one side is \
           fenced. A second link over other switches prevents this. One link can be enough if it \
           is a bond over two switches, or if a cloud has only one network.",
-    remedy: "Give every node a `ring1_addr` in another network.",
+    remedy: "Give every node a `ring1_addr` in another network. Unless the transport is already `knet`, stop the \
+          whole cluster to add a link.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "Two nodes with one link",

@@ -15,7 +15,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "The transport `knet` supports eight links, numbered 0 to 7. `udp` and `udpu` support \
           one link since corosync 3, which removed redundant rings. Corosync refuses to start \
           with more links.",
-    remedy: "Use the transport `knet`, and number the links from 0.",
+    remedy: "Use the transport `knet`, and number the links from 0. Change the transport or the number of a link \
+          only while the whole cluster is stopped.",
     references: &[references::COROSYNC_CONF],
     bad: &[Example::with_files(
         "A ninth link",

@@ -16,7 +16,9 @@ pub(crate) const RULE: Rule = Rule {
     why: "For some settings, corosync accepts only certain words and ignores all others: \
           `secauth: yes` does not turn on encryption, only `on` does. A comment after a name becomes \
           part of that name. Nothing is logged.",
-    remedy: "Write a word that corosync accepts, in the same case, and put comments on their own lines.",
+    remedy: "Write a word that corosync accepts, in the same case, and put comments on their own lines. If this \
+          changes the transport, encryption or an address, stop the whole cluster first. A change in `quorum` \
+          can need a restart of the whole cluster too, above all if sbd runs without a disk.",
     references: &[references::COROSYNC_CONF],
     bad: &[
         Example::with_files(

@@ -22,8 +22,9 @@ pub(crate) const RULE: Rule = Rule {
     why: "Corosync expects a number, an address or one of a few words, which are case-sensitive. The \
           rest of the line belongs to the value, even a comment. With an invalid value corosync \
           rejects the whole file, and the node cannot join the cluster at its next start.",
-    remedy: "Write a valid value with nothing after it, then check the file with `corosync -t -c \
-          FILE`.",
+    remedy: "Write a valid value with nothing after it, then check the file with `corosync -t -c FILE`. If this \
+          changes the transport, encryption or an address, stop the whole cluster first. A change in `quorum` \
+          can need a restart of the whole cluster too, above all if sbd runs without a disk.",
     references: &[references::COROSYNC_CONF],
     bad: &[
         Example::with_files(

@@ -18,9 +18,10 @@ pub(crate) const RULE: Rule = Rule {
     why: "The node cannot join, but Pacemaker still expects it: it shows the node as offline, the \
           node needs a fence device, and it may be fenced when the whole cluster starts. The \
           usual cause is a node that was removed from corosync.conf, but not from Pacemaker.",
-    remedy: "Remove the node from Pacemaker (`crm_node --force --remove NAME`), or add it to the \
-          `nodelist` on all nodes. Before Pacemaker 3, a removed node returns unless you first restart \
-          the cluster software on each remaining node in turn.",
+    remedy: "Remove the node from Pacemaker (`crm_node --force --remove NAME`), or add it to the `nodelist` on \
+          all nodes. Before Pacemaker 3, a removed node returns unless you first restart the cluster software \
+          on each remaining node in turn. If a new node changes `two_node` and sbd runs without a disk, \
+          restart the whole cluster: after a reload, sbd can reset every node.",
     references: &[references::COROSYNC_CONF, references::CLUSTER_OPTIONS],
     bad: &[Example::with_files(
         "`node2` is missing in corosync.conf",

@@ -16,7 +16,9 @@ pub(crate) const RULE: Rule = Rule {
     why: "A remote or guest node runs `pacemaker-remoted`, not corosync. Its vote in the list is \
           never cast, so a majority is harder to reach. If corosync does run there, a cluster \
           node and a remote node have the same name, and Pacemaker cannot tell them apart.",
-    remedy: "Remove the node from the `nodelist`, or rename it.",
+    remedy: "Remove the node from the `nodelist`, or rename it. Rename a node in corosync.conf only while the \
+          whole cluster is stopped. If a removal changes `two_node` and sbd runs without a disk, restart the \
+          whole cluster too.",
     references: &[references::COROSYNC_CONF, references::VOTEQUORUM],
     bad: &[Example::with_files(
         "A remote node in the `nodelist`",
