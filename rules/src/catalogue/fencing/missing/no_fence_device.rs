@@ -16,7 +16,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "Fencing is enabled, but there is no fence device",
     why: "Pacemaker starts no resources in such a cluster, and never fences a failed node. Nodes \
           with SBD need no fence device if `stonith-watchdog-timeout` is set.",
-    remedy: "Add a fence device for every node, or use watchdog fencing with SBD.",
+    remedy: "Add a fence device for every node, or use watchdog fencing with SBD. If the nodes are libvirt \
+          virtual machines or containers, cib-gen writes the devices for you: see `cib-gen --help`.",
     references: &[references::FENCING],
     bad: &[Example::new(
         "No primitive of class `stonith`",
