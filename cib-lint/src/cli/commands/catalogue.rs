@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use cib_model::text::Language;
-use cib_rules::internal::{CoreCheck, Words, severities, traits};
+use cib_rules::internal::{CoreCheck, Words, ids, severities, traits};
 use cib_rules::{Area, Category, Example, Rule, Severity};
 use serde::Serialize;
 
@@ -186,24 +186,49 @@ fn title(rule: &Rule) -> String {
 }
 
 fn unknown_name_message(name: &str) -> String {
-    let ids = cib_rules::ALL.iter().map(|rule| rule.id);
-    let categories = Category::ALL.iter().map(|it| it.name());
-    let areas = Area::ALL.iter().map(|it| it.name());
-    let closest = (ids
-        .chain(CoreCheck::ALL.map(|check| Words::of(check).id))
-        .chain(categories)
-        .chain(areas))
-    .map(|known| (strsim::jaro_winkler(name, known), known))
-    .filter(|(similarity, _)| *similarity >= MIN_SIMILARITY)
-    .max_by(|(a, _), (b, _)| a.total_cmp(b));
-    let hint = match closest {
-        Some((_, known)) => format!("did you mean `{known}`?"),
-        None => "`cib-lint rules` lists all".to_owned(),
-    };
+    let hint = missing_fencing_hint(name).unwrap_or_else(|| closest_name_hint(name));
     format!(
         "there is no rule, category or area `{}`; {hint}",
         plain(name)
     )
+}
+
+/// Suggests the rules for a guess such as `missing-stonith` or `no-fencing`, whose spelling is closer to unrelated ids.
+fn missing_fencing_hint(name: &str) -> Option<String> {
+    const FENCING: [&str; 5] = ["stonith", "fencing", "fence", "device", "devices"];
+    const ABSENT: [&str; 6] = ["missing", "no", "without", "disabled", "off", "false"];
+
+    let name = name.to_lowercase();
+    let words = name.split(['-', '_', ' ']);
+    let (fencing, rest): (Vec<_>, Vec<_>) = words.partition(|word| FENCING.contains(word));
+    let is_absent = matches!(rest[..], [word] if ABSENT.contains(&word));
+    if fencing.is_empty() || !is_absent {
+        return None;
+    }
+    Some(format!(
+        "did you mean `{}` or `{}`?",
+        ids::NO_FENCE_DEVICE,
+        ids::FENCING_DISABLED
+    ))
+}
+
+fn closest_name_hint(name: &str) -> String {
+    // The ids use "fence" and "fencing" for STONITH.
+    let name = name.replace("stonith", "fence");
+    let rules = cib_rules::ALL.iter().map(|rule| rule.id);
+    let categories = Category::ALL.iter().map(|it| it.name());
+    let areas = Area::ALL.iter().map(|it| it.name());
+    let closest = (rules
+        .chain(CoreCheck::ALL.map(|check| Words::of(check).id))
+        .chain(categories)
+        .chain(areas))
+    .map(|known| (strsim::jaro_winkler(&name, known), known))
+    .filter(|(similarity, _)| *similarity >= MIN_SIMILARITY)
+    .max_by(|(a, _), (b, _)| a.total_cmp(b));
+    match closest {
+        Some((_, known)) => format!("did you mean `{known}`?"),
+        None => "`cib-lint rules` lists all".to_owned(),
+    }
 }
 
 fn json(rules: &[&'static Rule], out: &mut dyn Write) -> io::Result<()> {

@@ -56,6 +56,9 @@ fn tip(command: &Command, name: &str) -> Option<String> {
             "use `--diff` to see the changes without making them"
         }
         "dry-run" => "omit `--dry-run`: this command does not change the cluster",
+        "explain" if command.find_subcommand("explain").is_some() => {
+            "`explain` is a command: run `cib-lint explain RULE`"
+        }
         "output-format" if option("format").is_some() => "use `--format`",
         // `--write-baseline`, `--update-baseline`
         _ if name.ends_with("-baseline") && option("baseline").is_some() => {

@@ -61,6 +61,8 @@ fn usage_error_names_the_right_form() {
         (&["status", "--json"], "use `--format json`"),
         (&["--fix", "--dry-run"], "use `--diff`"),
         (&["diff", "--dry-run"], "omit `--dry-run`"),
+        (&["--explain", "fence-race"], "`cib-lint explain RULE`"),
+        (&["--explain=fence-race"], "`cib-lint explain RULE`"),
         (&["--write-baseline"], "`-o baseline.json`"),
         (&["-o", "a.pdf"], "print that page"),
         (&["--quite"], "'--quiet'"),
@@ -146,4 +148,14 @@ fn platform_accepts_the_names_of_ubuntu() {
     for name in ["ubuntu-24.10", "ubuntu-24", "rhel-9.4.1"] {
         assert_eq!(sandbox.run(&["--platform", name, "cib.xml"]).code, 2);
     }
+}
+
+#[test]
+fn standard_input_is_read_only_with_a_hyphen() {
+    let sandbox = Sandbox::new(&[]);
+    let cib = unfenced();
+    let ran = sandbox.feed(&[], cib.as_bytes());
+    assert_eq!((ran.code, &*ran.stdout), (2, ""));
+    assert!(ran.stderr.contains("`-` for standard input"), "{ran:?}");
+    assert_eq!(sandbox.feed(&["-"], cib.as_bytes()).code, 1);
 }

@@ -20,6 +20,22 @@ fn explains_each_core_check() {
 }
 
 #[test]
+fn explain_understands_guesses_with_stonith() {
+    const MISSING: &str = "`no-fence-device` or `fencing-disabled`";
+    for (guess, expected) in [
+        ("missing-stonith", MISSING),
+        ("no-fencing", MISSING),
+        ("STONITH_disabled", MISSING),
+        ("stonith-race", "`fence-race`"),
+        ("stonith-device-without-ban", "`fence-device-without-ban`"),
+    ] {
+        let ran = Sandbox::new(&[]).run(&["explain", guess]);
+        let hint = format!("did you mean {expected}?\n");
+        assert!(ran.code == 2 && ran.stderr.ends_with(&hint), "{ran:?}");
+    }
+}
+
+#[test]
 fn search_falls_back_to_the_pages() {
     for words in [&["stonith-enabled"][..], &["split", "brain"]] {
         let list = Sandbox::new(&[]).run(&[&["rules"], words].concat()).stdout;
