@@ -91,15 +91,24 @@ pub(super) fn write_file(
     format: Format,
     is_verbose: bool,
 ) -> Result<(), OutputError> {
-    write_atomically(path, false, |look, out| {
+    write_atomically(path, Access::Umask, |look, out| {
         write_as(format, reported, look, is_verbose, out)
     })
 }
 
-/// Writes a file atomically, or standard output for `-`. A new file is readable only by its owner, unless `is_shared`.
+/// Who may read a new file. A file that is replaced keeps its permissions.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Access {
+    /// The umask decides. This is for reports, which mask secrets.
+    Umask,
+    /// Only the owner. This is for output that can hold a secret.
+    Owner,
+}
+
+/// Writes a file atomically, or standard output for `-`.
 pub(super) fn write_atomically(
     path: &Path,
-    is_shared: bool,
+    access: Access,
     write: impl FnOnce(TerminalOptions, &mut dyn Write) -> io::Result<()>,
 ) -> Result<(), OutputError> {
     let look = TerminalOptions {
@@ -112,7 +121,7 @@ pub(super) fn write_atomically(
 
     let mut bytes = Vec::new();
     write(look, &mut bytes).map_err(OutputError::Stream)?;
-    let written = if is_shared && !path.exists() {
+    let written = if access == Access::Umask && !path.exists() {
         atomic_write::create_shared(path, &String::from_utf8_lossy(&bytes))
     } else {
         atomic_write::put_bytes(path, &bytes)

@@ -8,6 +8,7 @@ mod exit_codes;
 mod formats;
 mod json;
 mod masks;
+mod permissions;
 mod quiet;
 
 use std::fs;

@@ -11,7 +11,7 @@ use super::report;
 use crate::cli::args::Color;
 use crate::cli::args::diff::{DiffArgs, DiffFormat};
 use crate::cli::input::{self, Inputs};
-use crate::cli::output;
+use crate::cli::output::{self, Access};
 use crate::cli::parallel;
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR};
@@ -86,6 +86,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     report::write(
         (&args.report, args.format),
         (&args.paths, &args.settings),
+        Access::Umask,
         color,
         |format, terminal, out| match format {
             DiffFormat::Markdown => compare::markdown(&report, out),
@@ -180,6 +181,8 @@ fn print_plan(args: &DiffArgs, plan: &Plan, report: &DiffReport) -> CommandResul
     report::write(
         (&args.report, args.format),
         (&args.paths, &args.settings),
+        // A plan has the real passwords.
+        Access::Owner,
         Color::Never,
         |_, _, out| out.write_all(plan.text.as_bytes()),
     )?;

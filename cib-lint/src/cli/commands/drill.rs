@@ -6,7 +6,7 @@ use cib_model::cluster::NodeStatus;
 use super::report;
 use crate::cli::CommandResult;
 use crate::cli::args::{Color, DrillArgs, TableFormat};
-use crate::cli::output;
+use crate::cli::output::{self, Access};
 use crate::cli::parallel;
 use crate::drill::failures::{Limit, Verdict};
 use crate::drill::result_line::result_line;
@@ -152,6 +152,7 @@ pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
         report::write(
             (&args.report, args.format),
             args.cluster.inputs(),
+            Access::Umask,
             color,
             |format, look, out| match format {
                 TableFormat::Json => drill::json_with_outcome(&report, enforced, &not_checked, out),

@@ -3,6 +3,7 @@
 use super::report;
 use crate::cli::CommandResult;
 use crate::cli::args::{Color, ExportArgs, ExportFormat};
+use crate::cli::output::Access;
 use crate::export;
 
 pub(in crate::cli) fn run(args: &ExportArgs) -> CommandResult {
@@ -10,6 +11,8 @@ pub(in crate::cli) fn run(args: &ExportArgs) -> CommandResult {
         report::write(
             (&args.report, ExportFormat::Json),
             args.cluster.inputs(),
+            // The export has every value, including a secret whose name is not recognized.
+            Access::Owner,
             Color::Never,
             |_, _, out| export::json(project, &not_checked, out),
         )?;

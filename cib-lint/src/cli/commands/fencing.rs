@@ -3,7 +3,8 @@
 use super::report;
 use crate::cli::CommandResult;
 use crate::cli::args::{Color, FencingArgs, FencingFormat};
-use crate::cli::{output, parallel};
+use crate::cli::output::{self, Access};
+use crate::cli::parallel;
 use crate::fencing::{self, FencingCheck, ListDetail};
 use crate::report::not_checked::lines;
 use crate::report::outcome::Outcome;
@@ -34,6 +35,7 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
         report::write(
             (&args.report, args.format),
             args.cluster.inputs(),
+            Access::Umask,
             color,
             |format, look, out| match format {
                 FencingFormat::Text => check.write_text(look.color, look.width, out),

@@ -3,7 +3,7 @@
 use super::report;
 use crate::cli::CommandResult;
 use crate::cli::args::{Color, NeedsArgs, TableFormat};
-use crate::cli::output;
+use crate::cli::output::{self, Access};
 use crate::needs::{self, NeedsReport};
 use crate::report::not_checked::lines;
 use crate::report::outcome::Outcome;
@@ -17,6 +17,7 @@ pub(in crate::cli) fn run(args: &NeedsArgs, color: Color) -> CommandResult {
         report::write(
             (&args.report, args.format),
             args.cluster.inputs(),
+            Access::Umask,
             color,
             |format, look, out| match format {
                 TableFormat::Text => needs::table_with_width(&report, look.color, look.width, out),

@@ -9,7 +9,7 @@ use crate::cli::args::ClusterArgs;
 use crate::cli::args::report::ReportArgs;
 use crate::cli::args::{Color, SettingsArgs};
 use crate::cli::input::{Inputs, fencing_history};
-use crate::cli::output::{Stream, overwrite};
+use crate::cli::output::{Access, Stream, overwrite};
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR, input, output};
 use crate::linter::Config;
@@ -105,6 +105,7 @@ pub(super) fn exit_status(has_problem: bool, not_checked: &[NotChecked]) -> u8 {
 pub(super) fn write<F: ValueEnum + Copy + Send + Sync>(
     (args, main): (&ReportArgs<F>, F),
     (inputs, settings): (&[PathBuf], &SettingsArgs),
+    access: Access,
     color: Color,
     render: impl Fn(F, TerminalOptions, &mut dyn Write) -> io::Result<()>,
 ) -> CommandResult<()> {
@@ -119,11 +120,7 @@ pub(super) fn write<F: ValueEnum + Copy + Send + Sync>(
             inputs.iter().chain(&settings_files).map(PathBuf::as_path),
             settings,
         )?;
-        // A monitoring system reads the file as another user.
-        let is_shared = format
-            .to_possible_value()
-            .is_some_and(|value| matches!(value.get_name(), "nagios" | "prometheus"));
-        output::write_atomically(path, is_shared, |look, out| render(format, look, out))?;
+        output::write_atomically(path, access, |look, out| render(format, look, out))?;
     }
 
     output::print_messages(&args.misnamed_files(main));

@@ -4,6 +4,7 @@ use super::report;
 use super::status::take_resource;
 use crate::cli::CommandResult;
 use crate::cli::args::{Color, ShowArgs, ShowFormat};
+use crate::cli::output::Access;
 use crate::show::{self, Overview};
 use crate::status::find_resource;
 
@@ -18,6 +19,7 @@ pub(in crate::cli) fn run(mut args: ShowArgs, color: Color) -> CommandResult {
         report::write(
             (&args.report, args.format),
             args.cluster.inputs(),
+            Access::Umask,
             color,
             |format, look, out| match format {
                 ShowFormat::Text => show::text(&overview, look.color, look.width, out),

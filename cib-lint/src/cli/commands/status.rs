@@ -7,7 +7,7 @@ use super::report;
 use crate::cli::args::status::{StatusArgs, StatusFormat};
 use crate::cli::args::{ClusterArgs, Color};
 use crate::cli::input::{self, fencing_history, logs, series};
-use crate::cli::output;
+use crate::cli::output::{self, Access};
 use crate::cli::parallel;
 use crate::cli::settings::{self, scope::SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR};
@@ -192,9 +192,18 @@ fn write(
     destinations
         .output
         .retain(|(format, _)| report.is_ok() || format.unwrap_or(args.format).is_for_monitoring());
+    // A history quotes logs, which can have secrets that are in no CIB. The formats for monitoring quote none, and
+    // another user has to read them.
+    let mut formats = destinations.files(args.format).map(|(format, _)| format);
+    let access = if args.history && !formats.all(StatusFormat::is_for_monitoring) {
+        Access::Owner
+    } else {
+        Access::Umask
+    };
     report::write(
         (&destinations, args.format),
         (&inputs, &args.cluster.settings),
+        access,
         color,
         render,
     )

@@ -11,8 +11,9 @@ use super::{exit_status, gate, report};
 use crate::cli::args::Color;
 use crate::cli::args::diff::{DiffArgs, DiffFormat};
 use crate::cli::input::{self, InputFile};
+use crate::cli::output::{self, Access};
 use crate::cli::settings::scope::{self, SettingsScope};
-use crate::cli::{CommandResult, EXIT_ERROR, output};
+use crate::cli::{CommandResult, EXIT_ERROR};
 use crate::compare::build::NewSide;
 use crate::compare::{self, DiffReport};
 use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
@@ -102,6 +103,7 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
     report::write(
         (&args.report, args.format),
         (&args.paths, &args.settings),
+        Access::Umask,
         color,
         |format, terminal, out| write(&reports, format, terminal, out),
     )?;
