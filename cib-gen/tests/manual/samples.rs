@@ -3,7 +3,8 @@
 //! In a `console` block, each line that starts with `$ ` is a command, and the other lines are its output. The blocks
 //! of a page share a folder. `<!-- file: NAME -->` before a code block saves that block in the folder.
 
-use cib_tests::skip::skip_unless_required;
+use cib_tests::skip::{require, skip_unless_required};
+use cib_tests::tools::Tool;
 
 use crate::pages::{assert_up_to_date, read, written_pages};
 use crate::shell::Shell;
@@ -68,6 +69,35 @@ fn samples_are_up_to_date() {
         }
         assert_up_to_date(&path, &regenerate(&page, &mut shell));
     }
+}
+
+#[test]
+fn readme_generator_example_ends_in_passed() {
+    let readme = read("README.md");
+    let (_, section) = readme.split_once("\n## Generate fencing\n").unwrap();
+    let (sample, _) = section.split_once("\n```\n").unwrap();
+    let last_line = sample.lines().last().unwrap();
+    assert!(last_line.starts_with("Passed"), "{last_line}");
+}
+
+#[test]
+#[ignore = "offline: needs cibadmin"]
+fn tour_loads_fencing_into_a_copy() {
+    if !require("the pipe of the tour", &[Tool::Cibadmin]) {
+        return;
+    }
+    let Some(mut shell) = Shell::new() else {
+        return;
+    };
+    let page = read("docs/getting-started.md");
+    regenerate(&page, &mut shell);
+    let (_, section) = page.split_once(" with cibadmin\n").unwrap();
+    let (_, block) = section.split_once("```sh\n").unwrap();
+    for command in block.lines().take_while(|line| *line != "```") {
+        let output = shell.run(command);
+        assert_eq!(shell.run("echo $?"), "0\n", "{command}: {output}");
+    }
+    assert!(shell.run("cat copy.xml").contains("fence-node2-ban"));
 }
 
 #[test]

@@ -79,6 +79,8 @@ impl Shell {
             .env_clear()
             .env("PATH", &self.path)
             .env("COLUMNS", "100")
+            // Without a base, cib-gen calls `cibadmin`, which must not find a cluster on this machine.
+            .env("CIB_file", "no-cluster.xml")
             .stdin(Stdio::null())
             .output()
             .unwrap();
