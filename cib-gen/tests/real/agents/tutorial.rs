@@ -39,6 +39,14 @@ fn code_blocks<'p>(page: &'p str, kind: &str) -> Vec<&'p str> {
         .collect()
 }
 
+/// Returns the commands for a running cluster, to which the other pages link: the probe with the preview, and the rest.
+fn applying_steps(site: &TestSite) -> (String, String) {
+    let page = adapted_page("docs/cib-gen/applying.md", site);
+    let commands: Vec<_> = code_blocks(&page, "sh")[0].lines().collect();
+    let (preview, apply) = commands.split_at(2);
+    (preview.join("\n"), apply.join("\n"))
+}
+
 /// Runs commands on a node, in the shared folder, until one fails.
 fn run_on(site: &TestSite, cib_lint: &Path, node: &str, commands: &str) -> RunOutput {
     let (folder, programs) = (site.folder(), cib_lint.parent().unwrap().display());
@@ -67,8 +75,8 @@ fn kvm_tutorial_ends_with_working_probe() {
     let folder = site.folder();
     let run = |node: &str, commands: &str| run_on(&site, &cib_lint, node, commands);
     let page = adapted_page("docs/cib-gen/kvm.md", &site);
-    let [keygen, login, preview, apply, probe, monitor] =
-        code_blocks(&page, "sh").try_into().unwrap();
+    let [keygen, login, probe, monitor] = code_blocks(&page, "sh").try_into().unwrap();
+    let (preview, apply) = applying_steps(&site);
     let spec = code_blocks(&page, "toml")[0];
     let [first, second] = NODES;
 
@@ -78,8 +86,8 @@ fn kvm_tutorial_ends_with_working_probe() {
     site.on_hypervisor(&format!("ssh-keyscan {HOST} >home/.ssh/known_hosts"));
     assert_prints(&run(first, login), 0, second);
     fs::write(format!("{folder}/cluster.toml"), spec).unwrap();
-    assert_prints(&run(first, preview), 0, "LC_ALL=C");
-    assert_prints(&run(first, apply), 0, "2 of 2 nodes can be fenced");
+    assert_prints(&run(first, &preview), 0, "LC_ALL=C");
+    assert_prints(&run(first, &apply), 0, "2 of 2 nodes can be fenced");
     assert_unchanged(&site.cluster, first, spec);
     assert_prints(&run(first, probe), 0, code_blocks(&page, "text")[0]);
     assert_prints(&run(second, probe), 0, "Probe from node2");
@@ -110,7 +118,8 @@ fn lxc_tutorial_ends_with_real_fencing() {
     };
     let run = |commands: &str| run_on(&site, &cib_lint, NODES[0], commands);
     let page = adapted_page("docs/cib-gen/tutorial.md", &site);
-    let [_, _, access, apply, fence] = code_blocks(&page, "sh").try_into().unwrap();
+    let [_, _, access, fence] = code_blocks(&page, "sh").try_into().unwrap();
+    let (_, apply) = applying_steps(&site);
     fs::write(
         format!("{}/cluster.toml", site.folder()),
         code_blocks(&page, "toml")[0],
@@ -123,7 +132,7 @@ fn lxc_tutorial_ends_with_real_fencing() {
     site.on_hypervisor("cp home/.ssh/id_ed25519.pub home/.ssh/authorized_keys");
     site.on_hypervisor(&format!("ssh-keyscan {HOST} >home/.ssh/known_hosts"));
     assert_prints(&run(login), 0, "can be fenced");
-    assert_prints(&run(apply), 0, "2 of 2 nodes can be fenced");
+    assert_prints(&run(&apply), 0, "2 of 2 nodes can be fenced");
 
     let [status, old_id, reboot, new_id, history] =
         fence.lines().collect::<Vec<_>>().try_into().unwrap();
@@ -155,16 +164,17 @@ fn readme_commands_run_on_a_node() {
     let run = |commands: &str| run_on(&site, &cib_lint, NODES[0], commands);
     let page = adapted_page("README.md", &site);
     // The first two blocks build and install the programs.
-    let [_, _, lint, generate] = code_blocks(&page, "sh").try_into().unwrap();
+    let [_, _, lint] = code_blocks(&page, "sh").try_into().unwrap();
+    let (preview, apply) = applying_steps(&site);
     fs::write(
         format!("{}/cluster.toml", site.folder()),
-        code_blocks(&page, "toml")[0],
+        adapted_page("docs/examples/lab/cluster.toml", &site),
     )
     .unwrap();
     site.on_hypervisor(&format!(
         "cp key home/.ssh/id_ed25519; ssh-keyscan {HOST} >home/.ssh/known_hosts"
     ));
-    assert_prints(&run(generate), 0, "Probe from node1");
+    assert_prints(&run(&format!("{preview}\n{apply}")), 0, "Probe from node1");
 
     let ran = run(USER_FILES);
     assert_eq!(ran.code, 0, "{ran:?}");
