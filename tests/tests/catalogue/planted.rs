@@ -5,6 +5,7 @@
     reason = "this file has only tests and their helpers"
 )]
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
@@ -111,17 +112,18 @@ fn rules(report: &str) -> Vec<&str> {
 fn planted_mistake_gives_one_finding() {
     let table: Table = toml::from_str(&fixture("planted.toml")).unwrap();
     assert_eq!(table.mistake.len(), 100);
+    let mut healthy_reports = BTreeMap::new();
     let mut differences = Vec::new();
     for mistake in &table.mistake {
         let text = fixture(&format!("healthy/{}.xml", mistake.cluster));
         assert!(text.contains(&mistake.from), "{}", mistake.what);
-        let (before, after) = (
-            report(&text),
-            report(&text.replacen(&mistake.from, &mistake.to, 1)),
-        );
+        let before = healthy_reports
+            .entry(&mistake.cluster)
+            .or_insert_with(|| report(&text));
+        let after = report(&text.replacen(&mistake.from, &mistake.to, 1));
         // A few guides have mistakes of their own.
         let mut new = rules(&after);
-        for known in rules(&before) {
+        for known in rules(before) {
             new.iter()
                 .position(|it| *it == known)
                 .map(|at| new.remove(at));
