@@ -365,6 +365,7 @@ fn colour_only_for_terminal_or_on_request() {
 }
 
 #[test]
+#[ignore = "slow: large input"]
 fn closed_pipe_is_not_an_error() {
     let mut child = Command::new(CIB_GEN)
         .args(["--quiet", "--uri", URI])

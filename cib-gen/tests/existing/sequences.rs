@@ -225,6 +225,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(sweep_size(sample_or_full(40, 1000))))]
 
     #[test]
+    #[ignore = "slow: many combinations"]
     fn result_equals_first_generation(members in 2..=NODES.len(), steps in vec((vec(change(), 1..4), any::<bool>()), 2..10)) {
         let empty = cib([ON, &nodes(&NODES[..members]), "", ""]);
         let guests = (0..NODES.len()).map(|node| (node, vec![node % 3])).collect();

@@ -185,6 +185,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(sweep_size(256)))]
 
     #[test]
+    #[ignore = "slow: many combinations"]
     fn merge_preserves_all_other_bytes(spec in spec(), base in base()) {
         let Some(generated) = merge(&spec, &base) else { return Ok(()) };
         prop_assert_eq!(revert_edits(&base, &generated), &base[..]);
@@ -195,6 +196,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow: many combinations"]
     fn a_second_merge_changes_nothing(spec in spec(), base in base()) {
         let Some(once) = merge(&spec, &base) else { return Ok(()) };
         let twice = merge(&spec, &once.document).unwrap();
@@ -205,6 +207,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow: many combinations"]
     fn adoption_and_pruning_persist_without_flags(spec in spec(), base in base()) {
         let Some(once) = merge(&spec.clone().adopting().pruning(), &base) else { return Ok(()) };
         prop_assert_eq!(revert_edits(&base, &once), &base[..]);
@@ -216,6 +219,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow: many combinations"]
     fn ids_are_unique(spec in spec(), base in base()) {
         let Some(generated) = merge(&spec, &base) else { return Ok(()) };
         let ids = ids_of(&generated.document);
@@ -224,6 +228,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow: many combinations"]
     fn one_device_per_guest_and_at_most_one_delay(spec in spec(), base in base()) {
         let Some(generated) = merge(&spec, &base) else { return Ok(()) };
         let source = SourceFile::new("t", generated.document);

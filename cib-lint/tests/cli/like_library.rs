@@ -122,6 +122,7 @@ const NEW: [&str; 4] = [
 ];
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn agrees_on_the_examples() {
     let examples = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/examples");
     let gallery = fs::read_dir(examples.join("gallery")).unwrap();

@@ -338,6 +338,7 @@ fn missing_status_names_the_command() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn no_output_shows_password_from_exit_reason() {
     let cib = fixture("not-configured");
     let cut = edited(

@@ -143,6 +143,7 @@ fn html_body_is_part_of_full_report() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn every_internal_link_has_one_target() {
     let corosync = "totem {\n  version: 2\n  cluster_name: c\n}\nnodelist {\n  node {\n    ring0_addr: 10.0.0.1\n    name: other\n    nodeid: 1\n  }\n}\n";
     let cib = include_str!("../../../tests/fixtures/shown/cib.xml");

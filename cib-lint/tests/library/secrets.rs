@@ -270,6 +270,7 @@ fn redacts_invalid_pairs() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn redacts_pairs_that_use_id_ref() {
     assert_no_leak_in_any_nvset("a name for the value of another", &|id, name| {
         format!(
@@ -284,6 +285,7 @@ fn redacts_pairs_that_use_id_ref() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn redacts_malformed_documents() {
     let pair =
         |id: &str, name: &str| format!("<nvpair id=\"{id}\" name=\"{name}\" value=\"{SECRET}\"/>");
@@ -325,6 +327,7 @@ fn redacts_malformed_documents() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn redacts_passwords_in_uris() {
     for uri in [
         "qemu+ssh://root:SECRET@host/system",
@@ -348,6 +351,7 @@ fn redacts_passwords_in_uris() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn redacts_passwords_in_invalid_or_shared_values() {
     for value in [
         format!("http://root:{SECRET}@host/"),

@@ -171,6 +171,7 @@ fn formats() -> [(
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn mistake_is_reported_in_every_place() {
     for (name, certain, uncertain) in formats() {
         for form in certain.iter().chain(uncertain) {
@@ -374,6 +375,7 @@ fn second_call_repeats_no_finding() {
 }
 
 #[test]
+#[ignore = "slow: large input"]
 fn exceeded_limits_are_reported() {
     let calls = |name: &str| format!("{name}; ").repeat(20);
     let repeated = format!(

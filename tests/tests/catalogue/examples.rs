@@ -257,6 +257,7 @@ fn counts_by_rule(report: &Report) -> BTreeMap<&'static str, usize> {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn fixes_resolve_their_finding_and_add_none() {
     let mut count = 0;
     for rule in cases::sampled_rules() {

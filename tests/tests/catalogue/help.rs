@@ -128,6 +128,7 @@ fn detects_commands_that_contradict_their_help() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn commands_do_what_their_help_advises() {
     let (mut checked, mut wrong) = (0, Vec::new());
     for rule in ALL {

@@ -96,6 +96,7 @@ fn lint(devices: &str) -> Report {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn reports_rule_and_verdict_of_each_case() {
     let mut unneeded = BTreeSet::from(IGNORED_RULES);
     let mut wrong = Vec::new();

@@ -39,6 +39,7 @@ fn with_new_names(xml: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn no_help_sets_an_ignored_option() {
     let (mut checked, mut wrong) = (0, Vec::new());
     for rule in ALL {

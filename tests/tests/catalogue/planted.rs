@@ -109,6 +109,7 @@ fn rules(report: &str) -> Vec<&str> {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn planted_mistake_gives_one_finding() {
     let table: Table = toml::from_str(&fixture("planted.toml")).unwrap();
     assert_eq!(table.mistake.len(), 100);

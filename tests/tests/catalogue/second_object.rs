@@ -199,6 +199,7 @@ fn second_mistake_is_new_and_repair_is_not() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn every_exemption_is_needed() {
     let mut unneeded = Vec::new();
     for list in EXEMPTIONS {

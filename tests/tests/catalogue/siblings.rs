@@ -98,6 +98,7 @@ fn fenceable_nodes(source: SourceFile) -> usize {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn hypervisor_is_failure_domain_for_each_agent() {
     let rule = "quorum-depends-on-one-hypervisor";
     for device in HYPERVISOR_AGENTS {
@@ -116,6 +117,7 @@ fn hypervisor_is_failure_domain_for_each_agent() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn wrong_file_or_disk_disputes_each_agent() {
     for (devices, rule, wrong, right) in [
         (

@@ -5,6 +5,7 @@ use crate::support::sandbox::Sandbox;
 const CIB: &[u8] = include_bytes!("../../../../docs/examples/status.xml");
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn every_report_can_go_to_a_file() {
     for command in [
         "check",

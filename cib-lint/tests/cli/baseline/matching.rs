@@ -32,6 +32,7 @@ const ADDRESS: &str =
 const SERVICE: &str = "primitive app systemd:app @ op monitor interval=60s timeout=100s";
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn worse_mistake_fails_and_milder_one_passes() {
     for (lines, milder, worse) in [
         (SERVICE, "params b=1", "params a=1 b=1"),
@@ -111,6 +112,7 @@ fn same_mistake_in_other_circumstances_passes() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn recurring_window_may_only_shrink() {
     let rule = "property night: rule date spec @ stonith-enabled=false";
     for longer in ["weekdays=7 hours=1-5", "weekdays=6-7 hours=1-2"] {

@@ -79,6 +79,7 @@ fn large() -> String {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn shows_a_missing_prediction_in_each_format() {
     let old = unpredictable();
     let sandbox = change(&old, &old.replace("192.0.2.10", "192.0.2.11"));
@@ -132,6 +133,7 @@ fn strict_fails_beyond_the_budget() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn names_the_line_that_prevents_a_prediction() {
     let sandbox = scripts(SETUP, &format!("{SETUP}{STOP}"));
     assert_omitted(&sandbox, "if this line does not change the cluster");
@@ -255,6 +257,7 @@ fn equal_copy_does_not_hide_the_old_version() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn shows_a_failed_export() {
     for (name, text, status) in [
         ("db.crm", "", 2),

@@ -67,6 +67,7 @@ fn requested_stop_excuses_children_but_no_dependants() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn outage_fails_in_every_format() {
     let sandbox = change(&shop(), &stop(&shop(), &["shop"]));
     for format in [

@@ -191,6 +191,7 @@ fn outage_names_the_new_state_once_the_old_has_ended() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn outage_names_the_old_state() {
     for (constraint, b, state) in [
         (

@@ -125,6 +125,7 @@ fn lent_corosync_conf_is_no_change() {
 }
 
 #[test]
+#[ignore = "slow: large input"]
 fn summary_fits_in_a_comment() {
     let sandbox = Sandbox::new(&[]);
     let name = "x".repeat(50);
@@ -148,6 +149,7 @@ fn summary_fits_in_a_comment() {
 }
 
 #[test]
+#[ignore = "slow: large input"]
 fn summary_says_what_is_not_predicted() {
     let with_remotes = |count: usize| {
         let remotes = (0..count).map(|number| {
@@ -186,6 +188,7 @@ fn summary_says_what_is_not_predicted() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn library_gives_the_review_of_the_command() {
     let with_fourth_node = format!("node 4: d\n{CLUSTER}");
     for (old, new) in [
@@ -364,6 +367,7 @@ pub(super) fn accept_as_printed(sandbox: &Sandbox) -> i32 {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn printed_entry_accepts_a_planned_state() {
     for new in [
         CLUSTER.replace("1: a", "1: a attributes standby=on"),

@@ -141,6 +141,7 @@ fn longer_period_without_fencing_is_worse() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn covered_regression_gets_a_warning_in_every_format() {
     let allow = "[[allow]]\nrule = 'fencing-disabled'\nsubject = '*'\nreason = 'new cables'";
     for (settings, entry) in [

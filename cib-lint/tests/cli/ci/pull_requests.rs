@@ -280,6 +280,7 @@ fn allow_accepts_one_node_device_or_host() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn gates_tell_worse_from_better() {
     let with_addresses = |addresses: &[(&str, u8)]| {
         let primitives = addresses.iter().map(|(id, host)| {

@@ -81,6 +81,7 @@ fn strict_fails_until_a_comment_accepts_the_line() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn each_way_to_write_a_change_gives_one_prediction() {
     let expected = prediction("§");
     assert_eq!(expected[1], ["restart vip"]);

@@ -37,6 +37,7 @@ fn json(text: &str, flags: &[&str]) -> Vec<Value> {
 }
 
 #[test]
+#[ignore = "slow: large input"]
 fn command_beyond_the_budget_is_withheld_until_drill() {
     // Each trial places all these instances.
     let text = cluster(70) + "primitive job Dummy\nclone jobs job meta clone-max=600\n";

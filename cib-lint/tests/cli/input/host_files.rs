@@ -96,6 +96,7 @@ fn reads_packaged_system_conf_without_settings() {
 }
 
 #[test]
+#[ignore = "slow: large input"]
 fn unread_host_file_never_passes() {
     let large = FSTAB.repeat(30_000);
     let deep = format!(

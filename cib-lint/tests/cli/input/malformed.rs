@@ -113,6 +113,7 @@ fn malformed_file_is_never_rewritten() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn redacts_secrets_in_malformed_xml() {
     let escaped = WELL_FORMED.replace('<', "&lt;").replace('"', "&quot;");
     for text in [

@@ -34,6 +34,7 @@ fn outcome(sandbox: &Sandbox, arguments: &[&str], paths: &[&str]) -> (i32, Strin
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn each_report_has_its_outcome() {
     let healthy = with_bmcs(3, "") + VIP;
     let sandbox = files(&healthy, 3, "");

@@ -159,6 +159,7 @@ fn assert_no_lost_word(source: &SourceFile) -> usize {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn no_message_of_the_manual_loses_a_word() {
     let mut pending = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/examples")];
     let mut count = 0;

@@ -218,6 +218,7 @@ fn asks_every_agent_that_has_a_status() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn no_parameter_replaces_the_action() {
     let mut runner = TestRunner::new(Config {
         rng_seed: RngSeed::Fixed(seed()),

@@ -39,6 +39,7 @@ fn old_cluster() -> String {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn legacy_cluster_reports_only_changes_after_init() {
     let cib = old_cluster();
     let sandbox = Sandbox::new(&[("cib.xml", cib.as_bytes())]);

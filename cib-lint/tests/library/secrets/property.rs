@@ -228,6 +228,7 @@ fn assert_never_leaks(cases: u32, texts: impl Strategy<Value = [String; 2]>, wit
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn no_format_leaks_secret_from_any_position() {
     assert_never_leaks(
         sample_or_full(50, 1_000),

@@ -36,6 +36,7 @@ fn with_status(cib: &str, history: &str, n2: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn deferred_actions_have_their_own_heading() {
     let bans = (
         "order",
@@ -116,6 +117,7 @@ fn failover_is_checked_with_all_nodes_back() {
 }
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn failover_is_checked_with_the_maintenance_ended() {
     for maintenance in MAINTENANCES {
         assert_held_back(

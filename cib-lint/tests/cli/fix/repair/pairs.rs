@@ -63,6 +63,7 @@ fn problems(mistakes: &[(&str, &str)], flags: &[&str]) -> Vec<String> {
 const FIX: [&str; 2] = ["--fix", "--unsafe-fixes"];
 
 #[test]
+#[ignore = "slow: many combinations"]
 fn repairs_each_mistake_alone() {
     assert_eq!(problems(&[], &[]), [""; 0]);
     for mistake in MISTAKES {

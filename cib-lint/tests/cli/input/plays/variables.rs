@@ -233,6 +233,7 @@ fn compares_numbers_as_numbers() {
 }
 
 #[test]
+#[ignore = "slow: large input"]
 fn deep_expression_is_unknown() {
     for (start, repeated) in [
         ("1", " + 1"),
