@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Runs tests, including those that `cargo test` ignores because they are slow or need real tools.
+# Runs tests, including those that `cargo test` ignores because they are slow or need real tools, and the programs that
+# it does not build.
 #
 #   tests/with-real-tools.sh [ARGUMENT OF cargo test]...
 #   tests/with-real-tools.sh --group GROUP      only the tests that are marked #[ignore = "GROUP: ..."]
@@ -23,26 +24,37 @@ fail() {
 tests/install-tools.sh
 if [[ $EUID = 0 ]]; then export CIB_REQUIRE_REAL_TOOLS=1; fi
 
+CIB_NOT_CHECKED_FILE=$(mktemp)
+export CIB_NOT_CHECKED_FILE
+trap 'rm -f "$CIB_NOT_CHECKED_FILE"' EXIT
+status=0
+
 if [[ ${1:-} = --group ]]; then
     [[ $# = 2 && $2 =~ ^($groups)$ ]] || fail "--group takes one of $groups"
     # `--list` omits the reasons. `--bench` runs no test either, and prints `test NAME ... ignored, REASON`.
-    ignored=$(cargo test --quiet --tests -- --ignored --bench --format pretty | grep '^test .* \.\.\. ignored')
+    list=(--quiet -- --ignored --bench --format pretty)
+    listing=$(cargo test --tests "${list[@]}" && tests/extra-programs.sh "${list[@]}")
+    ignored=$(grep '^test .* \.\.\. ignored' <<<"$listing")
     if grep -vE "ignored, ($groups): " <<<"$ignored"; then
         fail "no step would run these tests: start their reason with one of $groups"
     fi
     mapfile -t names < <(grep "ignored, $2: " <<<"$ignored" | cut -d ' ' -f 2)
     ((${#names[@]})) || fail "the group $2 has no tests"
-    set -- --tests -- --ignored --exact "${names[@]}"
-elif [[ " $* " = *" -- "* ]]; then
-    set -- "$@" --include-ignored
+    set -- --no-fail-fast -- --ignored --exact "${names[@]}"
+    cargo test --tests "$@" || status=$?
+    tests/extra-programs.sh "$@" || status=$?
 else
-    set -- "$@" -- --include-ignored
+    [[ " $* " = *" -- "* ]] || set -- "$@" --
+    set -- --no-fail-fast "$@" --include-ignored
+    target_option=' --(lib|doc|bins?|tests?|examples?|bench|benches|all-targets)[ =]'
+    if [[ $* =~ $target_option ]]; then
+        cargo test "$@" || status=$?
+    else
+        # The pattern includes the extra programs and, unlike their names, also works with `--package`.
+        cargo test --lib --test '*' "$@" || status=$?
+        cargo test --doc "$@" || status=$?
+    fi
 fi
 
-CIB_NOT_CHECKED_FILE=$(mktemp)
-export CIB_NOT_CHECKED_FILE
-trap 'rm -f "$CIB_NOT_CHECKED_FILE"' EXIT
-status=0
-cargo test --no-fail-fast "$@" || status=$?
 sort -u "$CIB_NOT_CHECKED_FILE" | tee -a "${CIB_STEP_SKIPS:-/dev/null}"
 exit "$status"

@@ -1,0 +1,11 @@
+#!/usr/bin/env bash
+# Runs `cargo test` on the test programs that it does not build by default: those with `test = false` in a Cargo.toml.
+#
+#   tests/extra-programs.sh [ARGUMENT OF cargo test]...
+set -euo pipefail
+cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
+
+options=$(cargo metadata --no-deps --format-version 1 |
+    jq --raw-output '.packages[].targets[] | select(.kind == ["test"] and .test == false) | "--test=" + .name')
+mapfile -t programs <<<"$options"
+exec cargo test "${programs[@]}" "$@"
