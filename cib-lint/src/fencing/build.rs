@@ -428,7 +428,7 @@ fn weakness(weakness: &ModelWeakness<'_, '_>, steps: &[FencingStep<'_, '_>]) -> 
         }
         ModelWeakness::OnlyOnboard(endpoint) => {
             Weakness::with_endpoint("only-onboard", endpoint, |_| {
-                "its BMC fails with the power of the node".to_owned()
+                "if the node loses power, so does its BMC".to_owned()
             })
         }
         ModelWeakness::SharedEndpoint(endpoint) => {

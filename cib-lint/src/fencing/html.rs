@@ -1,6 +1,5 @@
 //! The fencing report as HTML: the picture, and a list for screens that are too narrow for it.
 
-use cib_model::text::prose_list;
 use maud::{Markup, PreEscaped, html};
 
 use super::labels::{self, NOT_FENCED};
@@ -89,13 +88,13 @@ impl Timeouts {
                     }
                 }
                 table.labelled {
-                    caption { "Longest failover time" }
-                    @for (value, phase) in self.failover.phases() {
-                        tr { th scope="row" { (value.map_or("unknown".to_owned(), time)) } td { (phase) } }
+                    caption { (self.failover_caption()) }
+                    @for (value, phase) in self.failover_rows() {
+                        tr { th scope="row" { (value) } td { (phase) } }
                     }
                 }
-                @if !self.missing.is_empty() {
-                    p.place { "The whole chain also needs " (inline_markup(&prose_list(&self.missing, "and"))) "." }
+                @if let Some(text) = self.describe_missing() {
+                    p.place { (inline_markup(&text)) }
                 }
             }
         }

@@ -1,6 +1,6 @@
 //! Texts that all formats of the fencing report share.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
     Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
@@ -74,18 +74,18 @@ pub(crate) fn summary(report: &FencingReport) -> String {
         return format!("the fencing of {} is unknown", count(tally.nodes, noun));
     }
 
-    let mut parts = vec![format!(
-        "{} of {} can be fenced",
-        tally.fenced,
-        count(tally.nodes, noun)
-    )];
+    let all = count(tally.nodes, noun);
+    let gaps: Vec<String> = report.gaps().map(|node| node.name.clone()).collect();
+    let gaps = short_list(&gaps, 8);
+    let mut parts = vec![match tally.fenced {
+        0 => format!("{} of {all} {NOT_FENCED} ({gaps})", tally.not_fenced),
+        fenced => format!("{fenced} of {all} can be fenced"),
+    }];
     parts.extend(describe_conditions(report));
     if tally.undecided > 0 {
         parts.push(format!("{} unknown", tally.undecided));
     }
-    if tally.not_fenced > 0 {
-        let gaps: Vec<String> = report.gaps().map(|node| node.name.clone()).collect();
-        let gaps = short_list(&gaps, 8);
+    if tally.fenced > 0 && tally.not_fenced > 0 {
         parts.push(format!("{} {NOT_FENCED} ({gaps})", tally.not_fenced));
     }
     if is_unlisted {
@@ -115,6 +115,33 @@ fn describe_conditions(report: &FencingReport) -> Option<String> {
         _ => format!("{number} of them each"),
     };
     Some(format!("{subject} only {}", line(first)))
+}
+
+/// Returns one sentence for each condition, with its nodes. There is none if the [`summary`] says it all.
+pub(super) fn list_conditions(report: &FencingReport) -> Vec<String> {
+    let mut by_condition: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for node in &report.nodes {
+        if let Some(condition) = node.condition() {
+            let nodes = by_condition.entry(condition).or_default();
+            nodes.push(node.name.clone());
+        }
+    }
+
+    let fenced = report.tally().fenced;
+    let is_in_summary = by_condition.len() == 1;
+    let mut sentences = Vec::new();
+    for (condition, nodes) in by_condition {
+        if is_in_summary && nodes.len() == fenced {
+            break;
+        }
+        let each = if nodes.len() == 1 { "" } else { "Each of " };
+        let nodes = short_list(&nodes, 8);
+        sentences.push(format!(
+            "{each}{nodes} can be fenced only {}.",
+            line(condition)
+        ));
+    }
+    sentences
 }
 
 /// Returns the [`summary`], and mentions a broken chain of timeouts.
@@ -331,7 +358,7 @@ impl Split {
                 format!("{one} and {two} fence each other at the same time: one or both are switched off")
             }
             Outcome::ByPriority => {
-                format!("{one} and {two} fence each other, and the one with the less important resources waits first (priority-fencing-delay)")
+                format!("{one} and {two} fence each other, and the one with the lower-priority resources waits longer, so it should lose (priority-fencing-delay)")
             }
             Outcome::OnlyFirst => format!("only {one} can fence: {two} is fenced"),
             Outcome::OnlySecond => format!("only {two} can fence: {one} is fenced"),

@@ -20,6 +20,8 @@ const CAPTIONS: [&str; 7] = [
     "DELAY",
     "WEAK POINTS",
 ];
+/// The captions of a table without any device.
+const STATUS_CAPTIONS: [&str; 7] = ["NODE", "STATUS", "REASON", "", "", "", "WEAK POINTS"];
 /// The minimum table width. A narrower table would split words.
 const MIN_WIDTH: usize = 72;
 /// The maximum table width. Longer lines are hard to follow.
@@ -68,21 +70,49 @@ pub(super) fn details(
     width: usize,
 ) -> Page {
     let width = width.clamp(MIN_WIDTH, MAX_WIDTH);
-    let blocks: Vec<Block> = report.nodes.iter().map(block).collect();
-    let has_levels = report
-        .nodes
-        .iter()
-        .flat_map(|node| &node.ways)
-        .any(|way| way.level.is_some());
-    let mut captions = CAPTIONS;
-    if !has_levels {
-        captions[LEVEL] = "";
-    }
-    let widths = Widths::fit(&captions, &blocks, width);
     let mut page = Page::new(color, width);
     page.line(0, &labels::title(report), Style::Strong);
     page.blank_line();
-    add_lines(&mut page, widths.captions(&captions));
+    if report.nodes.iter().any(is_only_disabled) {
+        page.paragraph("Fencing is disabled in the whole cluster.", Style::Bad);
+        page.blank_line();
+    }
+    let is_blank = |node: &FencedNode| is_only_disabled(node) && node.is_without_device();
+    if !report.nodes.iter().all(is_blank) {
+        add_table(&mut page, report);
+    }
+
+    if let Some(timeouts) = timeouts {
+        timeouts.add_to(&mut page);
+    }
+    add_findings(&mut page, report);
+
+    let mut sentences = labels::list_conditions(report);
+    sentences.extend(labels::describe_unused(&report.idle));
+    sentences.extend(report.split.as_ref().map(Split::describe));
+    for sentence in sentences {
+        page.paragraph(&sentence, Style::Normal);
+    }
+    page
+}
+
+/// Returns whether the only thing to say of a node is that the whole cluster has no fencing.
+fn is_only_disabled(node: &FencedNode) -> bool {
+    node.coverage == Coverage::Disabled && node.weaknesses.iter().all(|it| it.kind != VERDICT)
+}
+
+fn add_table(page: &mut Page, report: &FencingReport) {
+    let mut blocks: Vec<Block> = report.nodes.iter().map(block).collect();
+    let mut ways = report.nodes.iter().flat_map(|node| &node.ways);
+    let mut captions = CAPTIONS;
+    if blocks.iter().all(|block| block.rows.is_empty()) {
+        captions = STATUS_CAPTIONS;
+        blocks.iter_mut().for_each(Block::move_banner_into_columns);
+    } else if ways.all(|way| way.level.is_none()) {
+        captions[LEVEL] = "";
+    }
+    let widths = Widths::fit(&captions, &blocks, page.width);
+    add_lines(page, widths.captions(&captions));
 
     let mut was_tall = false;
     for (at, block) in blocks.iter().enumerate() {
@@ -91,21 +121,10 @@ pub(super) fn details(
         if at > 0 && (was_tall || is_tall) {
             page.blank_line();
         }
-        add_lines(&mut page, lines);
+        add_lines(page, lines);
         was_tall = is_tall;
     }
-
     page.blank_line();
-    if let Some(timeouts) = timeouts {
-        timeouts.add_to(&mut page);
-    }
-    add_findings(&mut page, report);
-
-    let unused = labels::describe_unused(&report.idle).into_iter();
-    for text in unused.chain(report.split.as_ref().map(Split::describe)) {
-        page.paragraph(&text, Style::Normal);
-    }
-    page
 }
 
 pub(super) fn verdict_style(report: &FencingReport, timeouts: Option<&Timeouts>) -> Style {
@@ -161,16 +180,12 @@ fn block(node: &FencedNode) -> Block {
 fn banner(node: &FencedNode) -> Vec<Cell> {
     let why = node.describe_coverage();
     match node.coverage {
+        _ if is_only_disabled(node) => Vec::new(),
         coverage if coverage.is_gap() => vec![
             Cell::styled(NOT_FENCED, Style::Alarm),
             Cell::styled(why, Style::Bad),
         ],
-        Coverage::Covered => {
-            let condition = node
-                .condition()
-                .map(|text| format!("{why}, {}", labels::line(text)));
-            condition.map(Cell::plain).into_iter().collect()
-        }
+        Coverage::Covered => Vec::new(),
         Coverage::Undecided => vec![Cell::styled(why, Style::Doubtful)],
         _ => vec![Cell::plain(why)],
     }

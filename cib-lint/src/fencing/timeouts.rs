@@ -26,6 +26,8 @@ pub struct Timeouts {
     pub failover: Failover,
     /// The files that would complete the chain.
     pub missing: Vec<&'static str>,
+    #[serde(skip)]
+    is_fencing_disabled: bool,
 }
 
 /// A timeout or delay.
@@ -130,6 +132,7 @@ impl Timeouts {
                 total_ms,
             },
             missing: chain.missing,
+            is_fencing_disabled: cluster.fencing_enabled() == Some(false),
         }
     }
 
@@ -168,19 +171,57 @@ impl Timeouts {
             let text = format!("and {more} more: see --format json");
             row("", VALUE_WIDTH + 2, &text, Style::Normal);
         }
-        row("", 0, "Longest failover time", Style::Strong);
+        row("", 0, self.failover_caption(), Style::Strong);
 
-        for (value, phase) in self.failover.phases() {
-            let value = format!("{:>VALUE_WIDTH$}", value.map_or("unknown".to_owned(), time));
+        for (value, phase) in self.failover_rows() {
+            let value = format!("{value:>VALUE_WIDTH$}");
             row(&value, VALUE_WIDTH + 2, phase, Style::Normal);
         }
 
-        if !self.missing.is_empty() {
-            let missing = prose_list(&self.missing, "and");
-            let text = format!("For the whole chain, also pass {missing}.");
+        if let Some(text) = self.describe_missing() {
             row("", 0, &text, Style::Faint);
         }
         page.blank_line();
+    }
+
+    /// Without fencing, nothing limits the time for which a lost node keeps its resources, so there is no longest time.
+    pub(super) fn failover_caption(&self) -> &'static str {
+        if self.is_fencing_disabled {
+            "Failover without fencing"
+        } else {
+            "Longest failover time"
+        }
+    }
+
+    /// Returns the duration and the name of each phase, and the total if there is one.
+    pub(super) fn failover_rows(&self) -> Vec<(String, &'static str)> {
+        let failover = self.failover;
+        let duration = |value: Option<u64>| value.map_or("unknown".to_owned(), time);
+        let (fencing, total) = if self.is_fencing_disabled {
+            ("skipped".to_owned(), None)
+        } else {
+            (duration(failover.fencing_ms), failover.total_ms)
+        };
+        let mut rows = vec![
+            (duration(failover.detection_ms), "detect the loss of a node"),
+            (fencing, "fence the node"),
+            (duration(failover.recovery_ms), "start its resources"),
+        ];
+        rows.extend(total.map(|total| (time(total), "total")));
+        rows
+    }
+
+    /// Names the missing files, and what they would add.
+    pub(super) fn describe_missing(&self) -> Option<String> {
+        // All other files are those of SBD.
+        let gain = match self.missing[..] {
+            [] => return None,
+            ["corosync.conf"] => "the detection time",
+            ["corosync.conf", ..] => "the detection time and the SBD timeouts",
+            _ => "all SBD timeouts",
+        };
+        let files = prose_list(&self.missing, "and");
+        Some(format!("Pass {files} to include {gain}."))
     }
 }
 
@@ -211,20 +252,6 @@ impl Requirement {
             is_tolerable: link.nearly_holds(),
             source: link.inequality.source,
         }
-    }
-}
-
-impl Failover {
-    /// Returns the rows of the table. The total is left out if it is unknown.
-    pub(super) fn phases(self) -> impl Iterator<Item = (Option<u64>, &'static str)> {
-        let phases = [
-            (self.detection_ms, "detecting the loss of a node"),
-            (self.fencing_ms, "fencing the node"),
-            (self.recovery_ms, "starting its resources"),
-        ];
-        phases
-            .into_iter()
-            .chain(self.total_ms.map(|it| (Some(it), "total")))
     }
 }
 

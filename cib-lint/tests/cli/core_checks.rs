@@ -297,7 +297,9 @@ fn fencing_names_a_broken_chain_of_timeouts() {
     sandbox.write("dump.txt", "==Dumping header on disk /dev/mapper/sbd\nTimeout (watchdog) : 60\nTimeout (msgwait)  : 120\n==Header on disk /dev/mapper/sbd is dumped\n");
     let text = sandbox.run(&["fencing", "cib.crm", "dump.txt"]).stdout;
     assert!(
-        text.ends_with("2 CANNOT BE FENCED (a and b); the chain of timeouts is broken\n"),
+        text.ends_with(
+            "2 of 2 nodes CANNOT BE FENCED (a and b); the chain of timeouts is broken\n"
+        ),
         "{text}"
     );
 }

@@ -56,6 +56,15 @@ pub(super) struct Block {
     pub(super) weak_points: Vec<Cell>,
 }
 
+impl Block {
+    /// Turns the banner into a row, so that each of its texts has a column.
+    pub(super) fn move_banner_into_columns(&mut self) {
+        let mut cells = std::mem::take(&mut self.banner).into_iter();
+        let row = std::array::from_fn(|_| cells.next().unwrap_or_else(|| Cell::plain("")));
+        self.rows.push(row);
+    }
+}
+
 /// A cell, and the terminal column where it starts.
 pub(super) type PositionedCell = (usize, Cell);
 

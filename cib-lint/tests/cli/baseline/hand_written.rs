@@ -183,8 +183,7 @@ fn fragment_shows_no_outcome_of_a_split() {
     sandbox.write("new/corosync.conf", pair);
     let ran = sandbox.run(&["fencing", "new"]);
     assert!(
-        ran.stdout.contains("2 nodes is unknown")
-            && ran.stdout.contains("unknown  fencing the node"),
+        ran.stdout.contains("2 nodes is unknown") && ran.stdout.contains("unknown  fence the node"),
         "{ran:?}"
     );
     assert!(!ran.stdout.contains("neither"), "{ran:?}");

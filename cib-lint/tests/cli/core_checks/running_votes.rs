@@ -70,7 +70,7 @@ fn every_command_uses_the_running_votes() {
     let unloaded = node(TWO_NODE, &votes(2, "Quorate", PAIR));
     for (command, words) in [
         (&[][..], "`two_node` is on in the file but off at runtime"),
-        (&["fencing"], "2 CANNOT BE FENCED"),
+        (&["fencing"], "2 of 2 nodes CANNOT BE FENCED"),
         (&["drill"], "Result: an outage"),
         (&["status"], "the cluster loses quorum"),
     ] {
@@ -98,7 +98,7 @@ fn device_counts_only_where_it_votes() {
     let tools = votes(3, "Quorate Qdevice", members);
     // With this file, the device would not start again.
     let unnamed = run_live(&node(DEVICE, &tools), &["fencing"], &[]).stdout;
-    assert!(unnamed.contains("0 of 2 nodes"), "{unnamed}");
+    assert!(unnamed.contains("2 of 2 nodes CANNOT"), "{unnamed}");
 
     let sandbox = node(
         &format!("{DEVICE}\n}}\ntotem {{\ncluster_name: lab"),
@@ -106,14 +106,14 @@ fn device_counts_only_where_it_votes() {
     );
     let output = run_live(&sandbox, &["fencing"], &[]).stdout;
     assert!(
-        output.contains("n1    CANNOT BE FENCED") && output.contains("n2    can be fenced"),
+        output.contains("n1    CANNOT BE FENCED") && output.contains("n2    sbd"),
         "{output}"
     );
 }
 
 #[test]
 fn node_that_corosync_does_not_expect_has_no_vote() {
-    for (expected, words) in [(1, "n2    can be fenced"), (2, "n2    CANNOT BE FENCED")] {
+    for (expected, words) in [(1, "n2    sbd"), (2, "n2    CANNOT BE FENCED")] {
         let sandbox = node("", &votes(expected, "", "1 1 n1 (local)"));
         // Without a named file, that of this machine would be read.
         sandbox.write("sbd", "SBD_DEVICE=/dev/disk/by-id/sbd\n");
@@ -161,7 +161,7 @@ fn worst_copy_decides_in_any_order() {
         ["n2/corosync.conf", "n1/corosync.conf"],
     ] {
         for (command, words) in [
-            ("fencing", "2 CANNOT BE FENCED"),
+            ("fencing", "2 of 2 nodes CANNOT BE FENCED"),
             ("drill", "Result: an outage"),
         ] {
             let output = sandbox

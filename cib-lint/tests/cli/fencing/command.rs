@@ -68,7 +68,7 @@ fn unfenceable_node_exits_1() {
     let off = fully_fenced_cib().replace(r#"value="true""#, r#"value="false""#);
     let (code, stdout, _) = run_on_cib(&off, &["fencing", "cib.xml"]);
     assert_eq!(code, 1);
-    assert_eq!(stdout.matches("fencing is disabled").count(), 2, "{stdout}");
+    assert_eq!(stdout.matches("Fencing is disabled").count(), 1, "{stdout}");
 }
 
 #[test]
@@ -310,10 +310,8 @@ fn sbd_without_host_list_fences_conditionally() {
     let sbd = crate::fencing::device("sbd", "external/sbd", &[("pcmk_delay_max", "30")]);
     let (code, stdout, _) = run_on_cib(&cib(&["n1", "n2"], &sbd, ""), &["fencing", "cib.xml"]);
     assert_eq!(code, 0);
-    assert!(
-        stdout.contains("can be fenced, if it runs SBD and has a slot on the disk of sbd"),
-        "{stdout}"
-    );
+    assert_eq!(stdout.matches("if it runs SBD").count(), 1, "{stdout}");
+    assert!(stdout.contains("\nn1    sbd "), "{stdout}");
     assert!(stdout.contains("a random delay decides"), "{stdout}");
     assert!(
         stdout.ends_with("2 of 2 nodes can be fenced, each only if it runs SBD and has a slot on the disk of sbd\n"),
@@ -325,6 +323,38 @@ fn sbd_without_host_list_fences_conditionally() {
         report(&both)
             .summary()
             .ends_with("1 of them only if it runs SBD and has a slot on the disk of sbd")
+    );
+    let (_, stdout, _) = run_on_cib(&both, &["fencing", "cib.xml"]);
+    assert!(
+        stdout.contains("\nn2 can be fenced only if it runs SBD"),
+        "{stdout}"
+    );
+}
+
+#[test]
+fn disabled_fencing_is_skipped_and_said_once() {
+    let off = r#"<crm_config><cluster_property_set id="o"><nvpair id="off" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>"#;
+    let text = format!(
+        r#"<configuration>{off}<nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes><resources/><constraints/></configuration>"#
+    );
+    let (_, stdout, _) = run_on_cib(&text, &["fencing", "cib.xml"]);
+    assert_eq!(stdout.matches("is disabled").count(), 1, "{stdout}");
+    assert!(stdout.contains("skipped  fence the node"), "{stdout}");
+    assert!(
+        !stdout.contains("NODE") && !stdout.contains("Longest"),
+        "{stdout}"
+    );
+    assert!(
+        stdout.ends_with("2 of 2 nodes CANNOT BE FENCED (n1 and n2)\n"),
+        "{stdout}"
+    );
+
+    // Without a device, fencing is not skipped: it never ends.
+    let (_, stdout, _) = run_on_cib(&text.replace("false", "true"), &["fencing", "cib.xml"]);
+    assert!(stdout.contains("unknown  fence the node"), "{stdout}");
+    assert!(
+        stdout.contains("NODE  STATUS            REASON\nn1    CANNOT BE FENCED  no fence"),
+        "{stdout}"
     );
 }
 

@@ -196,7 +196,7 @@ fn recovery_adds_ordered_resources_but_not_parallel_ones() {
         .run(&["fencing", "cib.xml"])
         .stdout
         .replace('\n', " ");
-    assert!(table.contains(" 63s  starting its resources"), "{table}");
+    assert!(table.contains(" 63s  start its resources"), "{table}");
 }
 
 #[test]
