@@ -54,7 +54,7 @@ pub(super) fn print(
     } else {
         Kind::Background
     };
-    for message in reviewed.messages() {
+    for message in reviewed.summary_messages() {
         if message.kind != omitted {
             messages.message(message, secrets);
         }

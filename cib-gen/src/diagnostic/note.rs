@@ -576,7 +576,7 @@ impl Note {
             Self::SurvivorStays { node } => format!("`{node}` still survives a split: to change that, give the other guest its own `delay`"),
             Self::PriorityDecides => "no delay is set: `priority-fencing-delay` decides which node survives a split, if their total priorities differ".to_owned(),
             Self::TargetsAssumed { device, nodes } => format!("`{device}` has no host list, and is assumed to fence {}: check that with `cib-gen probe`", abbreviated_list(nodes)),
-            Self::GuestsAssumed { guests } => format!("using the cluster nodes as guests, with these domains: {}; if any is wrong, list all guests as `NODE:DOMAIN`", abbreviated_list(guests)),
+            Self::GuestsAssumed { guests } => assumed_guests_message(guests),
             Self::StatusMissing => "the base has no status: replacing the CIB of a running cluster would erase its tickets, shutdown locks or remote node states; use `--live`, or `--format patch`".to_owned(),
             Self::UnlistedDeviceStays { device } => format!("`{device}` has no host list, so Pacemaker may use it for any guest, with its own domain and delay: give it a `pcmk_host_map`, and run cib-gen again"),
             Self::FencingBroken { node, reason, .. } => format!("`{node}` cannot be fenced, {reason}"),
@@ -590,6 +590,24 @@ pub(super) fn pending_action_message(action: &str, resource: &str) -> String {
     format!(
         "the `{action}` action on `{resource}` is in progress: after `cibadmin --replace`, Pacemaker may run it a second time"
     )
+}
+
+/// `guests` have the form `node:domain`.
+fn assumed_guests_message(guests: &[String]) -> String {
+    let own_name = |guest: &String| {
+        let (node, domain) = guest.split_once(':')?;
+        (node == domain).then(|| node.to_owned())
+    };
+    match guests.iter().map(own_name).collect::<Option<Vec<_>>>() {
+        Some(nodes) => format!(
+            "assuming that each domain is named after its node ({}); otherwise list all guests as `NODE:DOMAIN`",
+            abbreviated_list(&nodes)
+        ),
+        None => format!(
+            "assuming that the nodes have these domains: {}; otherwise list all guests as `NODE:DOMAIN`",
+            abbreviated_list(guests)
+        ),
+    }
 }
 
 /// Returns the warning that a secret is readable in the configuration.

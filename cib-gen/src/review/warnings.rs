@@ -59,10 +59,38 @@ impl Reviewed {
 
     /// Returns all notes, and then all warnings.
     pub(crate) fn messages(&self) -> Vec<Message> {
+        self.messages_with(|note, hazards| self.describe_note(note, hazards))
+    }
+
+    /// Like [`messages`](Self::messages), with one note for all adopted devices.
+    #[cfg(feature = "cli")]
+    pub(crate) fn summary_messages(&self) -> Vec<Message> {
+        let mut adopted = Vec::new();
+        for note in &self.generated.plan.notes {
+            if let Note::Adopted { device } = note {
+                adopted.push(device.clone());
+            }
+        }
+        self.messages_with(|note, hazards| match note {
+            Note::Adopted { device } if adopted.len() > 1 => (*device == adopted[0]).then(|| {
+                let devices = abbreviated_list(&adopted);
+                let text = format!(
+                    "adopting {devices}: they keep their ids, and missing settings are added"
+                );
+                Message::new(Kind::Note, text, None)
+            }),
+            _ => self.describe_note(note, hazards),
+        })
+    }
+
+    fn messages_with(
+        &self,
+        describe_note: impl Fn(&Note, &Hazards<'_>) -> Option<Message>,
+    ) -> Vec<Message> {
         let mut hazards = Hazards::of(self);
         let notes = self.generated.plan.notes.iter();
         let mut messages: Vec<_> = notes
-            .filter_map(|note| self.describe_note(note, &hazards))
+            .filter_map(|note| describe_note(note, &hazards))
             .collect();
 
         // These risks replace their finding, because their remedy is in the terms of the specification.

@@ -13,7 +13,7 @@ quorum   assumes `two_node` or a quorum device; pass `--corosync FILE` to check
 split    `a` survives and fences `b`
 
 note: all fencing depends on `192.168.122.1`: if it cannot be reached, no node can be fenced
-  help: spread the nodes across several hosts, and give each host a `second-level`
+  help: spread the nodes across several hypervisors, and give each a backup fence device (`second-level` in the specification)
 note: this is a new configuration: it replaces everything in any CIB that accepts it, including all resources and nodes; to add fencing to an existing cluster, use `--live`, `--base FILE`, or `--base -` for stdin
 
 Before you apply this, install cluster-glue and virsh on each node, then run `cib-gen probe` with the same guests there.

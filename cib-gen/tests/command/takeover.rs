@@ -268,3 +268,29 @@ fn misspelt_parameter_is_reported_first_without_its_value() {
     );
     assert!(!format!("{ran:?}").contains("S3cret"));
 }
+
+#[test]
+fn adopted_devices_share_one_note() {
+    let base = two_nodes(&(libvirt("st1", "web1") + &libvirt("st2", "web2")));
+    let ran = adopt(&base, &draft(&base).stdout);
+    assert_eq!(ran.stderr.matches("adopting").count(), 1, "{ran:?}");
+    assert!(
+        ran.stderr.contains("adopting `st1`, `st2`: they"),
+        "{ran:?}"
+    );
+}
+
+#[test]
+fn assumed_domains_are_listed_only_if_they_differ() {
+    for (resources, note) in [
+        (String::new(), "named after its node (`web1`, `web2`)"),
+        (libvirt("st", "web1:vm1"), "`web1:vm1`, `web2:web2`"),
+    ] {
+        let ran = cib_gen(
+            &["--base", "-", "--uri", URI, "--adopt"],
+            &two_nodes(&resources),
+        );
+        let text = ran.stderr.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(text.contains(note), "{ran:?}");
+    }
+}
