@@ -130,7 +130,7 @@ const changed = (await tab.locator("#text").inputValue()).replace(
   'name="pcmk_host_list" value="web1"',
 );
 await answer(() => tab.locator("#text").evaluate(paste, changed));
-assert.match(await tab.locator(".diff pre").textContent(), /restarts fence-web2.*web2 can no longer be fenced/s);
+assert.match(await tab.locator(".diff pre").textContent(), /restart +fence-web2.*web2 can no longer be fenced/s);
 assert.match(await copied(), /^### cib-lint diff/);
 await answer(() => compare.click());
 assert.ok((await findings.count()) > 0);

@@ -31,6 +31,7 @@ mod json;
 pub(crate) mod machines;
 pub(crate) mod markdown;
 pub(crate) mod obstacle;
+mod outcomes;
 mod outdated;
 pub(crate) mod plan;
 pub(crate) mod preconditions;
@@ -296,6 +297,20 @@ pub struct Consequence {
     /// Whether a failure shows a lost failover or colocation.
     #[serde(skip)]
     is_loss: bool,
+    #[serde(skip)]
+    listing: Listing,
+}
+
+/// The way in which the text and Markdown formats list a consequence. JSON and plans have each on its own.
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum Listing {
+    Alone,
+    /// This sentence describes the failures of several members of a group, and replaces their messages.
+    ForGroup(String),
+    /// The finding also stands for one of this rule.
+    WithRule(&'static str),
+    /// The line of another consequence covers this one.
+    Covered,
 }
 
 impl Consequence {
@@ -305,6 +320,9 @@ impl Consequence {
 
     fn redact(&mut self, secrets: &Secrets<'_>) {
         secrets.hide_in_message(&mut self.message);
+        if let Listing::ForGroup(sentence) = &mut self.listing {
+            secrets.hide_in_message(sentence);
+        }
         for name in self.nodes.iter_mut().chain(&mut self.subject) {
             secrets.hide_in_value(name);
         }

@@ -146,6 +146,7 @@ pub use crate::simulation::diff::{
     objects::placement_summaries,
     phases::{Phase, Prediction, predictions, unknown_failures},
     preconditions::{Precondition, Preconditions, outage_preconditions},
+    resilience::{Avoidance, avoidance},
     sites::{Site, has_arbitrary_id, sites},
     unmanaged::{Unmanaged, left_unmanaged},
 };

@@ -45,7 +45,7 @@ fn assert_repaired(base: &str, spec: &str) -> String {
         .filter(|line| line.starts_with("warning"));
     assert!(
         ran.stderr.contains("2 of 2 nodes can be fenced")
-            && warnings.all(|line| line.contains("now switches")),
+            && warnings.all(|line| line.contains("is now fenced as domain")),
         "{base}: {ran:?}"
     );
     assert!(

@@ -154,7 +154,7 @@ fn warns_about_stated_domain_and_survivor() {
         .replace("\"b\"", "{ node = 'b', delay = '5s' }");
     let result = reviewed(&parsed_spec(&text), &base).unwrap();
 
-    let machine = "the fencing of `a` now switches `new` through `h` (before: `a` through `h`)";
+    let machine = "`a` is now fenced as domain `new` through `h` (was domain `a`)";
     let notes = note_text(&result.generated);
     assert!(
         notes.contains(machine) && notes.contains("`b` now survives a split (before: `a`)"),

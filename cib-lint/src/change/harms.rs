@@ -89,6 +89,7 @@ fn describe(outage: &Outage, prediction: &DiffReport, remark: &str) -> String {
     let effect = prediction
         .services
         .describe_outages(outage, slice::from_ref(outage));
+    let effect = outage.phase.qualify(&effect);
     match &outage.caveat {
         Some(caveat) => format!("this change {effect}{remark} {}", caveat.clause),
         None => format!("this change {effect}{remark}"),

@@ -52,6 +52,22 @@ impl DiffReport {
         self.start == Some("cold-start")
     }
 
+    /// Returns whether a start follows from the end of a maintenance, and no status shows the resource as stopped. It
+    /// usually runs, but a cold start leaves it stopped while it is not managed.
+    pub(super) fn may_already_run(&self, action: &Action) -> bool {
+        let is_about_management = |cause: &Cause| {
+            let properties = &self.changes[cause.change].properties;
+            cause.property.is_some_and(|index| {
+                let name = properties[index].name.as_str();
+                matches!(name, "maintenance" | "maintenance-mode" | "is-managed")
+            })
+        };
+        action.action == "start"
+            && self.lacks_status()
+            && !action.causes.is_empty()
+            && action.causes.iter().all(is_about_management)
+    }
+
     /// Returns the primitives that may move if they run elsewhere than the prediction assumes.
     fn possible_moves(&self) -> &[String] {
         if self.lacks_status() {
@@ -177,6 +193,7 @@ impl DiffReport {
             ("stop", _) if self.services.stopped.contains(id) => "stops",
             _ if is_device => return None,
             ("stop", _) => "stops instances of",
+            ("start", _) if self.may_already_run(action) => "may start",
             ("move" | "migrate", _) if self.lacks_status() => MAY_MOVE,
             ("demote", _) if is_switchover(action, actions) && self.lacks_status() => {
                 MAY_MOVE_PROMOTION
@@ -223,7 +240,7 @@ impl DiffReport {
                 action.action,
             )
         };
-        actions.stable_sort_by_key(|action| service(action));
+        actions.stable_sort_by_key(|action| (service(action), action.sequence));
         let mut groups: Vec<_> = actions
             .chunk_by(|one, next| service(one) == service(next))
             .collect();
@@ -245,11 +262,7 @@ impl DiffReport {
             } else {
                 String::new()
             };
-            let reason = if first.direct {
-                rows::describe_causes(self, &first.causes)
-            } else {
-                line(&first.reason)
-            };
+            let reason = rows::describe_reason(self, first);
             let colon = if reason.is_empty() { "" } else { ": " };
             lines.push(format!("{} {names}{place}{colon}{reason}", first.action));
         }
@@ -313,7 +326,7 @@ impl DiffReport {
         } else {
             "Worse"
         };
-        labelled(label, &rows::describe_consequences(&worse, "new"), out)?;
+        labelled(label, &rows::list_consequences(&worse, "new"), out)?;
         labelled("Note", &notes, out)
     }
 }

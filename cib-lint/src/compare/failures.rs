@@ -1,14 +1,16 @@
 //! Describes the failures that have another outcome after a change.
 
+use std::collections::BTreeMap;
+
 use cib_model::Cluster;
-use cib_model::diff::{Change, ChangeKind, Diff, EventChange, Harm, ObjectKind, Scenario};
+use cib_model::diff::{Change, ChangeKind, Diff, EventChange, Harm, ObjectKind};
 use cib_model::internal::{Phase, predictions};
-use cib_model::text::prose_list;
 use foldhash::{HashMap, HashSet};
 
-use super::Consequence;
-use super::harms::{MAX_NAMES, consequence, predicates};
+use super::harms::{MAX_NAMES, consequence};
+use super::outcomes::{self, Outcome};
 use super::services::is_loss;
+use super::{Consequence, Listing};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 use crate::text::phrases::short_list;
 
@@ -35,7 +37,8 @@ pub(super) fn failures(
     };
     predictions(diff)
         .flat_map(|prediction| {
-            failures_in(prediction.phase, prediction.events.iter().filter(counts))
+            let events = prediction.events.iter().filter(counts);
+            failures_in(prediction.phase, events, clusters[1])
         })
         .collect()
 }
@@ -77,35 +80,17 @@ fn may_place_services(changes: &[Change], clusters: [&Cluster<'_>; 2]) -> bool {
 fn failures_in<'e>(
     phase: Phase,
     events: impl Iterator<Item = &'e EventChange>,
+    new: &Cluster<'_>,
 ) -> Vec<Consequence> {
-    let mut groups: Vec<(&EventChange, Vec<String>)> = Vec::new();
+    let mut outcomes: Vec<Outcome<'e>> = Vec::new();
     for event in events {
-        let mut of_scenario = groups
+        let mut of_scenario = outcomes
             .iter_mut()
             .rev()
-            .take_while(|(first, _)| first.scenario == event.scenario);
-        match of_scenario
-            .find(|(first, _)| first.harm == event.harm && first.otherwise == event.otherwise)
-        {
-            Some((_, resources)) => resources.push(event.resource.clone()),
-            None => groups.push((event, vec![event.resource.clone()])),
-        }
-    }
-
-    // Failures of single resources with the same outcome share a line too.
-    let mut lines: Vec<(Vec<&Scenario>, String, bool)> = Vec::new();
-    let mut by_outcome = HashMap::default();
-    for (event, resources) in &groups {
-        let outcome = describe_outcome(event, resources);
-        let index = match event.scenario {
-            Scenario::ResourceFails { node: None, .. } => {
-                *by_outcome.entry(outcome.clone()).or_insert(lines.len())
-            }
-            _ => lines.len(),
-        };
-        match lines.get_mut(index) {
-            Some((scenarios, ..)) => scenarios.push(&event.scenario),
-            None => lines.push((vec![&event.scenario], outcome, is_loss(event))),
+            .take_while(|outcome| outcome.event.scenario == event.scenario);
+        match of_scenario.find(|outcome| outcome.is_like(event)) {
+            Some(outcome) => outcome.add(event),
+            None => outcomes.push(Outcome::new(event)),
         }
     }
 
@@ -114,67 +99,72 @@ fn failures_in<'e>(
         Phase::AfterMaintenance => "after the maintenance: ",
         Phase::WithAllNodes => "with all nodes back: ",
     };
-    let describe = |(scenarios, outcome, is_loss): (Vec<_>, _, _)| {
-        let message = format!("{period}{}, {outcome}", describe_scenarios(&scenarios));
-        Consequence {
-            is_loss,
+    let lines = join_resource_failures(&outcomes);
+    let mut consequences = Vec::new();
+    for line in &lines {
+        let message = format!("{period}{}", outcomes::describe(line, new));
+        consequences.push(Consequence {
+            is_loss: is_loss(line[0].event),
             ..consequence("failure", message)
+        });
+    }
+
+    for (group, indexes) in member_failures(&lines, new) {
+        let outcomes: Vec<_> = indexes.iter().map(|index| lines[*index][0]).collect();
+        let Some(sentence) = outcomes::describe_members(&outcomes, group, new) else {
+            continue;
+        };
+        for index in &indexes {
+            consequences[*index].listing = Listing::Covered;
         }
-    };
-    lines.into_iter().map(describe).collect()
+        consequences[indexes[0]].listing = Listing::ForGroup(format!("{period}{sentence}"));
+    }
+    consequences
 }
 
-/// Describes one event, or the failures of several resources.
-pub(super) fn describe_scenarios(scenarios: &[&Scenario]) -> String {
-    match scenarios {
-        [Scenario::NodeFails(node)] => format!("if {node} fails"),
-        [Scenario::NodeReturns(node)] => format!("when {node} returns after a failure"),
-        [
-            Scenario::ResourceFails {
-                resource,
-                node: Some(node),
-            },
-        ] => format!("if {resource} fails on {node}"),
-        [Scenario::HypervisorFails(host)] => format!("if the hypervisor {host} fails"),
-        [Scenario::ResourceKeepsFailing(id)] => format!("if {id} keeps failing"),
-        [Scenario::StartFailsOnce(id)] => format!("if one start of {id} fails"),
-        [Scenario::ColdStart] => "after a cold start".to_owned(),
-        _ => {
-            let resources: Vec<_> = scenarios
-                .iter()
-                .filter_map(|scenario| match scenario {
-                    Scenario::ResourceFails { resource, .. } => Some(resource.clone()),
-                    _ => None,
-                })
-                .collect();
-            if resources.len() > MAX_NAMES {
-                return format!("if one of {} fails", short_list(&resources, MAX_NAMES));
-            }
-            format!("if {} fails", prose_list(&resources, "or"))
+/// Returns the outcomes of each line. Failures of single resources with the same outcome share one.
+fn join_resource_failures<'o, 'e>(outcomes: &'o [Outcome<'e>]) -> Vec<Vec<&'o Outcome<'e>>> {
+    let mut lines: Vec<Vec<_>> = Vec::new();
+    let mut by_outcome = BTreeMap::new();
+    for outcome in outcomes {
+        let EventChange {
+            harm, otherwise, ..
+        } = outcome.event;
+        let nodes = match harm {
+            _ if outcome.is_about_nodes() => None,
+            Harm::Separated(_) if !otherwise.is_empty() => None,
+            _ => Some(short_list(otherwise, MAX_NAMES)),
+        };
+        let index = match outcome.failed_resource() {
+            Some(_) => *by_outcome
+                .entry((harm, short_list(&outcome.resources, MAX_NAMES), nodes))
+                .or_insert(lines.len()),
+            None => lines.len(),
+        };
+        match lines.get_mut(index) {
+            Some(line) => line.push(outcome),
+            None => lines.push(vec![outcome]),
         }
     }
+    lines
 }
 
-fn describe_outcome(event: &EventChange, resources: &[String]) -> String {
-    let is = if resources.len() == 1 { "is" } else { "are" };
-    let (bad, good) = predicates(
-        &event.harm,
-        resources,
-        &short_list(&event.otherwise, MAX_NAMES),
-    );
-    let good =
-        if event.otherwise.is_empty() && !matches!(event.harm, Harm::Fenced | Harm::NotFenced) {
-            format!("{is} stopped")
-        } else {
-            good
-        };
-    let (now, before) = if event.is_worse {
-        (bad, good)
-    } else {
-        (good, bad)
-    };
-    format!(
-        "{} {now} (before: {before})",
-        short_list(resources, MAX_NAMES)
-    )
+/// Returns each group with the indexes of the lines in which one of its members fails and leaves resources down, if
+/// there are several.
+fn member_failures<'c>(
+    lines: &[Vec<&Outcome<'_>>],
+    new: &Cluster<'c>,
+) -> Vec<(&'c str, Vec<usize>)> {
+    let mut by_group: HashMap<_, Vec<_>> = HashMap::default();
+    for (index, line) in lines.iter().enumerate() {
+        if let [outcome] = line[..]
+            && outcome.event.harm == Harm::RunsNowhere
+            && let Some(member) = outcome.failed_resource()
+            && let Some(group) = outcomes::group_of(member, new)
+        {
+            by_group.entry(group.id()).or_default().push(index);
+        }
+    }
+    by_group.retain(|_, indexes| indexes.len() > 1);
+    by_group.into_iter().collect()
 }

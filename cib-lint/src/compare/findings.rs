@@ -60,11 +60,18 @@ impl Unmatched<'_> {
         }
     }
 
+    /// Returns whether the other side has the finding for some of its objects.
+    pub(super) fn is_partly_known(&self) -> bool {
+        let objects = self.objects();
+        let all = self.record.map_or(0, |record| record.affected.len());
+        !objects.is_empty() && objects.len() < all
+    }
+
     /// Describes the finding, with the objects that the other side lacks if it has the rest.
     pub(super) fn describe(&self) -> Consequence {
         let mut described = describe_finding(self.finding);
         if let (Some(record), objects @ [first, ..]) = (self.record, self.objects())
-            && objects.len() < record.affected.len()
+            && self.is_partly_known()
         {
             let own = record.location_of(first);
             let message = own.map_or(&described.message, |location| &location.text);

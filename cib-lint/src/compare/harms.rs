@@ -9,8 +9,8 @@ use cib_model::internal::{
     predictions,
 };
 
-use super::Consequence;
 use super::fencing::is_unfenceable;
+use super::{Consequence, Listing};
 use crate::fencing::FencingReport;
 use crate::linter::project::Project;
 use crate::text::phrases::{name, short_list};
@@ -69,7 +69,7 @@ pub(super) fn outages(diff: &Diff, is_requested: bool) -> Vec<String> {
             }
         }
         for (harm, names) in by_harm {
-            let (predicate, _) = predicates(harm, &names, "");
+            let predicate = predicate(harm, &names);
             lines.push(
                 prediction
                     .phase
@@ -131,7 +131,7 @@ fn outages_between_steps(effects: &Effects, script: &Project<'_>) -> Vec<String>
             [Some(line), _] => format!("during line {line}"),
             _ => "between two steps".to_owned(),
         };
-        let (predicate, _) = predicates(harm, &names, "");
+        let predicate = predicate(harm, &names);
         messages.push(format!(
             "{period}, {} {predicate}",
             short_list(&names, MAX_NAMES)
@@ -222,32 +222,17 @@ fn removed_drbd_constraints(diff: &Diff) -> Vec<String> {
     messages
 }
 
-/// Returns what to say of resources that have a harm, and of those that run on `nodes` instead.
-pub(super) fn predicates(harm: &Harm, resources: &[String], nodes: &str) -> (String, String) {
+/// Returns what to say of resources that have an outage.
+fn predicate(harm: &Harm, resources: &[String]) -> String {
     let (s, is) = if resources.len() == 1 {
         ("s", "is")
     } else {
         ("", "are")
     };
     match harm {
-        Harm::NotPromoted => (
-            format!("{is} promoted nowhere"),
-            format!("{is} promoted on {nodes}"),
-        ),
-        Harm::Separated(other) => (
-            format!("run{s} apart from {other}"),
-            format!("run{s} with {other}"),
-        ),
-        Harm::MovesBack => (format!("move{s} back"), format!("stay{s} on {nodes}")),
-        Harm::Interrupted => (format!("{is} interrupted"), format!("run{s} on {nodes}")),
-        Harm::NeverMoves => (
-            format!("restart{s} in place forever"),
-            format!("run{s} on {nodes}"),
-        ),
-        Harm::NeedsCleanup => (format!("need{s} a cleanup"), format!("run{s} on {nodes}")),
-        Harm::NotFenced => ("cannot be fenced".to_owned(), "can be fenced".to_owned()),
-        Harm::Fenced => (format!("{is} fenced"), format!("{is} not fenced")),
-        _ => (format!("run{s} nowhere"), format!("run{s} on {nodes}")),
+        Harm::NotPromoted => format!("{is} promoted nowhere"),
+        Harm::Separated(other) => format!("run{s} apart from {other}"),
+        _ => format!("run{s} nowhere"),
     }
 }
 
@@ -260,6 +245,7 @@ pub(super) fn consequence(kind: &'static str, message: String) -> Consequence {
         raised_severity: None,
         subject: None,
         is_loss: false,
+        listing: Listing::Alone,
         nodes: Vec::new(),
         rules: Vec::new(),
     }

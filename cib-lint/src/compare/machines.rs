@@ -1,7 +1,5 @@
 //! Finds the nodes whose fencing switches another machine after a change.
 
-use std::fmt;
-
 use foldhash::HashMap;
 
 use crate::fencing::{FencedNode, FencingReport};
@@ -22,10 +20,7 @@ pub(crate) fn changed_machines(old: &FencingReport, new: &FencingReport) -> Vec<
         if let Some(lost) = first_missing(&before, &after)
             && let Some(gained) = first_missing(&after, &before)
         {
-            messages.push(format!(
-                "the fencing of `{}` now switches {gained} (before: {lost})",
-                name(&node.name)
-            ));
+            messages.push(describe(&node.name, lost, gained));
         }
     }
     messages
@@ -37,6 +32,8 @@ struct Machine<'r> {
     host: Option<&'r str>,
     /// The name of the machine on that host.
     plug: &'r str,
+    /// The term for that name: `domain` or `plug`.
+    term: &'static str,
 }
 
 impl Machine<'_> {
@@ -46,14 +43,25 @@ impl Machine<'_> {
     }
 }
 
-impl fmt::Display for Machine<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "`{}`", name(self.plug))?;
-        match self.host {
-            Some(host) => write!(f, " through `{}`", name(host)),
-            None => Ok(()),
-        }
-    }
+/// Returns a sentence such as "`web1` is now fenced through `10.9.0.77` (was `10.9.0.1`)".
+fn describe(node: &str, old: &Machine<'_>, new: &Machine<'_>) -> String {
+    let plug = |machine: &Machine<'_>| format!("{} `{}`", machine.term, name(machine.plug));
+    let through = |machine: &Machine<'_>| {
+        let host = machine.host.map(name);
+        host.map_or_else(String::new, |host| format!(" through `{host}`"))
+    };
+
+    let before = match old.host {
+        Some(host) if old.plug == new.plug => format!("`{}`", name(host)),
+        _ if old.host == new.host => plug(old),
+        _ => plug(old) + &through(old),
+    };
+    let now = if old.plug == node && new.plug == node {
+        through(new)
+    } else {
+        format!(" as {}{}", plug(new), through(new))
+    };
+    format!("`{}` is now fenced{now} (was {before})", name(node))
 }
 
 fn machines(node: &FencedNode) -> Vec<Machine<'_>> {
@@ -69,7 +77,11 @@ fn machines(node: &FencedNode) -> Vec<Machine<'_>> {
             endpoint.host.as_deref()
         };
         let plug = device.plug.as_deref().unwrap_or(&node.name);
-        machines.push(Machine { host, plug });
+        let term = match endpoint.kind {
+            "hypervisor" | "multicast" => "domain",
+            _ => "plug",
+        };
+        machines.push(Machine { host, plug, term });
     }
     machines
 }

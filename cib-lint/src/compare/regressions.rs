@@ -9,17 +9,17 @@ use cib_model::host::HostFileKind;
 use cib_model::input::FileKind;
 use cib_model::internal::{Quorum, changed_cluster, with_votes};
 use cib_model::{Cluster, SourceFile};
-use cib_rules::internal::traits;
+use cib_rules::internal::{ids, traits};
 use cib_rules::{Area, Category, Severity};
 use foldhash::{HashMap, HashSet};
 
-use super::Consequence;
 use super::build::NewSide;
 use super::failures::failures;
 use super::fencing::{lost_fallbacks, repaired_nodes, worse_nodes};
 use super::findings::{Unmatched, only_in};
 use super::harms::{self, consequence};
 use super::quorum::QuorumChange;
+use super::{Consequence, Listing};
 use crate::fencing::{FencingReport, ListDetail};
 use crate::linter::Linter;
 use crate::linter::core_checks::changes::VerdictChanges;
@@ -255,7 +255,7 @@ pub(super) fn find(
         only.retain(is_comparable);
         only
     });
-    let state_warnings = take_state_warnings(&mut appeared);
+    let states = take_state_warnings(&mut appeared);
     let declining = nodes.worse();
     let unknown = nodes.unknown(new_state.fencing.is_some());
     let lacks_file = new.has_own_files && new.related_files().len() < old.related_files().len();
@@ -285,7 +285,8 @@ pub(super) fn find(
     }
     let clusters = [old.project.cluster, new.project.cluster];
     worse.extend(failures(diff, clusters, true, &old_state.verdicts));
-    worse.extend(appeared.iter().map(Unmatched::describe));
+    let (findings, state_warnings) = describe_new_findings(&appeared, &states);
+    worse.extend(findings);
 
     let mut better = Vec::from_iter(repaired_nodes(&nodes));
     better.extend(failures(diff, clusters, false, &new_state.verdicts));
@@ -304,14 +305,42 @@ pub(super) fn find(
 
 /// Removes the findings about a state, such as a standby: the prediction judges what that does. Returns those for which
 /// the lint fails, except in the status section, which a change does not replace.
-fn take_state_warnings(findings: &mut Vec<Unmatched<'_>>) -> Vec<Consequence> {
+fn take_state_warnings<'r>(findings: &mut Vec<Unmatched<'r>>) -> Vec<Unmatched<'r>> {
     findings
         .extract_if(.., |new| new.finding.rule.category == Category::State)
         .filter(|new| {
             new.finding.severity > Severity::Info && new.finding.rule.area != Area::Status
         })
-        .map(|new| new.describe())
         .collect()
+}
+
+/// Describes the new findings, and the warnings about a state. A leftover ban that restricts a service to one node has one of
+/// each, and both say that it cannot fail over.
+fn describe_new_findings(
+    findings: &[Unmatched<'_>],
+    states: &[Unmatched<'_>],
+) -> (Vec<Consequence>, Vec<Consequence>) {
+    let mut warnings: Vec<_> = states.iter().map(Unmatched::describe).collect();
+    let mut consequences = Vec::new();
+    for new in findings {
+        let mut consequence = new.describe();
+        let is_its_ban = |state: &Unmatched<'_>| {
+            state.finding.rule.id == ids::LOCATION_LEFT_BY_MOVE
+                && state.finding.primary.span == new.finding.primary.span
+        };
+        // A warning fails the comparison, so it needs its own line.
+        if new.finding.rule.id == ids::SERVICE_WITHOUT_FAILOVER
+            && new.finding.severity == Severity::Info
+            && !new.is_partly_known()
+            && let Some(ban) = states.iter().position(is_its_ban)
+            && warnings[ban].listing == Listing::Alone
+        {
+            warnings[ban].listing = Listing::WithRule(new.finding.rule.id);
+            consequence.listing = Listing::Covered;
+        }
+        consequences.push(consequence);
+    }
+    (consequences, warnings)
 }
 
 /// Joins the help of the findings that can explain why the survivors of a failure lack quorum.

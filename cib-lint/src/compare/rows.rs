@@ -1,10 +1,12 @@
 //! The lines of a diff report that the terminal and Markdown formats share.
 
-use cib_model::internal::StableSort as _;
+use cib_model::internal::{StableSort as _, is_drbd_constraint};
+use cib_model::text::comma_list;
 use foldhash::HashMap;
 
 use super::{
-    Action, Cause, Change, ChangeKind, Consequence, DiffReport, NodeAction, Property, script,
+    Action, Cause, Change, ChangeKind, Consequence, DiffReport, Listing, NodeAction, Property,
+    script,
 };
 use crate::text::phrases::{count, differing_lines, line, name, short_comma_list};
 use crate::text::terminal::Style;
@@ -20,7 +22,7 @@ pub(super) struct ChangeLine {
     pub(super) effect: String,
 }
 
-/// An action, or several that differ only in the instance or the node.
+/// An action, or several that differ only in the instance, the node or the member of a group.
 pub(super) struct ActionRow {
     pub(super) verb: &'static str,
     pub(super) is_disruptive: bool,
@@ -42,7 +44,9 @@ impl ChangeKind {
 
 pub(super) fn change_lines(report: &DiffReport) -> Vec<ChangeLine> {
     let mut actions: HashMap<_, Vec<&Action>> = HashMap::default();
-    for action in report.actions.iter().filter(|it| it.direct) {
+    let mut direct: Vec<_> = report.actions.iter().filter(|it| it.direct).collect();
+    direct.stable_sort_by_key(|action| action.sequence);
+    for action in direct {
         for cause in &action.causes {
             actions
                 .entry((cause.change, cause.property))
@@ -90,6 +94,13 @@ pub(super) fn change_lines(report: &DiffReport) -> Vec<ChangeLine> {
                 text: describe_property(property, is_whole),
                 effect: effect(index, Some(number)),
             }));
+        }
+    }
+
+    // With a single changed setting, the list of actions says the same.
+    if report.changes.len() == 1 && lines.len() <= 2 {
+        for line in &mut lines {
+            line.effect.clear();
         }
     }
     lines
@@ -186,7 +197,10 @@ pub(super) fn deferred_section(report: &DiffReport) -> Option<ActionSection> {
         groups: action_groups(report, &later.actions, &later.fencing),
         if_empty: match &later.reason {
             Some(reason) => format!("not known, because {}", line(reason)),
-            None => "this change adds no action".to_owned(),
+            None if report.actions.is_empty() && report.worse.is_empty() => {
+                "this change affects no services".to_owned()
+            }
+            None => "this change causes no further actions".to_owned(),
         },
     })
 }
@@ -245,7 +259,45 @@ fn action_rows(report: &DiffReport, actions: &[Action]) -> Vec<ActionRow> {
             == (&other.resource, other.action, &other.reason, &other.causes)
             && !matches!(one.action, "move" | "migrate")
     };
-    let rows = actions.chunk_by(is_same).map(|actions| {
+    let of_resources: Vec<_> = actions
+        .chunk_by(is_same)
+        .map(ResourceActions::new)
+        .collect();
+
+    let service =
+        |own: &ResourceActions<'_>| report.services.service_of(&own.first.resource).to_owned();
+    let shares_row = |one: &ResourceActions<'_>, next: &ResourceActions<'_>| {
+        service(one) == service(next)
+            && (one.first.action, one.first.direct) == (next.first.action, next.first.direct)
+            && (&one.place, &one.first.reason, &one.first.causes)
+                == (&next.place, &next.first.reason, &next.first.causes)
+            && one.name != next.name
+    };
+    let rows = of_resources.chunk_by(shares_row).map(|members| {
+        let ResourceActions { first, place, .. } = &members[0];
+        let names = comma_list(members.iter().map(|member| &member.name));
+        ActionRow {
+            verb: first.action,
+            is_disruptive: first.disruptive,
+            is_side_effect: !first.direct,
+            subject: format!("{names} {place}"),
+            reason: describe_reason(report, first),
+        }
+    });
+    rows.collect()
+}
+
+/// The actions on one resource that differ only in the instance or the node.
+struct ResourceActions<'r> {
+    first: &'r Action,
+    /// The resource, with the number of a single instance.
+    name: String,
+    /// A phrase such as `from pg1 to pg2`.
+    place: String,
+}
+
+impl<'r> ResourceActions<'r> {
+    fn new(actions: &[&'r Action]) -> Self {
         let first = actions[0];
         let mut nodes: Vec<_> = actions
             .iter()
@@ -262,19 +314,24 @@ fn action_rows(report: &DiffReport, actions: &[Action]) -> Vec<ActionRow> {
             .filter(|_| actions.len() == 1)
             .map(|it| format!(":{it}"))
             .unwrap_or_default();
-        ActionRow {
-            verb: first.action,
-            is_disruptive: first.disruptive,
-            is_side_effect: !first.direct,
-            subject: format!("{}{instance} {place}", name(&first.resource)),
-            reason: if first.direct {
-                describe_causes(report, &first.causes)
-            } else {
-                line(&first.reason)
-            },
+        Self {
+            first,
+            name: format!("{}{instance}", name(&first.resource)),
+            place,
         }
-    });
-    rows.collect()
+    }
+}
+
+/// Names the changed lines that cause a direct action, or the link through which another one spreads.
+pub(super) fn describe_reason(report: &DiffReport, action: &Action) -> String {
+    if !action.direct {
+        return line(&action.reason);
+    }
+    let causes = describe_causes(report, &action.causes);
+    if report.may_already_run(action) {
+        return format!("{causes}, unless already running");
+    }
+    causes
 }
 
 /// Names the changed lines, as in `options of fs-data (line 31)`.
@@ -365,14 +422,21 @@ fn no_actions(report: &DiffReport) -> String {
 pub(super) fn lists(
     report: &DiffReport,
 ) -> impl Iterator<Item = (&'static str, Style, Vec<String>)> {
-    let worse = describe_consequences(&report.worse, "new");
-    let better = describe_consequences(&report.better, "solved");
+    let worse = list_consequences(&report.worse, "new");
+    let better = list_consequences(&report.better, "solved");
+    let mut subjects = report.state_warnings.iter().flat_map(|it| &it.subject);
+    // DRBD removes its own constraint. Doing so by hand can promote outdated data.
+    let states = if subjects.any(|id| is_drbd_constraint(id)) {
+        "Temporary states (they fail the lint, but not this diff)"
+    } else {
+        "Undo these later (they fail the lint, but not this diff)"
+    };
     let lists = [
         ("Worse than before", Style::Bad, worse),
         (
-            "Temporary states, which fail the lint but not this comparison",
+            states,
             Style::Doubtful,
-            describe_consequences(&report.state_warnings, "new"),
+            list_consequences(&report.state_warnings, "new"),
         ),
         ("Better than before", Style::Good, better),
         (
@@ -415,25 +479,41 @@ fn describe_state(change: &Change) -> String {
     format!("{}: {details}", title(change))
 }
 
+/// Returns one line for each consequence, except the outages. `state` is "new" or "solved".
 pub(super) fn describe_consequences(consequences: &[Consequence], state: &str) -> Vec<String> {
-    let describe = |consequence: &Consequence| {
-        let message = line(&consequence.message);
-        match consequence
-            .rule
-            .zip(consequence.raised_severity.or(consequence.severity))
-        {
-            Some((rule, severity)) => format!("{state} {severity}: {message} [{rule}]"),
-            None => message,
-        }
-    };
     consequences
         .iter()
         .filter(|it| it.kind != "outage")
-        .map(describe)
+        .map(|it| describe_consequence(it, state, ""))
         .collect()
 }
 
-/// Returns the closing line, such as `2 changes: 2 restarts, 1 move. 1 failure is worse. No new findings.`
+/// Like [`describe_consequences`], but says each fact once.
+pub(super) fn list_consequences(consequences: &[Consequence], state: &str) -> Vec<String> {
+    let mut lines = Vec::new();
+    for consequence in consequences.iter().filter(|it| it.kind != "outage") {
+        lines.push(match &consequence.listing {
+            Listing::Alone => describe_consequence(consequence, state, ""),
+            Listing::WithRule(rule) => {
+                describe_consequence(consequence, state, &format!(", {rule}"))
+            }
+            Listing::ForGroup(sentence) => line(sentence),
+            Listing::Covered => continue,
+        });
+    }
+    lines
+}
+
+fn describe_consequence(consequence: &Consequence, state: &str, other_rules: &str) -> String {
+    let message = line(&consequence.message);
+    let severity = consequence.raised_severity.or(consequence.severity);
+    match consequence.rule.zip(severity) {
+        Some((rule, severity)) => format!("{state} {severity}: {message} [{rule}{other_rules}]"),
+        None => message,
+    }
+}
+
+/// Returns the closing line, such as `2 changes: 2 restarts, 1 move. 1 failure scenario gets worse. No new findings.`
 pub(super) fn summary(report: &DiffReport) -> String {
     let result = describe_result(report);
     if report.unfollowed.is_empty() {
@@ -508,7 +588,11 @@ fn describe_result(report: &DiffReport) -> String {
     if !report.warnings.is_empty() {
         sentences.insert(0, "Damaged text".to_owned());
     }
-    let worse = |kind: &str| report.worse.iter().filter(|it| it.kind == kind).count();
+    let listed = report
+        .worse
+        .iter()
+        .filter(|it| it.listing != Listing::Covered);
+    let worse = |kind: &str| listed.clone().filter(|it| it.kind == kind).count();
     for (kind, sentence) in [
         ("outage", "Services go down as a side effect"),
         ("interruption", "Services are down between steps"),
@@ -526,8 +610,8 @@ fn describe_result(report: &DiffReport) -> String {
     }
     match worse("failure") {
         0 => {}
-        1 => sentences.push("1 failure is worse".to_owned()),
-        failures => sentences.push(format!("{failures} failures are worse")),
+        1 => sentences.push("1 failure scenario gets worse".to_owned()),
+        failures => sentences.push(format!("{failures} failure scenarios get worse")),
     }
     let states = report.state_warnings.len();
     match worse("finding") {

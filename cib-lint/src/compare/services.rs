@@ -12,7 +12,7 @@ use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::{Scalar as _, Score};
 use cib_model::{Cluster, Span};
 
-use super::failures::describe_scenarios;
+use super::outcomes::{describe_scenario, trigger};
 use super::preconditions::Caveat;
 use crate::linter::project::Project;
 use crate::report::objects::quoted_names;
@@ -70,6 +70,8 @@ pub(crate) struct Loss {
     /// The first event that shows it, such as "if n2 fails". `None` if it needs none.
     pub(crate) event: Option<String>,
     is_at_cold_start: bool,
+    /// A predicate such as "stays down if it fails", if the event is the failure of the only service concerned.
+    after_own_failure: Option<String>,
 }
 
 impl Services {
@@ -134,13 +136,20 @@ impl Services {
                 .push(redact(id, new));
         }
         for ((scenario, harm), primitives) in by_event {
+            let after_own_failure = match (&primitives[..], scenario) {
+                ([id], Some(scenario)) if services.service_of(id) == id => {
+                    describe_own_failure(id, scenario, harm, new.cluster)
+                }
+                _ => None,
+            };
             services.losses.push(Loss {
                 primitives,
+                after_own_failure,
                 harm: match harm {
                     Harm::Separated(other) => Harm::Separated(redact(other, new)),
                     harm => harm.clone(),
                 },
-                event: scenario.map(|scenario| redact(&describe_scenarios(&[scenario]), new)),
+                event: scenario.map(|scenario| redact(&describe_scenario(scenario), new)),
                 is_at_cold_start: scenario == Some(&Scenario::ColdStart),
             });
         }
@@ -302,17 +311,17 @@ impl Services {
         certain.or(self.outages.first())
     }
 
-    /// Returns a clause such as "takes down `share` (5 resources)", for the `outages` that are like `first`.
+    /// Returns a clause such as "takes down `share` (5 resources)", for the `outages` that are like `first`. It lacks the phase.
     pub(crate) fn describe_outages(&self, first: &Outage, outages: &[Outage]) -> String {
         let alike = outages.iter().filter(|outage| {
             (&outage.harm, outage.phase, &outage.caveat)
                 == (&first.harm, first.phase, &first.caveat)
         });
         let names = self.list(alike.flat_map(|outage| &outage.primitives));
-        first.phase.qualify(&match first.harm {
+        match first.harm {
             Harm::NotPromoted => format!("leaves {names} unpromoted"),
             _ => format!("takes down {names}"),
-        })
+        }
     }
 
     /// Returns a clause such as "removes a failover of `db`".
@@ -348,11 +357,32 @@ impl Services {
             .map(|id| self.service_of(id).to_owned())
             .collect();
         let names = quoted_names(&Vec::from_iter(services));
+        if let (Some(predicate), 1) = (&first.after_own_failure, alike.len()) {
+            return Some(format!("{names} {predicate}"));
+        }
         Some(match &first.event {
             _ if first.is_at_cold_start => format!("{names} would not work after a cold start"),
             Some(event) if alike.len() == 1 => format!("{names} cannot fail over {event}"),
             _ => format!("{names} cannot fail over"),
         })
+    }
+}
+
+/// Describes a harm that follows from the failure of the resource itself.
+fn describe_own_failure(
+    id: &str,
+    scenario: &Scenario,
+    harm: &Harm,
+    new: &Cluster<'_>,
+) -> Option<String> {
+    match (scenario, harm) {
+        (Scenario::ResourceFails { resource, .. }, Harm::RunsNowhere) if resource == id => {
+            Some(format!("stays down if it {}", trigger(id, new)))
+        }
+        (Scenario::ResourceKeepsFailing(resource), _) if resource == id => {
+            Some("cannot fail over if it keeps failing".to_owned())
+        }
+        _ => None,
     }
 }
 

@@ -115,7 +115,16 @@ fn add_action(page: &mut Page, row: &ActionRow, subject_width: usize) {
     let column = VERB_WIDTH + subject_width + 6;
     let mut reason = wrap_words(&row.reason, page.width.saturating_sub(column));
     if visible_width(&row.subject) > subject_width {
-        reason.insert(0, String::new());
+        page.item(
+            &format!("  {verb}  "),
+            VERB_WIDTH + 4,
+            &row.subject,
+            Style::Normal,
+        );
+        if !row.reason.is_empty() {
+            page.lines(&" ".repeat(column), column, &reason, Style::Normal);
+        }
+        return;
     }
     let first = format!("  {verb}  {:subject_width$}  {}", row.subject, reason[0]);
     first.trim_end().clone_into(&mut reason[0]);

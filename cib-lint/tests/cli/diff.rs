@@ -5,6 +5,7 @@ mod operations;
 mod plans;
 mod scripts;
 mod steps;
+mod wording;
 
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
@@ -130,7 +131,7 @@ fn ban_moves_resources_and_removes_failover() {
     );
     assert!(
         fields(&report["worse"], &["message"])
-            .contains(&"if pg2 fails, vip runs nowhere (before: runs on pg1)".to_owned())
+            .contains(&"if pg2 fails, vip stays down instead of failing over to pg1".to_owned())
     );
     assert_eq!(run(OLD, &new, &["--fail-on", "regression"]).code, 1);
     assert_eq!(run(OLD, &new, &["--fail-on", "never"]).code, 0);
@@ -327,7 +328,7 @@ fn reads_git_revision() {
         sandbox
             .run(&["diff", "HEAD:cib.crm", "cib.crm"])
             .stdout
-            .contains("restarts fs")
+            .contains("restart  fs")
     );
     let quorum = |two_node| {
         format!(
@@ -377,7 +378,7 @@ fn live_compares_with_cibadmin() {
         .env("PATH", sandbox.path(""))
         .output()
         .unwrap();
-    assert!(RunResult::from(output).stdout.contains("restarts fs"));
+    assert!(RunResult::from(output).stdout.contains("restart  fs"));
     assert_eq!(sandbox.run(&["diff", "new.crm"]).code, 2);
 }
 

@@ -72,7 +72,10 @@ fn has_only_failback(ran: &RunOutput) -> bool {
         .filter(|worse| worse["severity"] != "info")
         .peekable();
     worse.peek().is_some()
-        && worse.all(|worse| text(&worse["message"]).contains(" back (before: stay"))
+        && worse.all(|worse| {
+            let message = text(&worse["message"]);
+            message.contains(" moves back") || message.contains(" move back")
+        })
 }
 
 /// Returns the number of changes that make a node worse, and the wrong answers.

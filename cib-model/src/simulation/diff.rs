@@ -47,7 +47,7 @@ pub(crate) mod objects;
 mod outages;
 pub(crate) mod phases;
 pub(crate) mod preconditions;
-mod resilience;
+pub(crate) mod resilience;
 mod retired;
 mod script;
 pub(crate) mod sections;

@@ -1,5 +1,6 @@
 //! The first line of the summary of a change. It alone must tell a harmless change from a serious one.
 
+use cib_model::internal::Phase;
 use cib_model::text::quote_value;
 use cib_rules::internal::ids;
 use cib_rules::{Category, CoreCheck, Severity};
@@ -7,6 +8,7 @@ use cib_rules::{Category, CoreCheck, Severity};
 use super::Section;
 use crate::compare::DiffReport;
 use crate::compare::brief::Detail;
+use crate::compare::preconditions::Caveat;
 use crate::linter::review::Review;
 use crate::render::common::problems::Problem;
 use crate::report::core_outcome::Status;
@@ -275,9 +277,15 @@ impl Section<'_> {
             && let Some(outage) = services.main_outage()
         {
             let effect = services.describe_outages(outage, &services.outages);
-            return Some(match &outage.caveat {
-                Some(caveat) => format!("{effect} in {cluster} {}", caveat.clause),
-                None => format!("{effect} in {cluster}"),
+            let effect = format!("{effect} in {cluster}");
+            let Some(Caveat { clause, .. }) = &outage.caveat else {
+                return Some(outage.phase.qualify(&effect));
+            };
+            // Side by side, the time and the condition would read as one clause.
+            return Some(match outage.phase {
+                Phase::Now => format!("{effect} {clause}"),
+                Phase::AfterMaintenance => format!("after the maintenance, {effect} {clause}"),
+                Phase::WithAllNodes => format!("with all nodes back, {effect} {clause}"),
             });
         }
         Some(format!("{} in {cluster}", self.core_harm()?))

@@ -191,6 +191,35 @@ fn outage_names_the_new_state_once_the_old_has_ended() {
 }
 
 #[test]
+fn later_outage_starts_with_its_time() {
+    let frozen = |constraints| {
+        let option =
+            r#"<nvpair id="frozen" name="maintenance-mode" value="true"/><nvpair id="name""#;
+        export(constraints, RUNS, (OFFLINE, "")).replace(r#"<nvpair id="name""#, option)
+    };
+    assert_eq!(
+        headline(&exports(&frozen(""), &frozen(NOT_ON_A))),
+        "failed: after the maintenance, takes down `db` in `demo` while `b` is offline (as in the old export)"
+    );
+    assert_eq!(
+        headline(&exports(
+            &frozen(""),
+            &frozen(&format!("{NOT_ON_A}{NOT_ON_B}"))
+        )),
+        "failed: takes down `db` in `demo` when the maintenance ends"
+    );
+}
+
+#[test]
+fn headline_names_a_failing_service_once() {
+    let old = export("", RUNS, (ONLINE, ""));
+    let stops = r#"type="db"><operations><op id="m" name="monitor" interval="10s" on-fail="stop"/></operations></primitive>"#;
+    let new = old.replace(r#"type="db"/>"#, stops);
+    let text = headline(&exports(&old, &new));
+    assert!(text.contains("`db` stays down if it fails"), "{text}");
+}
+
+#[test]
 #[ignore = "slow: many combinations"]
 fn outage_names_the_old_state() {
     for (constraint, b, state) in [

@@ -236,7 +236,7 @@ fn gates_name_the_node_that_loses_its_level() {
     }
     let diff = sandbox.run(&["diff", "old.xml", "cib.xml"]).stdout;
     assert!(
-        diff.contains("if the hypervisor kvm2 fails, b cannot be fenced"),
+        diff.contains("if the hypervisor kvm2 fails, b can no longer be fenced"),
         "{diff}"
     );
     assert_eq!(
@@ -260,7 +260,7 @@ fn diff_compares_repeated_failures() {
     );
     let diff = sandbox.run(&["diff", "limited.xml", "cib.xml"]).stdout;
     assert!(
-        diff.contains("if vip keeps failing, vip restarts in place forever"),
+        diff.contains("if vip keeps failing, it restarts in place forever"),
         "{diff}"
     );
     assert_eq!(sandbox.run(&["diff", "cib.xml", "limited.xml"]).code, 0);

@@ -203,7 +203,7 @@ fn losing_the_spare_remote_node_is_a_regression() {
         &cib,
         "pcs constraint location vip avoids r2\n",
         1,
-        "if r1 fails, vip runs nowhere",
+        "if r1 fails, vip stays down",
     );
 }
 

@@ -38,7 +38,7 @@ fn commands_that_cancel_out_still_act() {
     assert_eq!(result.code, 1);
     for part in [
         "Line 1:\n",
-        "move     fs from pg1 to pg2",
+        "move     fs, postgres from pg1 to pg2",
         "No lasting change to the configuration: ",
     ] {
         assert!(result.stdout.contains(part), "{part}\n{}", result.stdout);
@@ -201,7 +201,7 @@ fn reason_names_a_resource_that_acts() {
     let report = report(&old, "crm resource stop fs\n");
     let reasons = fields(&report["actions"], &["resource", "reason"]);
     assert!(
-        reasons.contains(&"web is in the group db with app".to_owned()),
+        reasons.contains(&"web needs app (group db)".to_owned()),
         "{reasons:?}"
     );
 }

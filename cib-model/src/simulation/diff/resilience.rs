@@ -73,6 +73,40 @@ pub struct EventChange {
     pub harm: Harm,
     /// The nodes on which the resource runs, or is promoted, with the other configuration.
     pub otherwise: Vec<String>,
+    avoidance: Avoidance,
+}
+
+/// The way in which a resource avoids a harm with the other configuration.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Avoidance {
+    /// It fails over to the node in [`EventChange::otherwise`].
+    FailsOverThere,
+    /// It fails over, but to the very node on which it starts out with the harmful configuration.
+    FailsOver,
+    /// Any other way, such as staying on its node, or having several instances.
+    Other,
+}
+
+/// Returns the way in which the resource avoids the harm with the other configuration.
+pub fn avoidance(change: &EventChange) -> Avoidance {
+    change.avoidance
+}
+
+impl Avoidance {
+    /// `harmed` and `spared` are the locations before the event. `after` is where the latter leads.
+    fn new(scenario: &Scenario, id: &str, [harmed, spared, after]: [&Locations<'_>; 3]) -> Self {
+        let nodes = [harmed, spared, after].map(|all| all.get(id).map(Vec::as_slice));
+        let [Some([(harmed, _)]), Some([(spared, _)]), Some([(after, _)])] = nodes else {
+            return Self::Other;
+        };
+        match scenario {
+            Scenario::ColdStart | Scenario::NodeReturns(_) => Self::Other,
+            Scenario::NodeFails(node) if node == harmed => Self::FailsOverThere,
+            _ if after == spared => Self::Other,
+            _ if after == harmed => Self::FailsOver,
+            _ => Self::FailsOverThere,
+        }
+    }
 }
 
 /// The nodes of each running primitive, by its id in the new configuration, and whether it is promoted there.
@@ -172,9 +206,9 @@ pub(super) fn compare<'v>(
         // The outcome can depend on the promotion scores that agents set. Report only what is true for all of them.
         let old_harms = before.possible_harms(&old_event, &expected);
         let new_harms = after.possible_harms(new_event, &expected);
-        for (is_worse, harms, other_harms, other) in [
-            (true, &new_harms, &old_harms, &old_result.0),
-            (false, &old_harms, &new_harms, &new_result.0),
+        for (is_worse, harms, other_harms, locations @ [.., other]) in [
+            (true, &new_harms, &old_harms, [&is, &was, &old_result.0]),
+            (false, &old_harms, &new_harms, [&was, &is, &new_result.0]),
         ] {
             let is_certain = |harm: &&(&str, Harm)| {
                 harms.iter().all(|it| it.contains(*harm))
@@ -193,6 +227,7 @@ pub(super) fn compare<'v>(
                     resource: (*resource).to_owned(),
                     harm: harm.clone(),
                     otherwise: nodes.map(|(node, _)| (*node).to_owned()).collect(),
+                    avoidance: Avoidance::new(&scenario, resource, locations),
                 });
             }
         }

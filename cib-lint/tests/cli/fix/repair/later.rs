@@ -67,7 +67,7 @@ fn harmless_change_passes_in_maintenance() {
     for maintenance in MAINTENANCES {
         let ran = diff(&xml(&[maintenance]), &xml(&[maintenance, edit]), "text");
         assert!(
-            ran.code == 0 && ran.stdout.contains("adds no action"),
+            ran.code == 0 && ran.stdout.contains("affects no services"),
             "{ran:?}"
         );
     }

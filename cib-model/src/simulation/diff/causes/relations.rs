@@ -56,13 +56,17 @@ impl<'c> Relations<'c> {
     fn connect(&mut self, cluster: &'c Cluster<'c>) {
         for group in cluster.resources().iter().filter(|it| it.is_group()) {
             for pair in primitives(cluster, &[group]).windows(2) {
-                for (from, to) in [(pair[0], pair[1]), (pair[1], pair[0])] {
-                    self.link(
-                        &[from],
-                        &[to],
-                        &format!("is in the group {} with {from}", group.id()),
-                    );
-                }
+                let (earlier, later, id) = (pair[0], pair[1], group.id());
+                self.link(
+                    &[earlier],
+                    &[later],
+                    &format!("needs {earlier} (group {id})"),
+                );
+                self.link(
+                    &[later],
+                    &[earlier],
+                    &format!("runs with {later} (group {id})"),
+                );
             }
         }
 
