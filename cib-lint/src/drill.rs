@@ -181,6 +181,9 @@ pub struct PlayedEvent {
     /// Primitives that move although they could stay: any positive `resource-stickiness` would keep them.
     #[serde(skip)]
     pub unforced: Vec<String>,
+    /// Primitives that move by live migration.
+    #[serde(skip)]
+    migrated: Vec<String>,
     /// Promoted primitives, each with the other nodes on which it could equally be promoted.
     #[serde(skip)]
     pub alternatives: Vec<(String, Vec<String>)>,

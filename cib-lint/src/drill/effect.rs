@@ -97,6 +97,7 @@ pub(super) enum Kind {
     MovesBack,
     /// A move that any positive `resource-stickiness` would prevent.
     Rebalances,
+    Migrates,
     Starts,
     Detours,
     Restarts,
@@ -234,6 +235,7 @@ impl Kind {
             Self::Moves => format!("{who} move{s} to {node}"),
             Self::MovesBack => format!("{who} move{s} back to {node}"),
             Self::Rebalances => format!("{who} move{s} to {node} (no stickiness)"),
+            Self::Migrates => format!("{who} migrate{s} live to {node}"),
             Self::Starts => format!("{who} start{s}{on}"),
             Self::Detours => format!("{who} move{s} to {node} and back"),
             Self::Restarts => format!("{who} restart{s}{on}"),

@@ -2,6 +2,7 @@
 
 mod fail_on;
 mod lost_quorum;
+mod migration;
 mod possible;
 mod scenario;
 mod start;

@@ -3,7 +3,9 @@
 use cib_model::Cluster;
 use cib_model::cib::Operation;
 use cib_model::cluster::FencingVerdict;
-use cib_model::drill::{Drill, Event, Harm, HarmCause, InstanceRole, Outcome, Placement, Restart};
+use cib_model::drill::{
+    Drill, Event, Harm, HarmCause, HarmKind, InstanceRole, Outcome, Placement, Restart,
+};
 use cib_model::internal::{Management, ManagementSwitch, acts_without, management};
 use cib_model::value::Role as ModelRole;
 use foldhash::HashMap;
@@ -95,7 +97,7 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
                     played,
                     after,
                     &outcome.restarts,
-                    &outcome.unforced,
+                    [&outcome.unforced, &outcome.migrated],
                     &outcome.harms,
                 );
             }
@@ -104,7 +106,7 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
                     played.clone(),
                     after,
                     &outcome.restarts,
-                    &outcome.unforced,
+                    [&outcome.unforced, &outcome.migrated],
                     &outcome.harms,
                 );
                 let others = outcome.otherwise.iter().map(|other| PlayedEvent {
@@ -115,7 +117,7 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
                         reaction.clone(),
                         &other.after,
                         &other.restarts,
-                        &other.unforced,
+                        [&other.unforced, &other.migrated],
                         &other.harms,
                     )
                 });
@@ -207,7 +209,7 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
         mut played: PlayedEvent,
         after: &Placement<'v>,
         restarts: &[Restart<'v>],
-        unforced: &[&str],
+        [unforced, migrated]: [&[&str]; 2],
         harms: &[Harm<'v>],
     ) -> PlayedEvent {
         played.known = true;
@@ -236,9 +238,11 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
         });
         played.restarts = restarts.collect();
         played.unforced = redactor.names(unforced);
+        played.migrated = redactor.names(migrated);
         let harms = harms
             .iter()
             .filter(|_| played.reaction != Reaction::Unmanaged)
+            .filter(|harm| harm.kind != HarmKind::MovesAgain || !migrated.contains(&harm.subject))
             .map(|harm| EventHarm {
                 kind: harm.kind,
                 subject: redactor.name(harm.subject),
@@ -292,6 +296,7 @@ pub(in crate::drill) fn new_event(event: &Event<'_>, redactor: &Redactor<'_>) ->
         apart: Vec::new(),
         never_settles: false,
         unforced: Vec::new(),
+        migrated: Vec::new(),
         alternatives: Vec::new(),
         stranded: Vec::new(),
         rescued: Vec::new(),

@@ -159,8 +159,11 @@ impl<'r> Context<'r> {
             // A clone with a single instance moves like a primitive.
             ([(from, _)], [(to, _)]) if from != to => {
                 let is_unforced = |it: &&str| result.unforced.iter().any(|free| free == it);
+                let is_live = |it: &&str| result.migrated.iter().any(|live| live == it);
                 let kind = if !part.service.is_clone && part.resources.iter().all(is_unforced) {
                     Kind::Rebalances
+                } else if !self.is_failing(part) && part.resources.iter().all(is_live) {
+                    Kind::Migrates
                 } else if self.ran_on(part, to) {
                     Kind::MovesBack
                 } else {

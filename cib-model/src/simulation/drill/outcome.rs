@@ -92,6 +92,9 @@ pub struct Outcome<'v> {
     pub restarts: Vec<Restart<'v>>,
     /// The primitives that moved, but would have stayed with any positive `resource-stickiness`.
     pub unforced: Vec<&'v str>,
+    /// The primitives that moved only by live migration, apart from their own failure. A [`Harm`] of the kind
+    /// [`MovesAgain`](HarmKind::MovesAgain) does not interrupt them.
+    pub migrated: Vec<&'v str>,
     /// The promotions that could equally go to another node, because the configuration does not decide them.
     pub alternatives: Vec<Alternative<'v>>,
     /// The placement after the event with the assumed promotion scores, or why it cannot be predicted. See
@@ -163,6 +166,8 @@ pub struct Possibility<'v> {
     pub harms: Vec<Harm<'v>>,
     /// See [`Outcome::unforced`].
     pub unforced: Vec<&'v str>,
+    /// See [`Outcome::migrated`].
+    pub migrated: Vec<&'v str>,
 }
 
 /// An instance that was stopped and ended up running on the same node again.

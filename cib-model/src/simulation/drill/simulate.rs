@@ -86,6 +86,7 @@ impl<'v> Drill<'v, '_> {
             restarted: Vec::new(),
             restarts: Vec::new(),
             unforced: Vec::new(),
+            migrated: Vec::new(),
             alternatives: Vec::new(),
             after: Ok(Placement::default()),
             doubt: None,
@@ -148,6 +149,7 @@ impl<'v> Drill<'v, '_> {
                     }
                     .harms(),
                     unforced,
+                    migrated: self.migrated(other),
                 }
             });
             outcome.otherwise = others.collect();
@@ -161,10 +163,26 @@ impl<'v> Drill<'v, '_> {
             unforced: &outcome.unforced,
         };
         (outcome.harms, outcome.variants) = (judge.harms(), judge.variants());
+        outcome.migrated = self.migrated(&after);
         outcome.restarts = restarts(model, &after);
         outcome.restarted = outcome.restarts.iter().map(|it| it.resource).collect();
         outcome.restarted.dedup();
         Ok(placement(model, &after.state))
+    }
+
+    /// Returns the primitives whose live migration works. Pacemaker also tries it with an agent that lacks the actions.
+    fn migrated(&self, after: &Settled<'v>) -> Vec<&'v str> {
+        let can_migrate = |id: &&str| {
+            let resource = self.cluster.resource(id);
+            let Some(primitive) = resource.and_then(|it| self.cluster.resolved(it)) else {
+                return false;
+            };
+            primitive.class() == "ocf"
+                && primitive
+                    .known_agent()
+                    .is_none_or(|agent| agent.can("migrate_to") && agent.can("migrate_from"))
+        };
+        after.log.migrated().filter(can_migrate).collect()
     }
 
     /// Returns the fence devices that Pacemaker would try first for a node.

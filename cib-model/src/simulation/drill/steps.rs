@@ -204,9 +204,7 @@ impl<'v> Steps<'v> {
                 (Some(old), Some(new)) if keeps_running && stays => {
                     self.add_in_place(name, node_name(new), (old, new));
                 }
-                (Some(old), Some(new))
-                    if keeps_running && unit.allow_migrate && old.role == InstanceRole::Started =>
-                {
+                (Some(old), Some(new)) if transition.migrates(model, index, old) => {
                     self.by_resource.entry(name).or_default().push(Step {
                         kind: ActionKind::Migrate,
                         node: node_name(old),

@@ -55,6 +55,17 @@ pub(super) struct Transition {
     blockers: BTreeMap<UnitId, Blocker>,
 }
 
+impl Transition {
+    /// Returns whether an instance that changes its node does so without a stop. `old` is its state before.
+    pub(super) fn migrates(&self, model: &Model<'_>, unit: UnitId, old: Running) -> bool {
+        model.units[unit].allow_migrate
+            && old.role == InstanceRole::Started
+            && self.restarts[unit].is_none()
+            && !self.fenced.contains_key(&old.node)
+            && self.next.running[unit].is_some_and(|new| new.node != old.node)
+    }
+}
+
 /// A stable cluster state, with the data that explains how it was reached.
 #[derive(Debug)]
 pub(super) struct Settled<'v> {

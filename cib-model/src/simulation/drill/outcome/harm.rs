@@ -31,7 +31,8 @@ pub enum HarmKind {
     NodeFenced,
     /// A healthy resource is stopped, restarted or moved, although it does not depend on what failed.
     Interrupted,
-    /// The resource moves when a node returns or a failure expires, which interrupts it after the recovery.
+    /// The resource moves when a node returns or a failure expires, which interrupts it after the recovery, unless it
+    /// [migrates live](crate::drill::Outcome::migrated).
     MovesAgain,
     /// The resource restarts on the same node however often it fails.
     NeverMoves,

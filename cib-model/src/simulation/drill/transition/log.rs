@@ -23,6 +23,8 @@ pub(in crate::simulation::drill) struct TransitionLog<'v> {
     promoted: BTreeSet<InstanceKey<'v>>,
     /// The nodes on which each non-cloned resource was stopped.
     left: BTreeSet<(&'v str, NodeId)>,
+    /// For each primitive that left a node without having failed, whether it always did so by live migration.
+    is_live: BTreeMap<&'v str, bool>,
 }
 
 fn instance_key<'v>(model: &Model<'v>, unit: UnitId, node: NodeId) -> InstanceKey<'v> {
@@ -45,28 +47,34 @@ impl<'v> TransitionLog<'v> {
         &mut self,
         model: &Model<'v>,
         state: &ClusterState,
-        Transition {
+        transition: &Transition,
+    ) {
+        let Transition {
             next,
             restarts,
             fenced,
             ..
-        }: &Transition,
-    ) {
+        } = transition;
         self.fenced.extend(fenced);
         if self.first.is_empty() {
             self.first.clone_from(&state.running);
         }
 
         for (unit, running) in state.running.indexed() {
-            let Some(node) = running.map(|it| it.node) else {
+            let Some(old) = *running else {
                 continue;
             };
+            let node = old.node;
 
             let stays = next.running[unit].is_some_and(|it| it.node == node);
             if stays && restarts[unit].is_none() {
                 continue;
             }
 
+            if !old.condition.is_failed() {
+                *self.is_live.entry(model.units[unit].id).or_insert(true) &=
+                    transition.migrates(model, unit, old);
+            }
             if model.clone_of(unit).is_none() {
                 self.left.insert((model.units[unit].id, node));
             }
@@ -113,6 +121,12 @@ impl<'v> TransitionLog<'v> {
             })
             .map(|((id, _, node), cause)| (*id, *node, cause.as_ref()));
         again.collect()
+    }
+
+    /// Returns the primitives that moved only by live migration, apart from their own failure.
+    pub(in crate::simulation::drill) fn migrated(&self) -> impl Iterator<Item = &'v str> {
+        let live = self.is_live.iter().filter(|(_, is_live)| **is_live);
+        live.map(|(id, _)| *id)
     }
 
     /// Returns a node other than `node` on which a non-cloned resource ran temporarily.

@@ -1,0 +1,71 @@
+//! A failback by live migration interrupts nothing. `crm_simulate` 2.1.5 gives the same kind of move for each cluster.
+
+use super::{cluster, one_line, run_drill_on, stdout};
+
+const PREFERENCE: &str = r#"<rsc_location id="vm-prefers-n1" rsc="vm" node="n1" score="1000"/>"#;
+
+fn vm(agent: &str, allow_migrate: bool) -> String {
+    format!(
+        r#"<primitive id="vm" class="ocf" provider="heartbeat" type="{agent}"><meta_attributes id="vm-meta">
+<nvpair id="vm-migrate" name="allow-migrate" value="{allow_migrate}"/>
+<nvpair id="vm-sticky" name="resource-stickiness" value="100"/></meta_attributes></primitive>"#
+    )
+}
+
+/// Returns a cluster in which `vm` runs with `other`, and `first` starts before `then`.
+fn with_other(first: &str, then: &str) -> String {
+    let other = r#"<primitive id="other" class="ocf" provider="heartbeat" type="Dummy"/>"#;
+    let constraints = format!(
+        r#"{PREFERENCE}<rsc_colocation id="together" rsc="{then}" with-rsc="{first}" score="INFINITY"/>
+<rsc_order id="in-order" first="{first}" then="{then}"/>"#
+    );
+    cluster(&(vm("VirtualDomain", true) + other), &constraints)
+}
+
+/// Returns the exit status and the text for the return of `n1`.
+fn failback(cib: &str) -> (Option<i32>, String) {
+    let output = run_drill_on(cib, &["--fail-on", "harm", "--event", "n1 returns"]);
+    (output.status.code(), one_line(&stdout(&output)))
+}
+
+#[test]
+fn live_migration_is_no_harm() {
+    let (code, text) = failback(&cluster(&vm("VirtualDomain", true), PREFERENCE));
+    assert_eq!(code, Some(0), "{text}");
+    assert!(text.contains("vm migrates live to n1"), "{text}");
+}
+
+#[test]
+fn move_with_a_stop_is_harm() {
+    for cib in [
+        cluster(&vm("VirtualDomain", false), PREFERENCE),
+        // Pacemaker tries the migration, but the agent has no such action.
+        cluster(&vm("IPaddr2", true), PREFERENCE),
+        // What the machine needs has to stop first.
+        with_other("other", "vm"),
+    ] {
+        let (code, text) = failback(&cib);
+        assert_eq!(code, Some(1), "{text}");
+        assert!(text.contains("this failback interrupts vm"), "{text}");
+    }
+}
+
+#[test]
+fn dependent_that_restarts_is_harm() {
+    let (code, text) = failback(&with_other("vm", "other"));
+    assert_eq!(code, Some(1), "{text}");
+    assert!(text.contains("vm migrates live to n1"), "{text}");
+    assert!(text.contains("interrupts other again"), "{text}");
+}
+
+#[test]
+fn lint_and_diff_still_report_the_failback() {
+    let [old, new] = ["", PREFERENCE].map(|it| cluster(&vm("VirtualDomain", true), it));
+    let files = [("old.xml", old.as_bytes()), ("new.xml", new.as_bytes())];
+    let sandbox = crate::support::sandbox::Sandbox::new(&files);
+
+    let lint = sandbox.run(&["--select", "stickiness-outweighed", "new.xml"]);
+    assert!(lint.stdout.contains("moves back"), "{}", lint.stdout);
+    let diff = sandbox.run(&["diff", "old.xml", "new.xml"]);
+    assert!(diff.stdout.contains("moves back"), "{}", diff.stdout);
+}
