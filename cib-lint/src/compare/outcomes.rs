@@ -102,7 +102,7 @@ pub(super) fn describe_members(
     new: &Cluster<'_>,
 ) -> Option<String> {
     let group = new.resource(group)?;
-    let members: Vec<_> = new.members_of(group).map(|member| member.id()).collect();
+    let members: Vec<_> = new.members_of(group).map(ClusterResource::id).collect();
     let failing = &members[members.len().checked_sub(outcomes.len())?..];
     let by_member: HashMap<_, _> = outcomes
         .iter()
@@ -209,7 +209,7 @@ fn condition(outcomes: &[&Outcome<'_>], new: &Cluster<'_>) -> String {
     }
 
     let failed = outcomes.iter().filter_map(|it| it.failed_resource());
-    let mut failed = in_order(&Vec::from_iter(failed.cloned()), new);
+    let mut failed = in_order(&failed.cloned().collect::<Vec<_>>(), new);
     failed.stable_sort_by_key(|id| trigger(id, new));
     let mut clauses = Vec::new();
     for ids in failed.chunk_by(|one, next| trigger(one, new) == trigger(next, new)) {

@@ -45,7 +45,7 @@ pub fn terminal_in(rule: &'static Rule, language: Language, color: bool, width: 
         for part in section.parts {
             match part {
                 Part::Prose(words) | Part::SeeManual { plain: words, .. } => {
-                    add_prose(&mut page, words)
+                    add_prose(&mut page, words);
                 }
                 Part::Example { title, texts } => {
                     add_prose(&mut page, &format!("{title}:"));

@@ -51,12 +51,17 @@ fn rule_declares_the_fix_of_its_examples() {
 }
 
 /// Returns the severities that the files of a rule name outside of their declaration. Not all of them have a case.
+#[expect(clippy::unwrap_used, reason = "a test helper")]
 fn severities_in_code(rule: &Rule, files: &[PathBuf]) -> BTreeSet<Severity> {
     let module = rule.id.replace('-', "_");
     let mut code = String::new();
     for path in files {
         let is_main_file = path.with_extension("").ends_with(&module);
-        if is_main_file || path.parent().unwrap().ends_with(&module) {
+        if is_main_file
+            || path
+                .parent()
+                .is_some_and(|folder| folder.ends_with(&module))
+        {
             code += &fs::read_to_string(path).unwrap();
         }
     }
