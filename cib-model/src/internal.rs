@@ -66,6 +66,7 @@ pub use crate::cluster::shipping::{
 };
 pub use crate::cluster::status::fencing_history::{FencingResult, fencing_results};
 pub use crate::cluster::status::history::has_run_agent;
+pub use crate::cluster::status::node_conditions::configured_condition;
 pub use crate::cluster::status::pending_fencing::{
     failed_fencings, nodes_awaiting_fencing, with_fencing_history,
 };
@@ -153,14 +154,18 @@ pub use crate::simulation::diff::{
 #[cfg(feature = "simulation")]
 pub use crate::simulation::drill::{
     budget::{Budget, has_too_many_instances},
+    execution_order::ExecutionOrder,
     judgement::{Judgement, Loss, Shortfall},
     model::setters::attribute_setter,
     simulator::{count_runs, quorum::acts_without},
+    what_if::ended_conditions::ConditionKind,
 };
 #[cfg(feature = "simulation")]
 pub use crate::simulation::plan::{causes::verify_causes, header::add_review};
 #[cfg(feature = "simulation")]
 pub use crate::simulation::priorities::with_priorities;
+#[cfg(feature = "simulation")]
+pub use crate::simulation::without_conditions::down_without_conditions;
 pub use crate::text::quote::escape_unprintable;
 pub use crate::text::sort::StableSort;
 pub use crate::text::source::renamed;

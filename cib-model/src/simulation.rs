@@ -5,3 +5,4 @@ pub mod diff;
 pub mod drill;
 pub mod plan;
 pub(crate) mod priorities;
+pub(crate) mod without_conditions;

@@ -6,7 +6,7 @@ mod failures;
 pub(crate) mod fencing_history;
 pub(crate) mod history;
 mod migration;
-mod node_conditions;
+pub(crate) mod node_conditions;
 mod on_fail;
 pub(crate) mod pending_fencing;
 pub(crate) mod promotion_scores;

@@ -16,7 +16,8 @@
 //! | `transition` | applies the actions that the order constraints allow, until the cluster settles |
 //! | `steps` | combines the operations of all transitions into actions |
 //! | `simulator` | [`Drill`]: applies an event, and lets the cluster settle |
-//! | `what_if` | repeats an event with other promotion scores, or with stickiness |
+//! | `execution_order` | ranks actions in the order in which they complete |
+//! | `what_if` | repeats an event with other promotion scores, with stickiness, or without the present conditions |
 //! | `explain` | finds the reasons why a resource runs where it does |
 //! | `judgement` | decides whether each service runs as configured, now and after the loss of a node |
 //! | `harm` | lists what an event makes worse, and finds the line that causes each harm |
@@ -46,6 +47,7 @@
 mod assumptions;
 pub(crate) mod budget;
 mod definitions;
+pub(crate) mod execution_order;
 mod explain;
 mod harm;
 mod index;
@@ -63,7 +65,7 @@ pub(crate) mod simulator;
 mod state;
 pub(crate) mod steps;
 mod transition;
-mod what_if;
+pub(crate) mod what_if;
 
 pub use outcome::{
     Alternative, Event, Harm, HarmCause, HarmKind, Instance, InstanceRole, NodeScore, NotKnown,

@@ -122,3 +122,11 @@ impl<'c> Cluster<'c> {
             .or_else(|| self.node_attribute(node, name))
     }
 }
+
+/// Returns the condition that its permanent attributes give a node, as after a cold start.
+pub fn configured_condition<'c>(
+    cluster: &Cluster<'c>,
+    node: &ClusterNode<'c>,
+) -> NodeCondition<'c> {
+    cluster.online_condition(node, None)
+}

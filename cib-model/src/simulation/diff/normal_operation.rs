@@ -33,7 +33,7 @@ pub fn without_maintenance<'a>(parsed: &Parsed<'a>) -> Parsed<'a> {
 
 impl<'a> Parsed<'a> {
     /// Returns a copy with an edited CIB.
-    pub(super) fn with_cib(&self, cib: Cib<'a>) -> Self {
+    pub(in crate::simulation) fn with_cib(&self, cib: Cib<'a>) -> Self {
         Self {
             cib,
             gaps: self.gaps.clone(),
@@ -51,8 +51,13 @@ pub(in crate::simulation) fn lacks_nodes(cluster: &Cluster<'_>) -> bool {
 /// Returns a copy without maintenance, in which no node is in standby.
 pub(super) fn without_standby<'a>(parsed: &Parsed<'a>) -> Parsed<'a> {
     let mut copy = without_maintenance(parsed);
-    overwrite(node_attributes(&mut copy.cib), "standby", "false");
+    end_standby(&mut copy.cib);
     copy
+}
+
+/// Takes all nodes out of standby.
+pub(in crate::simulation) fn end_standby(cib: &mut Cib<'_>) {
+    overwrite(node_attributes(cib), "standby", "false");
 }
 
 /// Returns a copy without maintenance, in which all nodes can run resources.

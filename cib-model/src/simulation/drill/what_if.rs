@@ -2,4 +2,5 @@
 
 pub(super) mod alternatives;
 mod avoidable_moves;
+pub(crate) mod ended_conditions;
 mod promotion_scores;
