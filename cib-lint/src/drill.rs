@@ -74,6 +74,7 @@ pub struct DrillReport {
     /// Whether the input has a status section.
     has_status: bool,
     is_fencing_disabled: bool,
+    conditions: Conditions,
     /// The release that is assumed.
     pacemaker: String,
     /// The name of the cluster, if the document has it.
@@ -238,6 +239,16 @@ struct Assumed {
     sets: Option<&'static str>,
 }
 
+/// The temporary states from which the events start.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+struct Conditions {
+    clauses: Vec<String>,
+    /// Whether a failure that bans a resource is among them.
+    has_failures: bool,
+    /// The nodes that cannot take over, each with a phrase such as "offline".
+    node_states: Vec<(String, String)>,
+}
+
 /// One bad consequence of an event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
@@ -247,7 +258,7 @@ pub struct EventHarm {
     pub kind: HarmKind,
     /// The id of the primitive, or the name of the fenced node.
     pub subject: String,
-    /// The responsible constraint or setting, if the drill has found one.
+    /// The responsible constraint, setting or present conditions, if the drill has found them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cause: Option<String>,
     /// The line of the cause. [`DrillReport::with_lines`] sets it.
@@ -255,6 +266,12 @@ pub struct EventHarm {
     pub line: Option<u32>,
     #[serde(skip)]
     span: Option<Span>,
+    /// The cause as a clause that starts with "because".
+    #[serde(skip)]
+    because: Option<String>,
+    /// For an outage that ends with some present conditions: a clause that starts with "because", and names them.
+    #[serde(skip)]
+    conditions: Option<String>,
     /// The meta-attribute whose default causes the harm. The overview has such harms in one note.
     #[serde(skip)]
     unset: Option<&'static str>,

@@ -49,6 +49,7 @@ mod change;
 pub mod cli;
 pub mod compare;
 mod compat;
+mod conditions;
 pub mod drill;
 pub mod explain;
 pub mod export;

@@ -1,5 +1,6 @@
 //! Builds the drill report by simulating events.
 
+mod conditions;
 mod fencing;
 pub(super) mod scores;
 mod separations;
@@ -20,7 +21,8 @@ use stage::{EventSimulator, new_event, placement};
 use unaffected::ServiceIndex;
 
 use super::{
-    Assumed, DrillReport, EventKind, PlacedInstance, PlayedEvent, Service, UnknownEvent, query,
+    Assumed, Conditions, DrillReport, EventKind, PlacedInstance, PlayedEvent, Service,
+    UnknownEvent, query,
 };
 use crate::linter::Config;
 use crate::linter::core_checks::verdict::FencingFindings;
@@ -81,7 +83,7 @@ impl DrillReport {
         let drill = drill_at(cluster, now);
         let mut report = Self::empty(cluster)?;
         let events = report.events(cluster, &drill);
-        let mut report = report.simulate(cluster, &drill, &events, Some(placements));
+        let mut report = report.simulate((cluster, now), &drill, &events, Some(placements));
         report.unstarted = report.explain_unstarted(cluster, &drill);
         Some(report)
     }
@@ -154,7 +156,7 @@ impl DrillReport {
         }
         let events = query::matching_events(&report, &events, event)
             .map_err(|error| error.with_hypervisors(cluster))?;
-        let mut report = report.simulate(cluster, &drill, &events, None);
+        let mut report = report.simulate((cluster, now), &drill, &events, None);
         let resources = match resource {
             Some(resource) => vec![resource],
             None => report.affected_services(),
@@ -218,6 +220,7 @@ impl DrillReport {
             idle_by: blocking_option(cluster).map(str::to_owned),
             has_status: !cluster.node_statuses().is_empty(),
             pacemaker: cluster.version.to_string(),
+            conditions: Conditions::default(),
             running: Vec::new(),
             found: Vec::new(),
             assumed: Assumed::default(),
@@ -256,14 +259,14 @@ impl DrillReport {
     /// Simulates the events. `overview` is `None` if the user has selected them, and otherwise adds their variants.
     fn simulate<'v>(
         mut self,
-        cluster: &'v Cluster<'_>,
+        (cluster, now): (&'v Cluster<'_>, Option<DateTime>),
         drill: &Drill<'v, '_>,
         events: &[Event<'v>],
         overview: Option<Placements>,
     ) -> Self {
         let work_per_event = event_cost(cluster, self.nodes.len());
-        let (possible, others) =
-            events.split_at(events.len().min((MAX_WORK / work_per_event).max(4)));
+        let budget = (MAX_WORK / work_per_event).max(4);
+        let (possible, others) = events.split_at(events.len().min(budget));
         if !others.is_empty() {
             log::debug!("limit: the cluster is too large to simulate all events");
         }
@@ -295,11 +298,12 @@ impl DrillReport {
             reason: Some(TOO_LARGE.to_owned()),
             ..new_event(event, &redactor)
         }));
-        if overview.is_some() {
-            played.extend(simulate_all(&variants.concat()).0);
-        }
+        let variants = overview.map_or_else(Vec::new, |_| variants.concat());
+        played.extend(simulate_all(&variants).0);
         separations::add(cluster, &redactor, &mut played);
         self.events = played;
+        let all = [events, &variants].concat();
+        self.add_conditions((cluster, now), drill, &all, budget - possible.len());
         self.assumed = Assumed {
             node_attributes: hides_node_attributes(cluster.parsed()),
             sets: assumption(cluster.parsed()),

@@ -51,7 +51,7 @@ pub(super) enum Place<'r> {
     All,
     /// A node that lacks this resource, or its promoted instance if the flag is set.
     Without(&'r str, bool),
-    /// Not a node, but the constraint or setting that causes a harm, with its line.
+    /// Not a node, but the cause of a harm as a clause that starts with "because", with its line.
     Cause(&'r str, Option<u32>),
     /// The node does not matter, or a summary covers several.
     Unnamed,
@@ -87,6 +87,8 @@ pub(super) enum Kind {
     StopsEverywhere,
     StaysDown,
     NonePromoted,
+    /// The cause of an outage.
+    OutageCause,
     Apart,
     Waits,
     GroupStays,
@@ -105,8 +107,6 @@ pub(super) enum Kind {
     /// The connection to a failed remote node waits for its `reconnect_interval`.
     Reconnects,
     DeviceStops,
-    /// The cause of an outage.
-    OutageCause,
     HealthyFenced,
     Interrupted,
     MovesAgain,
@@ -179,17 +179,15 @@ impl Kind {
             Place::Unnamed => String::new(),
             _ => format!(" on {node}"),
         };
-        let label = if self == Self::OutageCause {
-            ""
-        } else {
-            "; cause"
-        };
-        let cause = match place {
-            Place::Cause(cause, Some(number)) => {
-                format!("{label}: {} (line {number})", line(cause))
-            }
-            Place::Cause(cause, None) => format!("{label}: {}", line(cause)),
+        let because = match place {
+            Place::Cause(clause, Some(number)) => format!("{} (line {number})", line(clause)),
+            Place::Cause(clause, None) => line(clause),
             _ => String::new(),
+        };
+        let cause = if because.is_empty() {
+            String::new()
+        } else {
+            format!(", {because}")
         };
         let outage = |verb: &str| {
             if is_certain {
@@ -222,11 +220,11 @@ impl Kind {
             Self::Standby => format!("{node} goes into standby (`on-fail`)"),
             Self::NeverSettles => "NEVER SETTLES".to_owned(),
             Self::Apart => outage(&format!("run{s} on another node")) + &format!(" than {node}"),
-            Self::Nowhere => outage(&format!("run{s} nowhere")),
-            Self::StillNowhere => outage(&format!("still run{s} nowhere")),
+            Self::Nowhere => outage(&format!("stay{s} down")),
+            Self::StillNowhere => outage(&format!("{is} still down")),
             Self::StopsEverywhere => outage(&format!("stop{s} on all nodes")),
             Self::StaysDown => outage(&format!("stay{s} down")) + ", retried only on its node",
-            Self::NonePromoted => outage(&format!("{is} promoted nowhere")),
+            Self::NonePromoted => outage(&format!("{is} not promoted")) + " on any node",
             Self::Waits => format!("{who} wait{s} for the failed resource"),
             Self::GroupStays => format!("the rest of {who} keeps running{on}"),
             Self::Stops => format!("{who} stop{s}{on}"),
@@ -242,11 +240,12 @@ impl Kind {
             Self::DoesNotReturn => format!("{who} {does} not start{on} again"),
             Self::Reconnects => format!("{who} reconnect{s} later (`reconnect_interval`)"),
             Self::DeviceStops => format!("{who} stop{s}, but {is} still used for fencing"),
-            Self::OutageCause => format!("cause for {who}{cause}"),
-            Self::HealthyFenced if who.is_empty() => format!("the healthy node is fenced{cause}"),
+            Self::OutageCause if who.is_empty() => because,
+            Self::OutageCause => format!("{who} {is} down {because}"),
+            Self::HealthyFenced if who.is_empty() => format!("the whole node is fenced{cause}"),
             Self::HealthyFenced => format!("{who} {is} healthy, but fenced{cause}"),
             Self::Interrupted => format!("{who} {is} healthy, but interrupted{cause}"),
-            Self::MovesAgain => format!("{who} {is} down during a second move{cause}"),
+            Self::MovesAgain => format!("this failback interrupts {who} again{cause}"),
             Self::NeverMoves => format!("it restarts on the same node forever{cause}"),
             Self::NeedsCleanup => format!("it needs a manual cleanup{cause}"),
         }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::DrillReport;
 use super::effect::{Kind, Severity};
+use super::sections::blame;
 use crate::report::outcome::Outcome;
 use crate::text::phrases::{name, short_list};
 
@@ -33,6 +34,8 @@ pub(crate) fn result_line(report: &DrillReport, outcome: Outcome) -> String {
         Severity::Harm => "no outage, but side effects",
         Severity::Handled => "no outage",
     };
+    let blame = blame(report).filter(|_| severity == Severity::Outage);
+    let fact = fact.to_owned() + &blame.unwrap_or_default();
     match (outcome, severity, report.unproven_fencing()) {
         (Outcome::Failed, ..) => format!("Failed: {fact}"),
         (Outcome::Incomplete, ..) => format!("Incomplete: {fact}"),

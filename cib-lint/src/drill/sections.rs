@@ -20,12 +20,14 @@ use crate::text::terminal::Style;
 const MAX_LINES: usize = 60;
 /// The maximum number of services to name that can run on only one node.
 const MAX_CONFINED: usize = 5;
+/// The maximum number of present conditions to list.
+const MAX_CONDITIONS: usize = 8;
 
 const NOW: &str = "Placement now";
 const PENDING: &str = "Placement after the pending actions";
 const COLD_START: &str = "Placement after a cold start";
 const NOW_AND_COLD_START: &str = "Placement now, and after a cold start";
-const FAILED_FOR_GOOD: &str = "a failed resource cannot start again on its node";
+const IF_RESTART_FAILS: &str = "If the failed resource cannot restart on its node";
 
 /// The overview of all events.
 pub(super) struct Overview {
@@ -104,6 +106,16 @@ impl Section {
     }
 }
 
+impl DrillReport {
+    /// Returns the states of the nodes in a placement. A cold start has other ones than a running cluster.
+    fn node_states_after(&self, event: &PlayedEvent, is_present: bool) -> &[(String, String)] {
+        if event.event == EventKind::Start && self.has_status && !is_present {
+            return &[];
+        }
+        &self.conditions.node_states
+    }
+}
+
 impl Overview {
     /// Lists the placement that the events start from, then the events, worst first.
     pub(super) fn new(report: &DrillReport) -> Self {
@@ -134,11 +146,12 @@ impl Overview {
         }
 
         if let Some(start) = report.start() {
-            let rows = placement::after(report, start, Detail::Short);
             let is_present = report.has_status
                 && !shows_present
                 && start.known
                 && report.is_same_placement(&report.running, &start.placement);
+            let states = report.node_states_after(start, is_present);
+            let rows = placement::after(report, start, states, Detail::Short);
             let heading = if is_present {
                 NOW_AND_COLD_START
             } else {
@@ -147,10 +160,14 @@ impl Overview {
             let at = if shows_present { sections.len() } else { 0 };
             sections.insert(at, Section::placement(heading, rows));
         }
-        let (verdict, worst) = verdict(report, &rows);
+        sections.splice(..0, conditions(report));
+        let (mut verdict, worst) = verdict(report, &rows);
+        if worst == Severity::Outage {
+            verdict.extend(blame(report));
+        }
         Self {
             title: match &report.cluster {
-                Some(cluster) => format!("Fire drill of the cluster {}", name(cluster)),
+                Some(cluster) => format!("Fire drill of cluster {}", name(cluster)),
                 None => "Fire drill of the cluster".to_owned(),
             },
             worst,
@@ -164,13 +181,21 @@ impl Overview {
 /// Returns the sections for the events that the user requested, in full detail.
 pub(super) fn requested(report: &DrillReport) -> Vec<Section> {
     let mut sections = Vec::new();
+    if report.start().is_none() {
+        sections.extend(conditions(report));
+    }
     let mut others = Vec::new();
     for event in &report.events {
         let heading = match event.event {
             EventKind::Start => COLD_START,
             EventKind::Now if report.found.is_empty() => NOW,
             EventKind::Now => {
-                let rows = placement::rows(report, &report.found, Detail::Full);
+                let rows = placement::rows(
+                    report,
+                    &report.found,
+                    &report.conditions.node_states,
+                    Detail::Full,
+                );
                 sections.push(Section::placement(NOW, rows));
                 PENDING
             }
@@ -179,7 +204,8 @@ pub(super) fn requested(report: &DrillReport) -> Vec<Section> {
                 continue;
             }
         };
-        let rows = placement::after(report, event, Detail::Full);
+        let states = report.node_states_after(event, false);
+        let rows = placement::after(report, event, states, Detail::Full);
         sections.push(Section::placement(heading, rows));
     }
 
@@ -187,7 +213,7 @@ pub(super) fn requested(report: &DrillReport) -> Vec<Section> {
     if let Some(worst) = rows.first() {
         let is_failure = worst.kind == EventKind::ResourceFails;
         sections.push(Section {
-            heading: is_failure.then(|| format!("If {FAILED_FOR_GOOD}")),
+            heading: is_failure.then(|| IF_RESTART_FAILS.to_owned()),
             severity: Some(worst.severity),
             rows: rows.iter().map(|it| it.row(Detail::Full)).collect(),
         });
@@ -195,9 +221,53 @@ pub(super) fn requested(report: &DrillReport) -> Vec<Section> {
     sections
 }
 
+/// Returns the section that lists the present conditions, if there are any.
+fn conditions(report: &DrillReport) -> Option<Section> {
+    let shown = report.conditions.clauses.iter().take(MAX_CONDITIONS);
+    let mut texts: Vec<_> = shown.map(|it| line(it)).collect();
+    if let more @ 1.. = report.conditions.clauses.len() - texts.len() {
+        texts.push(format!("and {more} more"));
+    }
+
+    let rows = texts
+        .into_iter()
+        .map(|text| Row::remark(Line::new(text, Style::Doubtful)));
+    (!report.conditions.clauses.is_empty())
+        .then(|| Section::placement("Present conditions", rows.collect()))
+}
+
+/// Returns the clause to append to a result with outages, if the present conditions cause any of them.
+pub(super) fn blame(report: &DrillReport) -> Option<String> {
+    let events = report.events.iter().filter(|it| !it.event.is_variant());
+    let causes: Vec<_> = events
+        .flat_map(|event| &event.assumed_outcome().harms)
+        .filter(|harm| harm.kind.is_outage())
+        .map(|harm| harm.conditions.as_deref())
+        .collect();
+    let first = causes.iter().flatten().next()?;
+    let because = if causes.iter().flatten().all(|cause| cause == first) {
+        first
+    } else {
+        "because of the present conditions"
+    };
+    let extent = if causes.contains(&None) {
+        "partly "
+    } else {
+        ""
+    };
+    Some(format!(", {extent}{}", line(because)))
+}
+
 /// Returns the placements from the status section, unless they equal that of a cold start.
 fn current_placements(report: &DrillReport) -> Vec<Section> {
-    let rows = |instances| placement::rows(report, instances, Detail::Short);
+    let rows = |instances| {
+        placement::rows(
+            report,
+            instances,
+            &report.conditions.node_states,
+            Detail::Short,
+        )
+    };
     let unknown = |reason| vec![Row::remark(Line::unknown(reason))];
     let differs = |start: &PlayedEvent| {
         let has_events = start.known && report.events.len() > 1;
@@ -310,14 +380,13 @@ fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
         (
             has_event(EventKind::NodeFails) && report.assumed.quorum,
             if has(Kind::NoQuorum) {
-                "the cluster keeps quorum in the other events"
+                "quorum holds in the other events"
             } else {
-                "the cluster keeps quorum"
+                "quorum holds"
             },
         ),
         (has(Kind::Fences) || has(Kind::Fenced), "fencing succeeds"),
         (has_replicas && !rows.is_empty(), "replicas are in sync"),
-        (has_event(EventKind::ResourceFails), FAILED_FOR_GOOD),
     ];
     let mut assumptions: Vec<_> = assumptions
         .iter()
@@ -326,7 +395,7 @@ fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
         .collect();
     assumptions.extend(report.assumed.sets);
     if !assumptions.is_empty() {
-        notes.push(format!("Assumed: {}.", prose_list(assumptions, "and")));
+        notes.push(format!("Assumes that {}.", prose_list(assumptions, "and")));
     }
     notes.extend(defaults::notes(report));
     if !report.confined.is_empty() {
@@ -340,6 +409,10 @@ fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
         ));
     }
     let hints = [
+        (
+            report.conditions.has_failures,
+            "`cib-lint status` shows the recorded failures, and how to clean them up.",
+        ),
         (
             has(Kind::Apart) || report.start().is_some_and(|it| !it.apart.is_empty()),
             "`cib-lint --select area:colocation` names the missing colocations.",

@@ -2,7 +2,7 @@
 
 use super::sections::{Overview, Row};
 use super::{
-    Assumed, DrillReport, EventKind, NotFenced, PlacedInstance, PlayedEvent, Reaction,
+    Assumed, Conditions, DrillReport, EventKind, NotFenced, PlacedInstance, PlayedEvent, Reaction,
     RestartedInstance, Role, Service,
 };
 use crate::text::terminal::Style;
@@ -75,6 +75,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         apart: Vec::new(),
         never_settles: false,
         unforced: Vec::new(),
+        migrated: Vec::new(),
         alternatives: Vec::new(),
         stranded: Vec::new(),
         rescued: Vec::new(),
@@ -122,6 +123,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         disabled: Vec::new(),
         lacks_fencing: false,
         is_fencing_disabled: false,
+        conditions: Conditions::default(),
         events: std::iter::once(start.clone()).chain(played).collect(),
         running,
         found: Vec::new(),
@@ -208,7 +210,7 @@ fn describes_moves_and_promotions() {
             "web1 fails: f1 fences web1 / db is promoted on web2 / vip and shop move to web2",
             "web2 fails: nothing moves",
             "any node returns: nothing moves",
-            "shop fails: db is promoted on web2 / vip and shop move to web2",
+            "shop fails: if it cannot restart: db is promoted on web2 / vip and shop move to web2",
         ]
     );
 }
@@ -230,7 +232,7 @@ fn describes_restarts_and_alternative_promotions() {
     assert_eq!(
         row_texts(&report),
         [
-            "mail fails: mail STAYS DOWN, retried only on its node / web waits for the failed resource",
+            "mail fails: if it cannot restart: mail STAYS DOWN, retried only on its node / web waits for the failed resource",
             "n1 fails: db is promoted on n2 / web and mail move to n2",
         ]
     );
@@ -258,11 +260,11 @@ fn names_nodes_where_clone_restarts() {
             ("failure web n1", running),
             "n1: lock; n2: lock; n3: lock"
         ),
-        "lock restarts on all nodes"
+        "if it cannot restart: lock restarts on all nodes"
     );
     assert_eq!(
         outcome(three, ("failure web n1", running), "n1: lock; n3: lock"),
-        "lock restarts on n1 / lock restarts on n3"
+        "if it cannot restart: lock restarts on n1 / lock restarts on n3"
     );
     let lost = ("fails n1", "n2: lock web db*; n3: lock db-");
     assert_eq!(
@@ -272,12 +274,12 @@ fn names_nodes_where_clone_restarts() {
     let failure = ("failure db n1", "n1: lock web; n2: lock db*; n3: lock db-");
     assert_eq!(
         outcome(three, failure, "n2: db"),
-        "db stops on n1 / db restarts and is promoted on n2"
+        "if it cannot restart: db stops on n1 / db restarts and is promoted on n2"
     );
     let along = ("failure db n1", "n1: lock; n2: lock web db*; n3: lock db-");
     assert_eq!(
         outcome(three, along, "n2: db"),
-        "db stops on n1 / db restarts and is promoted on n2 / web moves to n2"
+        "if it cannot restart: db stops on n1 / db restarts and is promoted on n2 / web moves to n2"
     );
     let two = "n1: lock web; n2: lock";
     let mut report = report("n1 n2", "lock+ web", two, &[("returns n2", two)]);
@@ -304,9 +306,9 @@ fn names_services_that_follow_a_failure() {
     assert_eq!(
         row_texts(&report),
         [
-            "vip or shop fails: db is promoted on web2 / vip and shop move to web2",
-            "db fails on web1: db stops on web1 / db is promoted on web2 / vip and shop move to web2",
-            "db fails on web2: db stops on web2",
+            "vip or shop fails: if it cannot restart: db is promoted on web2 / vip and shop move to web2",
+            "db fails on web1: if it cannot restart: db stops on web1 / db is promoted on web2 / vip and shop move to web2",
+            "db fails on web2: if it cannot restart: db stops on web2",
         ]
     );
 }
@@ -334,10 +336,10 @@ fn merges_failures_of_group_members() {
     assert_eq!(
         row_texts(&report),
         [
-            "log fails: log RUNS NOWHERE / the rest of web keeps running on n1",
-            "mail fails: mail RUNS NOWHERE",
-            "ip or site fails: web moves to n2",
-            "dlm fails on any node: dlm stops on that node",
+            "log fails: if it cannot restart: log STAYS DOWN / the rest of web keeps running on n1",
+            "mail fails: if it cannot restart: mail STAYS DOWN",
+            "ip or site fails: if it cannot restart: web moves to n2",
+            "dlm fails on any node: if it cannot restart: dlm stops on that node",
         ]
     );
 }
@@ -353,8 +355,8 @@ fn reports_services_that_do_not_recover() {
     assert_eq!(
         row_texts(&report),
         [
-            "n1 fails: app RUNS NOWHERE / db IS PROMOTED NOWHERE",
-            "n1 returns: app STILL RUNS NOWHERE / db does not start on n1 again",
+            "n1 fails: app STAYS DOWN / db IS NOT PROMOTED on any node",
+            "n1 returns: app IS STILL DOWN / db does not start on n1 again",
             "n2 fails: not known, because the scores of `db` are set by its agent",
         ]
     );
@@ -392,7 +394,7 @@ fn lists_services_affected_by_alternative_promotion() {
     assert_eq!(last(&report), ": the agent may promote db on n2 instead");
     let stranded = ["ip", "site", "app"].map(str::to_owned).to_vec();
     report.events[0].stranded = vec![("db".to_owned(), stranded)];
-    assert_eq!(last(&report), ": then web and app would run nowhere");
+    assert_eq!(last(&report), ": then web and app would stay down");
     report.events[0].rescued = vec![("db".to_owned(), vec!["files".to_owned()])];
     report.events[0].stranded.clear();
     report.services.push(Service {
@@ -428,7 +430,7 @@ fn mentions_skipped_restart_first() {
         row_texts(&report),
         [
             "lock fails on n1: Pacemaker does not try a restart first / lock STOPS ON ALL NODES",
-            "f fails: f moves to n2 / a moves to n2 (no stickiness)",
+            "f fails: if it cannot restart: f moves to n2 / a moves to n2 (no stickiness)",
         ]
     );
     // A fence device that moves alone gets no row.
@@ -441,7 +443,7 @@ fn shows_current_and_pending_placement() {
     let mut report = report("n1 n2", "a", "n1: a", &[("fails n1", "n2: a")]);
     assert_eq!(row_texts(&report), ["n1 fails: a moves to n2"]);
     report.found = placement("n2: a");
-    assert_eq!(placement_texts(&report), ["n1: nothing", "n2: a"]);
+    assert_eq!(placement_texts(&report), ["n1: (idle)", "n2: a"]);
     assert_eq!(
         headings(&report),
         [
@@ -465,7 +467,7 @@ fn start_row_lists_services_by_node() {
     assert_eq!(
         lines,
         [
-            "RUNS NOWHERE: mail",
+            "DOWN: mail",
             "every node: db, dlm",
             "n1: db (promoted), web",
             "n3: app",
@@ -488,7 +490,7 @@ fn merges_many_colocated_services_into_one_row() {
             "n1: a b c d e f g",
             &events
         )),
-        ["a, b, c, d, e, f or g fails: a, b, c, d, e and 2 more move to n2"]
+        ["a, b, c, d, e, f or g fails: if it cannot restart: a, b, c, d, e and 2 more move to n2"]
     );
 }
 
@@ -528,7 +530,7 @@ fn possible_outage_is_only_unknown() {
     assert_eq!(
         row_texts(&report),
         [
-            "n1 fails: db is promoted on n2 / not known, because scores decide / with low scores: / a moves to n2 / with high scores: / a runs nowhere"
+            "n1 fails: db is promoted on n2 / not known, because scores decide / with low scores: / a moves to n2 / with high scores: / a stays down"
         ]
     );
     let mut lines = Overview::new(&report)
@@ -559,7 +561,7 @@ fn unfenceable_node_blocks_the_failover() {
 fn notes_mention_only_what_occurs() {
     let mut report = report("n1 n2", "a", "n1: a", &[("fails n1", "n2: a")]);
     let notes = Overview::new(&report).notes;
-    assert_eq!(notes[0], "Assumed: the cluster keeps quorum.");
+    assert_eq!(notes[0], "Assumes that quorum holds.");
     assert_eq!(notes.len(), 2);
     report.events[1].unforced = vec!["a".to_owned()];
     assert!(Overview::new(&report).notes[1].contains("resource-stickiness"));
@@ -595,8 +597,8 @@ fn summarizes_large_cluster_but_names_its_outage() {
     assert_eq!(
         row_texts(&report),
         [
-            "r70 fails: r70 RUNS NOWHERE",
-            "99 resource failures: 1 resource moves to n2"
+            "r70 fails: if it cannot restart: r70 STAYS DOWN",
+            "99 resource failures: if it cannot restart: 1 resource moves to n2"
         ]
     );
     assert!(table_text(&report).contains("--event 'r70 fails'"));

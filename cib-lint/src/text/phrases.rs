@@ -45,6 +45,19 @@ fn truncate(text: &str, max: usize) -> String {
     kept.chain(std::iter::once('…')).collect()
 }
 
+/// Returns a text without the backticks around single names. Commands keep them.
+pub(crate) fn unquoted(text: &str) -> String {
+    let text = plain(text);
+    let parts = text.split('`').enumerate().map(|(at, part)| {
+        if at % 2 == 1 && part.contains(' ') {
+            format!("`{part}`")
+        } else {
+            part.to_owned()
+        }
+    });
+    parts.collect()
+}
+
 /// Formats names as "a, b and c".
 pub(crate) fn list(names: &[String]) -> String {
     prose_list(names.iter().map(|it| name(it)), "and")

@@ -186,14 +186,17 @@ fn failure_is_detected_only_by_matching_role_monitor() {
         follows(ordinary, "n1"),
         "NOT NOTICED: no monitor for the promoted role"
     );
-    assert_eq!(follows(ordinary, "n2"), "db stops on n2");
+    assert_eq!(
+        follows(ordinary, "n2"),
+        "if it cannot restart: db stops on n2"
+    );
     assert_eq!(
         follows(promoted, "n2"),
         "NOT NOTICED: no monitor for the unpromoted role"
     );
     assert_eq!(
         follows(&[ordinary, promoted].concat(), "n1"),
-        "db stops on n1"
+        "if it cannot restart: db stops on n1"
     );
 }
 
@@ -227,17 +230,13 @@ fn service_running_nowhere_exits_1() {
     };
     let output = run_drill_on(&cluster(service, &(ban("n1") + &ban("n2"))), &[]);
     assert_eq!(output.status.code(), Some(1));
-    assert!(
-        stdout(&output).contains("RUNS NOWHERE  a\n"),
-        "{}",
-        stdout(&output)
-    );
+    assert!(stdout(&output).contains("DOWN  a\n"), "{}", stdout(&output));
     let one = cluster(service, &ban("n2"));
     assert_eq!(run_drill_on(&one, &[]).status.code(), Some(0));
     let event = run_drill_on(&one, &["--event", "n1 fails"]);
     assert_eq!(event.status.code(), Some(1), "{}", stdout(&event));
     assert!(
-        stdout(&event).contains("a RUNS NOWHERE"),
+        stdout(&event).contains("a STAYS DOWN"),
         "{}",
         stdout(&event)
     );
@@ -332,7 +331,7 @@ fn status_section_gives_current_placement() {
     let output = stdout(&run_drill_on(&text, &[]));
     let rows = "
 Placement now
-  n1  nothing
+  n1  (idle)
   n2  a
 
 Not handled correctly
@@ -343,16 +342,16 @@ Not handled correctly
 
 Handled by the cluster
   any node returns  nothing moves
-  a fails           a moves to n1
+  a fails           if it cannot restart: a moves to n1
 
 Placement after a cold start
   n1  a
-  n2  nothing
+  n2  (idle)
 ";
     assert!(output.contains(rows), "{output}");
     let now = stdout(&run_drill_on(&text, &["--event", "now", "--why", "a"]));
     assert!(
-        now.starts_with("Placement now\n  n1  nothing\n  n2  a\n"),
+        now.starts_with("Placement now\n  n1  (idle)\n  n2  a\n"),
         "{now}"
     );
 
@@ -364,7 +363,7 @@ Placement after a cold start
         &["--event", "now"],
     ));
     assert!(
-        output.starts_with("Placement now\n  BLOCKED  a on n2\n"),
+        output.contains("\n\nPlacement now\n  BLOCKED  a on n2\n"),
         "{output}"
     );
 
@@ -588,16 +587,16 @@ Cluster Properties:
     assert!(wanted.contains("  db and vip move to n2\n"), "{wanted}");
     for (text, [location, colocation]) in [(crm, [6, 5]), (pcs, [12, 14])] {
         let output = run_drill_on(text, &[]);
-        let wanted = wanted
+        let wanted = one_line(&wanted)
             .replace("`db-n1` (line 6)", &format!("`db-n1` (line {location})"))
             .replace(
                 "`vip-db` (line 5)",
                 &format!("`vip-db` (line {colocation})"),
             );
-        let shown = stdout(&output);
+        let shown = one_line(&stdout(&output));
         assert_eq!(
-            shown.split("Assumed").next(),
-            wanted.split("Assumed").next(),
+            shown.split("Assumes").next(),
+            wanted.split("Assumes").next(),
             "{}",
             stderr(&output)
         );
@@ -625,7 +624,7 @@ fn shows_bundles_on_their_hosts_and_fences_a_lost_remote_node() {
 <primitive id="db" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="dm" name="monitor" interval="10s"/></operations></primitive></bundle>
 </resources><constraints><rsc_location id="l" rsc="b" node="n2" score="INFINITY"/></constraints></configuration>"#;
     let output = one_line(&stdout(&run_drill_on(text, &[])));
-    assert!(output.contains("n2 db r nothing"), "{output}");
+    assert!(output.contains("n2 db r (idle)"), "{output}");
     assert!(output.contains("r fails f fences r "), "{output}");
     assert!(!output.contains("b-0"), "{output}");
     let output = stdout(&run_drill_on(text, &["--event", "db fails on n2"]));
@@ -639,7 +638,7 @@ fn containers_of_a_bundle_without_a_primitive_are_one_service() {
         <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
         <resources><bundle id="proxy"><podman image="proxy" replicas="2"/></bundle></resources></configuration>"#;
     let output = run_drill_on(cib, &["--event", "n1 fails"]);
-    assert!(!stdout(&output).contains("NOWHERE"), "{}", stdout(&output));
+    assert!(!stdout(&output).contains("DOWN"), "{}", stdout(&output));
     // The event fails for the lack of fencing, and not for an outage.
     assert!(stdout(&output).contains("\nFailed: fencing is disabled"));
 }

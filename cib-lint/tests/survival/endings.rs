@@ -43,7 +43,7 @@ fn faults(number: u64) -> Vec<String> {
             .stdout
             .lines()
             .any(|line| stated_status(line) == Some(1));
-        if says_failed != (ran.code == 1) || (ran.stdout.contains("NOWHERE") && !says_failed) {
+        if says_failed != (ran.code == 1) || (ran.stdout.contains("DOWN") && !says_failed) {
             faults.push(format!("cluster {number}: {ran:?}"));
         }
     }

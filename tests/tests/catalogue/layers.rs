@@ -20,11 +20,11 @@ const LAYERS: [(&str, &str); 7] = [
     ),
     (
         "cib-model/src/simulation",
-        "drill diff priorities change plan",
+        "drill diff priorities without_conditions change plan",
     ),
     (
         "cib-model/src/simulation/drill",
-        "budget index scores assumptions outcome release model on_fail definitions state scheduler transition steps simulator what_if explain judgement harm simulate plan reconfigure",
+        "budget index scores assumptions outcome release model on_fail definitions state scheduler transition steps simulator execution_order what_if explain judgement harm simulate plan reconfigure",
     ),
     (
         "rules/src",
@@ -32,7 +32,7 @@ const LAYERS: [(&str, &str); 7] = [
     ),
     (
         "cib-lint/src",
-        "text names picture report linter system probe fencing export drill settings needs compare change status hazards fix run explain show input render cli compat",
+        "text names picture report linter system probe fencing export conditions drill settings needs compare change status hazards fix run explain show input render cli compat",
     ),
     (
         "cib-gen/src",

@@ -249,6 +249,8 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
                 cause: harm.cause.map(|it| redactor.message(&it.to_string())),
                 line: None,
                 span: harm.span,
+                because: because(self.cluster, harm, harms).map(|it| redactor.message(&it)),
+                conditions: None,
                 unset: match harm.cause {
                     Some(HarmCause::Unset(name)) if !harm.kind.is_outage() => Some(name),
                     _ => None,
@@ -261,6 +263,44 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
     fn placement(&mut self, of: &Placement<'v>) -> Vec<PlacedInstance> {
         placement(of, &self.redactor, &mut self.names)
     }
+}
+
+/// Describes the cause of a harm as a clause that starts with "because". `all` are the harms of the same result.
+fn because(cluster: &Cluster<'_>, harm: &Harm<'_>, all: &[Harm<'_>]) -> Option<String> {
+    // A colocation that only passes on an outage is not the mistake, so the clause points to its other resource.
+    if let Some(HarmCause::Constraint(id)) = harm.cause
+        && harm.kind.is_outage()
+        && let Some(needed) = lost_primary(cluster, id, harm, all)
+    {
+        return Some(format!("because `{id}` requires {needed}"));
+    }
+
+    Some(match (harm.cause?, harm.kind) {
+        (HarmCause::Setting("on-fail"), HarmKind::NodeFenced) => {
+            "because of `on-fail=fence`".to_owned()
+        }
+        (HarmCause::Unset(name), _) => format!("because `{name}` is not set"),
+        (HarmCause::NotInterleaved(clone), _) => format!("because `{clone}` lacks `interleave`"),
+        (HarmCause::NoQuorum, _) => "because quorum is lost".to_owned(),
+        (cause, _) => format!("because of {cause}"),
+    })
+}
+
+/// Returns the resource that the colocation `id` makes the subject of `harm` run with, if that has an outage too.
+fn lost_primary<'h>(
+    cluster: &Cluster<'_>,
+    id: &str,
+    harm: &Harm<'_>,
+    all: &[Harm<'h>],
+) -> Option<&'h str> {
+    let colocation = cluster.cib.colocations().find(|it| it.id() == id)?;
+    let primary = cluster.resource(colocation.with_rsc.as_ref()?.as_str())?;
+    let needed = cluster.primitives_within(primary);
+    let is_needed = |subject: &str| needed.iter().any(|it| it.id() == subject);
+    let lost = all
+        .iter()
+        .find(|it| it.kind.is_outage() && is_needed(it.subject))?;
+    (!is_needed(harm.subject)).then_some(lost.subject)
 }
 
 /// Converts an event of the model to a report entry without an outcome.

@@ -39,7 +39,10 @@ pub(in crate::drill) fn effects<'r>(
 }
 
 fn kind_and_cause(harm: &EventHarm) -> Option<(Kind, Place<'_>)> {
-    let cause = harm.cause.as_deref().map(|it| Place::Cause(it, harm.line));
+    let cause = harm
+        .because
+        .as_deref()
+        .map(|it| Place::Cause(it, harm.line));
     let kind = match harm.kind {
         kind if kind.is_outage() => cause.map(|_| Kind::OutageCause)?,
         HarmKind::NodeFenced => Kind::HealthyFenced,

@@ -36,15 +36,16 @@ pub(super) fn notes(report: &DrillReport) -> Vec<String> {
             .into_iter()
             .map(str::to_owned)
             .collect();
-        let consequence = match setting {
-            "failure-timeout" => "can need a manual cleanup after a failure",
-            "migration-threshold" => "can restart in place forever",
-            _ => "can move while healthy",
-        };
-        sentences.push(format!(
-            "By default, {} {consequence}. To change that, set `{setting}`.",
-            short_list(&services, MAX_NAMES)
-        ));
+        let services = short_list(&services, MAX_NAMES);
+        sentences.push(match setting {
+            "failure-timeout" => format!(
+                "After a failure, {services} may need a manual cleanup. Set `{setting}` to let failures expire."
+            ),
+            "migration-threshold" => format!(
+                "After repeated failures, {services} can restart on the same node forever. Set `{setting}` to fail over instead."
+            ),
+            _ => format!("By default, {services} can move while healthy. Set `{setting}` to prevent that."),
+        });
     }
     sentences
 }

@@ -37,9 +37,29 @@ impl EventRow<'_> {
     }
 
     pub(super) fn row(&self, detail: Detail) -> Row {
+        // The heading of a requested event states the assumption.
+        let assumption = match detail {
+            Detail::Short => self.assumption(),
+            Detail::Full => "",
+        };
         Row {
             label: self.label.clone(),
-            lines: lines::of_outcome(&self.outcome, self.node, detail),
+            lines: lines::of_outcome(&self.outcome, self.node, assumption, detail),
+        }
+    }
+
+    /// Returns the assumption on which the changes rest, to precede the first of them.
+    pub(super) fn assumption(&self) -> &'static str {
+        let skips_restart = |kind: Kind| {
+            kind < Kind::Unfenceable || matches!(kind, Kind::Standby | Kind::HealthyFenced)
+        };
+        let mut kinds = self.outcome.certain.iter().map(|effect| effect.kind);
+        // A fence device is still used either way.
+        let matters = kinds.clone().any(|kind| kind != Kind::DeviceStops);
+        if self.kind == EventKind::ResourceFails && matters && !kinds.any(skips_restart) {
+            lines::IF_RESTART_FAILS
+        } else {
+            ""
         }
     }
 }

@@ -4,7 +4,7 @@ use cib_model::internal::StableSort as _;
 
 use super::groups::group_by;
 use super::{Detail, Line};
-use crate::drill::effect::{Effect, Kind, Place, Subject};
+use crate::drill::effect::{Effect, Kind, Place, Severity, Subject};
 use crate::drill::outcome::Outcome;
 use crate::text::phrases::{count, line, list, short_list};
 use crate::text::terminal::Style;
@@ -16,8 +16,17 @@ const MAX_PLACES: usize = 3;
 /// The maximum number of possible results to list.
 const MAX_POSSIBLE: usize = 4;
 
-/// Returns the lines of an outcome. `node` is the node of the event, if there is only one.
-pub(super) fn of_outcome(outcome: &Outcome<'_>, node: Option<&str>, detail: Detail) -> Vec<Line> {
+/// The assumption of a resource failure, which its first change states.
+pub(super) const IF_RESTART_FAILS: &str = "if it cannot restart: ";
+
+/// Returns the lines of an outcome. `node` is the node of the event, if there is only one. `assumption` precedes the
+/// first change.
+pub(super) fn of_outcome(
+    outcome: &Outcome<'_>,
+    node: Option<&str>,
+    assumption: &str,
+    detail: Detail,
+) -> Vec<Line> {
     let certain = &outcome.certain;
     let (reactions, changes) = certain.split_at(certain.partition_point(|it| !it.kind.is_change()));
     let mut lines = of_effects(reactions, node, detail, true);
@@ -33,14 +42,21 @@ pub(super) fn of_outcome(outcome: &Outcome<'_>, node: Option<&str>, detail: Deta
         ""
     };
 
+    let first_change = lines.len();
     for alike in changes.chunk_by(|one, other| one.kind == other.kind) {
+        // A cause explains another line, and is not something that happens.
+        if alike[0].kind == Kind::OutageCause {
+            lines.extend(outage_causes(changes, alike, detail));
+            continue;
+        }
+
         for mut change in of_effects(alike, node, detail, true) {
-            // A cause explains another line, and is not something that happens.
-            if alike[0].kind != Kind::OutageCause {
-                change.text.insert_str(0, condition);
-            }
+            change.text.insert_str(0, condition);
             lines.push(change);
         }
+    }
+    if let Some(line) = lines.get_mut(first_change) {
+        line.text.insert_str(0, assumption);
     }
 
     if changes.is_empty() && outcome.doubt.is_none() && !is_ignored {
@@ -49,6 +65,26 @@ pub(super) fn of_outcome(outcome: &Outcome<'_>, node: Option<&str>, detail: Deta
     lines.extend(doubt(outcome));
     lines.extend(possible_results(outcome, node, detail));
     lines
+}
+
+/// Returns the lines for the causes of the outages among `changes`. A cause of all of them does not repeat their names.
+fn outage_causes(changes: &[Effect<'_>], causes: &[Effect<'_>], detail: Detail) -> Vec<Line> {
+    let mut outages = changes
+        .iter()
+        .filter(|it| it.kind.severity() == Severity::Outage)
+        .peekable();
+    let explains_all = outages.peek().is_some()
+        && outages.all(|outage| causes.iter().any(|it| it.resource == outage.resource))
+        && causes.iter().all(|it| it.place == causes[0].place);
+    if !explains_all {
+        return of_effects(causes, None, detail, true);
+    }
+
+    let cause = Effect {
+        resource: "",
+        ..causes[0]
+    };
+    of_effects(&[cause], None, detail, true)
 }
 
 pub(super) fn nothing_moves() -> Line {

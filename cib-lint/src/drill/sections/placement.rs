@@ -18,12 +18,17 @@ const MAX_NAMES: usize = 20;
 const MAX_CHOICES: usize = 3;
 
 /// Returns the rows for the placement after a cold start or the pending actions, with remarks on it.
-pub(super) fn after(report: &DrillReport, event: &PlayedEvent, detail: Detail) -> Vec<Row> {
+pub(super) fn after(
+    report: &DrillReport,
+    event: &PlayedEvent,
+    states: &[(String, String)],
+    detail: Detail,
+) -> Vec<Row> {
     if let Some(reason) = &event.reason {
         return vec![Row::remark(Line::unknown(reason))];
     }
 
-    let mut rows = rows(report, &event.placement, detail);
+    let mut rows = rows(report, &event.placement, states, detail);
     let mut remarks: Vec<_> = report.unstarted.iter().map(why_not_started).collect();
     let limit = if detail == Detail::Short {
         MAX_CHOICES
@@ -44,12 +49,10 @@ pub(super) fn after(report: &DrillReport, event: &PlayedEvent, detail: Detail) -
         Line::new(text, Style::Bad)
     }));
 
-    remarks.extend(lines::of_effects(
-        &harms::without_failure(report, event),
-        None,
-        detail,
-        true,
-    ));
+    let mut effects = harms::without_failure(report, event);
+    // Such an option has a row of its own.
+    effects.retain(|it| it.kind != Kind::OutageCause || report.idle_by.is_none());
+    remarks.extend(lines::of_effects(&effects, None, detail, true));
     let choices = group_by(&event.alternatives, |(resource, _)| {
         report.service(resource).map_or(resource, |it| &it.name)
     });
@@ -69,8 +72,14 @@ pub(super) fn after(report: &DrillReport, event: &PlayedEvent, detail: Detail) -
     rows
 }
 
-/// Returns the rows for a placement: the resources that do not run, and then those of each node.
-pub(super) fn rows(report: &DrillReport, placement: &[PlacedInstance], detail: Detail) -> Vec<Row> {
+/// Returns the rows for a placement: the resources that do not run, and then those of each node. `states` has the
+/// nodes that are unavailable, each with the reason.
+pub(super) fn rows(
+    report: &DrillReport,
+    placement: &[PlacedInstance],
+    states: &[(String, String)],
+    detail: Detail,
+) -> Vec<Row> {
     let places = Locations::new(placement);
     let mut found = ServicesByNode {
         on_nodes: vec![(Vec::new(), Vec::new()); report.all_nodes().count()],
@@ -93,7 +102,7 @@ pub(super) fn rows(report: &DrillReport, placement: &[PlacedInstance], detail: D
     found.blocked = blocked
         .filter_map(|it| Some(format!("{} on {}", it.resource, it.machine()?)))
         .collect();
-    found.rows(report, detail)
+    found.rows(report, states, detail)
 }
 
 /// Explains why a service does not start, if the reason is the same on all nodes. Otherwise refers to `--why`.
@@ -125,7 +134,7 @@ fn alternative_promotion(
         (event.rescued_by(resource), "would run", Style::Normal),
         (
             event.stranded_by(resource),
-            "would run nowhere",
+            "would stay down",
             Style::Doubtful,
         ),
     ] {
@@ -203,7 +212,7 @@ impl ServicesByNode<'_> {
         }
     }
 
-    fn rows(self, report: &DrillReport, detail: Detail) -> Vec<Row> {
+    fn rows(self, report: &DrillReport, states: &[(String, String)], detail: Detail) -> Vec<Row> {
         let mut rows = Vec::new();
         let mut add = |label: &str, names: &[String], style| {
             let max = if detail == Detail::Full {
@@ -218,7 +227,7 @@ impl ServicesByNode<'_> {
                 });
             }
         };
-        add("RUNS NOWHERE", &self.nowhere, Style::Bad);
+        add("DOWN", &self.nowhere, Style::Bad);
         if report.lacks_fencing && !self.nowhere.is_empty() {
             let why = "fencing is enabled, but there is no fence device";
             add("reason", &[why.to_owned()], Style::Bad);
@@ -249,14 +258,16 @@ impl ServicesByNode<'_> {
 
         for (node, (mut services, others)) in report.all_nodes().zip(self.on_nodes) {
             services.extend(others);
-            if services.is_empty() && self.everywhere.is_empty() {
-                let has_devices = self.with_devices.contains(&&**node);
-                let idle = if has_devices {
-                    "only fence devices"
-                } else {
-                    "nothing"
-                };
-                services.push(idle.to_owned());
+            let state = states.iter().find(|(name, _)| name == node);
+            if services.is_empty() {
+                match state {
+                    Some((_, state)) => services.push(format!("({state})")),
+                    None if !self.everywhere.is_empty() => {}
+                    None if self.with_devices.contains(&&**node) => {
+                        services.push("(only fence devices)".to_owned());
+                    }
+                    None => services.push("(idle)".to_owned()),
+                }
             }
             add(node, &services, Style::Normal);
         }

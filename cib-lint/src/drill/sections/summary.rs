@@ -56,6 +56,13 @@ fn summarize(rows: &[&EventRow<'_>]) -> Row {
     let kinds: BTreeSet<_> = effects.map(|it| it.kind).collect();
     let kinds = kinds.into_iter().filter(|it| *it != Kind::OutageCause);
     let mut lines: Vec<_> = kinds.map(|it| effect_line(rows, it)).collect();
+    if let Some(first) = lines.first_mut()
+        && rows
+            .iter()
+            .all(|it| it.assumption() == rows[0].assumption())
+    {
+        first.text.insert_str(0, rows[0].assumption());
+    }
     let doubts = group_by(rows, |it| it.outcome.doubt)
         .into_iter()
         .filter_map(|(_, rows)| lines::doubt(&rows[0].outcome));

@@ -26,7 +26,7 @@ fn outage_fails_only_on_request() {
     assert_eq!(run(&[EXAMPLE]).status.code(), Some(0));
     let output = run(&["--fail-on", "outage", EXAMPLE]);
     assert_eq!(output.status.code(), Some(1));
-    assert!(stderr(&output).contains("web1 fails: report runs nowhere"));
+    assert!(stderr(&output).contains("web1 fails: report stays down"));
     assert!(!stderr(&output).contains("keeps failing"));
 }
 
@@ -79,7 +79,7 @@ fn clone_that_is_never_promoted_is_an_outage() {
         &["--fail-on", "outage"],
     );
     assert_eq!(output.status.code(), Some(1));
-    assert!(stdout(&output).contains("a IS PROMOTED NOWHERE"));
+    assert!(stdout(&output).contains("a IS NOT PROMOTED"));
 }
 
 #[test]

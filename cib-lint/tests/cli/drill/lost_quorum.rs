@@ -27,15 +27,15 @@ fn drill(two_node: u8, options: &[&str]) -> String {
 fn blames_quorum_whichever_node_fails() {
     for event in ["n1 fails", "n2 fails"] {
         let text = drill(0, &["--event", event]);
-        assert!(text.contains("vip RUNS NOWHERE"), "{text}");
-        assert!(text.contains("cause for vip: the loss of quorum"), "{text}");
+        assert!(text.contains("vip STAYS DOWN"), "{text}");
+        assert!(text.contains("because quorum is lost"), "{text}");
     }
 }
 
 #[test]
 fn blames_the_ban_if_quorum_remains() {
     let text = drill(1, &["--event", "n1 fails"]);
-    assert!(text.contains("cause for vip: `pin`"), "{text}");
+    assert!(text.contains("because of `pin`"), "{text}");
 }
 
 #[test]

@@ -46,7 +46,7 @@ fn table_lists_each_possible_result() {
     let words = table.split_whitespace().collect::<Vec<_>>().join(" ");
     let result = |node| format!("db is promoted on {node} and ip moves to {node}");
     let row = format!(
-        "report RUNS NOWHERE cause for report: `l2` (line 8) {REASON} either {} or {}",
+        "report STAYS DOWN because of `l2` (line 8) {REASON} either {} or {}",
         result("n2"),
         result("n3")
     );

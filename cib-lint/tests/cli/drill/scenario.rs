@@ -57,7 +57,7 @@ fn unmanaged_resource_is_not_restarted() {
         let cib = with_running_status(&cluster(&service(meta), ""));
         let table = stdout(&run_drill_on(&cib, &[]));
         assert!(
-            table.contains(words) && !table.contains("STAYS DOWN"),
+            table.contains(words) && !table.contains("retried only on its node"),
             "{table}"
         );
         assert!(!stdout(&run_drill_on(&cib, &["--format", "json"])).contains("restarts"));
@@ -84,7 +84,7 @@ fn cluster_that_never_settles_is_not_an_outage() {
         "{table}"
     );
     assert!(
-        table.contains("`db`") && !table.contains("RUNS NOWHERE  g"),
+        table.contains("`db`") && !table.contains("DOWN  g"),
         "{table}"
     );
     assert_eq!(output.status.code(), Some(0));

@@ -43,7 +43,7 @@ fn node_attribute_that_pcs_omits_is_unknown() {
     let rule = "  Resource: vip\n    Constraint: l\n      Rule: score=-INFINITY (id:r)\n        Expression: site ne a (id:e)\n";
     let ran = with_pcs_config(rule).run(&["drill", "pcs.txt"]);
     assert!(
-        ran.stdout.contains("`site`") && !ran.stdout.contains("NOWHERE"),
+        ran.stdout.contains("`site`") && !ran.stdout.contains("DOWN"),
         "{ran:?}"
     );
 }
