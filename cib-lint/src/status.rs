@@ -11,6 +11,7 @@
 //! | `remedy`, `effect` | give the command that removes a cause, and simulate it |
 //! | `availability`, `failover`, `risks` | find what the cluster could not survive in its present state |
 //! | `build` | groups the consequences under their root causes |
+//! | `outages`, `headline`, `summary` | count the services by state, and write the first line and the next actions |
 //! | `health`, `monitoring` | reduce the report to numbers and a verdict, and write them for Nagios and Prometheus |
 //! | `probed` | adds the result of `--probe` |
 //! | `logs` | selects the log lines to quote |
@@ -44,6 +45,7 @@ mod effect;
 mod failover;
 mod fencing;
 mod forecast;
+mod headline;
 mod health;
 pub(crate) mod history;
 #[cfg(feature = "html")]
@@ -55,6 +57,7 @@ mod json;
 )]
 pub(crate) mod logs;
 mod monitoring;
+mod outages;
 mod probed;
 mod remedy;
 mod risks;
@@ -262,6 +265,8 @@ pub struct Consequence {
     pub message: String,
     /// The line of the responsible constraint.
     pub line: Option<u32>,
+    #[serde(skip)]
+    is_fence_device: bool,
 }
 
 /// A failed operation.
@@ -406,12 +411,12 @@ impl StatusReport {
         outcome.with_unread(&self.not_checked)
     }
 
-    /// Returns the summary. Without an alarm, it also says if the cluster would not survive a failure, or might not.
+    /// Returns the summary. Without an alarm, it also names the most important condition or risk.
     fn headline(&self) -> String {
-        match &self.health.caveat {
-            Some(caveat) if !self.has_alarm() => format!("{}{caveat}", self.summary),
-            _ => self.summary.clone(),
+        if self.has_alarm() {
+            return self.summary.clone();
         }
+        format!("{}{}", self.summary, self.health.caveat)
     }
 
     /// Returns the heading and the sentences of each list below the problems, except the empty ones.
@@ -442,22 +447,23 @@ impl Problem {
         }
     }
 
-    /// Returns the resources of each row, and their consequence. Many with the same state and message share one row.
+    /// Returns the resources of each row, and their consequence. Those with the same state and message share one row, and
+    /// fence devices come last.
     fn consequence_rows(&self) -> impl Iterator<Item = (Vec<String>, &Consequence)> {
-        const MAX_EQUAL_ROWS: usize = 4;
         let mut equal = foldhash::HashMap::<_, Vec<_>>::default();
         for consequence in &self.consequences {
             let names = equal.entry((consequence.state, &consequence.message));
             names.or_default().push(consequence.resource.clone());
         }
-        self.consequences.iter().filter_map(move |consequence| {
-            let names = equal.get_mut(&(consequence.state, &consequence.message))?;
-            match names.len() {
-                0 => None,
-                1..=MAX_EQUAL_ROWS => Some((vec![consequence.resource.clone()], consequence)),
-                _ => Some((std::mem::take(names), consequence)),
-            }
-        })
+        let (devices, services): (Vec<_>, Vec<_>) =
+            self.consequences.iter().partition(|it| it.is_fence_device);
+        services
+            .into_iter()
+            .chain(devices)
+            .filter_map(move |consequence| {
+                let names = equal.remove(&(consequence.state, &consequence.message))?;
+                Some((names, consequence))
+            })
     }
 }
 

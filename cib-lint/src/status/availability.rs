@@ -1,9 +1,10 @@
 //! Sorts the nodes into those that can take over a service, and those that cannot.
 
-use cib_model::cluster::{ClusterNode, NodeCondition, NodeKind};
+use cib_model::cluster::{NodeCondition, NodeKind};
+use foldhash::HashSet;
 
 use super::causes::Investigator;
-use super::wording::{names_are, unhealthy};
+use crate::conditions::{Condition, describe};
 
 /// The cluster nodes, remote nodes and guest nodes, without those of bundles.
 #[derive(Default)]
@@ -16,14 +17,24 @@ pub(super) struct Availability<'v> {
     guests: Vec<&'v str>,
     /// The number of nodes that cannot, unless their resource is disabled.
     pub(super) unavailable: usize,
-    /// The states to report, such as "in standby", each with its nodes.
-    states: Vec<(String, Vec<&'v str>)>,
+    /// The conditions of those nodes as one clause, such as "`a` is offline, and `b` is in standby".
+    pub(super) clause: Option<String>,
 }
 
 impl<'v> Availability<'v> {
     pub(super) fn new(investigator: &Investigator<'_, 'v>) -> Self {
         let snapshot = investigator.snapshot;
         let mut availability = Self::default();
+        let mut unavailable = HashSet::default();
+        let mut of_nodes = Vec::new();
+        for condition in &investigator.conditions {
+            if let Condition::Nodes(_, nodes) = condition {
+                unavailable.extend(nodes.iter().copied());
+                of_nodes.push(condition);
+            }
+        }
+        availability.clause = (!of_nodes.is_empty()).then(|| describe(&of_nodes));
+
         for &(node, condition) in &snapshot.nodes {
             if snapshot.is_bundle_node(node) {
                 continue;
@@ -37,22 +48,14 @@ impl<'v> Availability<'v> {
                 continue;
             }
 
-            match (unavailable_state(investigator, node, condition), node.kind) {
-                (Some(state), _) => availability.add_unavailable(&node.name, state),
-                (None, NodeKind::Member) => availability.members.push(&node.name),
-                (None, NodeKind::Remote) => availability.remotes.push(&node.name),
-                (None, _) => availability.guests.push(&node.name),
+            match node.kind {
+                _ if unavailable.contains(&*node.name) => availability.unavailable += 1,
+                NodeKind::Member => availability.members.push(&node.name),
+                NodeKind::Remote => availability.remotes.push(&node.name),
+                _ => availability.guests.push(&node.name),
             }
         }
         availability
-    }
-
-    fn add_unavailable(&mut self, node: &'v str, state: String) {
-        self.unavailable += 1;
-        match self.states.iter_mut().find(|(known, _)| *known == state) {
-            Some((_, nodes)) => nodes.push(node),
-            None => self.states.push((state, vec![node])),
-        }
     }
 
     /// Returns whether a node can take over.
@@ -63,43 +66,10 @@ impl<'v> Availability<'v> {
 
     /// Describes the nodes that cannot take over, if there are any.
     pub(super) fn message(&self) -> Option<String> {
-        if self.states.is_empty() {
-            return None;
-        }
-        let states = self.states.iter();
-        let clauses = states.map(|(state, nodes)| format!("{} {state}", names_are(nodes)));
-        let mut message = clauses.collect::<Vec<_>>().join(" and ");
+        let mut message = self.clause.clone()?;
         if self.members.len() + self.remotes.len() < 2 {
             message += ", so nothing can fail over";
         }
         Some(message)
     }
-}
-
-/// Returns why a node cannot take over, as a phrase that can follow "is".
-fn unavailable_state(
-    investigator: &Investigator<'_, '_>,
-    node: &ClusterNode<'_>,
-    condition: NodeCondition<'_>,
-) -> Option<String> {
-    let judgement = investigator.judgement.as_ref().ok();
-    let state = match condition {
-        _ if investigator.forecast.fences(&node.name) => "waiting for fencing",
-        NodeCondition::Standby(_) => "in standby",
-        NodeCondition::Maintenance(_) => "in maintenance mode",
-        NodeCondition::Joining => "still joining",
-        NodeCondition::ShuttingDown => "shutting down",
-        NodeCondition::Offline | NodeCondition::Unclean(_)
-            if investigator.snapshot.lacks_quorum() =>
-        {
-            "offline or unreachable"
-        }
-        NodeCondition::Offline | NodeCondition::Unclean(_) => "offline",
-        _ if judgement?.is_in_standby(&node.name) => "in standby after a failure",
-        _ if judgement?.is_unhealthy(&node.name) => {
-            return Some(unhealthy(&judgement?.health_problems(&node.name)));
-        }
-        _ => return None,
-    };
-    Some(state.to_owned())
 }

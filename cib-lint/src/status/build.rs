@@ -20,7 +20,7 @@ use super::risks::Risks;
 use super::snapshot::{Snapshot, execution_date};
 use super::{
     Consequence, FailedOperation, Next, Problem, StatusError, StatusOptions, StatusReport, Step,
-    effect, summary, wording,
+    effect, headline, summary, wording,
 };
 use crate::compare::Action;
 use crate::drill::{PlacedInstance, Role};
@@ -110,7 +110,7 @@ impl StatusReport {
         let mut groups = groups::by_root_cause(investigator.diagnose(&services), filter);
         // A fence device alone takes no service down, so it must not be named as the first cause of an outage.
         groups.stable_sort_by_key(|group| {
-            let is_device = |it: &Diagnosis<'_>| matches!(it.subject, Subject::Service(index) if snapshot.services[index].is_fence_device());
+            let is_device = |it: &Diagnosis<'_>| it.subject.is_fence_device(&snapshot);
             (!group[0].is_alarm, group.iter().all(is_device))
         });
         let builder = Builder {
@@ -124,13 +124,14 @@ impl StatusReport {
             log::debug!("limit: only the commands for {MAX_SIMULATED} problems are simulated");
         }
 
+        let state = match selected {
+            Some(resource) => headline::of_resource(&investigator, resource, &groups),
+            None => headline::of_cluster(&investigator, &groups),
+        };
         let problems = groups.iter().enumerate();
         Ok(Self {
             pacemaker: cluster.version.to_string(),
-            summary: builder.message(&match selected {
-                Some(resource) => summary::of_resource(&investigator, resource, &groups),
-                None => summary::of_cluster(&investigator, &groups),
-            }),
+            summary: builder.message(&state.text),
             now: builder.now(),
             next: builder.next(
                 investigator.doubt().as_deref(),
@@ -148,7 +149,7 @@ impl StatusReport {
             is_verbose: options.is_verbose,
             not_checked: Vec::new(),
             probe: None,
-            health: builder.health(Health::new(&investigator, &groups, risks)),
+            health: builder.health(Health::new(&investigator, &groups, risks, &state)),
         })
     }
 }
@@ -208,7 +209,9 @@ impl Builder<'_, '_> {
     }
 
     fn health(&self, mut health: Health) -> Health {
-        health.caveat = health.caveat.map(|it| self.message(&it));
+        health.caveat = self.message(&health.caveat);
+        health.main_risk = health.main_risk.map(|it| self.message(&it));
+        health.risks.implied = health.risks.implied.map(|it| self.message(&it));
         health.maintenance = health.maintenance.map(|it| self.message(&it));
         for (id, _) in &mut health.fail_counts {
             self.secrets.hide_in_value(id);
@@ -316,6 +319,7 @@ impl Builder<'_, '_> {
                 state: diagnosis.state,
                 message: self.message(&diagnosis.explanation.message),
                 line: diagnosis.explanation.line,
+                is_fence_device: diagnosis.subject.is_fence_device(self.snapshot),
             })
         });
         Problem {

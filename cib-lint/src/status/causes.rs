@@ -21,6 +21,7 @@ use super::forecast::Forecast;
 use super::remedy::{Remedies, Remedy};
 use super::snapshot::{Service, Snapshot};
 use super::wording::{self, names};
+use crate::conditions::{Condition, Present};
 
 /// The maximum number of services that the scheduler explains. Each takes a simulation of the whole cluster.
 const MAX_EXPLAINED: usize = 20;
@@ -32,6 +33,12 @@ pub(super) enum Subject {
     Node(String),
     Service(usize),
     Orphan(String),
+}
+
+impl Subject {
+    pub(super) fn is_fence_device(&self, snapshot: &Snapshot<'_>) -> bool {
+        matches!(self, Self::Service(index) if snapshot.services[*index].is_fence_device())
+    }
 }
 
 /// The direct cause of a state.
@@ -51,6 +58,8 @@ pub(super) struct Explanation<'v> {
     pub(super) shared: Option<String>,
     /// Whether an administrator has asked for the state.
     pub(super) is_intended: bool,
+    /// The resource whose `target-role` stops the subject.
+    pub(super) disabled: Option<&'v str>,
     /// Whether the summary already calls a resource a fence device.
     pub(super) names_fence_device: bool,
 }
@@ -71,6 +80,7 @@ impl<'v> Explanation<'v> {
             origin: None,
             shared: None,
             is_intended: false,
+            disabled: None,
             names_fence_device: false,
         }
     }
@@ -122,6 +132,7 @@ pub(super) struct Investigator<'s, 'v> {
     pub(super) remedies: Remedies<'s, 'v>,
     pub(super) drill: &'s Drill<'v, 'v>,
     pub(super) judgement: Result<Judgement<'s, 'v, 'v>, NotKnown<'v>>,
+    pub(super) conditions: Vec<Condition<'v>>,
     dependencies: Dependencies<'v>,
     tickets: Vec<MissingTicket<'v, 'v>>,
     scores: PromotionScores<'v>,
@@ -135,7 +146,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
         drill: &'s Drill<'v, 'v>,
         tool: Language,
     ) -> Self {
-        Self {
+        let mut investigator = Self {
             snapshot,
             forecast,
             remedies: Remedies {
@@ -144,11 +155,33 @@ impl<'s, 'v> Investigator<'s, 'v> {
             },
             drill,
             judgement: Judgement::new(drill),
+            conditions: Vec::new(),
             dependencies: Dependencies::new(snapshot),
             tickets: snapshot.cluster.missing_tickets(),
             scores: promotion_scores(snapshot.cluster),
             explained: Cell::new(0),
-        }
+        };
+        investigator.conditions = investigator.find_conditions();
+        investigator
+    }
+
+    fn find_conditions(&self) -> Vec<Condition<'v>> {
+        let snapshot = self.snapshot;
+        let fenced: Vec<_> = self.forecast.fenced.iter().map(|it| it.node).collect();
+        let actions = match self.doubt() {
+            Some(_) => Vec::new(),
+            None => self.forecast.lasting_actions(snapshot),
+        };
+        let present = Present {
+            cluster: snapshot.cluster,
+            now: snapshot.now,
+            nodes: &snapshot.nodes,
+            failures: &snapshot.failures,
+            fenced: &fenced,
+            actions: &actions,
+            judgement: self.judgement.as_ref().ok(),
+        };
+        present.conditions()
     }
 
     /// Returns the reason why Pacemaker's next actions are not known.
@@ -263,7 +296,10 @@ impl<'s, 'v> Investigator<'s, 'v> {
 
             let summary = format!("Pacemaker {verb} {id} next");
             let message = format!("Pacemaker {verb} it next");
-            return Explanation::new(Cause::Pending, summary, message).into_shared(None);
+            let mut explanation = Explanation::new(Cause::Pending, summary, message);
+            // No service waits for a fence device that starts at the same time.
+            explanation.shared = Some(format!("{verb} {}", service.is_fence_device()));
+            return explanation;
         };
 
         let mut explanation = Explanation::from_failures(service.id(), &[last]);

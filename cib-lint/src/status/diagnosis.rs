@@ -78,7 +78,12 @@ impl<'v> Investigator<'_, 'v> {
             explanation = failures::with_unmanaged_failure(service, explanation);
         }
         if explanation.cause == Cause::Failure || !explanation.failures.is_empty() {
+            let summary = explanation.summary.clone();
             self.add_counts(service, &mut explanation);
+            // A count below the threshold would suggest another attempt.
+            if state == State::Blocked {
+                explanation.summary = summary;
+            }
         }
         let id = quote_value(service.id());
         if service.is_fence_device() && !explanation.names_fence_device {

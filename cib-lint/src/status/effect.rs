@@ -7,7 +7,7 @@ use cib_model::text::{Edit, quote_value};
 use super::State;
 use super::causes::Subject;
 use super::diagnosis::Diagnosis;
-use super::forecast::{Forecast, describe_actions};
+use super::forecast::Forecast;
 use super::snapshot::Snapshot;
 use crate::linter::Config;
 use crate::linter::trial::with_edits;
@@ -44,7 +44,7 @@ fn describe(
     let mut fenced = after.fenced.iter().map(|it| it.node);
     let fenced = fenced.find(|node| before.fenced.iter().all(|it| it.node != *node));
     let mut clauses = Vec::from_iter(fenced.map(|it| format!("fences {}", quote_value(it))));
-    clauses.extend(describe_actions(&edited, &actions.collect::<Vec<_>>()));
+    clauses.extend(after.describe(&edited, &actions.collect::<Vec<_>>()));
     let stopped = match (&root.subject, root.state) {
         (Subject::Service(index), State::Down | State::Stopped | State::Stopping) => Some(*index),
         _ => None,
@@ -55,10 +55,10 @@ fn describe(
     Some(match (still_stopped, clauses.join("; ")) {
         (None, actions) if actions.is_empty() => {
             match stopped.filter(|_| root.state == State::Stopping) {
-                None => "this starts, stops and moves nothing".to_owned(),
+                None => "no services are affected by this command".to_owned(),
                 // The clauses have the actions that the edits add, but not those that they cancel.
                 Some(index) if before.nodes_of(index, false).is_empty() => {
-                    "Pacemaker then cancels the stops, and restarts what has stopped".to_owned()
+                    "Pacemaker then keeps the services running, or starts them again".to_owned()
                 }
                 Some(_) => return None,
             }

@@ -13,6 +13,7 @@ use super::availability::Availability;
 use super::causes::Investigator;
 use super::snapshot::Snapshot;
 use super::wording::{names, outdated_peer};
+use crate::conditions::{self, Blame, service_names};
 
 /// The maximum work for simulating the failure of each node: nodes times nodes times services.
 const MAX_WORK: usize = 2_000_000;
@@ -30,6 +31,29 @@ pub(super) struct Failover {
     pub(super) pins: BTreeSet<String>,
     /// The reason why a failure could not be simulated.
     pub(super) unknown: Option<String>,
+    /// The first failure that would take services down.
+    pub(super) gap: Option<Gap>,
+}
+
+/// Services that cannot fail over.
+#[derive(Debug, Clone)]
+pub(super) struct Gap {
+    /// The indexes of the services. Empty for all that run.
+    pub(super) services: Vec<usize>,
+    /// The cause, as a clause.
+    pub(super) cause: String,
+    /// The risk that describes the failure of their node, if that was simulated.
+    pub(super) message: Option<String>,
+}
+
+impl Gap {
+    pub(super) fn of_all(cause: String) -> Self {
+        Self {
+            services: Vec::new(),
+            cause,
+            message: None,
+        }
+    }
 }
 
 impl Failover {
@@ -50,6 +74,12 @@ impl Failover {
                 let message = format!("if {} fails, the cluster loses quorum", quote_value(node));
                 failover.messages.push(message);
             }
+            failover.gap = failover.messages.first().map(|message| {
+                Gap::of_all(match &available.clause {
+                    Some(nodes) => format!("{nodes}, and {message}"),
+                    None => message.clone(),
+                })
+            });
         }
         let judgement = match &investigator.judgement {
             Ok(judgement) => judgement,
@@ -69,34 +99,73 @@ impl Failover {
             return failover.with_unknown("the cluster is too large");
         }
 
-        for node in nodes {
-            if blocking.contains(&node) {
-                let provided = providers.iter().filter(|(_, provider)| *provider == node);
-                failover
-                    .lost
-                    .extend(provided.filter_map(|(id, _)| snapshot.service_of(id)));
-                continue;
-            }
+        let stuck = providers
+            .iter()
+            .filter(|(_, node)| blocking.contains(node) && nodes.contains(node));
+        let (services, unfenceable): (Vec<_>, BTreeSet<_>) = stuck
+            .filter_map(|&(id, node)| Some((snapshot.service_of(id)?, node)))
+            .unzip();
+        failover.lost.extend(&services);
+        if !services.is_empty() {
+            let cause = format!("{} cannot be fenced", names(unfenceable));
+            failover.gap.get_or_insert(Gap {
+                services,
+                ..Gap::of_all(cause)
+            });
+        }
 
+        for node in nodes.into_iter().filter(|node| !blocking.contains(node)) {
             let losses = failover.unpinned_losses(snapshot, judgement, node);
             if losses.is_empty() || for_quorum.contains(&node) {
                 continue;
             }
 
-            let consequence = format!("if {} fails, {}", quote_value(node), describe(&losses));
-            let replication = losses
-                .iter()
-                .find_map(|loss| replication_problem(investigator, judgement, node, loss));
-            failover.messages.push(match replication {
-                Some(problem) => format!("no takeover: {problem}; {consequence}"),
-                None if failover.messages.len() < MAX_EXPLAINED => {
-                    consequence
-                        + &obstacle(investigator, node, available, &losses).unwrap_or_default()
-                }
-                None => consequence,
-            });
+            failover.add_losses(investigator, judgement, node, available, &losses);
         }
         failover
+    }
+
+    /// Describes what the failure of a node takes down, and why.
+    fn add_losses<'v>(
+        &mut self,
+        investigator: &Investigator<'_, 'v>,
+        judgement: &Judgement<'_, 'v, 'v>,
+        node: &'v str,
+        available: &Availability<'v>,
+        losses: &[Loss<'v>],
+    ) {
+        let snapshot = investigator.snapshot;
+        let consequence = format!(
+            "if {} fails, {}",
+            quote_value(node),
+            describe(snapshot, losses)
+        );
+        let replication = losses
+            .iter()
+            .find_map(|loss| replication_problem(investigator, judgement, node, loss));
+        let cause = match &replication {
+            None if self.messages.len() < MAX_EXPLAINED => {
+                blamed_conditions(investigator, node, losses)
+                    .or_else(|| obstacle(investigator, node, available, losses))
+            }
+            problem => problem.clone(),
+        };
+        self.messages.push(match &cause {
+            Some(problem) if replication.is_some() => {
+                format!("no takeover: {problem}; {consequence}")
+            }
+            Some(cause) => format!("{consequence}: {cause}"),
+            None => consequence.clone(),
+        });
+
+        let services = losses
+            .iter()
+            .filter_map(|it| snapshot.service_of(it.service));
+        self.gap.get_or_insert_with(|| Gap {
+            services: services.collect(),
+            cause: cause.unwrap_or(consequence),
+            message: self.messages.last().cloned(),
+        });
     }
 
     fn with_unknown(mut self, reason: &str) -> Self {
@@ -132,18 +201,15 @@ impl Failover {
     }
 }
 
-fn describe(losses: &[Loss<'_>]) -> String {
+fn describe(snapshot: &Snapshot<'_>, losses: &[Loss<'_>]) -> String {
     let mut clauses = Vec::new();
     for (shortfall, predicate) in [
         (Shortfall::Unpromoted, "cannot be promoted"),
         (Shortfall::Down, "cannot run anywhere"),
     ] {
-        let services = names(
-            losses
-                .iter()
-                .filter(|loss| loss.shortfall == shortfall)
-                .map(|loss| loss.service),
-        );
+        let alike = losses.iter().filter(|loss| loss.shortfall == shortfall);
+        let ids: Vec<_> = alike.map(|loss| loss.service).collect();
+        let services = names(service_names(snapshot.cluster, &ids));
         if !services.is_empty() {
             clauses.push(format!("{services} {predicate}"));
         }
@@ -200,13 +266,39 @@ fn replication_problem(
             )
         }
         None => format!(
-            "the agent gives the replica on {} no promotion score of 0 or more, as when it is not in sync",
+            "the agent does not allow promotion on {}, probably because that replica is not in sync",
             names(&replicas)
         ),
     })
 }
 
-/// Returns the scheduler's reason why another node does not take over, as a clause that starts with a colon.
+/// Returns the present conditions that cause the losses, if these would not happen without the conditions.
+fn blamed_conditions<'v>(
+    investigator: &Investigator<'_, 'v>,
+    failed: &'v str,
+    losses: &[Loss<'v>],
+) -> Option<String> {
+    // A service that runs apart from another one is not down in any case.
+    let losses = losses
+        .iter()
+        .filter(|loss| !matches!(loss.shortfall, Shortfall::Apart { .. }));
+    let lost: Vec<_> = losses.map(|loss| loss.service).collect();
+    let blame = Blame::new(
+        investigator.snapshot.cluster,
+        investigator.drill,
+        &investigator.conditions,
+        &[Event::NodeFails(failed)],
+        usize::MAX,
+    );
+
+    let mut causes = lost.iter().map(|service| blame.causes(0, service, &lost));
+    let first = causes.next().filter(|first| !first.is_empty())?;
+    causes
+        .all(|other| !other.is_empty())
+        .then(|| conditions::describe(&first))
+}
+
+/// Returns the scheduler's reason why another node does not take over.
 fn obstacle<'v>(
     investigator: &Investigator<'_, 'v>,
     failed: &'v str,
@@ -232,19 +324,13 @@ fn obstacle<'v>(
                     .filter(|part| part.score <= 0)
                     .min_by_key(|part| part.score)
             {
-                let subject = if losses.len() > 1 {
-                    format!(" for {}", quote_value(loss.service))
-                } else {
-                    String::new()
-                };
-                reasons.push((
-                    part.through.is_some(),
-                    format!(
-                        ": {} is ruled out{subject} ({})",
-                        quote_value(score.node),
-                        part.words
-                    ),
-                ));
+                let reason = format!(
+                    "{} cannot take over {}, because {}",
+                    quote_value(score.node),
+                    quote_value(loss.service),
+                    part.words
+                );
+                reasons.push((part.through.is_some(), reason));
             }
         }
     }

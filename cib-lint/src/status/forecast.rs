@@ -5,11 +5,13 @@ use cib_model::Cluster;
 use cib_model::cluster::{NodeCondition, NodeKind, OnFail};
 use cib_model::diff::ActionKind;
 use cib_model::drill::{Drill, FencingReason, InstanceRole, Placement, PlanAction};
+use cib_model::internal::{ExecutionOrder, StableSort as _};
 use cib_model::text::quote_value;
 use cib_model::value::DateTime;
 
 use super::snapshot::Snapshot;
 use super::wording;
+use crate::conditions::service_names;
 
 /// The maximum number of clauses that describe actions. The rest is counted.
 const MAX_CLAUSES: usize = 8;
@@ -22,6 +24,7 @@ pub(super) struct Forecast<'v> {
     pub(super) actions: Vec<PlanAction<'v>>,
     /// For each service, the nodes and roles of its instances afterwards.
     pub(super) after: Vec<Vec<(&'v str, InstanceRole)>>,
+    order: ExecutionOrder<'v>,
 }
 
 /// A node that Pacemaker fences.
@@ -46,6 +49,7 @@ impl<'v> Forecast<'v> {
                     fenced: evident_fencing(snapshot),
                     actions: Vec::new(),
                     after: vec![Vec::new(); snapshot.services.len()],
+                    order: ExecutionOrder::default(),
                 };
             }
         };
@@ -70,6 +74,7 @@ impl<'v> Forecast<'v> {
             fenced: fenced.collect(),
             after: by_service(snapshot, &plan.after),
             actions: plan.actions,
+            order: ExecutionOrder::default().with(drill),
         }
     }
 
@@ -97,6 +102,43 @@ impl<'v> Forecast<'v> {
                 || !passing.contains(&(action.resource, action.from.or(action.to)))
         });
         lasting.collect()
+    }
+
+    /// Describes actions as predicates for "Pacemaker", such as "starts `a` and `b` on `n1`", in the order in which they
+    /// run.
+    pub(super) fn describe(
+        &self,
+        snapshot: &Snapshot<'_>,
+        actions: &[&PlanAction<'_>],
+    ) -> Vec<String> {
+        let mut actions = actions.to_vec();
+        actions.sort_by_cached_key(|action| {
+            (
+                self.order.rank(action.resource, action.kind),
+                ExecutionOrder::is_second(action.kind),
+                // An independent start must not separate the moves of one group.
+                action.kind != ActionKind::Start,
+                action.kind,
+                snapshot.service_of(action.resource),
+            )
+        });
+
+        let mut clauses = Vec::new();
+        let mut described = 0;
+        for step in actions.chunk_by_mut(|one, other| one.kind == other.kind) {
+            step.stable_sort_by_key(|action| (action.from, action.to));
+            for alike in step.chunk_by(|one, other| (one.from, one.to) == (other.from, other.to)) {
+                clauses.push(describe_alike(snapshot, alike));
+                if clauses.len() <= MAX_CLAUSES {
+                    described += alike.len();
+                }
+            }
+        }
+        if clauses.len() > MAX_CLAUSES + 1 {
+            clauses.truncate(MAX_CLAUSES);
+            clauses.push(format!("takes {} more actions", actions.len() - described));
+        }
+        clauses
     }
 
     pub(super) fn fences(&self, node: &str) -> bool {
@@ -181,46 +223,16 @@ pub(super) fn evident_fencing<'v>(snapshot: &Snapshot<'v>) -> Vec<Fencing<'v>> {
     fenced.collect()
 }
 
-/// Describes actions as predicates for "Pacemaker", such as "starts `a` and `b` on `n1`". Resources are in the order of
-/// the configuration.
-pub(super) fn describe_actions(
-    snapshot: &Snapshot<'_>,
-    actions: &[&PlanAction<'_>],
-) -> Vec<String> {
-    let mut actions = actions.to_vec();
-    actions.sort_by_cached_key(|action| {
-        let service = snapshot.service_of(action.resource);
-        (
-            action.kind != ActionKind::Demote,
-            action.kind == ActionKind::Promote,
-            action.kind,
-            action.from,
-            action.to,
-            service,
-        )
-    });
-    let is_same = |one: &&PlanAction<'_>, other: &&PlanAction<'_>| {
-        (one.kind, one.from, one.to) == (other.kind, other.from, other.to)
+/// Describes actions of one kind, with the same nodes.
+fn describe_alike(snapshot: &Snapshot<'_>, actions: &[&PlanAction<'_>]) -> String {
+    let first = actions[0];
+    let place = match (first.from, first.to) {
+        (Some(from), Some(to)) if from != to => {
+            format!("from {} to {}", quote_value(from), quote_value(to))
+        }
+        (from, to) => format!("on {}", quote_value(from.or(to).unwrap_or_default())),
     };
-    let clauses = actions.chunk_by(is_same).map(|actions| {
-        let first = actions[0];
-        let place = match (first.from, first.to) {
-            (Some(from), Some(to)) if from != to => {
-                format!("from {} to {}", quote_value(from), quote_value(to))
-            }
-            (from, to) => format!("on {}", quote_value(from.or(to).unwrap_or_default())),
-        };
-        let resources = wording::names(actions.iter().map(|it| it.resource));
-        (
-            format!("{}s {resources} {place}", first.kind.name()),
-            actions.len(),
-        )
-    });
-    let (mut clauses, counts): (Vec<_>, Vec<_>) = clauses.unzip();
-    if clauses.len() > MAX_CLAUSES + 1 {
-        clauses.truncate(MAX_CLAUSES);
-        let rest: usize = counts[MAX_CLAUSES..].iter().sum();
-        clauses.push(format!("takes {rest} more actions"));
-    }
-    clauses
+    let ids: Vec<_> = actions.iter().map(|it| it.resource).collect();
+    let resources = wording::names(service_names(snapshot.cluster, &ids));
+    format!("{}s {resources} {place}", first.kind.name())
 }

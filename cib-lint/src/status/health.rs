@@ -5,11 +5,12 @@ use cib_model::input::Companions;
 use cib_model::internal::{Quorum, QuorumAid};
 use cib_model::value::Score;
 
+use super::State;
 use super::causes::{Investigator, Subject, setting_key};
 use super::diagnosis::Diagnosis;
+use super::headline::{self, Summary};
+use super::outages::Outages;
 use super::risks::Risks;
-use super::summary::Outages;
-use super::{Cause, State};
 
 /// The numbers of a status report. Fence devices do not count as services.
 #[derive(Debug, Clone, Default)]
@@ -25,10 +26,14 @@ pub(super) struct Health {
     /// The fail count of each resource, summed over all nodes.
     pub(super) fail_counts: Vec<(String, Score)>,
     pub(super) risks: Risks,
+    /// The risk that explains why services cannot fail over, unless the whole cluster is in maintenance mode.
+    pub(super) main_risk: Option<String>,
     /// Whether the state of every service, and the result of every failure, is known.
     pub(super) is_known: bool,
-    /// The clause to append to a summary without an alarm, unless the cluster is known to survive a failure.
-    pub(super) caveat: Option<String>,
+    /// The clauses to append to a summary without an alarm.
+    pub(super) caveat: String,
+    /// The words between the summary and a further problem.
+    pub(super) conjunction: &'static str,
     /// Whether there is a quorum device, and corosync was not asked whether it votes.
     pub(super) has_unchecked_device: bool,
 }
@@ -38,6 +43,7 @@ impl Health {
         investigator: &Investigator<'_, '_>,
         groups: &[Vec<Diagnosis<'_>>],
         risks: Risks,
+        summary: &Summary,
     ) -> Self {
         let snapshot = investigator.snapshot;
         let outages = Outages::count(investigator, groups);
@@ -59,27 +65,18 @@ impl Health {
             let total = counts.fold(Score::ZERO, |sum, (_, count)| sum.plus(*count));
             (service.id().to_owned(), total)
         });
-        let caveat = match &risks.unknown {
-            _ if risks.is_vulnerable => {
-                Some(", but the failure of a node can cause an outage".to_owned())
-            }
-            Some(reason) => Some(format!(
-                "; whether a failover would work is not known, because {reason}"
-            )),
-            None => risks.limits(),
-        };
-        let caveat = passive_site(groups)
-            .into_iter()
-            .chain(caveat)
-            .reduce(|first, rest| first + &rest);
         let quorum = Quorum::new(snapshot.cluster, &Companions::default());
+        let is_frozen = snapshot.cluster.switched_on("maintenance-mode").is_some();
+        let gap = risks.gap.as_ref().filter(|_| !is_frozen);
         Self {
-            caveat,
+            main_risk: gap.and_then(|gap| gap.message.clone()),
+            caveat: headline::caveat(investigator, groups, &risks, summary),
+            conjunction: summary.conjunction(),
             has_unchecked_device: quorum.aid() == Some(QuorumAid::Device)
                 && !quorum.is_from_running_node(),
             is_known: risks.unknown.is_none() && outages.unknown == 0,
             services: outages.total,
-            down: outages.down + outages.side_effects.len(),
+            down: outages.down.len() + outages.side_effects.len(),
             stopped: outages.stopped,
             unmanaged: unmanaged.count(),
             is_outage,
@@ -131,13 +128,6 @@ impl Health {
             ),
         ]
     }
-}
-
-/// Returns the clause that explains the stopped services of a geo cluster's passive site.
-fn passive_site(groups: &[Vec<Diagnosis<'_>>]) -> Option<String> {
-    let mut roots = groups.iter().map(|group| &group[0].explanation);
-    let root = roots.find(|root| root.cause == Cause::Ticket && root.is_intended)?;
-    Some(format!("; {}", root.summary))
 }
 
 /// Returns whether the cause of a diagnosis is the setting that puts a node into maintenance mode.

@@ -183,7 +183,8 @@ impl StatusReport {
             open.to_owned()
         };
         self.health.is_outage &= self.has_alarm();
-        (self.health.is_known, self.health.caveat) = (false, None);
+        self.health.is_known = false;
+        self.health.caveat.clear();
         self.next.messages.clear();
         self.risks.clear();
     }

@@ -2,9 +2,10 @@
 
 use std::io::{self, Write};
 
-use super::terminal::unquoted;
+use cib_model::internal::StableSort as _;
+
 use super::{StatusReport, probed};
-use crate::text::phrases::count;
+use crate::text::phrases::{count, unquoted};
 use crate::text::sanitize::plain;
 
 /// The result of a check. The values are the exit statuses of the Monitoring Plugins guidelines.
@@ -33,13 +34,13 @@ impl Verdict {
     }
 }
 
+/// Returns the risks, the most important first.
 fn concerns(report: &StatusReport) -> Vec<&String> {
-    report
-        .health
-        .maintenance
-        .iter()
-        .chain(&report.risks)
-        .collect()
+    let health = &report.health;
+    let mut concerns: Vec<_> = health.maintenance.iter().chain(&report.risks).collect();
+    let main = probed::first_failure(report).or_else(|| health.main_risk.clone());
+    concerns.stable_sort_by_key(|concern| Some(*concern) != main.as_ref());
+    concerns
 }
 
 fn gauges(
@@ -59,17 +60,20 @@ pub fn nagios(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> io::R
     let verdict = Verdict::of(report);
     let text = report.map_or_else(str::to_owned, |report| {
         let summary = &report.summary;
-        match (&concerns(report)[..], unread(report)) {
+        let but = report.health.conjunction;
+        let mut concerns = concerns(report);
+        concerns.retain(|concern| Some(*concern) != report.health.risks.implied.as_ref());
+        match (&concerns[..], unread(report)) {
             _ if report.has_alarm() => match probed::first_failure(report) {
                 Some(failure) => format!("{summary}; {failure}"),
                 None => summary.clone(),
             },
             ([], None) => report.headline(),
-            ([], Some(unread)) => format!("{summary}, but {unread}"),
-            ([only], _) => format!("{summary}, but {only}"),
+            ([], Some(unread)) => format!("{summary}{but}{unread}"),
+            ([only], _) => format!("{summary}{but}{only}"),
             ([first, more @ ..], _) => {
                 let more = count(more.len(), "more risk");
-                format!("{summary}, but {first} (and {more})")
+                format!("{summary}{but}{first} (and {more})")
             }
         }
     });

@@ -27,7 +27,7 @@ impl super::StatusReport {
         let unchecked = probe.nodes_with(Outcome::NotChecked);
         if !unchecked.is_empty() {
             let names = super::wording::names(&unchecked);
-            let caveat = self.health.caveat.get_or_insert_default();
+            let caveat = &mut self.health.caveat;
             *caveat = format!("{caveat}; the probe cannot check the fencing of {names}");
             if !crate::system::identity::is_root() {
                 caveat.push_str(" without root: run it with sudo");

@@ -5,7 +5,6 @@ mod maintenance;
 use cib_model::change::{Action, Change, ChangeTarget, Commands};
 use cib_model::cib::{Attr, ElementSpans, Location, Setting};
 use cib_model::cluster::{FailureBan, MissingTicket, NodeKind, SlowOperation};
-use cib_model::facts::left_by;
 use cib_model::internal::{cannot_join, is_drbd_constraint, is_in_membership};
 use cib_model::text::{Edit, Language, quote_value, shell_word};
 use cib_rules::internal::{PROBE_ADVICE, absent_node_advice, confirmation_advice, split_warning};
@@ -13,6 +12,7 @@ use cib_rules::internal::{PROBE_ADVICE, absent_node_advice, confirmation_advice,
 use super::fencing::{DeviceFault, Outlook};
 use super::snapshot::{Service, Snapshot};
 use super::wording::names;
+use crate::conditions::is_manual;
 
 /// The next step for the administrator.
 #[derive(Debug, Clone, Default)]
@@ -175,14 +175,7 @@ impl<'v> Remedies<'_, 'v> {
         advice: &str,
     ) -> Remedy {
         let cluster = self.snapshot.cluster;
-        let holders = self
-            .snapshot
-            .ancestry(service.resource)
-            .take_while(|ancestor| {
-                let own = cluster.own_meta_of(ancestor, setting.name);
-                own.is_some_and(|own| std::ptr::eq(own.pair, setting.pair))
-            });
-        let holder = holders.last();
+        let holder = self.snapshot.holder_of(service, setting);
         let value = match setting.name {
             "target-role" => "Started",
             "is-managed" => "true",
@@ -238,7 +231,7 @@ impl<'v> Remedies<'_, 'v> {
             }
             (Some(warning), _) => {
                 format!(
-                    "{warning}; if the cluster is stopped on {}, run there",
+                    "{warning}; if the cluster is only stopped there, then on {}, run",
                     names(nodes)
                 )
             }
@@ -306,7 +299,7 @@ impl<'v> Remedies<'_, 'v> {
                 "wait; if the attempt does not finish, check the fence device, then run".to_owned()
             }
             _ => format!(
-                "if fencing does not finish, find out why with `stonith_admin --history {} --verbose`, fix that, then run",
+                "wait until {quoted} is fenced; if fencing stalls, check `stonith_admin --history {} --verbose`, fix the cause, then run",
                 shell_word(name)
             ),
         };
@@ -326,10 +319,4 @@ impl<'v> Remedies<'_, 'v> {
         let advice = format!("find out why it is slow, or raise the timeout to {timeout}");
         Remedy::new(advice, command, [])
     }
-}
-
-/// Returns whether `crm_resource`, crm or pcs has created a constraint to move or ban a resource.
-pub(super) fn is_manual(location: &Location<'_>) -> bool {
-    let id = location.id();
-    left_by(id).is_some()
 }

@@ -2,7 +2,7 @@
 
 mod disabled;
 
-use cib_model::cib::{Attr, Location};
+use cib_model::cib::Attr;
 use cib_model::cluster::NodeKind;
 use cib_model::internal::{
     Shortfall, broken_replication, cannot_join, describe_lingering_bans, doubtful_drbd_score,
@@ -16,12 +16,12 @@ use foldhash::HashSet;
 use super::availability::Availability;
 use super::causes::Investigator;
 use super::diagnosis::Diagnosis;
-use super::failover::Failover;
+use super::failover::{Failover, Gap};
 use super::fencing::{self, DeviceFault, Outlook};
 use super::forecast::Forecast;
-use super::remedy::is_manual;
 use super::snapshot::Snapshot;
 use super::wording::{self, names, names_are};
+use crate::conditions::leftover_bans;
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict, list_rules};
 
 /// The risks as sentences, and as numbers for monitoring.
@@ -33,9 +33,11 @@ pub(super) struct Risks {
     pub(super) leftover_moves: usize,
     /// The number of services that the failure of one more node would leave down or unpromoted, if that is known.
     pub(super) without_failover: Option<usize>,
-    /// Whether the failure of one more node would take down a service that is not pinned to it.
-    pub(super) is_vulnerable: bool,
-    /// The reason why that is not known.
+    /// The services that the failure of one more node would take down, unless they are pinned to it.
+    pub(super) gap: Option<Gap>,
+    /// The message about stopped services, which the summary already implies.
+    pub(super) implied: Option<String>,
+    /// The reason why the result of a failure is not known.
     pub(super) unknown: Option<String>,
     /// The nodes of which only their fence agents know whether they can be fenced, as a phrase.
     undecided: String,
@@ -51,10 +53,12 @@ impl Risks {
     ) -> Self {
         let snapshot = investigator.snapshot;
         let forecast = investigator.forecast;
-        let mut risks = Self::default();
-        risks
-            .messages
-            .extend(disabled::stopped_services(investigator, groups));
+        let implied = disabled::stopped_services(investigator, groups);
+        let mut risks = Self {
+            messages: Vec::from_iter(implied.clone()),
+            implied,
+            ..Self::default()
+        };
 
         let available = Availability::new(investigator);
         risks.unavailable_nodes = available.unavailable;
@@ -83,7 +87,13 @@ impl Risks {
                 })
                 .count();
             risks.without_failover = forecast.unknown.is_none().then_some(running);
-            risks.is_vulnerable = running > 0 && !snapshot.cluster.has_one_node();
+            if running > 0 && !snapshot.cluster.has_one_node() {
+                risks.gap = Some(Gap::of_all(match &available.clause {
+                    _ if snapshot.cluster.lacks_fencing() => "there is no fence device".to_owned(),
+                    Some(nodes) => nodes.clone(),
+                    None => "there is only one cluster node".to_owned(),
+                }));
+            }
             // A cluster with one cluster node can still be meant to survive the failure of a remote node.
             if snapshot.cluster.has_one_member() && !available.remotes.is_empty() {
                 let failover = Failover::check(investigator, &[], &available, &blocking);
@@ -93,8 +103,7 @@ impl Risks {
             let failover = Failover::check(investigator, &available.members, &available, &blocking);
             risks.unknown = failover.unknown.or_else(|| investigator.doubt());
             risks.without_failover = risks.unknown.is_none().then_some(failover.lost.len());
-            risks.is_vulnerable = !failover.messages.is_empty()
-                || (!blocking.is_empty() && !failover.lost.is_empty());
+            risks.gap = failover.gap;
             risks.messages.extend(failover.messages);
             risks.pins = names(failover.pins);
         }
@@ -206,7 +215,7 @@ impl Risks {
         forecast: &Forecast<'v>,
         verdicts: &[NodeVerdict],
     ) -> Vec<&'v str> {
-        const CONSEQUENCE: &str = "so a failure of that node can block the recovery";
+        const CONSEQUENCE: &str = "so if that node fails, its resources may not fail over";
         let cluster = snapshot.cluster;
         let nodes: Vec<_> = snapshot
             .nodes
@@ -216,7 +225,9 @@ impl Risks {
             .map(|it| &*it.name)
             .collect();
         let general = if cluster.lacks_fencing() {
-            Some("fencing is enabled, but there is no fence device, so Pacemaker recovers nothing")
+            Some(
+                "fencing is enabled without a fence device, so Pacemaker cannot recover any resource",
+            )
         } else {
             let is_disabled = cluster.fencing_enabled() == Some(false) && !nodes.is_empty();
             is_disabled
@@ -251,11 +262,14 @@ impl Risks {
         }
 
         if !uncovered.is_empty() {
-            let consequence = match uncovered.len() {
-                1 => CONSEQUENCE,
-                _ => "so a failure of these nodes can block the recovery",
+            let (verb, subject) = match uncovered.len() {
+                1 => ("has", "it"),
+                _ => ("have", "one"),
             };
-            let message = format!("no device can fence {}, {consequence}", names(uncovered));
+            let message = format!(
+                "{} {verb} no fence device: if {subject} fails, its resources may not fail over",
+                names(uncovered)
+            );
             self.messages.push(message);
         }
         if !cluster.has_one_node() {
@@ -300,20 +314,7 @@ impl Risks {
 
     /// Counts the constraints that manual moves have left, and describes those of services that run.
     fn add_leftover_moves(&mut self, snapshot: &Snapshot<'_>) {
-        let has_expired = |location: &Location<'_>| {
-            let mut ends = location
-                .rules
-                .iter()
-                .map(|rule| snapshot.cluster.span_of_rule(rule).until);
-            !location.rules.is_empty() && ends.all(|end| end < snapshot.now)
-        };
-        let manual = || {
-            snapshot
-                .cluster
-                .cib
-                .locations()
-                .filter(|it| is_manual(it) && !has_expired(it))
-        };
+        let manual = || leftover_bans(snapshot.cluster, snapshot.now);
         self.leftover_moves = manual().count();
         let locations = manual().filter(|location| {
             let resource = location.rsc.as_ref();

@@ -4,13 +4,15 @@ use std::cell::LazyCell;
 
 use cib_model::cib::{Attr, LrmOperation, Setting};
 use cib_model::cluster::{
-    ActiveInstance, ClusterNode, ClusterResource, FailureBan, FencingHistory, NoQuorumPolicy,
-    NodeCondition, NodeKind, RecordedFailure, Replica, ResolvedPrimitive, UncleanReason,
+    ActiveInstance, ClusterNode, ClusterResource, FailureBan, FencingHistory, NodeCondition,
+    NodeKind, RecordedFailure, Replica, ResolvedPrimitive, UncleanReason,
 };
 use cib_model::internal::{cannot_join, exceeded_timeout, is_drbd_constraint};
 use cib_model::value::{DateTime, Score};
 use cib_model::{Cluster, Span};
 use foldhash::HashMap;
+
+use crate::conditions::{self, is_absent, node_conditions};
 
 const WITHHELD: &str = "**** (not shown: it could repeat a password that the CIB hides)";
 
@@ -114,34 +116,19 @@ impl<'v> Snapshot<'v> {
             is_current: execution_date(cluster).is_some(),
             fencing_history: None,
             stranded: Vec::new(),
-            nodes: cluster.node_conditions(&active),
+            nodes: node_conditions(cluster, &active),
             active,
             failures: [cluster.recorded_failures(now), cluster.unmanaged_failures()].concat(),
             services: services(cluster),
             indexes: HashMap::default(),
             lost: HashMap::default(),
         };
-        snapshot.find_stopped_nodes();
         snapshot.withhold_exit_reasons();
         snapshot.index_services();
         snapshot.sort_by_service();
         snapshot.find_lost_nodes();
         snapshot.find_stranded_nodes();
         snapshot
-    }
-
-    /// Treats the nodes that run only corosync as offline. Pacemaker shows them as pending, although they do not join.
-    fn find_stopped_nodes(&mut self) {
-        let statuses = self.cluster.node_statuses().into_iter();
-        for status in statuses.filter(|it| it.state.is_controller_online() == Some(false)) {
-            let node = self
-                .nodes
-                .iter_mut()
-                .find(|(it, _)| it.is_named(status.name));
-            if let Some((_, condition @ NodeCondition::Joining)) = node {
-                *condition = NodeCondition::Offline;
-            }
-        }
     }
 
     /// Hides the agent's messages for resources whose password is not in the CIB, as in an archive of `crm_report`. An agent
@@ -297,9 +284,7 @@ impl<'v> Snapshot<'v> {
 
     /// Returns whether the container of a bundle provides a node.
     pub(super) fn is_bundle_node(&self, node: &ClusterNode<'_>) -> bool {
-        let service = self.service_of(&node.name);
-        node.kind == NodeKind::Guest
-            && service.is_some_and(|index| !self.services[index].replicas.is_empty())
+        conditions::is_bundle_node(self.cluster, node)
     }
 
     /// Returns the index of the service that an id from the status section, or a remote or guest node, belongs to.
@@ -325,6 +310,20 @@ impl<'v> Snapshot<'v> {
     ) -> impl Iterator<Item = &'v ClusterResource<'v>> + use<'v> {
         let cluster = self.cluster;
         std::iter::successors(Some(resource), move |it| cluster.container_of(it))
+    }
+
+    /// Returns the resource that sets a meta-attribute of a service: the service itself, or one around it.
+    pub(super) fn holder_of(
+        &self,
+        service: &Service<'v>,
+        setting: Setting<'v>,
+    ) -> Option<&'v ClusterResource<'v>> {
+        let ancestry = self.ancestry(service.resource);
+        let holders = ancestry.take_while(|ancestor| {
+            let own = self.cluster.own_meta_of(ancestor, setting.name);
+            own.is_some_and(|own| std::ptr::eq(own.pair, setting.pair))
+        });
+        holders.last()
     }
 
     pub(super) fn condition(&self, node: &str) -> Option<NodeCondition<'v>> {
@@ -375,10 +374,7 @@ impl<'v> Snapshot<'v> {
 
     /// Returns whether the cluster has no quorum, and does not ignore that.
     pub(super) fn lacks_quorum(&self) -> bool {
-        let quorum = self.cluster.cib.have_quorum.as_ref();
-        let policy = self.cluster.no_quorum_policy_at(Some(self.now));
-        quorum.is_some_and(|it| it.get() == Ok(false))
-            && !matches!(policy, Some((NoQuorumPolicy::Ignore, _)))
+        conditions::lacks_quorum(self.cluster, self.now)
     }
 
     /// Returns the missing cluster nodes of a partition without quorum. They may run the services in another partition.
@@ -456,11 +452,4 @@ fn services<'v>(cluster: &'v Cluster<'v>) -> Vec<Service<'v>> {
         probed_on: Vec::new(),
     });
     services.collect()
-}
-
-fn is_absent(condition: NodeCondition<'_>) -> bool {
-    matches!(
-        condition,
-        NodeCondition::Offline | NodeCondition::Unclean(_)
-    )
 }

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use super::history::MAX_DETAILED;
 use super::wording::readable_time;
 use super::{Incident, Problem, State, StatusReport, Step, Verdict};
-use crate::text::phrases::{name, short_comma_list};
+use crate::text::phrases::{name, short_comma_list, unquoted};
 use crate::text::sanitize::plain;
 use crate::text::terminal::{Page, Style, pad, visible_width, words_and_code, wrap_unbroken};
 
@@ -38,10 +38,9 @@ pub fn text(
     page.line(0, &unquoted(&report.headline()), style);
     let rows = report.problems.iter().flat_map(|problem| {
         let others = problem
-            .consequences
-            .iter()
-            .map(|it| (&*it.resource, it.state));
-        others.chain([(problem.subject(), problem.state)])
+            .consequence_rows()
+            .map(|(names, first)| (short_comma_list(&names, MAX_NAMES), first.state));
+        others.chain([(problem.subject().to_owned(), problem.state)])
     });
 
     let mut names = 0;
@@ -67,19 +66,6 @@ pub fn text(
         }
     }
     page.write(out)
-}
-
-/// Returns a text without the backticks around single names. Commands keep them.
-pub(super) fn unquoted(text: &str) -> String {
-    let text = plain(text);
-    let parts = text.split('`').enumerate().map(|(at, part)| {
-        if at % 2 == 1 && part.contains(' ') {
-            format!("`{part}`")
-        } else {
-            part.to_owned()
-        }
-    });
-    parts.collect()
 }
 
 /// Adds a label, and a wrapped text that starts at `column`. A command in backticks is not broken, so that it can be copied.

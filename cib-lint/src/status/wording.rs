@@ -1,34 +1,13 @@
 //! Phrases that several parts of the status report use.
 
 use cib_model::cluster::{RecordedFailure, UncleanReason};
-use cib_model::text::{prose_list, quote_value, truncated_list};
+use cib_model::text::quote_value;
 use cib_model::value::DateTime;
 
-/// The maximum number of names in a list. The rest is counted.
-const MAX_NAMES: usize = 4;
+pub(super) use crate::conditions::{names, names_are, unhealthy};
+
 /// The maximum number of different failures in one message.
 const MAX_FAILURES: usize = 3;
-
-/// Formats names as "`a`, `b` and 3 more", without repetitions.
-pub(super) fn names(names: impl IntoIterator<Item = impl AsRef<str>>) -> String {
-    let mut seen = foldhash::HashSet::default();
-    let quoted: Vec<_> = names
-        .into_iter()
-        .map(|it| quote_value(it.as_ref()))
-        .filter(|it| seen.insert(it.clone()))
-        .collect();
-    if quoted.len() <= MAX_NAMES + 1 {
-        prose_list(quoted, "and")
-    } else {
-        truncated_list(quoted.iter(), MAX_NAMES)
-    }
-}
-
-/// Formats "`a` is" or "`a` and `b` are".
-pub(super) fn names_are(all: &[&str]) -> String {
-    let verb = if all.len() == 1 { "is" } else { "are" };
-    format!("{} {verb}", names(all))
-}
 
 /// Formats a time as `2026-07-01 02:41:07 UTC`.
 pub(super) fn time(seconds: i64) -> String {
@@ -146,12 +125,4 @@ pub(super) fn unclean(reason: UncleanReason) -> &'static str {
         UncleanReason::Requested => "is marked for fencing with the attribute `terminate`",
         UncleanReason::LeftRunning => "went offline while resources were active on it",
     }
-}
-
-/// Describes a node whose health attributes with these names report a problem, as a phrase that can follow "is".
-pub(super) fn unhealthy(attributes: &[&str]) -> String {
-    if attributes.is_empty() {
-        return "marked as unhealthy".to_owned();
-    }
-    format!("marked as unhealthy ({})", names(attributes))
 }

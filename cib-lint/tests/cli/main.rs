@@ -12,6 +12,7 @@
 mod arguments;
 mod baseline;
 mod ci;
+mod conditions;
 mod core_checks;
 mod diff;
 mod drill;

@@ -163,7 +163,10 @@ fn healthy_cluster_has_no_problems() {
     let result = run(&fixture("healthy"), &[]);
     assert_eq!(
         (result.code, &*result.stdout),
-        (0, "All 5 services run\n\nNext:     no pending actions\n")
+        (
+            0,
+            "All 5 services are running\n\nNext:     no pending actions\n"
+        )
     );
 }
 
@@ -235,7 +238,7 @@ fn one_resource_shows_only_its_chain() {
     let result = run(START_FAILED, &["fs-data"]);
     assert!(
         result.stdout.starts_with(
-            "fs-data runs on pg2, but the failure of a node can cause an outage\n\nWhy: "
+            "fs-data runs on pg2, but cannot fail over: pg1 and pg2 cannot be fenced\n\nWhy: "
         ),
         "{}",
         result.stdout
@@ -316,7 +319,10 @@ fn on_fail_in_operation_defaults_applies() {
         ["blocked"]
     );
     let ignores = edited(&blocks, r#"value="block""#, r#"value="ignore""#);
-    assert_eq!(report(&ignores, &[])["summary"], "The only service runs");
+    assert_eq!(
+        report(&ignores, &[])["summary"],
+        "The only service is running"
+    );
 }
 
 #[test]

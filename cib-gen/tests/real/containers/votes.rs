@@ -338,7 +338,7 @@ fn advice_in_a_lasting_split_spares_the_serving_node() {
 
     let status = shell(cluster, "b", &format!("{} status --live", lab.cib_lint), "").stdout;
     assert!(
-        status.starts_with("1 of 1 service does not run on b: "),
+        status.starts_with("The only service is not running on b: "),
         "{status}"
     );
     let on_rebooted = lab.alarms_on("b");

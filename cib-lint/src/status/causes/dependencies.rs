@@ -108,9 +108,9 @@ impl<'v> Dependencies<'v> {
         is_for_promotion: bool,
         is_ready: &dyn Fn(usize, bool) -> bool,
     ) -> Option<Explanation<'v>> {
-        if let Some(explanation) =
-            unmet_in_group(snapshot, service, |it| is_ready(it, is_for_promotion))
-        {
+        if let Some(explanation) = unmet_in_group(snapshot, service, is_for_promotion, |it| {
+            is_ready(it, is_for_promotion)
+        }) {
             return Some(explanation);
         }
 
@@ -162,17 +162,42 @@ fn is_ready(snapshot: &Snapshot<'_>, index: usize, is_promoted: bool) -> bool {
 fn unmet_in_group<'v>(
     snapshot: &Snapshot<'v>,
     service: &Service<'v>,
+    is_for_promotion: bool,
     is_ready: impl Fn(usize) -> bool,
 ) -> Option<Explanation<'v>> {
+    let cluster = snapshot.cluster;
     let index = snapshot.service_of(service.id())?.checked_sub(1)?;
-    let previous = snapshot.services[index].resource;
-    let group = snapshot.cluster.group_order(previous, service.resource)?;
-    (!is_ready(index)).then(|| {
-        let previous = quote_value(previous.id());
-        let group = quote_value(group.id());
-        let message = format!("it comes after {previous} in the group {group}");
-        follows(snapshot, service, index, message)
-    })
+    let group = cluster.group_order(snapshot.services[index].resource, service.resource)?;
+    if is_ready(index) {
+        return None;
+    }
+
+    // All members that follow the same one get the same message, so that they share a row.
+    let is_unready_member = |at: usize| {
+        let parent = cluster.container_of(snapshot.services[at].resource);
+        parent.is_some_and(|parent| parent.is(group)) && !is_ready(at)
+    };
+    let has_own_cause = |at: usize| {
+        let member = &snapshot.services[at];
+        let is_disabled = member.primitive.and_then(|it| cluster.is_stopped(it));
+        member.last_failure().is_some() || is_disabled.is_some()
+    };
+    let mut first = index;
+    while first > 0 && !has_own_cause(first) && is_unready_member(first - 1) {
+        first -= 1;
+    }
+    let first = &snapshot.services[first];
+    let state = match (snapshot.runs(first), is_for_promotion) {
+        (false, _) => "down",
+        (true, true) => "not promoted",
+        (true, false) => "stopping",
+    };
+    let message = format!(
+        "needs {}, which is {state} and starts earlier in group {}",
+        quote_value(first.id()),
+        quote_value(group.id())
+    );
+    Some(follows(snapshot, service, index, message))
 }
 
 /// Explains a service by the state of the service with the index `origin`.

@@ -10,7 +10,7 @@ pub(super) use obstacle::Obstacle;
 
 use super::dependencies::follows;
 use super::{Explanation, Investigator};
-use crate::status::remedy::is_manual;
+use crate::conditions::is_manual;
 use crate::status::snapshot::Service;
 
 impl<'v> Investigator<'_, 'v> {

@@ -8,8 +8,9 @@ use cib_model::value::{Role, Scalar as _, Score};
 
 use super::nodes::Obstacle;
 use super::{Explanation, Investigator};
+use crate::conditions::is_manual;
 use crate::status::Cause;
-use crate::status::remedy::{Remedy, is_manual};
+use crate::status::remedy::Remedy;
 use crate::status::snapshot::Service;
 use crate::status::wording::{names, outdated_peer};
 
@@ -40,7 +41,11 @@ impl<'v> Investigator<'_, 'v> {
                 let remedy = self
                     .remedies
                     .revert_meta(service, setting, "to promote it, run");
-                Some(self.intended("its promotion is disabled", setting, remedy))
+                let id = quote_value(service.id());
+                Some(Explanation {
+                    summary: format!("the promotion of {id} is disabled"),
+                    ..self.intended("its promotion is disabled", setting, remedy)
+                })
             })
             .or_else(|| self.without_quorum(service))
             .or_else(|| self.unmanaged(service, true))
@@ -132,7 +137,9 @@ impl<'v> Investigator<'_, 'v> {
             "the agent of {} allows no promotion",
             quote_value(service.id())
         );
-        let message = format!("its agent has set no promotion score of 0 or more on {nodes}");
+        let message = format!(
+            "its agent does not allow promotion on {nodes} (the score is missing or negative)"
+        );
         let advice = "agents withhold the score while the data may be out of date: check the replication, and the agent's messages in the system log";
         let explanation = Explanation::new(Cause::PromotionScore, summary, message);
         Some(explanation.with_remedy(Remedy::advice(advice)))

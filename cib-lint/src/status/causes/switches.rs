@@ -1,7 +1,7 @@
 //! The causes that apply on every node: `target-role`, maintenance, quorum, tickets and the limits of clones.
 
 use cib_model::cib::Setting;
-use cib_model::cluster::ResolvedPrimitive;
+use cib_model::cluster::{ClusterResource, ResolvedPrimitive};
 use cib_model::internal::{Management, ManagementSwitch, is_held_by_other_site, management};
 use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Role, Scalar as _};
@@ -24,13 +24,22 @@ impl<'v> Investigator<'_, 'v> {
     pub(in crate::status) fn disabled(&self, service: &Service<'v>) -> Option<Explanation<'v>> {
         if let Some(option) = self.snapshot.cluster.switched_on("stop-all-resources") {
             let remedy = self.remedies.switch_off(option, "to start them, run");
-            return Some(self.intended("all resources are disabled", option, remedy));
+            let mut explanation = self.intended("all resources are disabled", option, remedy);
+            "the cluster option `stop-all-resources` is set".clone_into(&mut explanation.summary);
+            return Some(explanation);
         }
         let setting = self.target_role(service, Role::Stopped)?;
         let remedy = self
             .remedies
             .revert_meta(service, setting, "to start it, run");
-        Some(self.intended("it is disabled", setting, remedy))
+        // Without a holder, the value comes from the resource defaults.
+        let holder = self.snapshot.holder_of(service, setting);
+        let id = holder.map_or(service.id(), ClusterResource::id);
+        Some(Explanation {
+            summary: format!("{} is disabled", quote_value(id)),
+            disabled: Some(id),
+            ..self.intended("it is disabled", setting, remedy)
+        })
     }
 
     /// Returns the `target-role` of a service if it is `role`.

@@ -101,6 +101,8 @@ impl<'v> Investigator<'_, 'v> {
             !fenced.is_guest && failed == self.snapshot.service_of(service.id())
         });
         if let Some(fencing) = fencing {
+            let node = quote_value(fencing.node);
+            explanation.summary = format!("{}, so {node} must be fenced", explanation.summary);
             self.add_outlook(fencing.node, &mut explanation);
             return (State::Failed, explanation);
         }
@@ -123,6 +125,7 @@ impl<'v> Investigator<'_, 'v> {
         } else {
             Block::NoFencing
         };
+        explanation.summary += ", and Pacemaker does not recover it";
         explanation.message.extend(["; ", block.reason()]);
         let remedy = self.remedy_for_blocked(service, instance, block);
         (State::Blocked, explanation.with_remedy(remedy))

@@ -20,13 +20,23 @@ impl<'v> Investigator<'_, 'v> {
         }
 
         let missing = self.snapshot.unreachable_nodes();
+        let mut absence = format!("{} missing", names_are(&missing));
+        let is_unclean = |node: &&str| {
+            matches!(
+                self.snapshot.condition(node),
+                Some(NodeCondition::Unclean(_))
+            )
+        };
+        if missing.iter().all(is_unclean) {
+            absence += " and UNCLEAN";
+        }
         let consequence = "without quorum, Pacemaker starts no resource";
         let check = "check the network and the votes with `corosync-quorumtool -s`";
         let (message, remedy) = if missing.is_empty() {
             (consequence.to_owned(), Remedy::advice(check))
         } else {
             let mut remedy = self.remedies.start_nodes(&missing);
-            let mut cause = format!("{} missing", names_are(&missing));
+            let mut cause = absence.clone();
             let mut effect = format!("if the cluster already runs there, {check}");
             if let Some(otherwise) = wait_for_all_advice(self.snapshot.cluster) {
                 cause += ", and `wait_for_all` withholds quorum until all nodes have joined";
@@ -38,7 +48,7 @@ impl<'v> Investigator<'_, 'v> {
         let mut explanation = Explanation::new(Cause::Quorum, "the cluster has no quorum", message);
         if !missing.is_empty() {
             let summary = &explanation.summary;
-            explanation.summary = format!("{summary}, because {} missing", names_are(&missing));
+            explanation.summary = format!("{summary}, because {absence}");
         }
         Some(Diagnosis::new(
             Subject::Cluster,
@@ -141,13 +151,14 @@ impl<'v> Investigator<'_, 'v> {
                 Some(NodeCondition::Unclean(_))
             )
         {
-            let message = if self.snapshot.unreachable_nodes().contains(&node) {
-                format!(
-                    "it {verb} on {place}, and may still run there; this partition recovers it only after {name} is fenced"
-                )
+            let state = if instance.role == Role::Promoted {
+                "promoted"
             } else {
-                format!("it {verb} on {place}, and is recovered only after {name} is fenced")
+                "running"
             };
+            let message = format!(
+                "may still be {state} on {place}, and cannot fail over until {name} is fenced"
+            );
             let explanation = Explanation::new(Cause::Fencing, format!("{name} is lost"), message);
             let origin = Subject::Node(node.to_owned());
             return (State::Lost, explanation.caused_by(origin));

@@ -5,8 +5,8 @@ use cib_model::value::Role;
 use crate::status::Cause;
 use crate::status::causes::Investigator;
 use crate::status::diagnosis::Diagnosis;
+use crate::status::outages::{Outages, intended_causes};
 use crate::status::snapshot::{Service, Snapshot};
-use crate::status::summary::Outages;
 use crate::status::wording::{names, names_are};
 
 /// Describes the services that a disabled resource keeps down, or a cluster in which all are disabled.
@@ -23,8 +23,9 @@ pub(super) fn stopped_services(
             .map(|index| services[*index].id())
             .collect();
         return Some(format!(
-            "{} kept down by the `target-role` of another resource",
-            names_are(&ids)
+            "{} down only because {}",
+            names_are(&ids),
+            intended_causes(&outages.side_effect_roots)
         ));
     }
 
@@ -33,8 +34,7 @@ pub(super) fn stopped_services(
         .iter()
         .any(|group| group[0].explanation.cause == Cause::Ticket);
     let runs_nothing = outages.total > 0 && outages.stopped == outages.total;
-    (runs_nothing && !is_passive)
-        .then(|| "the cluster provides no service until you enable one".to_owned())
+    (runs_nothing && !is_passive).then(|| "the cluster provides no service".to_owned())
 }
 
 /// Describes the running services whose monitors are disabled, as `pcs resource unmanage --monitor` leaves them.

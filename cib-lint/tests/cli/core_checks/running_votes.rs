@@ -304,7 +304,7 @@ fn node_without_quorum_first_doubts_that_its_peer_is_off() {
             assert!(json("status").to_string().contains(WARNING));
             let status = run_live(&sandbox, &["status"], &[]).stdout;
             assert!(
-                status.starts_with("1 of 1 service does not run on n1: "),
+                status.starts_with("The only service is not running on n1: "),
                 "{status}"
             );
             assert!(

@@ -61,7 +61,7 @@ fn first_line_has_attempts_since_last_success() {
 fn failed_attempt_is_a_risk_with_masked_reason() {
     let report = validated(&run_with("healthy", &history(&[FAILED])));
     let risk = "an attempt to fence `pg2` has failed at 2026-12-26 23:10:05 UTC: \"timed out with ****\", \
-                so a failure of that node can block the recovery";
+                so if that node fails, its resources may not fail over";
     assert_eq!(report["risks"], json!([risk]));
     let unfencing = history(&[FAILED]).replace("reboot", "on");
     let risks = &validated(&run_with("healthy", &unfencing))["risks"];

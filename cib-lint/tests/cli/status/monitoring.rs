@@ -15,7 +15,7 @@ fn nagios_has_one_line_and_plugin_exit_status() {
         (
             healthy.clone(),
             0,
-            "OK - All 5 services run | services=5;;;0 services_down=0;",
+            "OK - All 5 services are running | services=5;;;0 services_down=0;",
         ),
         (
             edited(
@@ -24,23 +24,27 @@ fn nagios_has_one_line_and_plugin_exit_status() {
                 r#"<group id="db"><meta_attributes id="m"><nvpair id="i" name="isolation" value="x"/></meta_attributes>"#,
             ),
             3,
-            "UNKNOWN - All 5 services run; whether a failover would work is not known",
+            "UNKNOWN - All 5 services are running; whether a failover would work is not known",
         ),
-        (fixture("target-role"), 1, "WARNING - 2 of 5 services run"),
+        (
+            fixture("target-role"),
+            1,
+            "WARNING - 3 of 5 services are stopped",
+        ),
         (
             with_constraints(&healthy, ban),
             1,
-            "WARNING - All 5 services run, but cli-ban-a/b is left over",
+            "WARNING - All 5 services are running, but if pg2 fails, db and vip cannot run anywhere: a manual ban keeps db off pg1 (cli-ban-a/b)",
         ),
         (
             with_option(&healthy, "maintenance-mode", "true"),
             1,
-            "WARNING - All 5 services run, but the cluster is in maintenance mode",
+            "WARNING - All 5 services are running, but the cluster is in maintenance mode",
         ),
         (
             fixture("device-failed"),
             1,
-            "WARNING - All 5 services run, but the start of the fence device",
+            "WARNING - All 5 services are running, but the start of the fence device",
         ),
         (
             START_FAILED.to_owned(),

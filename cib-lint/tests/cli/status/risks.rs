@@ -274,7 +274,11 @@ fn warns_of_services_behind_a_disabled_one() {
         "colocation with inf: vip data",
     ] {
         let cib = cluster(dependency, "");
-        assert_check(&cib, 1, "1 is down as a side effect), but vip is kept down");
+        assert_check(
+            &cib,
+            1,
+            "2 of 3 services are stopped (1 of them only as a side effect): data is disabled |",
+        );
         assert_check(&cib, 1, "services_down=1;");
         assert_says(&run(&cib, &["vip"]), 0, "vip is down as a side effect");
     }
@@ -294,21 +298,30 @@ fn warns_of_services_behind_a_demotion_or_disabled_node() {
         &format!("{VIP}{demoted}"),
         &[("n1", "sbd db"), ("n2", "db")],
     );
-    assert_check(&cib, 1, "vip is kept down");
+    assert_says(
+        &run(&cib, &[]),
+        0,
+        "vip is down only because the promotion of db is disabled",
+    );
+    assert_check(&cib, 1, "1 of them only as a side effect");
 
     let remote = "primitive r1 ocf:pacemaker:remote meta target-role=Stopped\nlocation on-remotes vip rule -inf: #kind ne remote\n";
     let cib = running(
         &format!("{VIP}{remote}"),
         &[("n1", "sbd"), ("n2", ""), ("r1", "")],
     );
-    assert_check(&cib, 1, "vip is kept down");
+    assert_check(&cib, 1, "only as a side effect): r1 is disabled");
 }
 
 #[test]
 fn warns_if_every_service_is_disabled() {
     let nodes = [("n1", "sbd"), ("n2", "")];
     let disabled = running("primitive data Dummy meta target-role=Stopped\n", &nodes);
-    assert_check(&disabled, 1, "provides no service");
+    assert_check(
+        &disabled,
+        1,
+        "The only service is stopped: data is disabled",
+    );
     assert_check(&running("", &nodes), 0, "has no services");
 }
 
@@ -323,7 +336,7 @@ fn warns_of_disabled_monitors() {
     assert_check(
         &cluster("10s enabled=false op monitor interval=20s"),
         0,
-        "The only service runs",
+        "The only service is running",
     );
 
     // With an interval of 0, the monitor runs only once, as the probe.
@@ -331,7 +344,7 @@ fn warns_of_disabled_monitors() {
     assert_check(
         &cluster("0 op monitor interval=20s"),
         0,
-        "The only service runs",
+        "The only service is running",
     );
 
     let promotable = "primitive db ocf:pacemaker:Stateful op monitor interval=10s op monitor interval=9s role=Promoted enabled=false\nclone main db meta promotable=true\n";

@@ -114,7 +114,7 @@ fn standby_and_leftover_ban_are_risks() {
     let cib = with_constraints(&fixture("healthy"), ban);
     assert_eq!(
         report(&cib, &[])["risks"][1],
-        "if `pg2` fails, `fs-data`, `postgres` and `vip` cannot run anywhere: `pg1` is ruled out for `fs-data` (the constraint `cli-ban-db-on-pg1`)"
+        "if `pg2` fails, `db` and `vip` cannot run anywhere: a manual ban keeps `db` off `pg1` (`cli-ban-db-on-pg1`)"
     );
     assert_eq!(run(&cib, &[]).code, 0);
 }
@@ -194,7 +194,7 @@ fn missing_device_is_in_first_line_and_a_risk() {
     );
     assert_eq!(
         report(&uncovered("healthy"), &[])["risks"][0],
-        "no device can fence `pg2`, so a failure of that node can block the recovery"
+        "`pg2` has no fence device: if it fails, its resources may not fail over"
     );
 }
 
@@ -212,7 +212,7 @@ fn pending_demotion_is_an_alarm() {
     let report = report(&with_constraints(&fixture("healthy"), ticket), &[]);
     assert_eq!(
         report["summary"],
-        "All 5 services run, but some are about to be demoted: the ticket `east` is not granted"
+        "1 of 5 services is being demoted: the ticket `east` is not granted"
     );
 }
 
@@ -228,7 +228,7 @@ fn loop_is_an_alarm_until_it_ends() {
     let cib = failed_repeatedly(250);
     assert_eq!(
         report(&cib, &[])["summary"],
-        "All 5 services run, but the monitor of `postgres` fails in a loop; its fail count on `pg2` is 250"
+        "All 5 services are running, but the monitor of `postgres` fails in a loop; its fail count on `pg2` is 250"
     );
     assert_eq!(run(&cib, &[]).code, 1);
     let a_day_later = edited(&cib, "<cib ", "<cib execution-date=\"1798413000\" ");
@@ -279,7 +279,7 @@ fn maintenance_ends_only_after_stopped_node_returns() {
         let report = report(&cib, &[]);
         assert_eq!(
             report["summary"],
-            "2 of 5 services run (the state of 3 is not known)"
+            "2 of 5 services are running (the state of 3 is not known)"
         );
         for problem in report["problems"].as_array().unwrap() {
             assert_eq!(problem["step"], *step);

@@ -80,7 +80,7 @@ fn monitoring_names_what_prevents_a_takeover() {
         (
             state("replica-out-of-sync"),
             1,
-            "no takeover: the agent gives the replica on n2 no",
+            "no takeover: the agent does not allow promotion on n2",
         ),
         (
             with_replica(r#"name="other" value="1""#),
@@ -185,7 +185,7 @@ fn drill_counts_the_votes() {
             "corosync.conf",
         ]);
         assert_says(&result, code, text);
-        assert!(!result.stdout.contains("keeps quorum"), "{}", result.stdout);
+        assert!(!result.stdout.contains("quorum holds"), "{}", result.stdout);
     }
 }
 

@@ -180,6 +180,7 @@ impl<'v> Investigator<'_, 'v> {
         }
         let source = source(&format!("location {}", quote_value(location.id())), line);
         let message = format!("a rule keeps it off {nodes}, where {summary}{source}");
+        let summary = format!("on {nodes}, {summary}");
         Explanation {
             line,
             ..Explanation::new(Cause::Attribute, summary, message).with_remedy(remedy)
