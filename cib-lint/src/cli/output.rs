@@ -89,10 +89,12 @@ pub(super) fn write_file(
     path: &Path,
     reported: &ReportData,
     format: Format,
-    is_verbose: bool,
+    args: &LintArgs,
 ) -> Result<(), OutputError> {
-    write_atomically(path, Access::Umask, |look, out| {
-        write_as(format, reported, look, is_verbose, out)
+    let read = reported.sources.iter().map(|it| Path::new(it.name()));
+    let inputs = args.paths.iter().map(AsRef::as_ref).chain(read);
+    write_atomically(path, Access::Umask.limited_by(inputs), |look, out| {
+        write_as(format, reported, look, args.verbose, out)
     })
 }
 
@@ -103,6 +105,29 @@ pub(super) enum Access {
     Umask,
     /// Only the owner. This is for output that can hold a secret.
     Owner,
+}
+
+impl Access {
+    /// Keeps a report private if other users cannot read an input. Masking misses a password in a description, for example.
+    pub(super) fn limited_by<'p>(self, mut inputs: impl Iterator<Item = &'p Path>) -> Self {
+        if inputs.any(is_private) {
+            Self::Owner
+        } else {
+            self
+        }
+    }
+}
+
+#[cfg(unix)]
+fn is_private(path: &Path) -> bool {
+    use std::os::unix::fs::PermissionsExt as _;
+    path.metadata()
+        .is_ok_and(|metadata| metadata.permissions().mode() & 0o004 == 0)
+}
+
+#[cfg(not(unix))]
+fn is_private(_: &Path) -> bool {
+    false
 }
 
 /// Writes a file atomically, or standard output for `-`.

@@ -120,6 +120,15 @@ pub(super) fn write<F: ValueEnum + Copy + Send + Sync>(
             inputs.iter().chain(&settings_files).map(PathBuf::as_path),
             settings,
         )?;
+        // A monitoring system reads the file as another user.
+        let is_shared = format
+            .to_possible_value()
+            .is_some_and(|value| matches!(value.get_name(), "nagios" | "prometheus"));
+        let access = if is_shared {
+            Access::Umask
+        } else {
+            access.limited_by(inputs.iter().map(PathBuf::as_path))
+        };
         output::write_atomically(path, access, |look, out| render(format, look, out))?;
     }
 

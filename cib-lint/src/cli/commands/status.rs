@@ -192,10 +192,8 @@ fn write(
     destinations
         .output
         .retain(|(format, _)| report.is_ok() || format.unwrap_or(args.format).is_for_monitoring());
-    // A history quotes logs, which can have secrets that are in no CIB. The formats for monitoring quote none, and
-    // another user has to read them.
-    let mut formats = destinations.files(args.format).map(|(format, _)| format);
-    let access = if args.history && !formats.all(StatusFormat::is_for_monitoring) {
+    // A history quotes logs, which can have secrets that are in no CIB.
+    let access = if args.history {
         Access::Owner
     } else {
         Access::Umask

@@ -24,12 +24,17 @@ fn cluster() -> Sandbox {
     );
     let old = cib(1, "");
     let new = cib(2, &device);
-    Sandbox::new(&[
+    let sandbox = Sandbox::new(&[
         ("old.xml", old.as_bytes()),
         ("new.xml", new.as_bytes()),
         ("history/pe-input-1", old.as_bytes()),
         ("history/pe-input-2", new.as_bytes()),
-    ])
+    ]);
+    // The umask of the test must not make them private.
+    for name in ["old.xml", "new.xml"] {
+        fs::set_permissions(sandbox.path(name), Permissions::from_mode(0o644)).unwrap();
+    }
+    sandbox
 }
 
 /// Runs a command that writes the file `out`, and returns the permissions of that file.
@@ -105,5 +110,24 @@ fn replaced_report_keeps_its_mode() {
             "{arguments}"
         );
         assert_ne!(sandbox.read("out"), "");
+    }
+}
+
+#[test]
+fn report_of_a_private_file_is_private() {
+    for (arguments, mode) in [
+        ("--format=html new.xml", 0o600),
+        ("--format=html .", 0o600),
+        ("drill new.xml", 0o600),
+        ("status --format=prometheus new.xml", 0o644),
+    ] {
+        let sandbox = cluster();
+        fs::set_permissions(sandbox.path(""), Permissions::from_mode(0o755)).unwrap();
+        fs::set_permissions(sandbox.path("new.xml"), Permissions::from_mode(0o600)).unwrap();
+        assert_eq!(
+            written_mode(&sandbox, "022", arguments),
+            mode,
+            "{arguments}"
+        );
     }
 }

@@ -53,7 +53,7 @@ pub(super) fn write_reports(
 
     let files = args.report.files(args.stream_format(stream));
     let mut results: Vec<_> = files
-        .map(|(format, path)| output::write_file(path, reported, format, args.verbose))
+        .map(|(format, path)| output::write_file(path, reported, format, args))
         .collect();
     let is_printed = args.report.prints() || args.statistics;
     if is_printed {
