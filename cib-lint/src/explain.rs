@@ -29,10 +29,12 @@ pub use profiles::profiles;
 use syntax::Rewritten;
 pub use terminal::{terminal, terminal_in};
 
-/// The end of the remedy of each rule about `corosync.conf`.
+/// The end of the remedy of each rule about `corosync.conf`. Without a link, the reader needs the steps themselves.
 const LOADING_COROSYNC_CONF: Part = Part::SeeManual {
     markdown: "To put an edit of corosync.conf into effect, see [Changes to corosync.conf](../fencing.md#changes-to-corosyncconf).",
-    plain: "To put an edit of corosync.conf into effect, see \"Changes to corosync.conf\" in the manual, docs/reference/fencing.md.",
+    plain: "Check an edited corosync.conf with `corosync -t`, and copy it to all nodes. `corosync-cfgtool -R` then loads \
+        most settings. Others need a restart of all nodes, such as `wait_for_all`, or `two_node` and the quorum device if \
+        sbd runs without a disk. The manual lists them in docs/reference/fencing.md.",
 };
 
 /// Returns the page of a rule as Markdown.
@@ -83,6 +85,16 @@ pub fn markdown(rule: &'static Rule) -> String {
         }
     }
     page
+}
+
+/// Returns whether the findings of a rule are in `corosync.conf`, or usually need an edit of it.
+fn is_about_corosync_conf(rule: &Rule) -> bool {
+    let mut files = rule.bad.iter().flat_map(|example| example.files);
+    match rule.area {
+        Area::Corosync => true,
+        Area::Quorum => files.any(|(name, _)| name.ends_with("corosync.conf")),
+        _ => false,
+    }
 }
 
 /// Returns the severities that the findings of a rule can have, such as "info or warning".
@@ -222,7 +234,7 @@ fn sections_in(rule: &'static Rule, language: Language) -> impl Iterator<Item = 
         .map(Part::Commands);
     let links = rule.references.iter().copied().map(Part::Link);
     let mut remedy = vec![Part::Prose(rule.remedy)];
-    if rule.area == Area::Corosync {
+    if is_about_corosync_conf(rule) {
         remedy.push(LOADING_COROSYNC_CONF);
     }
     let sections = [

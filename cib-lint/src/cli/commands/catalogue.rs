@@ -196,7 +196,9 @@ fn unknown_name_message(name: &str) -> String {
 /// Suggests the rules for a guess such as `missing-stonith` or `no-fencing`, whose spelling is closer to unrelated ids.
 fn missing_fencing_hint(name: &str) -> Option<String> {
     const FENCING: [&str; 5] = ["stonith", "fencing", "fence", "device", "devices"];
-    const ABSENT: [&str; 6] = ["missing", "no", "without", "disabled", "off", "false"];
+    const ABSENT: [&str; 7] = [
+        "missing", "no", "without", "disabled", "enabled", "off", "false",
+    ];
 
     let name = name.to_lowercase();
     let words = name.split(['-', '_', ' ']);
@@ -214,7 +216,10 @@ fn missing_fencing_hint(name: &str) -> Option<String> {
 
 fn closest_name_hint(name: &str) -> String {
     // The ids use "fence" and "fencing" for STONITH.
-    let name = name.replace("stonith", "fence");
+    let name = match name {
+        "stonith" => "fencing".to_owned(),
+        _ => name.replace("stonith", "fence"),
+    };
     let rules = cib_rules::ALL.iter().map(|rule| rule.id);
     let categories = Category::ALL.iter().map(|it| it.name());
     let areas = Area::ALL.iter().map(|it| it.name());

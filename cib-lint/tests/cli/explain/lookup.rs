@@ -25,6 +25,8 @@ fn explain_understands_guesses_with_stonith() {
     for (guess, expected) in [
         ("missing-stonith", MISSING),
         ("no-fencing", MISSING),
+        ("stonith-enabled", MISSING),
+        ("stonith", "`fencing`"),
         ("STONITH_disabled", MISSING),
         ("stonith-race", "`fence-race`"),
         ("stonith-device-without-ban", "`fence-device-without-ban`"),

@@ -43,3 +43,17 @@ fn corosync_page_has_only_its_own_safety_step() {
         assert!(page.contains("docs/reference/fencing.md"), "{page}");
     }
 }
+
+#[test]
+fn page_without_links_has_the_steps_for_corosync() {
+    for (rule, has_steps) in [
+        ("corosync-consensus-short", true),
+        ("watchdog-fencing-without-tie-breaker", true),
+        ("no-quorum-policy-invalid", false),
+    ] {
+        let page = Sandbox::new(&[]).run(&["explain", rule]).stdout;
+        let page = page.split_whitespace().collect::<Vec<_>>().join(" ");
+        let steps = ["corosync-cfgtool -R", "if sbd runs without a disk"];
+        assert_eq!(steps.map(|it| page.contains(it)), [has_steps; 2], "{page}");
+    }
+}
