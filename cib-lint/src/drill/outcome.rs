@@ -99,12 +99,7 @@ impl<'r> Outcome<'r> {
 
     /// Returns the worst severity that is certain. A possible outage is only [`Severity::Unknown`].
     pub(super) fn severity(&self) -> Severity {
-        let failover = [
-            Kind::Moves,
-            Kind::Migrates,
-            Kind::Promoted,
-            Kind::RestartsPromoted,
-        ];
+        let failover = [Kind::Moves, Kind::Promoted, Kind::RestartsPromoted];
         let needs_failover = self.is_routine_choice() || failover.iter().any(|it| self.has(*it));
         if self.has(Kind::Unfenceable) && needs_failover {
             Severity::Outage

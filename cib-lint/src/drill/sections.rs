@@ -164,6 +164,8 @@ impl Overview {
         let (mut verdict, worst) = verdict(report, &rows);
         if worst == Severity::Outage {
             verdict.extend(blame(report));
+        } else if let Some(blocked) = report.running.iter().find(|it| it.is_blocked) {
+            verdict = format!("{verdict}; {} is blocked already", name(blocked.member()));
         }
         Self {
             title: match &report.cluster {

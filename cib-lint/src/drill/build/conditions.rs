@@ -52,7 +52,13 @@ impl DrillReport {
         conditions: &[Condition<'v>],
         (events, budget): (&[Event<'v>], usize),
     ) {
+        // The node that returns may restore quorum, which the simulation does not know.
+        let lacks_quorum = conditions
+            .iter()
+            .any(|it| matches!(it, Condition::NoQuorum));
         let outages = self.events.iter_mut().zip(events.iter().cloned());
+        let outages =
+            outages.filter(|(played, _)| !lacks_quorum || played.event != EventKind::NodeReturns);
         let (played, events): (Vec<_>, Vec<_>) = outages
             .filter(|(played, _)| !lost_resources(played).is_empty())
             .unzip();

@@ -7,7 +7,7 @@ use cib_model::drill::{
     Drill, Event, Harm, HarmCause, HarmKind, InstanceRole, Outcome, Placement, Restart,
 };
 use cib_model::internal::{Management, ManagementSwitch, acts_without, management};
-use cib_model::value::Role as ModelRole;
+use cib_model::value::{Boolean, Role as ModelRole, Scalar as _};
 use foldhash::HashMap;
 
 use super::Redactor;
@@ -151,7 +151,12 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
             let mut instances = outcome.before.instances.iter();
             let failing = instances.find(|it| it.resource == resource && it.node == Some(node));
             let is_promoted = failing.is_some_and(|it| it.role == InstanceRole::Promoted);
-            let unmanaged = unmanaged_reaction(self.cluster, resource);
+            let machine = failing.and_then(|it| it.host).unwrap_or(node);
+            let unmanaged = if is_in_maintenance(self.cluster, machine) {
+                Some(Reaction::NothingInMaintenance)
+            } else {
+                unmanaged_reaction(self.cluster, resource)
+            };
             if unmanaged == Some(Reaction::NothingInMaintenance) {
                 played.reaction = Reaction::NothingInMaintenance;
                 played.is_unnoticed = true;
@@ -352,6 +357,13 @@ pub(in crate::drill) fn new_event(event: &Event<'_>, redactor: &Redactor<'_>) ->
         guests: Vec::new(),
         harms: Vec::new(),
     }
+}
+
+/// Returns whether a node is in maintenance mode, so that no monitor runs there.
+fn is_in_maintenance(cluster: &Cluster<'_>, node: &str) -> bool {
+    let node = cluster.node(node);
+    let setting = node.and_then(|node| cluster.recorded_attribute(node, "maintenance"));
+    setting.is_some_and(|it| !it.conditional && Boolean::read(it.value.as_str()) == Ok(true))
 }
 
 /// Returns the reaction to the failure of a resource that is unmanaged or in maintenance. `None` for a managed

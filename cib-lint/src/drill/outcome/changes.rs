@@ -159,10 +159,15 @@ impl<'r> Context<'r> {
             // A clone with a single instance moves like a primitive.
             ([(from, _)], [(to, _)]) if from != to => {
                 let is_unforced = |it: &&str| result.unforced.iter().any(|free| free == it);
+                // After a failure, Pacemaker can stop a dependent before it knows that a restart fails.
+                let is_planned = matches!(
+                    self.event.event,
+                    EventKind::NodeReturns | EventKind::NodeStandby
+                );
                 let is_live = |it: &&str| result.migrated.iter().any(|live| live == it);
                 let kind = if !part.service.is_clone && part.resources.iter().all(is_unforced) {
                     Kind::Rebalances
-                } else if !self.is_failing(part) && part.resources.iter().all(is_live) {
+                } else if is_planned && part.resources.iter().all(is_live) {
                     Kind::Migrates
                 } else if self.ran_on(part, to) {
                     Kind::MovesBack

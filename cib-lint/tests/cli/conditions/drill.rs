@@ -151,3 +151,24 @@ fn rule_that_bans_the_other_node_is_named_too() {
     let cause = "because n2 is in standby, and because of `connected` (line ";
     assert!(text.contains(cause), "{text}");
 }
+
+#[test]
+fn failure_on_a_node_in_maintenance_is_not_noticed() {
+    let frozen = text(&cluster("", "fs db vip maintenance=true", ""));
+    assert!(
+        frozen.contains("app fails NOT NOTICED: in maintenance"),
+        "{frozen}"
+    );
+
+    let other_node = text(&serving("", "maintenance=true"));
+    assert!(
+        !other_node.contains("app fails NOT NOTICED"),
+        "{other_node}"
+    );
+}
+
+#[test]
+fn result_mentions_a_blocked_resource() {
+    let text = text(&include_str!("../../status/blocked.xml").replace("fence_dummy", "fence_xvm"));
+    assert!(text.ends_with("; backup is blocked already"), "{text}");
+}

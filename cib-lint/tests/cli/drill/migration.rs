@@ -69,3 +69,16 @@ fn lint_and_diff_still_report_the_failback() {
     let diff = sandbox.run(&["diff", "old.xml", "new.xml"]);
     assert!(diff.stdout.contains("moves back"), "{}", diff.stdout);
 }
+
+#[test]
+fn failure_of_its_storage_promises_no_migration() {
+    let disk = r#"<clone id="disks"><primitive id="disk" class="ocf" provider="heartbeat" type="Dummy">
+<operations><op id="disk-monitor" name="monitor" interval="10s"/></operations></primitive></clone>"#;
+    let constraints = format!(
+        r#"{PREFERENCE}<rsc_colocation id="together" rsc="vm" with-rsc="disks" score="INFINITY"/>
+<rsc_order id="in-order" first="disks" then="vm"/>"#
+    );
+    let cib = cluster(&(vm("VirtualDomain", true) + disk), &constraints);
+    let text = stdout(&run_drill_on(&cib, &["--event", "disk fails on n1"]));
+    assert!(text.contains("vm moves to n2"), "{text}");
+}
