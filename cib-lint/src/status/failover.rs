@@ -5,15 +5,16 @@ use std::collections::BTreeSet;
 use cib_model::drill::Event;
 use cib_model::internal::{
     Judgement, Loss, Shortfall, StableSort as _, acts_without, broken_replication,
+    down_without_conditions,
 };
 use cib_model::text::quote_value;
 use cib_model::value::Role;
 
 use super::availability::Availability;
 use super::causes::Investigator;
-use super::snapshot::Snapshot;
+use super::snapshot::{Service, Snapshot};
 use super::wording::{names, outdated_peer};
-use crate::conditions::{self, Blame, service_names};
+use crate::conditions::{self, Blame, Condition, service_names};
 
 /// The maximum work for simulating the failure of each node: nodes times nodes times services.
 const MAX_WORK: usize = 2_000_000;
@@ -40,8 +41,8 @@ pub(super) struct Failover {
 pub(super) struct Gap {
     /// The indexes of the services. Empty for all that run.
     pub(super) services: Vec<usize>,
-    /// The cause, as a clause.
-    pub(super) cause: String,
+    /// The cause, as a clause. Without one, only the message describes the gap.
+    pub(super) cause: Option<String>,
     /// The risk that describes the failure of their node, if that was simulated.
     pub(super) message: Option<String>,
 }
@@ -50,7 +51,7 @@ impl Gap {
     pub(super) fn of_all(cause: String) -> Self {
         Self {
             services: Vec::new(),
-            cause,
+            cause: Some(cause),
             message: None,
         }
     }
@@ -143,27 +144,36 @@ impl Failover {
         let replication = losses
             .iter()
             .find_map(|loss| replication_problem(investigator, judgement, node, loss));
-        let cause = match &replication {
-            None if self.messages.len() < MAX_EXPLAINED => {
-                blamed_conditions(investigator, node, losses)
-                    .or_else(|| obstacle(investigator, node, available, losses))
-            }
-            problem => problem.clone(),
+        let is_explained = replication.is_none() && self.messages.len() < MAX_EXPLAINED;
+        let temporary = if is_explained {
+            blamed_conditions(investigator, node, losses)
+        } else {
+            replication.clone()
+        };
+        let cause = match &temporary {
+            None if is_explained => obstacle(investigator, node, available, losses),
+            cause => cause.clone(),
         };
         self.messages.push(match &cause {
             Some(problem) if replication.is_some() => {
                 format!("no takeover: {problem}; {consequence}")
             }
             Some(cause) => format!("{consequence}: {cause}"),
-            None => consequence.clone(),
+            None => consequence,
         });
 
+        // A service on another node stays down too, but it is not the one that fails over.
+        let runs_there = |index: &usize| {
+            let mut instances = snapshot.working(&snapshot.services[*index]);
+            instances.any(|instance| instance.node == node)
+        };
         let services = losses
             .iter()
             .filter_map(|it| snapshot.service_of(it.service));
+        let services: Vec<_> = services.filter(runs_there).collect();
         self.gap.get_or_insert_with(|| Gap {
-            services: services.collect(),
-            cause: cause.unwrap_or(consequence),
+            cause: temporary.filter(|_| !services.is_empty()),
+            services,
             message: self.messages.last().cloned(),
         });
     }
@@ -272,6 +282,39 @@ fn replication_problem(
     })
 }
 
+/// Describes why nothing can fail over from `last`, the only available node. `nodes` describes the other nodes.
+pub(super) fn without_other_node<'v>(
+    investigator: &Investigator<'_, 'v>,
+    last: &'v str,
+    nodes: &str,
+) -> String {
+    let snapshot = investigator.snapshot;
+    let kinds: Vec<_> = investigator
+        .conditions
+        .iter()
+        .filter_map(Condition::kind)
+        .collect();
+    let event = [Event::NodeFails(last)];
+    let results = down_without_conditions(snapshot.cluster, investigator.drill, &event, &kinds);
+    let still_down = results.into_iter().flatten().next().unwrap_or_default();
+
+    let running = snapshot
+        .services
+        .iter()
+        .filter(|it| !it.is_fence_device() && snapshot.runs(it));
+    let stuck: Vec<_> = running
+        .map(Service::id)
+        .filter(|id| still_down.contains(*id))
+        .collect();
+    let is_unhealthy =
+        |it: &Condition<'_>| matches!(it, Condition::Nodes(..)) && it.kind().is_none();
+    if stuck.is_empty() || investigator.conditions.iter().any(is_unhealthy) {
+        return nodes.to_owned();
+    }
+    let stuck = names(service_names(snapshot.cluster, &stuck));
+    format!("{nodes}, and even without that, {stuck} could not")
+}
+
 /// Returns the present conditions that cause the losses, if these would not happen without the conditions.
 fn blamed_conditions<'v>(
     investigator: &Investigator<'_, 'v>,
@@ -291,11 +334,19 @@ fn blamed_conditions<'v>(
         usize::MAX,
     );
 
-    let mut causes = lost.iter().map(|service| blame.causes(0, service, &lost));
-    let first = causes.next().filter(|first| !first.is_empty())?;
-    causes
-        .all(|other| !other.is_empty())
-        .then(|| conditions::describe(&first))
+    let mut causes: Vec<&Condition<'_>> = Vec::new();
+    for service in &lost {
+        let own = blame.causes(0, service, &lost);
+        if own.is_empty() {
+            return None;
+        }
+        for condition in own {
+            if !causes.iter().any(|known| std::ptr::eq(*known, condition)) {
+                causes.push(condition);
+            }
+        }
+    }
+    (!causes.is_empty()).then(|| conditions::describe(&causes))
 }
 
 /// Returns the scheduler's reason why another node does not take over.
@@ -325,7 +376,7 @@ fn obstacle<'v>(
                     .min_by_key(|part| part.score)
             {
                 let reason = format!(
-                    "{} cannot take over {}, because {}",
+                    "{} cannot take over {} ({})",
                     quote_value(score.node),
                     quote_value(loss.service),
                     part.words

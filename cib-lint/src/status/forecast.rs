@@ -112,8 +112,10 @@ impl<'v> Forecast<'v> {
         actions: &[&PlanAction<'_>],
     ) -> Vec<String> {
         let mut actions = actions.to_vec();
+        let last_stops = self.stops_after_moves(&actions);
         actions.sort_by_cached_key(|action| {
             (
+                last_stops.contains(&(action.resource, action.from)),
                 self.order.rank(action.resource, action.kind),
                 ExecutionOrder::is_second(action.kind),
                 // An independent start must not separate the moves of one group.
@@ -139,6 +141,33 @@ impl<'v> Forecast<'v> {
             clauses.push(format!("takes {} more actions", actions.len() - described));
         }
         clauses
+    }
+
+    /// Returns the stops that wait for a dependent to leave their node, unless the moves have to wait for a promotion in turn.
+    fn stops_after_moves<'a>(
+        &self,
+        actions: &[&PlanAction<'a>],
+    ) -> Vec<(&'a str, Option<&'a str>)> {
+        let depth = |action: &PlanAction<'_>| self.order.rank(action.resource, ActionKind::Start);
+        let mut deepest_move = foldhash::HashMap::default();
+        for action in actions {
+            match action.kind {
+                ActionKind::Demote | ActionKind::Promote => return Vec::new(),
+                ActionKind::Move | ActionKind::Migrate => {
+                    let deepest = deepest_move.entry(action.from).or_insert(depth(action));
+                    *deepest = depth(action).max(*deepest);
+                }
+                _ => {}
+            }
+        }
+
+        let stops = actions.iter().filter(|action| {
+            action.kind == ActionKind::Stop
+                && deepest_move
+                    .get(&action.from)
+                    .is_some_and(|it| *it > depth(action))
+        });
+        stops.map(|action| (action.resource, action.from)).collect()
     }
 
     pub(super) fn fences(&self, node: &str) -> bool {

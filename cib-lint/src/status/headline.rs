@@ -394,6 +394,10 @@ fn main_concern(
 }
 
 fn without_failover(investigator: &Investigator<'_, '_>, gap: &Gap, summary: &Summary) -> String {
+    let Some(cause) = &gap.cause else {
+        return gap.message.clone().unwrap_or_default();
+    };
+
     let snapshot = investigator.snapshot;
     let services = snapshot.services.iter().enumerate();
     let mut running = services.filter(|(_, it)| !it.is_fence_device() && snapshot.runs(it));
@@ -410,5 +414,5 @@ fn without_failover(investigator: &Investigator<'_, '_>, gap: &Gap, summary: &Su
             format!("{} cannot", names(service_names(snapshot.cluster, &ids)))
         }
     };
-    format!("{subject} fail over: {}", gap.cause)
+    format!("{subject} fail over: {cause}")
 }

@@ -16,7 +16,7 @@ use foldhash::HashSet;
 use super::availability::Availability;
 use super::causes::Investigator;
 use super::diagnosis::Diagnosis;
-use super::failover::{Failover, Gap};
+use super::failover::{Failover, Gap, without_other_node};
 use super::fencing::{self, DeviceFault, Outlook};
 use super::forecast::Forecast;
 use super::snapshot::Snapshot;
@@ -90,7 +90,10 @@ impl Risks {
             if running > 0 && !snapshot.cluster.has_one_node() {
                 risks.gap = Some(Gap::of_all(match &available.clause {
                     _ if snapshot.cluster.lacks_fencing() => "there is no fence device".to_owned(),
-                    Some(nodes) => nodes.clone(),
+                    Some(nodes) => match available.members[..] {
+                        [last] => without_other_node(investigator, last, nodes),
+                        _ => nodes.clone(),
+                    },
                     None => "there is only one cluster node".to_owned(),
                 }));
             }

@@ -52,7 +52,7 @@ fn unrelated_condition_is_not_the_cause() {
     let stdout = run(&cib, &["status"]).stdout;
     let first = stdout.lines().next().unwrap();
     assert!(
-        first.contains("app cannot fail over: n2 cannot take over"),
+        first.contains("if n1 fails, app cannot run anywhere: n2 cannot take over"),
         "{first}"
     );
     assert!(
@@ -185,4 +185,32 @@ fn first_line_and_nagios_skip_a_node_that_is_no_candidate() {
 
     let nagios = run(&cib, &["status", "--format", "nagios"]).stdout;
     assert!(nagios.contains(ban) && !nagios.contains("n3"), "{nagios}");
+}
+
+#[test]
+fn standby_does_not_hide_a_constraint() {
+    let cib = serving("location never db -inf: n2", "standby=on");
+    let line = "All 3 services are running, but cannot fail over: n2 is in standby, and even without that, ";
+    let stdout = run(&cib, &["status"]).stdout;
+    assert!(stdout.starts_with(line), "{stdout}");
+}
+
+#[test]
+fn service_that_loses_a_dependency_can_still_fail_over() {
+    let more = "primitive license Dummy\nlocation only license -inf: n2\norder first Mandatory: license app";
+    let stdout = run(&cluster(more, "license", "fs db vip"), &["status"]).stdout;
+    let line = "All 4 services are running, but if n1 fails, app cannot run anywhere";
+    assert!(stdout.starts_with(line), "{stdout}");
+}
+
+#[test]
+fn storage_stops_after_its_user_has_left() {
+    let more = "primitive disk Dummy\nclone disks disk meta interleave=true\norder first Mandatory: disks app";
+    let stdout = run(
+        &cluster(more, "disk fs db vip standby=on", "disk"),
+        &["status"],
+    )
+    .stdout;
+    let positions = ["app from n1", "stops disk"].map(|it| stdout.find(it).expect(&stdout));
+    assert!(positions.is_sorted(), "{stdout}");
 }
