@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use cib_model::Cluster;
 use cib_model::drill::{Drill, Event};
 use cib_model::internal::{ConditionKind, down_without_conditions};
+use foldhash::HashSet;
 
 use super::Condition;
 
@@ -61,7 +62,7 @@ impl<'b, 'v> Blame<'b, 'v> {
         &self,
         event: usize,
         subject: &str,
-        lost: &[&str],
+        lost: &HashSet<&str>,
     ) -> Vec<&'b Condition<'v>> {
         let recovers = |results: &Results| {
             let down = results.get(event).and_then(Option::as_ref);
@@ -94,10 +95,10 @@ impl<'b, 'v> Blame<'b, 'v> {
     }
 
     /// Returns whether a condition is about one of these primitives, or about no resource in particular.
-    fn concerns(&self, condition: &Condition<'_>, lost: &[&str]) -> bool {
+    fn concerns(&self, condition: &Condition<'_>, lost: &HashSet<&str>) -> bool {
         let ids = condition.resources();
         let resources = ids.iter().filter_map(|id| self.cluster.resource(id));
         let mut primitives = resources.flat_map(|it| self.cluster.primitives_within(it));
-        ids.is_empty() || primitives.any(|primitive| lost.contains(&primitive.id()))
+        ids.is_empty() || primitives.any(|primitive| lost.contains(primitive.id()))
     }
 }

@@ -325,7 +325,8 @@ fn blamed_conditions<'v>(
     let losses = losses
         .iter()
         .filter(|loss| !matches!(loss.shortfall, Shortfall::Apart { .. }));
-    let lost: Vec<_> = losses.map(|loss| loss.service).collect();
+    let services: Vec<_> = losses.map(|loss| loss.service).collect();
+    let lost = services.iter().copied().collect();
     let blame = Blame::new(
         investigator.snapshot.cluster,
         investigator.drill,
@@ -335,7 +336,7 @@ fn blamed_conditions<'v>(
     );
 
     let mut causes: Vec<&Condition<'_>> = Vec::new();
-    for service in &lost {
+    for service in services {
         let own = blame.causes(0, service, &lost);
         if own.is_empty() {
             return None;

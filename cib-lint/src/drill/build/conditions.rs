@@ -5,6 +5,7 @@ use cib_model::cluster::NodeKind;
 use cib_model::drill::{Drill, Event};
 use cib_model::internal::{Judgement, configured_condition};
 use cib_model::value::DateTime;
+use foldhash::HashSet;
 
 use super::Redactor;
 use crate::conditions::{
@@ -67,11 +68,11 @@ impl DrillReport {
         let redactor = Redactor::new(cluster);
         for (index, played) in played.into_iter().enumerate() {
             let lost = lost_resources(played);
-            let lost: Vec<_> = lost.iter().map(String::as_str).collect();
+            let lost: HashSet<_> = lost.iter().map(String::as_str).collect();
             let possible = played.possible.iter_mut().flat_map(|it| &mut it.harms);
             for harm in played.harms.iter_mut().chain(possible) {
                 // The second run uses the assumed promotion scores, so it says nothing about an outage that needs others.
-                if harm.kind.is_outage() && lost.contains(&&*harm.subject) {
+                if harm.kind.is_outage() && lost.contains(&*harm.subject) {
                     let causes = blame.causes(index, &harm.subject, &lost);
                     if !causes.is_empty() {
                         blame_harm(harm, &causes, cluster, &redactor);
