@@ -63,7 +63,7 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut reported = HashSet::default();
+    let mut checked = HashSet::default();
     for device in cluster.fence_devices() {
         let flag = cluster.missing_as_off(device);
         let Some(flag) = flag.filter(|_| device.agent().starts_with("fence_")) else {
@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
         let id = quote_value(device.id());
         // Migrating guests need `missing_as_off` on the hosts that do not have the domain.
         if covers_migration(cluster, device) {
-            report_targets_without_level(cx, device, &mut reported);
+            report_targets_without_level(cx, device, &mut checked);
             let message = format!(
                 "{id} skips domains that are not on its host, so a misspelt domain would count as fenced"
             );
@@ -99,18 +99,19 @@ fn check(cx: &mut Context<'_>) {
 fn report_targets_without_level<'c>(
     cx: &mut Context<'c>,
     device: &FenceDevice<'c>,
-    reported: &mut HashSet<&'c str>,
+    checked: &mut HashSet<&'c str>,
 ) {
     let cluster = cx.cluster;
     for target in device.known_targets() {
         let Some(node) = cluster.node(target.name) else {
             continue;
         };
+        // Each hypervisor has a device for the same targets, and finding the steps asks all of them.
+        if !checked.insert(target.name) {
+            continue;
+        }
         let steps = cluster.fencing_of(node).steps;
-        if steps.is_empty()
-            || steps.iter().any(|step| step.level.is_some())
-            || !reported.insert(target.name)
-        {
+        if steps.is_empty() || steps.iter().any(|step| step.level.is_some()) {
             continue;
         }
 
