@@ -202,9 +202,9 @@ impl Linter {
                 let language = self.config.commands.unwrap_or(language);
 
                 let budget = self.budget(&cluster, work);
-                let mut previewer = Previewer::new(self, &cluster, related, language, budget);
+                let mut previewer = Previewer::new(self, &cluster, related, own, language, budget);
                 for (record, proposal) in own {
-                    let preview = previewer.suggest(proposal, record.severity);
+                    let preview = previewer.suggest(record, proposal);
                     work += preview.work;
                     previews.push((record.id, preview));
                 }

@@ -1,27 +1,34 @@
 //! Judges the suggestions for one document, within a budget of simulations.
 
 use cib_model::Cluster;
-use cib_model::change::{Change, Commands};
+use cib_model::change::{Change, Commands, Impact};
 use cib_model::internal::Budget;
 use cib_model::text::{Edit, Language};
 use cib_rules::{Safety, Severity};
+use foldhash::HashMap;
 
 use super::Preview;
 use crate::linter::Linter;
 use crate::linter::related::RelatedFiles;
 use crate::linter::trial::{Original, Trial};
 use crate::report::effect::Effect;
+use crate::report::record::Record;
 use crate::report::suggestion::{Proposal, Suggestion};
 
 const INCOMPLETE: &str = "the configuration is not complete";
+/// From this number on, the manual changes of one rule are first tried together.
+const MIN_BATCH: usize = 5;
 
 /// Previews the suggestions for one document.
 pub(super) struct Previewer<'p, 'c> {
     linter: &'p Linter,
     cluster: &'p Cluster<'c>,
     related: &'p RelatedFiles<'p>,
+    proposals: &'p [(&'p Record, &'p Proposal)],
     commands: Commands<'p, 'c>,
     budget: Budget,
+    /// The results of [`Self::is_batch_harmless`], by rule id.
+    batches: HashMap<&'static str, bool>,
 }
 
 impl<'p, 'c> Previewer<'p, 'c> {
@@ -29,6 +36,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
         linter: &'p Linter,
         cluster: &'p Cluster<'c>,
         related: &'p RelatedFiles<'p>,
+        proposals: &'p [(&'p Record, &'p Proposal)],
         language: Language,
         budget: Budget,
     ) -> Self {
@@ -36,13 +44,15 @@ impl<'p, 'c> Previewer<'p, 'c> {
             linter,
             cluster,
             related,
+            proposals,
             commands: Commands::new(cluster, language),
             budget,
+            batches: HashMap::default(),
         }
     }
 
-    /// Returns the preview for a finding of this severity.
-    pub(super) fn suggest(&mut self, proposal: &Proposal, severity: Severity) -> Preview {
+    /// Returns the preview for one of the proposals.
+    pub(super) fn suggest(&mut self, record: &Record, proposal: &Proposal) -> Preview {
         let language = self.commands.language();
         let safe_fix = proposal.fix.as_ref().filter(|it| it.safety == Safety::Safe);
         let changes = match &proposal.fix {
@@ -58,18 +68,9 @@ impl<'p, 'c> Previewer<'p, 'c> {
         let mut command = self.commands.of(&changes).filter(|_| has_command);
         let is_runnable = command.is_some() && language != Language::Xml;
         let mut effect = match safe_fix {
-            _ if is_runnable => Some(self.preview(&changes, None, Some(severity))),
+            _ if is_runnable => Some(self.preview(&changes, None, Some(record.severity))),
             Some(fix) => Some(self.preview(&changes, Some(&fix.edits), None)),
-            // An info is not worth a simulation.
-            None if proposal.is_rejected || severity == Severity::Info => None,
-            None => match &proposal.fix {
-                None => self.outage(&changes),
-                Some(fix) if fix.safety == Safety::Manual => {
-                    self.outage(&self.commands.changes_by(&fix.edits))
-                }
-                // A later step tries the other fixes.
-                Some(_) => None,
-            },
+            None => self.outage(record, proposal),
         };
         let mut is_unsafe = false;
         if safe_fix.is_some() {
@@ -135,13 +136,62 @@ impl<'p, 'c> Previewer<'p, 'c> {
             .unwrap_or_else(|| implied.because(INCOMPLETE))
     }
 
-    /// Returns the services that changes without a command would stop, as far as the budget lets a simulation show.
-    fn outage(&mut self, changes: &[Change]) -> Option<Effect> {
-        self.implied(changes).summary?;
-        let effect = self.preview(changes, None, None);
+    /// Returns the services that a proposal without a command would stop, as far as the budget lets a simulation show.
+    fn outage(&mut self, record: &Record, proposal: &Proposal) -> Option<Effect> {
+        let changes = self.risky_manual_changes(record, proposal)?;
+        if !self.asks_for_stop(&changes) && self.is_batch_harmless(record.rule.id) {
+            return None;
+        }
+        let effect = self.preview(&changes, None, None);
         effect
             .is_simulated()
             .then(|| effect.of_stopped_services())?
+    }
+
+    /// Returns the changes of a proposal, if the user makes them by hand and they can stop a service.
+    fn risky_manual_changes(&self, record: &Record, proposal: &Proposal) -> Option<Vec<Change>> {
+        // An info is not worth a simulation.
+        if proposal.is_rejected || record.severity == Severity::Info {
+            return None;
+        }
+        let changes = match &proposal.fix {
+            None => proposal.changes.clone(),
+            Some(fix) if fix.safety == Safety::Manual => self.commands.changes_by(&fix.edits),
+            // A later step tries the other fixes.
+            Some(_) => return None,
+        };
+        // Without a status, no node is waiting to be fenced, so a new device only lets resources start.
+        let only_starts = self.cluster.node_statuses().is_empty()
+            && matches!(changes[..], [Change::FenceDevice { .. }]);
+        (!only_starts && self.implied(&changes).summary.is_some()).then_some(changes)
+    }
+
+    /// Returns whether a rule has many manual changes, and together they stop no service. One trial then serves all.
+    ///
+    /// A requested stop is left out, because another change could hide it by making the resource unmanaged.
+    fn is_batch_harmless(&mut self, rule: &'static str) -> bool {
+        if let Some(&is_harmless) = self.batches.get(rule) {
+            return is_harmless;
+        }
+        let batch: Vec<_> = self
+            .proposals
+            .iter()
+            .filter(|(record, _)| record.rule.id == rule)
+            .filter_map(|(record, proposal)| self.risky_manual_changes(record, proposal))
+            .filter(|changes| !self.asks_for_stop(changes))
+            .collect();
+        let is_harmless = batch.len() >= MIN_BATCH && !self.linter.config.drill && {
+            let effect = self.preview(&batch.concat(), None, None);
+            effect.is_simulated() && effect.of_stopped_services().is_none()
+        };
+        self.batches.insert(rule, is_harmless);
+        is_harmless
+    }
+
+    fn asks_for_stop(&self, changes: &[Change]) -> bool {
+        changes
+            .iter()
+            .any(|change| matches!(self.commands.impact(change), Some(Impact::Stop(_))))
     }
 
     fn implied(&self, changes: &[Change]) -> Effect {

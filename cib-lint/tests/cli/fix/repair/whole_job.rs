@@ -36,14 +36,18 @@ fn fixed(text: &str, flags: &[&str]) -> String {
 }
 
 /// Returns the help of the first finding of a rule.
-fn help(text: &str, rule: &str) -> String {
+fn helps(text: &str, rule: &str) -> Vec<String> {
     let ran = Sandbox::new(&[]).feed(&["--format=json", "-"], text.as_bytes());
     let report: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
-    let mut findings = report["findings"].as_array().unwrap().iter();
-    findings.find(|it| it["rule"] == rule).unwrap()["help"]
-        .as_str()
-        .unwrap()
-        .to_owned()
+    let findings = report["findings"].as_array().unwrap().iter();
+    findings
+        .filter(|it| it["rule"] == rule)
+        .map(|it| it["help"].as_str().unwrap().to_owned())
+        .collect()
+}
+
+fn help(text: &str, rule: &str) -> String {
+    helps(text, rule).remove(0)
 }
 
 #[test]
@@ -138,6 +142,37 @@ fn outage_of_a_manual_fix_is_named() {
         let help = help(&xml(&crm), "meta-attribute-misspelt");
         assert_eq!(help.contains("stops `web`"), is_outage, "{help}");
     }
+}
+
+/// Returns the pair with this many further services, each with these lines, in which `{}` is its number.
+fn with_services(count: usize, lines: &str) -> String {
+    let lines = format!("primitive s{{}} systemd:s{{}} {lines}\n");
+    let services = (0..count).map(|number| lines.replace("{}", &number.to_string()));
+    with_delay(PAIR) + &services.collect::<String>()
+}
+
+#[test]
+fn outage_is_named_among_many_harmless_edits_of_its_rule() {
+    let locations = "\nlocation cli-prefer-s{} s{} inf: n1\nlocation on{} s{} 100: n2";
+    let harmless =
+        with_services(8, locations).replace("stonith-enabled=true", "symmetric-cluster=false");
+    let harmful = harmless.replace("location on6 s6 100: n2\n", "");
+    for (crm, outages) in [(harmless, 0), (harmful, 1)] {
+        let mut helps = helps(&xml(&crm), "location-left-by-move");
+        assert_eq!(helps.len(), 8);
+        helps.retain(|help| help.contains("running nowhere"));
+        assert_eq!(helps.len(), outages, "{helps:?}");
+        assert!(helps.iter().all(|help| help.contains("`s6`")), "{helps:?}");
+    }
+}
+
+#[test]
+fn stop_is_named_although_another_edit_of_its_rule_would_hide_it() {
+    let crm = with_services(8, "meta is_managed=false")
+        .replace("systemd:s6 meta", "systemd:s6 meta target_role=Stopped");
+    let helps = helps(&xml(&crm), "meta-attribute-misspelt");
+    let stops = helps.iter().filter(|help| help.contains("stops `s6`"));
+    assert_eq!(stops.count(), 1, "{helps:?}");
 }
 
 #[test]
