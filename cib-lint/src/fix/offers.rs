@@ -90,7 +90,8 @@ impl Refusals {
     }
 
     pub(crate) fn mark(&self, review: &mut Review, file: usize) {
-        for finding in &mut review.report.files[file].findings {
+        let findings = review.report.files[file].findings.iter_mut();
+        for finding in findings.filter(|finding| finding.fix.is_some()) {
             let Some((reason, outage)) = self.0.get(&Problem::of(finding)) else {
                 continue;
             };
