@@ -8,7 +8,7 @@ use std::str::FromStr;
 use std::sync::LazyLock;
 
 use cib_model::text::suggest;
-use cib_rules::internal::{CoreCheck, Words, traits};
+use cib_rules::internal::{CoreCheck, Words, ids, traits};
 use cib_rules::{Area, Category, Rule};
 
 /// A single rule, or all rules of a core check, category or area.
@@ -158,8 +158,31 @@ fn hint(name: &str, nearest: Option<&str>) -> String {
             "to leave out all infos, pass `--hide-infos`".to_owned()
         }
         Some(nearest) => format!("did you mean `{nearest}`?"),
-        None => "`cib-lint rules` lists all".to_owned(),
+        None => {
+            missing_fencing_hint(name).unwrap_or_else(|| "`cib-lint rules` lists all".to_owned())
+        }
     }
+}
+
+/// Suggests the rules for a guess such as `missing-stonith` or `no-fencing`, whose spelling is closer to unrelated ids.
+pub(crate) fn missing_fencing_hint(name: &str) -> Option<String> {
+    const FENCING: [&str; 5] = ["stonith", "fencing", "fence", "device", "devices"];
+    const ABSENT: [&str; 7] = [
+        "missing", "no", "without", "disabled", "enabled", "off", "false",
+    ];
+
+    let name = name.to_lowercase();
+    let words = name.split(['-', '_', ' ']);
+    let (fencing, rest): (Vec<_>, Vec<_>) = words.partition(|word| FENCING.contains(word));
+    let is_absent = matches!(rest[..], [word] if ABSENT.contains(&word));
+    if fencing.is_empty() || !is_absent {
+        return None;
+    }
+    Some(format!(
+        "did you mean `{}` or `{}`?",
+        ids::NO_FENCE_DEVICE,
+        ids::FENCING_DISABLED
+    ))
 }
 
 impl fmt::Display for RuleSelector {

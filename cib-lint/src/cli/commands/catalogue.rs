@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use cib_model::text::Language;
-use cib_rules::internal::{CoreCheck, Words, ids, severities, traits};
+use cib_rules::internal::{CoreCheck, Words, severities, traits};
 use cib_rules::{Area, Category, Example, Rule, Severity};
 use serde::Serialize;
 
@@ -11,7 +11,7 @@ use crate::cli::args::{Color, ExplainArgs, RulesArgs, TableFormat};
 use crate::cli::output::{self, Stream};
 use crate::cli::{CommandResult, EXIT_CLEAN, settings};
 use crate::explain;
-use crate::linter::selector::{OWN, RuleSelector};
+use crate::linter::selector::{OWN, RuleSelector, missing_fencing_hint};
 use crate::render::TerminalOptions;
 use crate::text::sanitize::plain;
 use crate::text::terminal::{Style, wrap_words};
@@ -191,27 +191,6 @@ fn unknown_name_message(name: &str) -> String {
         "there is no rule, category or area `{}`; {hint}",
         plain(name)
     )
-}
-
-/// Suggests the rules for a guess such as `missing-stonith` or `no-fencing`, whose spelling is closer to unrelated ids.
-fn missing_fencing_hint(name: &str) -> Option<String> {
-    const FENCING: [&str; 5] = ["stonith", "fencing", "fence", "device", "devices"];
-    const ABSENT: [&str; 7] = [
-        "missing", "no", "without", "disabled", "enabled", "off", "false",
-    ];
-
-    let name = name.to_lowercase();
-    let words = name.split(['-', '_', ' ']);
-    let (fencing, rest): (Vec<_>, Vec<_>) = words.partition(|word| FENCING.contains(word));
-    let is_absent = matches!(rest[..], [word] if ABSENT.contains(&word));
-    if fencing.is_empty() || !is_absent {
-        return None;
-    }
-    Some(format!(
-        "did you mean `{}` or `{}`?",
-        ids::NO_FENCE_DEVICE,
-        ids::FENCING_DISABLED
-    ))
 }
 
 fn closest_name_hint(name: &str) -> String {

@@ -59,6 +59,9 @@ fn tip(command: &Command, name: &str) -> Option<String> {
         "explain" if command.find_subcommand("explain").is_some() => {
             "`explain` is a command: run `cib-lint explain RULE`"
         }
+        "rules" | "list-rules" if command.find_subcommand("rules").is_some() => {
+            "to list the rules, run `cib-lint rules`"
+        }
         "output-format" if option("format").is_some() => "use `--format`",
         // `--write-baseline`, `--update-baseline`
         _ if name.ends_with("-baseline") && option("baseline").is_some() => {
