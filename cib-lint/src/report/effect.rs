@@ -215,6 +215,7 @@ impl Effect {
             summary: Some(summary),
             actions,
             is_disruptive: true,
+            unintended_outage: self.unintended_outage.clone(),
             ..Self::default()
         })
     }

@@ -5,17 +5,18 @@ use cib_model::change::{Change, Commands, Impact};
 use cib_model::internal::Budget;
 use cib_model::text::{Edit, Language};
 use cib_rules::{Safety, Severity};
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use super::Preview;
 use crate::linter::Linter;
 use crate::linter::related::RelatedFiles;
 use crate::linter::trial::{Original, Trial};
 use crate::report::effect::Effect;
-use crate::report::record::Record;
+use crate::report::record::{FindingId, Record};
 use crate::report::suggestion::{Proposal, Suggestion};
 
 const INCOMPLETE: &str = "the configuration is not complete";
+const OVER_BUDGET: &str = "the report has reached its limit of simulations";
 /// From this number on, the manual changes of one rule are first tried together.
 const MIN_BATCH: usize = 5;
 
@@ -27,8 +28,8 @@ pub(super) struct Previewer<'p, 'c> {
     proposals: &'p [(&'p Record, &'p Proposal)],
     commands: Commands<'p, 'c>,
     budget: Budget,
-    /// The results of [`Self::is_batch_harmless`], by rule id.
-    batches: HashMap<&'static str, bool>,
+    /// For each rule whose manual changes were tried together: the findings that need no trial of their own.
+    harmless: HashMap<&'static str, HashSet<FindingId>>,
 }
 
 impl<'p, 'c> Previewer<'p, 'c> {
@@ -47,7 +48,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
             proposals,
             commands: Commands::new(cluster, language),
             budget,
-            batches: HashMap::default(),
+            harmless: HashMap::default(),
         }
     }
 
@@ -108,12 +109,22 @@ impl<'p, 'c> Previewer<'p, 'c> {
         }
         if !self.budget.pay_trials(1) {
             let is_harmless = only_operations && implied.summary.is_none();
-            let mut effect = implied.because("the report has reached its limit of simulations");
+            let mut effect = implied.because(OVER_BUDGET);
             if severity.is_some() && !is_harmless {
                 effect.withhold("is not verified without `--drill`");
             }
             return effect;
         }
+        self.simulate(changes, edits, severity)
+    }
+
+    /// Like [`Self::preview`], for a trial that is paid for.
+    fn simulate(
+        &self,
+        changes: &[Change],
+        edits: Option<&[Edit]>,
+        severity: Option<Severity>,
+    ) -> Effect {
         let judge = |trial: &Trial<'_, '_, '_>| {
             let effect = trial.effect();
             let Some(harm) = severity.and_then(|own| trial.harm(effect.as_ref(), own)) else {
@@ -133,16 +144,22 @@ impl<'p, 'c> Previewer<'p, 'c> {
             .or_else(|| self.commands.edits_for(changes));
         edits
             .and_then(|edits| original.try_edits(&edits, judge))
-            .unwrap_or_else(|| implied.because(INCOMPLETE))
+            .unwrap_or_else(|| self.implied(changes).because(INCOMPLETE))
     }
 
-    /// Returns the services that a proposal without a command would stop, as far as the budget lets a simulation show.
+    /// Returns the services that a proposal without a command would stop. Beyond the budget, returns what it could do.
     fn outage(&mut self, record: &Record, proposal: &Proposal) -> Option<Effect> {
         let changes = self.risky_manual_changes(record, proposal)?;
-        if !self.asks_for_stop(&changes) && self.is_batch_harmless(record.rule.id) {
+        if self
+            .harmless_in_batches(record.rule.id)
+            .contains(&record.id)
+        {
             return None;
         }
-        let effect = self.preview(&changes, None, None);
+        if !self.budget.pay_trials(1) {
+            return Some(self.implied(&changes).because(OVER_BUDGET));
+        }
+        let effect = self.simulate(&changes, None, None);
         effect
             .is_simulated()
             .then(|| effect.of_stopped_services())?
@@ -166,26 +183,41 @@ impl<'p, 'c> Previewer<'p, 'c> {
         (!only_starts && self.implied(&changes).summary.is_some()).then_some(changes)
     }
 
-    /// Returns whether a rule has many manual changes, and together they stop no service. One trial then serves all.
+    /// Returns the findings of a rule whose manual changes stop no service when they are tried together.
     ///
     /// A requested stop is left out, because another change could hide it by making the resource unmanaged.
-    fn is_batch_harmless(&mut self, rule: &'static str) -> bool {
-        if let Some(&is_harmless) = self.batches.get(rule) {
-            return is_harmless;
+    fn harmless_in_batches(&mut self, rule: &'static str) -> &HashSet<FindingId> {
+        if !self.harmless.contains_key(rule) {
+            let batch: Vec<_> = self
+                .proposals
+                .iter()
+                .filter(|(record, _)| record.rule.id == rule)
+                .filter_map(|(record, proposal)| {
+                    let changes = self.risky_manual_changes(record, proposal)?;
+                    (!self.asks_for_stop(&changes)).then_some((record.id, changes))
+                })
+                .collect();
+            let harmless = self.bisect(&batch);
+            self.harmless.insert(rule, HashSet::from_iter(harmless));
         }
-        let batch: Vec<_> = self
-            .proposals
-            .iter()
-            .filter(|(record, _)| record.rule.id == rule)
-            .filter_map(|(record, proposal)| self.risky_manual_changes(record, proposal))
-            .filter(|changes| !self.asks_for_stop(changes))
-            .collect();
-        let is_harmless = batch.len() >= MIN_BATCH && !self.linter.config.drill && {
-            let effect = self.preview(&batch.concat(), None, None);
-            effect.is_simulated() && effect.of_stopped_services().is_none()
-        };
-        self.batches.insert(rule, is_harmless);
-        is_harmless
+        &self.harmless[rule]
+    }
+
+    /// Returns all findings of a batch that stops no service. Otherwise, tries each half.
+    fn bisect(&mut self, batch: &[(FindingId, Vec<Change>)]) -> Vec<FindingId> {
+        if batch.len() < MIN_BATCH || self.linter.config.drill {
+            return Vec::new();
+        }
+        let changes: Vec<_> = batch.iter().flat_map(|(_, own)| own).cloned().collect();
+        let effect = self.preview(&changes, None, None);
+        if !effect.is_simulated() {
+            return Vec::new();
+        }
+        if effect.of_stopped_services().is_none() {
+            return batch.iter().map(|(id, _)| *id).collect();
+        }
+        let (first, second) = batch.split_at(batch.len() / 2);
+        [self.bisect(first), self.bisect(second)].concat()
     }
 
     fn asks_for_stop(&self, changes: &[Change]) -> bool {

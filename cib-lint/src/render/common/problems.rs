@@ -13,6 +13,8 @@ use foldhash::HashMap;
 use super::consequence::Consequence;
 use super::group::{merge_by_key, names, wording};
 use crate::linter::review::{FileInfo, Review};
+#[cfg(feature = "cli")]
+use crate::report::effect::Effect;
 use crate::report::record::{Record, SharedBy};
 use crate::report::suggestion::Suggestion;
 use crate::report::{Counts, Report, ReportedFinding};
@@ -272,10 +274,15 @@ pub(crate) fn merge_similar<'r>(problems: Vec<Problem<'r>>) -> Vec<Problem<'r>> 
     /// there are many.
     const MIN_LOOSE_GROUP: usize = 50;
     let kind = |it: &Problem<'r>| (it.first.finding.rule.id, it.severity, it.first.shared);
+    // A group shows only the effect of its first suggestion, which must not hide the outage of another.
+    let stops_service = |it: &Problem<'r>| {
+        let effect = it.first.suggestion.and_then(|it| it.effect.as_ref());
+        effect.and_then(Effect::of_stopped_services).is_some()
+    };
     let problems = merge_by_key(
         problems,
         2,
-        |it| Some((kind(it), it.first.wording()?)),
+        |it| Some((kind(it), stops_service(it), it.first.wording()?)),
         Problem::merge,
     );
     let loose = |problem: &Problem<'r>| {
@@ -283,6 +290,7 @@ pub(crate) fn merge_similar<'r>(problems: Vec<Problem<'r>>) -> Vec<Problem<'r>> 
         names(finding).next().map(|_| {
             (
                 kind(problem),
+                stops_service(problem),
                 wording(&finding.message, problem.first.advice(), |_| true),
             )
         })

@@ -151,16 +151,48 @@ fn with_services(count: usize, lines: &str) -> String {
     with_delay(PAIR) + &services.collect::<String>()
 }
 
+/// Returns an opt-in cluster in which each service has a leftover preference. One may have no other node.
+fn with_leftovers(count: usize, stranded: Option<usize>) -> String {
+    let locations = "\nlocation cli-prefer-s{} s{} inf: n1\nlocation on{} s{} 100: n2";
+    let mut crm =
+        with_services(count, locations).replace("stonith-enabled=true", "symmetric-cluster=false");
+    if let Some(at) = stranded {
+        crm = crm.replace(&format!("location on{at} s{at} 100: n2\n"), "");
+    }
+    xml(&crm)
+}
+
+#[test]
+fn outage_is_not_hidden_in_a_group_of_findings() {
+    for (stranded, excerpts) in [(None, 1), (Some(50), 2)] {
+        let text = with_leftovers(52, stranded);
+        let ran = Sandbox::new(&[]).feed(&["--format=text", "-"], text.as_bytes());
+        let count = |part| ran.stdout.matches(part).count();
+        assert_eq!(count("[location-left-by-move]"), excerpts, "{ran:?}");
+        assert_eq!(count("running nowhere"), excerpts - 1, "{ran:?}");
+    }
+}
+
+#[test]
+fn edit_beyond_the_budget_is_not_shown_as_harmless() {
+    let crm = with_services(1, "\nlocation cli-prefer-s{} s{} inf: n1");
+    for (instances, is_beyond) in [(2, false), (100_000, true)] {
+        let clone = format!("clone all web meta globally-unique=true clone-max={instances}\n");
+        let help = help(&xml(&format!("{crm}{clone}")), "location-left-by-move");
+        assert_eq!(
+            help.contains("can start, stop or move"),
+            is_beyond,
+            "{help}"
+        );
+    }
+}
+
 #[test]
 fn outage_is_named_among_many_harmless_edits_of_its_rule() {
-    let locations = "\nlocation cli-prefer-s{} s{} inf: n1\nlocation on{} s{} 100: n2";
-    let harmless =
-        with_services(8, locations).replace("stonith-enabled=true", "symmetric-cluster=false");
-    let harmful = harmless.replace("location on6 s6 100: n2\n", "");
-    for (crm, outages) in [(harmless, 0), (harmful, 1)] {
-        let mut helps = helps(&xml(&crm), "location-left-by-move");
-        assert_eq!(helps.len(), 8);
-        helps.retain(|help| help.contains("running nowhere"));
+    for (stranded, outages) in [(None, 0), (Some(6), 1)] {
+        let mut helps = helps(&with_leftovers(12, stranded), "location-left-by-move");
+        assert_eq!(helps.len(), 12);
+        helps.retain(|help| help.contains("(this "));
         assert_eq!(helps.len(), outages, "{helps:?}");
         assert!(helps.iter().all(|help| help.contains("`s6`")), "{helps:?}");
     }
