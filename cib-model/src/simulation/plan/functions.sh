@@ -3,6 +3,8 @@
 work='' waiting='' applied=0 is_committing='' failed=0
 warn() { echo "$0: $1" >&2; }
 fail() { warn "$1"; exit 1; }
+# With an option such as `-f FILE` or `--dry-run`, the user does not expect the running cluster to change.
+case $* in '' | --force) ;; *) fail 'the only argument is --force; to try this plan on a file, set CIB_file' ;; esac
 # A new plan for the same file would undo what has changed in the meantime.
 outdated() { fail "$1; start again from the current configuration: export it, repeat your edits or --fix, review, and write a new plan"; }
 is_live() { [ -z "${CIB_file-}" ]; }

@@ -195,6 +195,25 @@ fn failure_of_any_command_changes_nothing() {
 }
 
 #[test]
+#[ignore = "crm-pcs: needs crm and pcs"]
+fn unknown_argument_changes_nothing() {
+    if !skip::require("plans with an argument", &[Tool::Crm, Tool::Pcs]) {
+        return;
+    }
+    let new = OLD.replace(r#" score="10""#, r#" score="20""#);
+    for format in [PlanFormat::Pcs, PlanFormat::Crm] {
+        let plan = plan(&new, format);
+        for arguments in [&["--dry-run"][..], &["-f", "a.xml"], &["--force", "-n"]] {
+            let file = CibFile::with(OLD.as_bytes()).unwrap();
+            let ran = script(&plan, &file).args(arguments).run().unwrap();
+            assert_eq!(file.text().unwrap(), OLD, "{arguments:?}");
+            assert!(ran.code == 1 && ran.stderr.contains("CIB_file"), "{ran:?}");
+        }
+        assert_applies(&plan, &new);
+    }
+}
+
+#[test]
 #[ignore = "crm-pcs: needs crm"]
 fn crm_accepts_tickets_alerts_sets_and_rules() {
     if !skip::require("definitions for crm", &[Tool::Crm, Tool::FenceVirsh]) {
