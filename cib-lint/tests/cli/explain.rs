@@ -37,7 +37,7 @@ fn explain_suggests_similar_rule() {
     let result = sandbox.run(&["explain", "\u{1b}"]);
     assert_eq!(
         result.stderr,
-        "cib-lint: there is no rule, category or area `␛`; `cib-lint rules` lists all\n"
+        "cib-lint: there is no rule, category or area `␛`; `cib-lint rules` lists all, and `cib-lint rules WORD` searches them\n"
     );
 }
 

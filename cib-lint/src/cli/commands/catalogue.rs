@@ -211,7 +211,7 @@ fn closest_name_hint(name: &str) -> String {
     .max_by(|(a, _), (b, _)| a.total_cmp(b));
     match closest {
         Some((_, known)) => format!("did you mean `{known}`?"),
-        None => "`cib-lint rules` lists all".to_owned(),
+        None => "`cib-lint rules` lists all, and `cib-lint rules WORD` searches them".to_owned(),
     }
 }
 

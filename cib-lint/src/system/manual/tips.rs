@@ -5,6 +5,15 @@ use std::ffi::OsString;
 use clap::Command;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
+/// Our options, each with the names that other programs have for it.
+const SYNONYMS: [(&str, &[&str]); 5] = [
+    ("format", &["output-format"]),
+    ("fix", &["autofix"]),
+    ("ignore", &["disable", "skip"]),
+    ("platform", &["os", "distro"]),
+    ("select", &["only", "rule"]),
+];
+
 /// Replaces clap's tip to pass an unknown option as a value, which is hardly ever meant.
 pub(super) fn improve(
     program: &Command,
@@ -16,7 +25,7 @@ pub(super) fn improve(
     else {
         return error;
     };
-    let Some(name) = option.strip_prefix("--") else {
+    let Some(name) = option.strip_prefix("--").or(option.strip_prefix('-')) else {
         return error;
     };
 
@@ -51,6 +60,13 @@ fn tip(command: &Command, name: &str) -> Option<String> {
         return Some(format!("use `--format {name}`"));
     }
 
+    let mut synonyms = SYNONYMS
+        .iter()
+        .filter(|(_, guesses)| guesses.contains(&name));
+    if let Some((long, _)) = synonyms.find(|(long, _)| option(long).is_some()) {
+        return Some(format!("use `--{long}`"));
+    }
+
     let tip = match name {
         "dry-run" if option("diff").is_some() => {
             "use `--diff` to see the changes without making them"
@@ -62,7 +78,9 @@ fn tip(command: &Command, name: &str) -> Option<String> {
         "rules" | "list-rules" if command.find_subcommand("rules").is_some() => {
             "to list the rules, run `cib-lint rules`"
         }
-        "output-format" if option("format").is_some() => "use `--format`",
+        "x" | "xml-file" | "corosync" | "recursive" if option("exclude").is_some() => {
+            "name each file or folder without an option, as in `cib-lint cib.xml corosync.conf`"
+        }
         // `--write-baseline`, `--update-baseline`
         _ if name.ends_with("-baseline") && option("baseline").is_some() => {
             "write a baseline with `-o baseline.json`, and use it with `--baseline baseline.json`"

@@ -19,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "A location constraint remains from a move, a ban or DRBD's fence handler",
     why: "`crm_resource`, crmsh and pcs move or ban a resource by adding a constraint whose id begins with \
-          `cli-`. The constraint stays until an administrator clears it. A ban keeps the resource off the node \
+          `cli-prefer-` or `cli-ban-`. The constraint stays until an administrator clears it. A ban keeps the resource off the node \
           even when all other nodes have failed. A move leaves a preference of INFINITY, which pulls the \
           resource back to the node whatever its stickiness.",
     remedy: "Clear the constraint (`crm_resource --clear --resource NAME`, `pcs resource clear`, `crm \
