@@ -215,19 +215,19 @@ fn ask_agent(host: &LibvirtHost, agent: &str, pairs: &Pairs) -> Judgement {
 }
 
 fn judge(host: &LibvirtHost, case: &Case, all: &Pairs) -> Judgement {
+    // fence_sbd checks its disks only after `validate-all`. Without one, its monitor fails.
+    let has_disks = all
+        .iter()
+        .any(|(name, value)| name == "devices" && !value.is_empty());
+    if case.agent == "fence_sbd" && !has_disks {
+        return Judgement::Refused;
+    }
     let judgement = ask_agent(host, case.agent, all);
     let ([(name, value)], Judgement::Accepted) = (&case.replacement[..], judgement) else {
         return judgement;
     };
     // `validate-all` accepts an empty value where it requires one.
     if value.is_empty() && ask_agent(host, case.agent, &case.others) == Judgement::Refused {
-        return Judgement::Refused;
-    }
-    // fence_sbd checks its disks only after `validate-all`. Without one, its monitor fails.
-    let has_disks = all
-        .iter()
-        .any(|(name, value)| name == "devices" && !value.is_empty());
-    if case.agent == "fence_sbd" && !has_disks {
         return Judgement::Refused;
     }
     if USED_LATER.contains(&name.as_str()) {
