@@ -1,7 +1,9 @@
 //! Judges the suggestions for one document, within a budget of simulations.
 
+mod manual;
+
 use cib_model::Cluster;
-use cib_model::change::{Change, Commands, Impact};
+use cib_model::change::{Change, Commands};
 use cib_model::internal::Budget;
 use cib_model::text::{Edit, Language};
 use cib_rules::{Safety, Severity};
@@ -17,8 +19,6 @@ use crate::report::suggestion::{Proposal, Suggestion};
 
 const INCOMPLETE: &str = "the configuration is not complete";
 const OVER_BUDGET: &str = "the report has reached its limit of simulations";
-/// From this number on, the manual changes of one rule are first tried together.
-const MIN_BATCH: usize = 5;
 
 /// Previews the suggestions for one document.
 pub(super) struct Previewer<'p, 'c> {
@@ -145,85 +145,6 @@ impl<'p, 'c> Previewer<'p, 'c> {
         edits
             .and_then(|edits| original.try_edits(&edits, judge))
             .unwrap_or_else(|| self.implied(changes).because(INCOMPLETE))
-    }
-
-    /// Returns the services that a proposal without a command would stop. Beyond the budget, returns what it could do.
-    fn outage(&mut self, record: &Record, proposal: &Proposal) -> Option<Effect> {
-        let changes = self.risky_manual_changes(record, proposal)?;
-        if self
-            .harmless_in_batches(record.rule.id)
-            .contains(&record.id)
-        {
-            return None;
-        }
-        if !self.budget.pay_trials(1) {
-            return Some(self.implied(&changes).because(OVER_BUDGET));
-        }
-        let effect = self.simulate(&changes, None, None);
-        effect
-            .is_simulated()
-            .then(|| effect.of_stopped_services())?
-    }
-
-    /// Returns the changes of a proposal, if the user makes them by hand and they can stop a service.
-    fn risky_manual_changes(&self, record: &Record, proposal: &Proposal) -> Option<Vec<Change>> {
-        // An info is not worth a simulation.
-        if proposal.is_rejected || record.severity == Severity::Info {
-            return None;
-        }
-        let changes = match &proposal.fix {
-            None => proposal.changes.clone(),
-            Some(fix) if fix.safety == Safety::Manual => self.commands.changes_by(&fix.edits),
-            // A later step tries the other fixes.
-            Some(_) => return None,
-        };
-        // Without a status, no node is waiting to be fenced, so a new device only lets resources start.
-        let only_starts = self.cluster.node_statuses().is_empty()
-            && matches!(changes[..], [Change::FenceDevice { .. }]);
-        (!only_starts && self.implied(&changes).summary.is_some()).then_some(changes)
-    }
-
-    /// Returns the findings of a rule whose manual changes stop no service when they are tried together.
-    ///
-    /// A requested stop is left out, because another change could hide it by making the resource unmanaged.
-    fn harmless_in_batches(&mut self, rule: &'static str) -> &HashSet<FindingId> {
-        if !self.harmless.contains_key(rule) {
-            let batch: Vec<_> = self
-                .proposals
-                .iter()
-                .filter(|(record, _)| record.rule.id == rule)
-                .filter_map(|(record, proposal)| {
-                    let changes = self.risky_manual_changes(record, proposal)?;
-                    (!self.asks_for_stop(&changes)).then_some((record.id, changes))
-                })
-                .collect();
-            let harmless = self.bisect(&batch);
-            self.harmless.insert(rule, HashSet::from_iter(harmless));
-        }
-        &self.harmless[rule]
-    }
-
-    /// Returns all findings of a batch that stops no service. Otherwise, tries each half.
-    fn bisect(&mut self, batch: &[(FindingId, Vec<Change>)]) -> Vec<FindingId> {
-        if batch.len() < MIN_BATCH || self.linter.config.drill {
-            return Vec::new();
-        }
-        let changes: Vec<_> = batch.iter().flat_map(|(_, own)| own).cloned().collect();
-        let effect = self.preview(&changes, None, None);
-        if !effect.is_simulated() {
-            return Vec::new();
-        }
-        if effect.of_stopped_services().is_none() {
-            return batch.iter().map(|(id, _)| *id).collect();
-        }
-        let (first, second) = batch.split_at(batch.len() / 2);
-        [self.bisect(first), self.bisect(second)].concat()
-    }
-
-    fn asks_for_stop(&self, changes: &[Change]) -> bool {
-        changes
-            .iter()
-            .any(|change| matches!(self.commands.impact(change), Some(Impact::Stop(_))))
     }
 
     fn implied(&self, changes: &[Change]) -> Effect {
