@@ -100,6 +100,21 @@ fn rules_are_not_quadratic_in_input_size() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
+/// At [`SMALL_SIZE`], the ordinary cluster has too few manual changes to try them together.
+#[test]
+#[ignore = "growth: needs valgrind"]
+fn batches_of_manual_changes_are_not_quadratic() {
+    if !require("how the work for manual changes grows", &[Tool::Valgrind]) {
+        return;
+    }
+    let arguments = ["--no-config", "--format", "json", "-"];
+    let [few, many] = count_at_both_sizes(&arguments, 2 * SMALL_SIZE, large_cib::cib);
+    let is_batch = |function: &String| function.ends_with("Previewer>::bisect");
+    assert!(few.by_function.keys().any(is_batch), "no batch was tried");
+    let wrong = superlinear_functions("manual changes", &few, &many);
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
 #[test]
 #[ignore = "growth: needs valgrind"]
 fn rules_are_not_quadratic_in_findings() {

@@ -63,17 +63,18 @@ impl Previewer<'_, '_> {
                     (!self.asks_for_stop(&changes)).then_some((record.id, changes))
                 })
                 .collect();
-            let harmless = self.bisect(&batch);
+            let harmless = if batch.len() < MIN_BATCH || self.linter.config.drill {
+                Vec::new()
+            } else {
+                self.bisect(&batch)
+            };
             self.harmless.insert(rule, HashSet::from_iter(harmless));
         }
         &self.harmless[rule]
     }
 
-    /// Returns all findings of a batch that stops no service. Otherwise, tries each half.
+    /// Returns all findings of a batch that stops no service. Otherwise, tries each half that is still a batch.
     fn bisect(&mut self, batch: &[(FindingId, Vec<Change>)]) -> Vec<FindingId> {
-        if batch.len() < MIN_BATCH || self.linter.config.drill {
-            return Vec::new();
-        }
         let changes: Vec<_> = batch.iter().flat_map(|(_, own)| own).cloned().collect();
         let effect = self.preview(&changes, None, None);
         if !effect.is_simulated() {
@@ -83,7 +84,11 @@ impl Previewer<'_, '_> {
             return batch.iter().map(|(id, _)| *id).collect();
         }
         let (first, second) = batch.split_at(batch.len() / 2);
-        [self.bisect(first), self.bisect(second)].concat()
+        [first, second]
+            .into_iter()
+            .filter(|half| half.len() >= MIN_BATCH)
+            .flat_map(|half| self.bisect(half))
+            .collect()
     }
 
     fn asks_for_stop(&self, changes: &[Change]) -> bool {
