@@ -25,8 +25,10 @@ mod messages;
 mod misnamed;
 mod misplaced;
 mod prefilter;
+mod resources;
 #[cfg(feature = "readers")]
 mod role;
+mod separate_options;
 mod settings;
 #[cfg(feature = "readers")]
 mod statements;
@@ -38,6 +40,7 @@ mod uri;
 mod withheld;
 
 use std::borrow::Cow;
+use std::cell::OnceCell;
 use std::collections::HashSet;
 use std::ops::Range;
 
@@ -211,7 +214,7 @@ fn xml_secrets(text: &str) -> Vec<Range<usize>> {
         search.scan_chunk(chunk);
     }
     search.found.extend(misplaced::passwords(text));
-    search.found.extend(misnamed::secrets(text));
+    search.found.extend(resources::secrets(text));
     let found = merge_ranges(search.found);
     let repeated = exit_reasons::repeated_secrets(text, &found);
     merge_ranges([found, repeated].concat())
@@ -255,6 +258,8 @@ struct Search<'t> {
     secret_tag_end: Option<usize>,
     /// The ids of the nvpairs that an nvpair with a secret name refers to.
     secret_ids: HashSet<String>,
+    /// The last words of resource and node names that sound like secrets.
+    name_endings: OnceCell<HashSet<&'t str>>,
     cache: CheckCache<'t>,
 }
 
@@ -266,6 +271,7 @@ impl<'t> Search<'t> {
             malformed_end: 0,
             secret_tag_end: None,
             secret_ids: HashSet::new(),
+            name_endings: OnceCell::new(),
             cache: CheckCache::default(),
         }
     }
@@ -405,6 +411,27 @@ impl<'t> Search<'t> {
                 .to_ascii_lowercase()
                 .contains(&word.to_ascii_lowercase())
             && !attribute("value").starts_with(['/', '~'])
+            && !self.ends_name_of_object(word)
+    }
+
+    /// Returns whether a word ends the name of a resource or node, as `tokenserver` does in the id `ip-tokenserver`.
+    fn ends_name_of_object(&self, word: &str) -> bool {
+        let text = self.text;
+        let words = self.name_endings.get_or_init(|| {
+            let names = chunks(text).filter_map(|chunk| {
+                let element = text[chunk.clone()].split_whitespace().next()?;
+                let attribute = match element {
+                    "<primitive" | "<group" | "<clone" => "id",
+                    "<node" => "uname",
+                    _ => return None,
+                };
+                Some(&text[Tag::read(text, chunk).value(text, attribute)?])
+            });
+            names
+                .filter_map(|name| self.cache.secret_in_id(name))
+                .collect()
+        });
+        words.contains(word)
     }
 
     /// Returns whether an nvpair with a secret name refers to this tag through `id-ref`.

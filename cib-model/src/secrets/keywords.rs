@@ -41,7 +41,7 @@ pub(super) fn secret_argument_start(text: &str) -> Option<usize> {
         return None;
     }
     let by_name = start_after_name(text);
-    let by_option = start_after_option(text);
+    let by_option = start_after_option(text, []);
     let in_login = logins::password(text).map(|password| password.start);
     by_name.into_iter().chain(by_option).chain(in_login).min()
 }
@@ -109,14 +109,19 @@ fn is_command(text: &str) -> bool {
     has_path || words.any(|word| word.len() > 1 && word.starts_with('-'))
 }
 
-/// Returns the offset of the value of a known password option, such as `-p` of `sshpass`.
-fn start_after_option(text: &str) -> Option<usize> {
+/// Returns the offset of the value of a known password option, such as `-p` of `sshpass`. The program is in the text, or
+/// is one of `programs`.
+pub(super) fn start_after_option<'p>(
+    text: &str,
+    programs: impl IntoIterator<Item = &'p str>,
+) -> Option<usize> {
     let mut words = text.split_whitespace();
     if !words.any(|word| word.starts_with('-')) {
         return None;
     }
 
     let mut options: Vec<PasswordOption> = facts::password_options("").collect();
+    options.extend(programs.into_iter().flat_map(facts::password_options));
     let mut at = 0;
     text.split_inclusive(char::is_whitespace).find_map(|piece| {
         let start = at;

@@ -522,3 +522,54 @@ fn shows_paths_and_other_misspelt_parameters() {
         assert_masked_as(&text, &text);
     }
 }
+
+#[test]
+fn masks_password_option_of_program_in_another_parameter() {
+    let resource = |name: &str, value: &str, options: &str| {
+        format!(
+            "<primitive id='r' class='ocf' provider='heartbeat' type='anything'><instance_attributes id='r-p'>\
+             <nvpair id='r-1' name='{name}' value='{value}'/><nvpair id='r-2' name='options' value='{options}'/>\
+             </instance_attributes></primitive>"
+        )
+    };
+    assert_hides_marker(&resource(
+        "binfile",
+        "/usr/bin/mysqlbinlog",
+        "-u repl -pMARKER",
+    ));
+    assert_hides_marker(&resource("command", "curl", "-u adm:MARKER"));
+    for harmless in [
+        resource("binfile", "/usr/sbin/sshd", "-p 2222"),
+        resource("user", "mysql", "-p 3306"),
+        resource("binfile", "/usr/bin/mysql", "") + &resource("binfile", "/bin/nc", "-p 80"),
+    ] {
+        assert_masked_as(&harmless, &harmless);
+    }
+}
+
+#[test]
+fn masks_signatures_and_bot_tokens_in_urls() {
+    for value in [
+        "https://files.example.org/a?sv=1&amp;sig=MARKER",
+        "https://chat.example.org/bot1234:MARKER/sendMessage",
+        "pull --creds adm:MARKER image",
+    ] {
+        assert_hides_marker(&format!("<nvpair id='a' name='target' value='{value}'/>"));
+    }
+    let harmless = "<nvpair id='a' name='target' value='https://example.org/bots/1'/>";
+    assert_masked_as(harmless, harmless);
+}
+
+#[test]
+fn id_that_ends_with_resource_or_node_is_no_secret() {
+    for (owner, id) in [
+        ("<primitive id='tokenserver'/>", "ip-tokenserver"),
+        ("<group id='app-secrets'/>", "ip-app-secrets"),
+        ("<node id='2' uname='compass2'/>", "uri-compass2"),
+    ] {
+        let pair = format!("<nvpair id='{id}' name='ip' value='MARKER'/>");
+        let text = format!("{owner}{pair}");
+        assert_masked_as(&text, &text);
+        assert_hides_marker(&format!("<primitive id='bmc'/>{pair}"));
+    }
+}

@@ -44,18 +44,30 @@ fn oracle_password(value: &str) -> Option<Range<usize>> {
         .then_some(user.len() + 1..login.len())
 }
 
-/// Finds the end of the URL of a chat webhook, which lets anyone post.
+/// Finds the end of a URL that grants access: the token of a chat webhook or bot, or a signature.
 fn webhook_token(value: &str) -> Option<Range<usize>> {
-    const BEFORE_TOKEN: [&str; 5] = [
+    const BEFORE_TOKEN: [&str; 8] = [
         "hooks.slack.com/services/",
         "api.telegram.org/bot",
         "/hooks/",
         "/webhookb2/",
         "/webhooks/",
+        "?sig=",
+        "&sig=",
+        "&amp;sig=",
     ];
+    // Any server of Telegram's API has paths such as `/bot123456:TOKEN/sendMessage`.
+    let after_bot = || {
+        let (_, path) = value.split_once("/bot")?;
+        let (id, _) = path.split_once(':')?;
+        id.parse::<u64>()
+            .is_ok()
+            .then_some(value.len() - path.len())
+    };
     let start = BEFORE_TOKEN
         .iter()
-        .find_map(|part| Some(value.find(part)? + part.len()))?;
+        .find_map(|part| Some(value.find(part)? + part.len()))
+        .or_else(after_bot)?;
     let length = value[start..]
         .find(char::is_whitespace)
         .unwrap_or(value.len() - start);
