@@ -66,7 +66,7 @@ pub use inventory::{CalledBy, FoundDomain, HypervisorDomains, Inventory, Naming}
 pub use plan::{ClusterOption, Device, Level, Parameter, Plan, Target};
 pub use probe::command::Call;
 pub use recover::{Recovered, recover};
-pub use review::{LintMessage, ReviewOptions, Reviewed, generate_reviewed};
+pub use review::{ForcedIds, LintMessage, ReviewOptions, Reviewed, generate_reviewed};
 pub use spec::{
     DELAY, Encryption, Guest, GuestBuilder, Hypervisor, Monitor, Sbd, SecondLevel, Spec,
     SpecBuilder,

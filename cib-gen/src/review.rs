@@ -3,6 +3,7 @@
 mod changes;
 mod fencing;
 pub(crate) mod findings;
+mod force;
 mod help;
 mod host_risks;
 mod output;
@@ -15,13 +16,16 @@ use cib_lint::{Config, Linter};
 use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
 pub use findings::LintMessage;
+pub use force::ForcedIds;
+#[cfg(feature = "cli")]
+pub(crate) use force::STATUS_MISSING;
 use output::Inputs;
 #[cfg(feature = "cli")]
 pub(crate) use warnings::DELETES_CONFIGURATION;
 
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::{Error, Problem};
-use crate::diagnostic::note::Note;
+use crate::diagnostic::note::{Note, hazard_id};
 use crate::diagnostic::safety::Safety;
 use crate::diagnostic::serialize::JsonNote;
 use crate::emit::Format;
@@ -37,6 +41,8 @@ use crate::spec::Spec;
 pub struct ReviewOptions {
     /// Whether to return a harmful merge with warnings instead of refusing it, like `--force`.
     pub force: bool,
+    /// The refusals to override even without [`force`](Self::force), like `--force=ID`.
+    pub forced_ids: ForcedIds,
     /// The time for rules with dates; by default, the current one. Without it, their effect is unknown.
     pub now: Option<DateTime>,
     /// The format in which the result will be applied. A replacement is refused while an action is in progress.
@@ -47,6 +53,7 @@ impl Default for ReviewOptions {
     fn default() -> Self {
         Self {
             force: false,
+            forced_ids: ForcedIds::default(),
             now: Config::standard().now,
             format: Format::Xml,
         }
@@ -70,7 +77,7 @@ pub struct Reviewed {
     pub comparison: Option<DiffReport>,
     /// The report of `cib-lint fencing` for the result. If neither that nor `corosync.conf` lists nodes, they are assumed to be the guests.
     pub fencing: Option<FencingReport>,
-    /// The refusal that [`ReviewOptions::force`] has overridden.
+    /// The first refusal that [`ReviewOptions::force`] or [`ReviewOptions::forced_ids`] has overridden.
     pub overridden: Option<Problem>,
     #[serde(skip)]
     inputs: Inputs,
@@ -94,7 +101,7 @@ pub(crate) fn generate_without_warnings(
     let generated = draft(spec, context, None, OptionSets::Any)?;
     if is_running {
         let reviewed = review(generated, spec, context, None, None, Format::Xml)?;
-        return Ok(refuse_harm(reviewed)?.generated);
+        return Ok(refuse_harm(reviewed, ForcedIds::default())?.generated);
     }
 
     findings::check_no_false_success(&generated)?;
@@ -140,23 +147,47 @@ pub(crate) fn generate_for_running_votes(
         options.now,
         options.format,
     )?;
-    if let Some(Note::ActionPending { action, resource }) =
-        reviewed.generated.plan.pending_action().cloned()
-    {
-        let problem = Problem::ActionPending { action, resource };
-        reviewed.overridden.get_or_insert(problem);
+    if reviewed.overridden.is_none() {
+        reviewed.overridden = reviewed.pending_action();
     }
     if options.force {
         Ok(reviewed)
     } else {
-        refuse_harm(reviewed)
+        refuse_harm(reviewed, options.forced_ids)
     }
 }
 
-fn refuse_harm(reviewed: Reviewed) -> Result<Reviewed, Error> {
-    match reviewed.overridden {
+fn refuse_harm(reviewed: Reviewed, forced: ForcedIds) -> Result<Reviewed, Error> {
+    match reviewed.refusals(forced).into_iter().next() {
         Some(problem) => Err(problem.in_spec(None)),
         None => Ok(reviewed),
+    }
+}
+
+impl Reviewed {
+    /// Returns the refusals that remain if only these ids are forced.
+    pub(crate) fn refusals(&self, forced: ForcedIds) -> Vec<Problem> {
+        let mut problems = Vec::new();
+        match self.overridden.clone() {
+            Some(Problem::Harmful(mut harms)) => {
+                harms.retain(|harm| !forced.contains(&hazard_id(harm)));
+                problems.extend((!harms.is_empty()).then_some(Problem::Harmful(harms)));
+            }
+            Some(_) => {}
+            None => return problems,
+        }
+        let is_refused = |problem: &Problem| !problem.ids().iter().all(|id| forced.contains(id));
+        problems.extend(self.pending_action().filter(is_refused));
+        problems
+    }
+
+    fn pending_action(&self) -> Option<Problem> {
+        match self.generated.plan.pending_action()?.clone() {
+            Note::ActionPending { action, resource } => {
+                Some(Problem::ActionPending { action, resource })
+            }
+            _ => None,
+        }
     }
 }
 

@@ -33,6 +33,8 @@ pub(crate) mod markdown;
 pub(crate) mod obstacle;
 mod outcomes;
 mod outdated;
+pub(crate) mod partition;
+mod patch_gate;
 pub(crate) mod plan;
 pub(crate) mod preconditions;
 pub(crate) mod quorum;
@@ -40,6 +42,7 @@ mod regressions;
 mod rows;
 mod script;
 pub(crate) mod services;
+pub(crate) mod taken_machines;
 mod terminal;
 
 use cib_model::secrets::Secrets;

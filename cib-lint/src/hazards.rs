@@ -29,7 +29,7 @@ use cib_rules::internal::ids;
 use serde::Serialize;
 
 use crate::compare::build::{self, Comparison};
-use crate::compare::{CompareError, DiffReport};
+use crate::compare::{CompareError, DiffReport, partition, taken_machines};
 use crate::linter::Linter;
 use crate::linter::trial::after_maintenance;
 
@@ -111,6 +111,10 @@ pub enum HazardKind {
     QuorumUnknown,
     /// A node can still be fenced, but loses a fencing level, a second device or SBD.
     FallbackLost,
+    /// The change is made in a partition without quorum, while a missing member may run the services.
+    NoQuorum,
+    /// A node gets the machine of another node that is still in the cluster.
+    MachineOfAnotherNode,
 }
 
 impl fmt::Display for HazardKind {
@@ -132,6 +136,8 @@ impl HazardKind {
                 | Self::FailoverLost
                 | Self::FencingImpossible
                 | Self::QuorumLost
+                | Self::NoQuorum
+                | Self::MachineOfAnotherNode
         )
     }
 
@@ -202,7 +208,11 @@ impl ChangeReview {
                 hazards.append(&mut found);
             }
 
-            hazards.stable_sort_by_key(|hazard| (!hazard.kind.is_harm(), hazard.kind));
+            hazards.extend(of_partition_and_machines(clusters));
+            // In a partition without quorum, the advice for any other hazard could be followed on the wrong side.
+            hazards.stable_sort_by_key(|Hazard { kind, .. }| {
+                (*kind != HazardKind::NoQuorum, !kind.is_harm(), *kind)
+            });
             for hazard in &mut hazards {
                 for text in hazard.help.iter_mut().chain([&mut hazard.message]) {
                     new.project.secrets.hide_in_message(text);
@@ -218,6 +228,23 @@ impl ChangeReview {
             })
         })
     }
+}
+
+fn of_partition_and_machines([old, new]: [&Cluster<'_>; 2]) -> Vec<Hazard> {
+    let mut hazards = Vec::new();
+    if let Some((risk, advice)) = partition::describe_risk(old) {
+        hazards.push(Hazard {
+            help: Some(advice),
+            ..HazardKind::NoQuorum.with_message(risk)
+        });
+    }
+    for taken in taken_machines::find(old, new) {
+        hazards.push(Hazard {
+            help: Some(taken_machines::ADVICE.to_owned()),
+            ..HazardKind::MachineOfAnotherNode.with_message(taken.to_string())
+        });
+    }
+    hazards
 }
 
 /// Returns the hazards of what the cluster does in one phase, without any further failure.

@@ -6,6 +6,8 @@
 pub(crate) mod agent_name;
 #[cfg(feature = "write")]
 pub mod atomic_write;
+#[cfg(feature = "cli")]
+pub mod backups;
 #[cfg(feature = "live")]
 pub mod cibadmin;
 #[cfg(feature = "cli")]
@@ -28,6 +30,10 @@ pub(crate) mod git;
 pub mod identity;
 #[cfg(feature = "manual")]
 pub mod manual;
+#[cfg(feature = "cli")]
+pub mod pipe_reader;
+#[cfg(feature = "cli")]
+pub mod privacy;
 #[cfg(feature = "live")]
 pub mod process;
 #[cfg(all(feature = "live", feature = "write"))]

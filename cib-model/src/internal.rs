@@ -28,11 +28,15 @@ pub use crate::cluster::fencing::coverage::depends_on_itself;
 pub use crate::cluster::fencing::device::bans::{
     is_plain_location, misplaced_ban, other_banned_node, sole_ban,
 };
+pub use crate::cluster::fencing::device::selectors::{SELECTORS, selectors};
 pub use crate::cluster::fencing::expired_bans::{
     ExpiredBan, describe_lingering_bans, expired_bans, lingering_bans,
 };
 pub use crate::cluster::fencing::is_connection_parameter;
 pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node, fencing_nodes};
+pub use crate::cluster::fencing::node_machines::{
+    Machine, MachineKind, NodeMachine, node_machines,
+};
 pub use crate::cluster::fencing::race::{FenceRace, RaceTarget, lacks_priorities};
 pub use crate::cluster::fencing::steps::left_out_of_levels;
 pub use crate::cluster::host_lists::{host_machine_entries, mapped_plug};
@@ -53,6 +57,7 @@ pub use crate::cluster::plug_conflict::{
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::quorum::{
     Quorum, QuorumAid, cannot_join, is_blocked_by_wait_for_all, is_in_membership, lacks_quorum,
+    missing_members, missing_without_quorum,
     sbd::{has_diskless_sbd, may_run_diskless_sbd, reload_endangers_sbd},
     voting_members,
 };
@@ -94,6 +99,7 @@ pub use crate::facts::synonyms::parameter_synonyms;
 pub use crate::host::disk_name::DiskName;
 pub use crate::host::sbd::environment_file;
 pub use crate::input::companions::GENERATED_COROSYNC;
+pub use crate::input::decode::encoding_name_range;
 pub use crate::input::host_files::{host_folder, running_votes};
 pub use crate::libvirt::daemon::syntax::expected_syntax;
 pub use crate::libvirt::uri::{parse_hypervisor_uri, simulating_driver};

@@ -1,5 +1,6 @@
 # Applies the specification `fencing_spec`, a file on the first node, to the running cluster.
 # Run it as root, in a play for all nodes of the cluster. Every node needs cib-gen.
+# The list `fencing_forced` overrides the refusals with its ids, and accepts their warnings.
 # Any warning stops the play, unless the list `fencing_accepted` has its ids. So does a failed probe on any node.
 - name: Apply the fencing
   any_errors_fatal: true
@@ -7,13 +8,15 @@
     plan: "{{ fencing_plan.stdout | from_json }}"
     warnings: "{{ plan.notes | selectattr('severity', 'eq', 'warning') | list }}"
     ids: "{{ warnings | map(attribute='rules') | flatten }}"
-    unaccepted: "{{ ids | difference(fencing_accepted | default([])) }}"
+    forced: "{{ fencing_forced | default([]) }}"
+    force_options: "{{ ['--force=' ~ forced | join(',')] if forced else [] }}"
+    unaccepted: "{{ ids | difference(fencing_accepted | default([])) | difference(forced) }}"
     unprobed: "{{ ansible_play_hosts_all | difference(ansible_play_batch) }}"
   block:
     - name: Plan the fencing
       run_once: true
       ansible.builtin.command:
-        argv: [cib-gen, --live, --format, json, "{{ fencing_spec }}"]
+        argv: "{{ ['cib-gen', '--live', '--format', 'json'] + force_options + [fencing_spec] }}"
       register: fencing_plan
       check_mode: false
       changed_when:
@@ -63,6 +66,9 @@
         - name: Patch the CIB
           run_once: true
           ansible.builtin.shell:
-            cmd: set -o pipefail; cib-gen --live --format patch {{ fencing_spec | quote }} | cibadmin --patch --xml-pipe
+            cmd: >-
+              set -o pipefail;
+              cib-gen --live --format patch {{ force_options | map('quote') | join }} {{ fencing_spec | quote }}
+              | cibadmin --patch --xml-pipe
             executable: /bin/bash
           changed_when: true

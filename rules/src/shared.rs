@@ -29,7 +29,6 @@ pub(crate) mod profiles;
 pub(crate) mod quorum_advice;
 mod retired;
 pub(crate) mod schema;
-pub(crate) mod selectors;
 pub(crate) mod sibling_agents;
 pub(crate) mod single_node;
 pub(crate) mod storage;

@@ -34,6 +34,36 @@ pub(crate) fn is_configured_for_state(cluster: &Cluster<'_>) -> bool {
             .any(|node| node.kind != NodeKind::Member)
 }
 
+/// Describes a ticket, shutdown lock or remote node state of `target` that a base without node states would erase.
+#[cfg(feature = "cli")]
+pub(crate) fn erased_state(target: &Cluster<'_>, base: &Cib<'_>) -> Option<String> {
+    let kept = ticket_states(base);
+    let mut tickets = ticket_states(target.cib).into_iter();
+    if let Some((id, ..)) = tickets.find(|ticket| !kept.contains(ticket)) {
+        return Some(format!("the state of ticket `{id}`"));
+    }
+    target.node_statuses().iter().find_map(|status| {
+        let name = status.name;
+        if has_shutdown_locks(status) {
+            return Some(format!("the shutdown locks of `{name}`"));
+        }
+        is_remote(status).then(|| format!("the state of remote node `{name}`"))
+    })
+}
+
+/// Returns the id of each ticket, and whether it is granted and in standby.
+#[cfg(feature = "cli")]
+fn ticket_states<'c>(cib: &'c Cib<'_>) -> Vec<(&'c str, bool, bool)> {
+    let lists = cib.status.iter().flat_map(|status| &status.tickets);
+    let tickets = lists.flat_map(|list| &list.states).map(|ticket| {
+        let [is_granted, is_standby] = [&ticket.granted, &ticket.standby]
+            .map(|flag| flag.as_ref().is_some_and(|flag| flag.get() == Ok(true)));
+        let id = ticket.id.as_ref().map_or("", |id| id.as_str());
+        (id, is_granted, is_standby)
+    });
+    tickets.collect()
+}
+
 /// Warns of an action on a service that is in progress.
 ///
 /// A replacement starts an election. If another node wins, it does not know the action, and schedules it again. (A live
@@ -73,26 +103,30 @@ fn has_node_state(status: &NodeStatus<'_>) -> bool {
         .flat_map(|set| &set.pairs)
         .flat_map(|pair| &pair.name);
     let has_attributes = names.any(|name| is_state(name.as_str()));
+    has_attributes
+        || has_shutdown_locks(status)
+        || is_remote(status)
+        || status.state.is_online() == Some(false)
+}
 
+fn has_shutdown_locks(status: &NodeStatus<'_>) -> bool {
     let mut histories = status
         .state
         .lrm
         .iter()
         .flat_map(|lrm| &lrm.resources)
         .flat_map(|list| &list.resources);
-    let has_locks = histories.any(|history| {
+    histories.any(|history| {
         history
             .shutdown_lock
             .as_ref()
             .is_some_and(|time| time.as_str() != "0")
-    });
+    })
+}
 
-    let is_remote = status
-        .state
-        .remote_node
-        .as_ref()
-        .is_some_and(|remote| remote.get() == Ok(true));
-    has_attributes || has_locks || is_remote || status.state.is_online() == Some(false)
+fn is_remote(status: &NodeStatus<'_>) -> bool {
+    let remote = status.state.remote_node.as_ref();
+    remote.is_some_and(|remote| remote.get() == Ok(true))
 }
 
 /// Whether the loss of a transient attribute can affect services. That of most of Pacemaker's own cannot, such as

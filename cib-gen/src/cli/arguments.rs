@@ -13,6 +13,7 @@ use super::guests::GuestArguments;
 use super::message::Failure;
 use super::output::OutputArguments;
 use super::source::SourceArguments;
+use crate::review::ForcedIds;
 use crate::spec::Spec;
 
 /// Configure Pacemaker fencing for libvirt virtual machines and containers
@@ -175,9 +176,21 @@ pub(super) struct Reach {
     /// Remove fence devices, constraints and levels that cib-gen created and the specification no longer needs
     #[arg(long)]
     prune: bool,
-    /// Write the result even if it fences an online node, stops a service, removes a node's fencing, starts a fence race or can repeat an action in progress
-    #[arg(long)]
-    pub(super) force: bool,
+    /// Write the result despite the refusals with these ids, such as `gen/no-quorum`, separated by commas. Without ids, despite any harm to the cluster
+    #[arg(long, value_name = "ID", num_args = 0..=1, require_equals = true)]
+    force: Option<Vec<ForcedIds>>,
+}
+
+impl Reach {
+    /// Returns whether `--force` has no ids, and so overrides all that it can.
+    pub(super) fn forces_all(&self) -> bool {
+        self.force.as_ref().is_some_and(Vec::is_empty)
+    }
+
+    pub(super) fn forced_ids(&self) -> ForcedIds {
+        let sets = self.force.iter().flatten().copied();
+        sets.fold(ForcedIds::default(), ForcedIds::union)
+    }
 }
 
 impl GenerateArguments {
@@ -185,6 +198,15 @@ impl GenerateArguments {
     pub(super) fn check_output(&self) -> Result<(), Failure> {
         let sources = self.source.files().chain(&self.cluster.corosync);
         self.output.check(sources, self.cluster.base.as_ref())
+    }
+
+    /// Returns whether `--output` is the file of the base.
+    pub(super) fn edits_base(&self) -> bool {
+        match &self.cluster.base {
+            Some(base) if base == "-" => self.output.is_output(&"/dev/stdin".into()),
+            Some(base) => self.output.is_output(base),
+            None => false,
+        }
     }
 
     /// Applies `--adopt` and `--prune` to the specification.

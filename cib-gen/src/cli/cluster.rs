@@ -4,7 +4,7 @@ use std::ffi::OsString;
 
 use cib_lint::NotChecked;
 use cib_lint::cli::LiveCorosync;
-use cib_lint::system::{cibadmin, crash};
+use cib_lint::system::{cibadmin, crash, privacy};
 use cib_model::{SourceFile, Version};
 use clap::Args;
 
@@ -52,6 +52,7 @@ impl ClusterArguments {
             |path: &Option<OsString>| path.as_deref().map(input::read_nonempty_file).transpose();
         let base = if self.live {
             crash::add_input(LIVE);
+            privacy::record_other_input();
             let bytes = cibadmin::query().map_err(Failure::Live)?;
             Some(input::decode_text(LIVE, bytes)?)
         } else {

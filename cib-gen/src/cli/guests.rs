@@ -90,6 +90,7 @@ impl GuestArguments {
         let words: Option<Vec<_>> = words.iter().map(|word| word.to_str()).collect();
         let words = words.ok_or(Failure::Usage("a guest name is not valid UTF-8"))?;
         if !self.discover.is_empty() {
+            cib_lint::system::privacy::record_other_input();
             return self.spec_from_discovery(&words, context).map(Some);
         }
         if self.pattern.is_some() {

@@ -4,7 +4,7 @@ use std::ffi::OsStr;
 use std::fs::File;
 use std::io;
 
-use cib_lint::system::crash;
+use cib_lint::system::{crash, privacy};
 use cib_model::SourceFile;
 use cib_model::input::SourceError;
 
@@ -46,11 +46,13 @@ pub(super) fn decode_text(name: &str, bytes: Vec<u8>) -> Result<SourceFile, Fail
 fn read_bytes(path: &OsStr) -> Result<(String, Vec<u8>), Failure> {
     crash::add_input(&path.to_string_lossy());
     let (name, bytes) = if path == "-" {
+        privacy::record_other_input();
         (
             "<stdin>".to_owned(),
             cib_model::input::read_limited(io::stdin().lock()),
         )
     } else {
+        privacy::record_file(path.as_ref());
         let name = path.to_string_lossy().into_owned();
         (
             name,

@@ -52,6 +52,17 @@ pub(super) enum Failure {
 }
 
 impl Failure {
+    /// Creates a refusal of the command itself, which has no location.
+    pub(super) fn refusal(id: &str, message: String, help: String) -> Self {
+        Self::Refused {
+            ids: vec![id.to_owned()],
+            message,
+            help: Some(help),
+            place: None,
+            reason: None,
+        }
+    }
+
     /// Converts a library error, resolving its span to `file:line:column`.
     #[expect(
         clippy::needless_pass_by_value,
@@ -133,6 +144,10 @@ impl Failure {
             ),
             Self::DiscoveryError(all) => all.first().map(DiscoveryError::help),
             Self::Refused { help, .. } => help.clone(),
+            Self::File {
+                reason: WriteError::Changed,
+                ..
+            } => Some("run cib-gen again".to_owned()),
             Self::File { .. } => Some("remove `--output` to write to stdout".to_owned()),
             Self::Read { .. } | Self::Text { .. } | Self::Write(_) => None,
         }

@@ -1,16 +1,13 @@
 //! The format of the result, and where it is written.
 
 use std::ffi::OsString;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use cib_lint::system::atomic_write;
 use cib_model::SourceFile;
 use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 
 use super::message::Failure;
-use crate::diagnostic::message::{Kind, Message};
-use crate::diagnostic::text::abbreviated_list;
 use crate::emit::Format;
 
 #[derive(Debug, Args)]
@@ -86,40 +83,9 @@ impl OutputArguments {
     }
 
     /// Whether `--output` refers to this existing file.
-    fn is_output(&self, file: &OsString) -> bool {
+    pub(super) fn is_output(&self, file: &OsString) -> bool {
         let whole = |file: &OsString| Path::new(file).canonicalize().ok();
         let output = self.output.as_ref().and_then(whole);
         output.is_some() && output == whole(file)
     }
-}
-
-/// Writes the output file. If the old one has `lost` objects, keeps it as a backup, and returns a note about that.
-pub(super) fn write_file(
-    path: &Path,
-    bytes: &[u8],
-    lost: &[String],
-) -> Result<Option<Message>, Failure> {
-    let name = path.to_string_lossy();
-    let failure = |reason| Failure::File {
-        name: name.to_string(),
-        reason,
-    };
-    if lost.is_empty() {
-        atomic_write::put_bytes(path, bytes).map_err(failure)?;
-        return Ok(None);
-    }
-
-    let backup = atomic_write::replace_with_backup(path, bytes).map_err(failure)?;
-    let text = format!(
-        "the old {name} was kept as {}, because the result lacks {}",
-        backup.display(),
-        abbreviated_list(lost)
-    );
-    Ok(Some(Message::new(Kind::Note, text, None)))
-}
-
-/// Returns the name of the pipe that stdout is. Linux gives both ends the same one, such as `pipe:[4711]`.
-pub(super) fn stdout_pipe() -> Option<PathBuf> {
-    let name = std::fs::read_link("/proc/self/fd/1").ok()?;
-    name.to_string_lossy().starts_with("pipe:").then_some(name)
 }

@@ -1,17 +1,12 @@
-//! Keeps `--output` from losing a configuration that cib-gen has not read.
-
-use std::collections::{BTreeSet, VecDeque};
-use std::fs;
-use std::path::Path;
+//! Keeps `--output` from overwriting a file that is unrelated to the result.
 
 use cib_model::cib::Cib;
 use cib_model::cluster::BOOTSTRAP_OPTIONS;
 use cib_model::input::Translation;
 use cib_model::internal::{CRM_HEADER, Element, is_pcs_script};
 use cib_model::text::shell_word;
-use cib_model::{Cluster, Parsed, SourceFile, parse};
+use cib_model::{Cluster, SourceFile, parse};
 
-use super::input::read_nonempty_file;
 use super::message::Failure;
 use crate::base::{ids, read_base};
 use crate::diagnostic::text::escape_unprintable;
@@ -24,31 +19,22 @@ const PATCH_HEADER: &str = "<diff format=\"2\">\n  <version>\n    <target ";
 
 const NO_CIB: &str = "it is neither a CIB nor an output of cib-gen";
 
-/// Fails unless `path` may be overwritten. `document` is the resulting CIB.
-///
-/// Returns the names of the objects that only the old file has, for which it needs a backup.
+/// Fails unless the file `name` may be overwritten with the `result`. `existing` is its content, if that is a text.
 pub(super) fn check(
-    path: &Path,
+    name: &str,
+    existing: Option<&SourceFile>,
     base: Option<&SourceFile>,
-    document: &str,
+    result: &SourceFile,
     format: Format,
-) -> Result<Vec<String>, Failure> {
-    if !fs::metadata(path).is_ok_and(|file| file.is_file() && file.len() > 0) {
-        return Ok(Vec::new());
+) -> Result<(), Failure> {
+    if existing.is_some_and(is_generated) {
+        return Ok(());
     }
 
-    let existing = read_nonempty_file(path.as_os_str()).ok();
-    if existing.as_ref().is_some_and(is_generated) {
-        return Ok(Vec::new());
-    }
-
-    let name = escape_unprintable(&path.to_string_lossy());
-    let refusal = |problem: &str, help: String| Failure::Refused {
-        ids: vec!["gen/output-exists".to_owned()],
-        message: format!("`--output` would overwrite {name}, which {problem}"),
-        help: Some(help),
-        place: None,
-        reason: None,
+    let name = escape_unprintable(name);
+    let refusal = |problem: &str, help: String| {
+        let message = format!("`--output` would overwrite {name}, which {problem}");
+        Failure::refusal("gen/output-exists", message, help)
     };
     let Some(base) = base else {
         let help = format!(
@@ -58,11 +44,11 @@ pub(super) fn check(
         return Err(refusal("has content that cib-gen did not generate", help));
     };
 
-    let lost = match &existing {
-        Some(file) => lost_objects(file, base, document, format),
+    let checked = match existing {
+        Some(file) => check_earlier_version(file, base, result, format),
         None => Err(NO_CIB),
     };
-    lost.map_err(|reason| {
+    checked.map_err(|reason| {
         refusal(
             &format!("has content that would be lost: {reason}"),
             "choose another name, or delete the file first".to_owned(),
@@ -70,24 +56,23 @@ pub(super) fn check(
     })
 }
 
-/// Returns the objects that a merge drops from an earlier output or CIB, or the reason why the file is neither.
-fn lost_objects(
+/// Fails with the reason unless a file is an earlier output, or an earlier CIB of the same cluster.
+fn check_earlier_version(
     file: &SourceFile,
     base: &SourceFile,
-    document: &str,
+    result: &SourceFile,
     format: Format,
-) -> Result<Vec<String>, &'static str> {
+) -> Result<(), &'static str> {
     let text = file.content();
     let has_only_changes =
         text.starts_with("<diff ") || text.starts_with(CRM_HEADER) || is_pcs_script(text);
     // The same run can write this file again.
-    let is_result = file.text() == document && base.text() != document;
+    let is_result = file.text() == result.text() && base.text() != result.text();
     if has_only_changes || is_result {
-        return Ok(Vec::new());
+        return Ok(());
     }
 
-    let result = SourceFile::new("result", document);
-    let (Ok(old), Ok(new)) = (read_base(file), read_base(&result)) else {
+    let (Ok(old), Ok(new)) = (read_base(file), read_base(result)) else {
         return Err(NO_CIB);
     };
     if old.cib.configuration.is_none() {
@@ -102,19 +87,7 @@ fn lost_objects(
     if configuration_version(&old.cib) > configuration_version(&new.cib) {
         return Err("it has a higher epoch than the base");
     }
-    // The base itself loses only what the user has asked for, as with `--prune`.
-    if file.text() == base.text() {
-        return Ok(Vec::new());
-    }
-
-    let kept: BTreeSet<_> = objects(&new, |_| true).into_iter().collect();
-    let mut lost = objects(&old, |object| {
-        // A device without parameters has no ids that show who wrote it.
-        let is_empty = object.tag() == "primitive" && object.children().next().is_none();
-        is_empty || !(is_fencing(object) && has_generated_ids(object))
-    });
-    lost.retain(|object| !kept.contains(object));
-    Ok(lost.into_iter().map(|(_, name)| name).collect())
+    Ok(())
 }
 
 /// Returns the counters that Pacemaker's tools raise with each change. A merge keeps those of its base.
@@ -132,24 +105,6 @@ fn is_same_cluster(old: &Cluster<'_>, new: &Cluster<'_>) -> bool {
     let members = old.members().unwrap_or_default();
     (name(old).is_none() || name(old) == name(new))
         && (members.is_empty() || members.iter().any(|node| new.node(&node.name).is_some()))
-}
-
-/// Returns the tag and name of each selected node, resource, constraint or other object of a configuration.
-fn objects(parsed: &Parsed<'_>, is_selected: fn(Element<'_>) -> bool) -> Vec<(String, String)> {
-    let raw = parsed.raw_configuration().unwrap_or_default();
-    let sections = Element::root(&raw).into_iter().flat_map(Element::children);
-    let mut pending: VecDeque<_> = sections.flat_map(Element::children).collect();
-    let mut objects = Vec::new();
-    while let Some(object) = pending.pop_front() {
-        let members = object.children();
-        pending.extend(members.filter(|child| matches!(child.tag(), "primitive" | "group")));
-        if let Some(name) = object.attribute("uname").or(object.id())
-            && is_selected(object)
-        {
-            objects.push((object.tag().to_owned(), name.to_owned()));
-        }
-    }
-    objects
 }
 
 /// Returns whether a file has only what cib-gen writes without a base, in any format.

@@ -12,6 +12,7 @@ use cib_model::{Cluster, SourceFile, parse};
 use super::arguments::GenerateArguments;
 use super::message::Messages;
 use crate::base::context::ClusterContext;
+use crate::diagnostic::error::{Problem, force_advice};
 use crate::diagnostic::message::Kind;
 use crate::diagnostic::note::Note;
 use crate::diagnostic::text::escape_unprintable;
@@ -19,9 +20,6 @@ use crate::review::Reviewed;
 
 /// The maximum number of names listed in one line.
 const MAX_NAMES: usize = 4;
-
-const REFUSED: &str =
-    "Without `--diff`, cib-gen refuses this change. Use `--force` to proceed anyway.";
 
 /// A line of the table: its heading and its text.
 type Line = (&'static str, String);
@@ -60,8 +58,13 @@ pub(super) fn print(
         }
     }
 
-    if reviewed.overridden.is_some() && !arguments.reach.force {
-        messages.closing(&[REFUSED.to_owned()]);
+    let refusals = reviewed.refusals(arguments.reach.forced_ids());
+    if !refusals.is_empty() && !arguments.reach.forces_all() {
+        let ids: Vec<_> = refusals.iter().flat_map(Problem::ids).collect();
+        let advice = force_advice(&ids);
+        messages.closing(&[format!(
+            "Without `--diff`, cib-gen refuses this change; {advice}."
+        )]);
     } else if has_table {
         messages.closing(&next_steps::sentences(arguments, reviewed, context.base));
     }

@@ -7,7 +7,7 @@ mod inventory;
 mod problem;
 
 use cib_model::Span;
-pub(crate) use help::safe_way;
+pub(crate) use help::{force_advice, safe_way};
 pub use inventory::InventoryProblem;
 pub use problem::Problem;
 

@@ -1,8 +1,9 @@
-//! Writes a reviewed result in the format of its review, and in the encoding of its base.
+//! Writes a reviewed result in the format of its review.
 
 use std::borrow::Cow;
 
 use cib_model::SourceFile;
+use cib_model::internal::encoding_name_range;
 
 use super::Reviewed;
 use crate::diagnostic::error::{Error, Problem};
@@ -37,24 +38,34 @@ impl Reviewed {
 
     /// Returns the bytes that the command prints: the result in the [format](super::ReviewOptions::format) of the review.
     ///
-    /// A whole CIB keeps the encoding of its base, except UTF-16, which `cibadmin` cannot read from a pipe. All else is UTF-8.
+    /// They are always UTF-8, because `cibadmin` 2.1 ignores the declaration of another encoding in a pipe.
     ///
     /// # Errors
     ///
-    /// [`Problem::NoWords`] if the format cannot express all changes, and [`Problem::Encoding`] if the encoding cannot.
+    /// [`Problem::NoWords`] if the format cannot express all changes.
     pub fn emit(&self) -> Result<Vec<u8>, Error> {
-        let is_utf16 = |base: &SourceFile| base.encoding().name().starts_with("UTF-16");
-        if self.inputs.format == Format::Xml && self.inputs.base.as_ref().is_some_and(is_utf16) {
-            return Ok(relabel_as_utf8(&self.generated.document).into_bytes());
+        let text = self.render()?;
+        Ok(match &self.inputs.base {
+            Some(base) if self.inputs.format == Format::Xml => relabel_as_utf8(&text, base),
+            _ => text,
         }
-        self.emit_for_file()
+        .into_bytes())
     }
 
-    /// Like [`emit`](Self::emit), but keeps any encoding.
-    pub(crate) fn emit_for_file(&self) -> Result<Vec<u8>, Error> {
-        let Inputs { base, format, .. } = &self.inputs;
+    fn render(&self) -> Result<String, Error> {
         let review = || (Some(self.safety), self.messages());
-        let text = render(&self.generated, base.as_ref(), *format, review)?;
+        let Inputs { base, format, .. } = &self.inputs;
+        render(&self.generated, base.as_ref(), *format, review)
+    }
+
+    /// Like [`emit`](Self::emit), but a whole CIB keeps the encoding of its base, as with `--output`.
+    ///
+    /// # Errors
+    ///
+    /// Also [`Problem::Encoding`], if that encoding lacks a character of the result.
+    pub fn emit_for_file(&self) -> Result<Vec<u8>, Error> {
+        let Inputs { base, format, .. } = &self.inputs;
+        let text = self.render()?;
         let (Some(base), Format::Xml) = (base, format) else {
             return Ok(text.into_bytes());
         };
@@ -71,20 +82,23 @@ impl Reviewed {
     }
 }
 
-/// Removes the byte order mark, and changes UTF-16 to UTF-8 in the XML declaration.
-fn relabel_as_utf8(text: &str) -> String {
-    let text = text.trim_start_matches('\u{feff}');
-    let declaration = text.find("?>").filter(|_| text.starts_with("<?xml"));
-    let (declaration, rest) = text.split_at(declaration.unwrap_or_default());
-    let lower = declaration.to_ascii_lowercase();
-    let Some(start) = lower.find("utf-16") else {
-        return text.to_owned();
+/// Changes the encoding in the XML declaration to UTF-8, and removes the byte order mark of another encoding.
+fn relabel_as_utf8(text: &str, base: &SourceFile) -> String {
+    let content = text.trim_start_matches('\u{feff}');
+    let keeps_mark = base.encoding().name() == "UTF-8";
+    let mark = if keeps_mark {
+        &text[..text.len() - content.len()]
+    } else {
+        ""
     };
-    let name = declaration[start..].split(['"', '\'']).next();
-    let end = start + name.map_or(0, str::len);
-    format!(
-        "{}UTF-8{}{rest}",
-        &declaration[..start],
-        &declaration[end..]
-    )
+    match encoding_name_range(content) {
+        Some(name) if !content[name.clone()].eq_ignore_ascii_case("UTF-8") => {
+            format!(
+                "{mark}{}UTF-8{}",
+                &content[..name.start],
+                &content[name.end..]
+            )
+        }
+        _ => format!("{mark}{content}"),
+    }
 }

@@ -1,4 +1,4 @@
-//! `--output` keeps a backup of an earlier CIB that has objects which the result lacks.
+//! `--output` keeps a backup of each file that it replaces, unless nothing is lost.
 
 #![expect(
     clippy::unwrap_used,
@@ -6,7 +6,7 @@
 )]
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt as _;
+use std::os::unix::fs::{PermissionsExt as _, symlink};
 use std::path::{Path, PathBuf};
 
 use cib_tests::run::{Invocation, RunOutput};
@@ -17,6 +17,7 @@ use crate::bases::{ban, cib, nodes, option};
 use crate::common::{CIB_GEN, URI, cib_gen, refused};
 
 const DB: &str = r#"<primitive id="db" class="systemd" type="db"/>"#;
+const FIRST_BACKUP: &str = ".cib-gen-backups/new.xml.~1~";
 const WEB: &str = r#"<primitive id="web" class="systemd" type="web"/>"#;
 
 fn cluster(members: &[&str], resources: &str, constraints: &str) -> String {
@@ -55,13 +56,17 @@ impl Job {
         cib_gen(&[&flags[..], more].concat(), base)
     }
 
+    fn mode(&self, name: &str) -> u32 {
+        self.path(name).metadata().unwrap().permissions().mode() & 0o777
+    }
+
     fn file_count(&self) -> usize {
         fs::read_dir(&self.0).unwrap().count()
     }
 }
 
 #[test]
-fn note_names_the_backup_and_the_lost_object() {
+fn note_names_the_private_backup() {
     let group = |members: &str| format!(r#"<group id="all">{members}</group>"#);
     let later = cluster(&["a", "b"], &group(DB), "").replace(r#" epoch="5""#, r#" epoch="6""#);
     for (earlier, lost) in [
@@ -97,36 +102,96 @@ fn note_names_the_backup_and_the_lost_object() {
         let old = job.read("new.xml");
         fs::set_permissions(job.path("new.xml"), fs::Permissions::from_mode(0o640)).unwrap();
         let ran = job.run(&later, &[]);
-        let note = format!("new.xml.~1~, because the result lacks {lost}\n");
-        assert!(ran.code == 0 && ran.stderr.contains(&note), "{ran:?}");
+        assert!(
+            ran.code == 0 && ran.stderr.contains(FIRST_BACKUP),
+            "{lost}: {ran:?}"
+        );
         assert!(job.read("new.xml").contains(r#" epoch="6""#));
-        assert_eq!(job.read("new.xml.~1~"), old);
-        let backup = fs::metadata(job.path("new.xml.~1~")).unwrap();
-        assert_eq!(backup.permissions().mode() & 0o777, 0o640);
+        assert_eq!(job.read(FIRST_BACKUP), old);
+        assert_eq!(
+            [job.mode(".cib-gen-backups"), job.mode(FIRST_BACKUP)],
+            [0o700, 0o600]
+        );
+        assert_eq!(job.read(".cib-gen-backups/.gitignore"), "*\n");
     }
 }
 
 #[test]
-fn backup_is_never_replaced() {
+fn keeps_any_edit_of_an_earlier_output() {
+    let base = cluster(&["a", "b"], DB, "");
+    for (format, from, to) in [
+        ("xml", r#"type="db""#, r#"type="edited""#),
+        ("xml", "<resources>", "<resources><!-- edited -->"),
+        ("patch", "60s", "edited"),
+    ] {
+        let job = Job(TempDir::new().unwrap());
+        assert_eq!(job.run(&base, &["--format", format]).code, 0);
+        fs::write(job.path("new.xml"), job.read("new.xml").replace(from, to)).unwrap();
+        assert_eq!(job.run(&base, &["--format", format]).code, 0);
+        assert!(job.read(FIRST_BACKUP).contains("edited"), "{to}");
+    }
+}
+
+#[test]
+fn keeps_all_of_a_binary_file_that_new_replaces() {
+    let job = Job(TempDir::new().unwrap());
+    let output = job.path("new.xml");
+    let old = vec![0; 100_000];
+    fs::write(&output, &old).unwrap();
+    let arguments = ["--new", "--uri", URI, "a", "-o", output.to_str().unwrap()];
+    assert_eq!(cib_gen(&arguments, "").code, 0);
+    assert_eq!(fs::read(job.path(FIRST_BACKUP)).unwrap(), old);
+}
+
+#[test]
+fn keeps_the_last_twenty_and_those_of_other_files() {
     let job = Job::after(&cluster(&["a", "b"], WEB, ""));
-    for name in ["new.xml.~1~", "new.xml.~9~"] {
-        fs::write(job.path(name), "older").unwrap();
+    let backup = |number: u32| format!(".cib-gen-backups/new.xml.~{number}~");
+    let others = ["new.xml.~1~", ".cib-gen-backups/other.xml.~1~"];
+    fs::create_dir(job.path(".cib-gen-backups")).unwrap();
+    for name in (1..=20).map(backup).chain(others.map(str::to_owned)) {
+        fs::write(job.path(&name), "older").unwrap();
     }
+
     assert_eq!(job.run(&cluster(&["a", "b"], DB, ""), &[]).code, 0);
-    assert!(job.read("new.xml.~10~").contains(WEB));
-    assert_eq!(
-        [job.read("new.xml.~1~"), job.read("new.xml.~9~")],
-        ["older"; 2]
-    );
+    assert!(job.read(&backup(21)).contains(WEB));
+    assert!(!job.path(&backup(1)).exists());
+    for name in [&backup(2), others[0], others[1]] {
+        assert_eq!(job.read(name), "older");
+    }
 }
 
 #[test]
-fn ordinary_regeneration_makes_no_backup() {
-    let base = cluster(&["a", "b", "c"], DB, "");
+fn backup_lies_beside_the_target_of_a_link() {
+    let job = Job::after(&cluster(&["a", "b"], WEB, ""));
+    fs::create_dir(job.path("real")).unwrap();
+    fs::rename(job.path("new.xml"), job.path("real/new.xml")).unwrap();
+    symlink("real/new.xml", job.path("new.xml")).unwrap();
+    assert_eq!(job.run(&cluster(&["a", "b"], DB, ""), &[]).code, 0);
+    assert!(job.read(&format!("real/{FIRST_BACKUP}")).contains(WEB));
+    assert_eq!(job.file_count(), 2);
+}
+
+#[test]
+fn file_stays_if_it_cannot_be_backed_up() {
+    let job = Job::after(&cluster(&["a", "b"], WEB, ""));
+    symlink(".", job.path(".cib-gen-backups")).unwrap();
+    refused(
+        &job.run(&cluster(&["a", "b"], DB, ""), &[]),
+        &["cannot keep a backup"],
+    );
+    assert!(job.read("new.xml").contains(WEB));
+}
+
+#[test]
+fn configuration_of_base_or_result_needs_no_backup() {
+    let base = cluster(&["a", "b"], DB, "");
     let job = Job::after(&base);
-    let grown = cluster(&["a", "b", "c"], &[DB, WEB].concat(), "");
-    for (base, guests) in [(&base, &[][..]), (&grown, &[]), (&grown, &["a", "b"])] {
-        let ran = job.run(base, guests);
+    let result = job.read("new.xml");
+    for old in [&base, &result] {
+        let earlier = old.replace(r#" epoch="5""#, r#" epoch="4""#);
+        fs::write(job.path("new.xml"), earlier).unwrap();
+        let ran = job.run(&base, &[]);
         assert_eq!((ran.code, job.file_count()), (0, 1), "{ran:?}");
     }
 }
@@ -176,7 +241,9 @@ fn lint_of_the_folder_ignores_backups() {
         let lint = Invocation::new(&cib_lint).args(["--no-config", "--format=concise", path]);
         lint.current_dir(job.0.path()).run().unwrap()
     };
-    assert!(lint("new.xml.~1~").stdout.contains("`web`"));
+    assert!(lint(FIRST_BACKUP).stdout.contains("`web`"));
+    fs::remove_file(job.path(".cib-gen-backups/.gitignore")).unwrap();
     let ran = lint(".");
     assert!(ran.code == 0 && !ran.stdout.contains("`web`"), "{ran:?}");
+    assert!(!ran.stderr.contains("backups"), "{ran:?}");
 }

@@ -101,7 +101,7 @@ fn warns_of_an_old_failure_of_a_core_check() {
 }
 
 #[test]
-fn bytes_have_the_encoding_of_the_base() {
+fn only_bytes_for_a_file_have_the_encoding_of_the_base() {
     let start = b"<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?><!-- b\xfcro -->";
     let base = SourceFile::decode("cib.xml", [start, pair("").as_bytes()].concat()).unwrap();
     let result = generate_reviewed(
@@ -110,7 +110,9 @@ fn bytes_have_the_encoding_of_the_base() {
         ReviewOptions::default(),
     )
     .unwrap();
-    assert!(result.emit().unwrap().starts_with(start));
+    assert!(result.emit_for_file().unwrap().starts_with(start));
+    let utf8 = "<?xml version=\"1.0\" encoding=\"UTF-8\"?><!-- b\u{fc}ro -->";
+    assert!(result.emit().unwrap().starts_with(utf8.as_bytes()));
     assert_eq!(
         emit(&result.generated, None, Format::Patch)
             .unwrap_err()

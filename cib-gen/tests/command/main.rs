@@ -19,14 +19,17 @@ mod doubtful_targets;
 mod empty_nodes;
 mod findings;
 mod first_steps;
+mod force;
 mod growth;
 #[path = "../../../cib-lint/tests/library/secrets/marked.rs"]
 mod marked;
 mod new_configuration;
 mod output;
+mod pipes;
 mod probe;
 mod probe_stand_ins;
 mod refusal_ids;
+mod replaced_files;
 mod review;
 mod secrets;
 mod sources;

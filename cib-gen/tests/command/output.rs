@@ -155,8 +155,8 @@ fn own_output_is_regenerated_in_every_format() {
 fn merge_never_loses_unread_content() {
     const FURTHER: &str = r#"<primitive id="draft" class="systemd" type="draft"/></resources>"#;
     let folder = tempfile::tempdir().unwrap();
-    let [base, path, backup] =
-        ["base.xml", "out.xml", "out.xml.~1~"].map(|name| folder.path().join(name));
+    let [base, path, backup] = ["base.xml", "out.xml", ".cib-gen-backups/out.xml.~1~"]
+        .map(|name| folder.path().join(name));
     let db = with_service("db");
     fs::write(&base, &db).unwrap();
     let other_nodes = r#"<nodes><node id="1" uname="c"/></nodes>"#;
@@ -285,15 +285,36 @@ fn a_configuration_keeps_the_encoding_of_its_base() {
         let args = ["--base", path.to_str().unwrap()];
         let ran = run(&args, &output);
         assert_eq!((ran.code, &*ran.stdout), (0, ""), "{ran:?}");
-        let expected = generated(&["--base", "-", "a", "b"], &text);
+        let expected = generated(&["--base", "-", "a", "b"], &base(""));
         assert!(expected.contains("r\u{e9}union") && expected.contains("fence-a"));
-        assert_eq!(fs::read(&output).unwrap(), encode(&expected));
+        assert_eq!(
+            fs::read(&output).unwrap(),
+            encode(&format!("{declaration}{expected}"))
+        );
         // A patch is a separate document, so it is always UTF-8.
         assert_eq!(
             run(&[&args[..], &["--format", "patch"]].concat(), &output).code,
             0
         );
         assert!(fs::read_to_string(&output).unwrap().starts_with("<diff"));
+    }
+}
+
+/// `cibadmin` 2.1 ignores the declaration in a pipe.
+#[test]
+fn base_in_any_declared_encoding_is_printed_as_utf_8() {
+    let declared = |name: &str| base(&format!("<?xml version='1.0' encoding='{name}'?>\n"));
+    let expected = generated(&["--base", "-", "a", "b"], &declared("UTF-8"));
+    let latin1 = |text: String| text.chars().map(|c| u8::try_from(c).unwrap()).collect();
+    let file = tempfile::NamedTempFile::new().unwrap();
+    for bytes in [
+        latin1(declared("ISO-8859-1")),
+        latin1(declared("windows-1252")),
+        declared("utf-16").into_bytes(),
+    ] {
+        fs::write(&file, bytes).unwrap();
+        let path = file.path().to_str().unwrap();
+        assert_eq!(generated(&["--base", path, "a", "b"], ""), expected);
     }
 }
 

@@ -26,7 +26,10 @@ fn every_format_refuses_harm_and_preview_shows_it() {
     };
     let harm = "the online node `a` is fenced at once";
     for format in Format::ALL {
-        refused(&run(&["--format", format.name()]), &[harm, "`--force`"]);
+        refused(
+            &run(&["--format", format.name()]),
+            &[harm, "`--force=gen/online-node-fenced"],
+        );
     }
     for flag in ["--force", "--diff"] {
         let ran = run(&[flag]);

@@ -304,6 +304,6 @@ fn refuses_self_fencing_of_a_partition_without_quorum() {
         problem
             .help()
             .unwrap()
-            .starts_with("start the missing nodes first")
+            .contains("or start the cluster on `b` first")
     );
 }

@@ -37,6 +37,7 @@ use crate::input::archive::Role;
 use crate::input::{self, EXPECTED, InputRejection};
 use crate::names;
 use crate::system::cibadmin::{self, LiveError};
+use crate::system::privacy;
 use crate::text::sanitize::plain;
 
 /// The origin of one file to lint.
@@ -83,7 +84,9 @@ pub(super) enum InputError {
 
 /// Reads a file, or standard input for `-`, up to the size limit.
 pub(super) fn bytes(path: &Path) -> io::Result<Vec<u8>> {
-    match Input::from_path(path) {
+    let input = Input::from_path(path);
+    input.record_privacy();
+    match input {
         Input::Stdin => cib_model::input::read_limited(io::stdin().lock()),
         _ => File::open(path).and_then(cib_model::input::read_limited),
     }
@@ -147,6 +150,10 @@ impl Input {
     }
 
     fn bytes(&self) -> Result<Vec<u8>, InputError> {
+        // A found file counts only once it turns out to belong to a cluster.
+        if !matches!(self, Self::Found(_)) {
+            self.record_privacy();
+        }
         let bytes = match self {
             Self::Live => return Ok(cibadmin::query()?),
             Self::Stdin | Self::Part(None) => cib_model::input::read_limited(io::stdin().lock()),
@@ -155,6 +162,13 @@ impl Input {
             }
         };
         bytes.map_err(|error| unreadable(&self.name(), error))
+    }
+
+    fn record_privacy(&self) {
+        match self.path() {
+            Some(path) => privacy::record_file(path),
+            None => privacy::record_other_input(),
+        }
     }
 
     /// Returns the path of the file, if the input has one.

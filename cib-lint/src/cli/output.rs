@@ -17,8 +17,8 @@ use crate::change::Predictions;
 use crate::fix::Fixed;
 use crate::linter::review::Review;
 use crate::render::{self, HtmlOptions, TerminalOptions, TerminalView};
-use crate::system::atomic_write::{self, WriteError};
-use crate::system::terminal;
+use crate::system::atomic_write::{self, Privacy, WriteError};
+use crate::system::{privacy, terminal};
 use crate::text::sanitize::plain;
 
 /// The line width to use if the terminal size is unknown.
@@ -91,43 +91,20 @@ pub(super) fn write_file(
     format: Format,
     args: &LintArgs,
 ) -> Result<(), OutputError> {
-    let read = reported.sources.iter().map(|it| Path::new(it.name()));
-    let inputs = args.paths.iter().map(AsRef::as_ref).chain(read);
-    write_atomically(path, Access::Umask.limited_by(inputs), |look, out| {
+    write_atomically(path, Access::LikeInputs, |look, out| {
         write_as(format, reported, look, args.verbose, out)
     })
 }
 
-/// Who may read a new file. A file that is replaced keeps its permissions.
+/// Who may read an output file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Access {
-    /// The umask decides. This is for reports, which mask secrets.
-    Umask,
-    /// Only the owner. This is for output that can hold a secret.
+    /// A new file follows the umask, and a replaced one keeps its mode. This is for monitoring systems.
+    Shared,
+    /// Like `Shared`, but other users cannot read the file if an input is private. This is for reports, which mask secrets.
+    LikeInputs,
+    /// Like `LikeInputs`, but only its owner can read a new file. This is for output that can hold a secret.
     Owner,
-}
-
-impl Access {
-    /// Keeps a report private if other users cannot read an input. Masking misses a password in a description, for example.
-    pub(super) fn limited_by<'p>(self, mut inputs: impl Iterator<Item = &'p Path>) -> Self {
-        if inputs.any(is_private) {
-            Self::Owner
-        } else {
-            self
-        }
-    }
-}
-
-#[cfg(unix)]
-fn is_private(path: &Path) -> bool {
-    use std::os::unix::fs::PermissionsExt as _;
-    path.metadata()
-        .is_ok_and(|metadata| metadata.permissions().mode() & 0o004 == 0)
-}
-
-#[cfg(not(unix))]
-fn is_private(_: &Path) -> bool {
-    false
 }
 
 /// Writes a file atomically, or standard output for `-`.
@@ -146,15 +123,27 @@ pub(super) fn write_atomically(
 
     let mut bytes = Vec::new();
     write(look, &mut bytes).map_err(OutputError::Stream)?;
-    let written = if access == Access::Umask && !path.exists() {
-        atomic_write::create_shared(path, &String::from_utf8_lossy(&bytes))
-    } else {
-        atomic_write::put_bytes(path, &bytes)
-    };
-    written.map_err(|reason| OutputError::File {
+    put(path, &bytes, access).map_err(|reason| OutputError::File {
         name: plain(&path.display().to_string()).into_owned(),
         reason,
     })
+}
+
+fn put(path: &Path, bytes: &[u8], access: Access) -> Result<(), WriteError> {
+    let privacy = match access {
+        Access::Shared => Privacy::Public,
+        Access::LikeInputs | Access::Owner => privacy::of_inputs(),
+    };
+    if !atomic_write::is_absent(path) {
+        if let Some(narrowed) = atomic_write::replace_output(path, None, bytes, privacy)? {
+            print_message(&plain(&narrowed.to_string()));
+        }
+        Ok(())
+    } else if privacy == Privacy::Private || access == Access::Owner {
+        atomic_write::create_private(path, bytes)
+    } else {
+        atomic_write::create_shared(path, &String::from_utf8_lossy(bytes))
+    }
 }
 
 fn write_as(

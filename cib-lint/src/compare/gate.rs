@@ -71,7 +71,7 @@ impl DiffReport {
             .filter(|entry| entry.cause == Cause::Partial && entry.leaves_cluster_open())
     }
 
-    fn may_have(&self, result: DiffResult) -> bool {
+    pub(super) fn may_have(&self, result: DiffResult) -> bool {
         match result {
             // A script can act without changing the configuration.
             DiffResult::Change => self.has_changes() || (self.is_script && !self.known),

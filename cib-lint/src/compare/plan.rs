@@ -1,11 +1,12 @@
 //! Writes the plan between two sets of files, with its review as the first comment.
 
-use cib_model::SourceFile;
-use cib_model::internal::{acts_on_cluster, add_review};
+use cib_model::internal::{acts_on_cluster, add_review, changed_cluster};
 use cib_model::plan::{Plan, PlanError, PlanFormat, PlanOptions};
+use cib_model::{SourceFile, parse};
 
 use super::build::NewSide;
 use super::files::changed_files;
+use super::patch_gate::PatchHarms;
 use super::{CompareError, DiffReport, build, damage, outdated, rows, script};
 use crate::linter::Linter;
 use crate::report::identity::Identity;
@@ -27,17 +28,29 @@ pub fn plan(
     format: PlanFormat,
     prune: bool,
 ) -> Result<Plan, CompareError> {
-    Ok(reviewed_plan(old, new, linter, format, prune)?.0)
+    Ok(reviewed_plan(old, new, linter, format, prune)?.plan)
 }
 
-/// Like [`plan`], and also returns the comparison of `old` with the result of the plan.
+/// A plan, with the comparison of the old configuration and its result.
+#[cfg_attr(
+    not(feature = "cli"),
+    expect(dead_code, reason = "only the command reads the review")
+)]
+pub(crate) struct ReviewedPlan {
+    pub(crate) plan: Plan,
+    pub(crate) report: DiffReport,
+    /// Empty for a script.
+    pub(super) harms: PatchHarms,
+}
+
+/// Like [`plan`], with the review.
 pub(crate) fn reviewed_plan(
     old_files: &[SourceFile],
     new_files: &[SourceFile],
     linter: &Linter,
     format: PlanFormat,
     prune: bool,
-) -> Result<(Plan, DiffReport), CompareError> {
+) -> Result<ReviewedPlan, CompareError> {
     build::load(old_files, new_files, NewSide::Change, linter, |old, new| {
         if new.project.translation.is_some_and(acts_on_cluster) {
             return Err(PlanError::Refused(
@@ -86,7 +99,21 @@ pub(crate) fn reviewed_plan(
             &describe_changes(&report, &cluster),
             &describe_consequences(&report),
         );
-        Ok((plan, report))
+        let harms = match format {
+            PlanFormat::Patch => {
+                let before = old.project.cluster;
+                let result =
+                    parse(&plan.result).map_err(|error| PlanError::Refused(error.to_string()))?;
+                let after = changed_cluster(before, &result, &linter.config().agents);
+                PatchHarms::find(&report, [before, &after], &new.project.secrets)
+            }
+            _ => PatchHarms::default(),
+        };
+        Ok(ReviewedPlan {
+            plan,
+            report,
+            harms,
+        })
     })
 }
 

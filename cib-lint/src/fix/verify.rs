@@ -249,8 +249,8 @@ impl FixVerifier<'_, '_> {
         };
 
         let harm = review.hazards.iter().find(|hazard| match hazard.kind {
-            // A corrected parameter needs a restart. Outages were rejected before.
-            HazardKind::ServiceStops => false,
+            // A corrected parameter needs a restart. Outages were rejected before. A fix changes a file, and no partition.
+            HazardKind::ServiceStops | HazardKind::NoQuorum => false,
             HazardKind::FenceRace => purpose != Purpose::Revival,
             HazardKind::LostNodeFenced | HazardKind::QuorumUnknown | HazardKind::FallbackLost => {
                 true

@@ -6,12 +6,39 @@
 
 mod keep;
 
+use std::fmt;
 use std::fs::{self, File};
-use std::io::{self, Write as _};
+use std::io::{self, Read as _, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use cib_model::text::shell_word;
 use tempfile::{Builder, NamedTempFile};
+
+/// Whether other users may read a content.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Privacy {
+    /// They may, if the mode of the file lets them.
+    Public,
+    /// They may not.
+    Private,
+}
+
+/// A replaced file that other users could read, and now cannot. It is displayed as a note for the user.
+#[derive(Debug)]
+pub struct Narrowed(PathBuf);
+
+impl fmt::Display for Narrowed {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let name = self.0.to_string_lossy();
+        let word = shell_word(&name);
+        write!(
+            f,
+            "only its owner can read {name} now, because an input is private; \
+             to publish the output, run `chmod a+r {word}`, and write it with `>{word}` instead of `-o`"
+        )
+    }
+}
 
 /// The reason why a file was not written.
 #[derive(Debug, thiserror::Error)]
@@ -25,6 +52,9 @@ pub enum WriteError {
     /// The file has changed since it was read.
     #[error("it was changed in the meantime")]
     Changed,
+    /// The file is a mount point, as when it is passed to a container on its own.
+    #[error("it is a mount point, which cannot be replaced; mount its folder instead")]
+    Mounted,
 }
 
 /// Atomically replaces a file that still contains `old` with `new`. Keeps its owner, permissions and extended
@@ -35,57 +65,25 @@ pub fn replace(path: &Path, old: &str, new: &str) -> Result<(), WriteError> {
 
 /// Like [`replace`], for a file in any encoding.
 pub fn replace_bytes(path: &Path, old: &[u8], new: &[u8]) -> Result<(), WriteError> {
-    replace_existing(path, Some(old), new)
+    replace_output(path, Some(old), new, Privacy::Public).map(drop)
 }
 
-/// Atomically writes a text to a file. An existing file is replaced as by [`replace`]. A new file is readable only by
-/// its owner, since a configuration may contain passwords.
-pub fn put(path: &Path, text: &str) -> Result<(), WriteError> {
-    put_bytes(path, text.as_bytes())
+/// Returns whether nothing has this name, not even a broken link.
+pub fn is_absent(path: &Path) -> bool {
+    fs::symlink_metadata(path).is_err_and(|error| error.kind() == io::ErrorKind::NotFound)
 }
 
-/// Like [`put`], for a text in any encoding.
-pub fn put_bytes(path: &Path, content: &[u8]) -> Result<(), WriteError> {
-    match fs::symlink_metadata(path) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => {
-            create(path, content, &mut Builder::new())
-        }
-        _ => replace_existing(path, None, content),
+/// Returns the content of a file that is about to be replaced, or `None` if there is none.
+pub fn read_existing(path: &Path) -> Result<Option<Vec<u8>>, WriteError> {
+    if is_absent(path) {
+        return Ok(None);
     }
+    Ok(Some(fs::read(resolve(path)?)?))
 }
 
-/// Like [`put_bytes`] for an existing file, which is first copied to a new numbered backup, such as `cib.xml.~1~`, with
-/// the same owner and permissions. Returns the path of the backup.
-pub fn replace_with_backup(path: &Path, content: &[u8]) -> Result<PathBuf, WriteError> {
-    let old = fs::read(path)?;
-    let backup = next_backup(path)?;
-    create(&backup, &old, &mut Builder::new())?;
-    let replace = || {
-        keep::copy_metadata(&File::open(path)?, &File::open(&backup)?)?;
-        replace_bytes(path, &old, content)
-    };
-    if let Err(error) = replace() {
-        // The file is unchanged, so it needs no backup.
-        let _ = fs::remove_file(&backup);
-        return Err(error);
-    }
-    Ok(backup)
-}
-
-/// Returns the name of a backup whose number is higher than those of the existing ones.
-fn next_backup(path: &Path) -> io::Result<PathBuf> {
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let prefix = format!("{name}.~");
-    let number_of = |name: &str| name.strip_prefix(&prefix)?.strip_suffix('~')?.parse().ok();
-    let mut highest: u32 = 0;
-    for entry in fs::read_dir(folder_of(path))? {
-        let number = number_of(&entry?.file_name().to_string_lossy());
-        highest = highest.max(number.unwrap_or(0));
-    }
-
-    let mut backup = path.as_os_str().to_owned();
-    backup.push(format!(".~{}~", u64::from(highest) + 1));
-    Ok(backup.into())
+/// Atomically creates a file that only its owner can read, since a configuration can contain passwords. Fails if it exists.
+pub fn create_private(path: &Path, content: &[u8]) -> Result<(), WriteError> {
+    create(path, content, &mut Builder::new())
 }
 
 fn folder_of(path: &Path) -> &Path {
@@ -117,37 +115,91 @@ fn create(path: &Path, content: &[u8], builder: &mut Builder<'_, '_>) -> Result<
     let next = write_temporary(folder, content, builder)?;
     next.as_file().sync_all()?;
     // Do not overwrite a file that another process has created in the meantime.
-    next.persist_noclobber(path).map_err(|error| error.error)?;
+    next.persist_noclobber(path)
+        .map_err(|error| match error.error.kind() {
+            io::ErrorKind::AlreadyExists => WriteError::Changed,
+            _ => error.error.into(),
+        })?;
     sync_folder(folder);
     Ok(())
 }
 
-fn replace_existing(name: &Path, old: Option<&[u8]>, new: &[u8]) -> Result<(), WriteError> {
-    // A pipe behind `/dev/stdout` has no path, so this comes first.
-    if !fs::metadata(name)?.is_file() {
-        return Err(WriteError::Irregular);
-    }
-
-    let path = name.canonicalize()?;
-    check_unsigned(name)?;
-    check_unsigned(&path)?;
-    // A rename needs only write access to the folder, so check write access to the file explicitly.
-    let present = File::options().write(true).open(&path)?;
+/// Like [`replace_bytes`]. Without `old`, the file can have any content. If `new` is private and other users can read the
+/// file, only its owner can afterwards.
+pub fn replace_output(
+    name: &Path,
+    old: Option<&[u8]>,
+    new: &[u8],
+    privacy: Privacy,
+) -> Result<Option<Narrowed>, WriteError> {
+    let (path, present) = open_for_replacing(name)?;
     let folder = path.parent().unwrap_or(Path::new("/"));
     let _guard = lock_writes();
     let next = write_temporary(folder, new, &mut Builder::new())?;
-    keep::copy_metadata(&present, next.as_file())?;
+    let is_narrowed = privacy == Privacy::Private && keep::can_others_read(&present)?;
+    if is_narrowed {
+        keep::copy_all_but_permissions(&present, next.as_file())?;
+    } else {
+        keep::copy_metadata(&present, next.as_file())?;
+    }
     next.as_file().sync_all()?;
-    if let Some(old) = old
-        && fs::read(&path)? != old
-    {
-        return Err(WriteError::Changed);
+
+    // Two writers must not both compare before either renames. Closing any handle of the file releases the lock.
+    wait_for_lock(&present);
+    let mut current = old.map(|_| File::open(&path)).transpose()?;
+    if let Some(current) = &mut current {
+        let mut content = Vec::new();
+        current.read_to_end(&mut content)?;
+        // The file has the new content already if it is named twice, as through a link.
+        if Some(&*content) != old && content != new {
+            return Err(WriteError::Changed);
+        }
     }
 
-    next.persist(&path).map_err(|error| error.error)?;
+    next.persist(&path)
+        .map_err(|error| match error.error.kind() {
+            io::ErrorKind::ResourceBusy => WriteError::Mounted,
+            _ => error.error.into(),
+        })?;
     sync_folder(folder);
-    Ok(())
+    Ok(is_narrowed.then(|| Narrowed(name.to_owned())))
 }
+
+/// Returns the real path of a file that may be replaced, and a handle for writing.
+pub(super) fn open_for_replacing(name: &Path) -> Result<(PathBuf, File), WriteError> {
+    let path = resolve(name)?;
+    check_unsigned(name)?;
+    check_unsigned(&path)?;
+    // A rename needs only write access to the folder, so check write access to the file explicitly.
+    let file = File::options().write(true).open(&path)?;
+    Ok((path, file))
+}
+
+/// Returns the real path of a regular file.
+fn resolve(name: &Path) -> Result<PathBuf, WriteError> {
+    match (fs::metadata(name), fs::read_link(name)) {
+        (Ok(metadata), _) if metadata.is_file() => Ok(name.canonicalize()?),
+        (Ok(_), _) => Err(WriteError::Irregular),
+        (Err(error), Ok(target)) if error.kind() == io::ErrorKind::NotFound => {
+            let reason = format!(
+                "it is a link to {}, which does not exist; create that file, or remove the link",
+                target.display()
+            );
+            Err(io::Error::new(error.kind(), reason).into())
+        }
+        (Err(error), _) => Err(error.into()),
+    }
+}
+
+/// Locks a file until it is closed. A file system without locks is still written.
+#[cfg(unix)]
+fn wait_for_lock(file: &File) {
+    // A lock of `flock` would never be granted in `flock cib.xml cib-gen -o cib.xml`.
+    let _ = rustix::fs::fcntl_lock(file, rustix::fs::FlockOperation::LockExclusive);
+}
+
+#[cfg(not(unix))]
+fn wait_for_lock(_: &File) {}
 
 /// Fails for Pacemaker's own copy of the CIB, which has its digest beside it: `cib.xml` and `cib.xml.sig`.
 fn check_unsigned(path: &Path) -> io::Result<()> {

@@ -33,7 +33,14 @@ pub enum LiveError {
 ///
 /// [`LiveError`] if no cluster answers on this machine.
 pub fn query() -> Result<Vec<u8>, LiveError> {
-    let answer = process::run("cibadmin", ["--query"], TIMEOUT).map_err(LiveError::NotRun)?;
+    query_with(|arguments, timeout| process::run("cibadmin", arguments, timeout))
+}
+
+/// Like [`query`], where `run` starts `cibadmin` with the arguments and the timeout.
+pub(super) fn query_with(
+    run: impl FnOnce(&[&str], Duration) -> io::Result<Option<process::Answer>>,
+) -> Result<Vec<u8>, LiveError> {
+    let answer = run(&["--query"], TIMEOUT).map_err(LiveError::NotRun)?;
     let answer = answer.ok_or(LiveError::TimedOut)?;
     if answer.status.success() {
         Ok(answer.stdout)

@@ -9,7 +9,7 @@ use std::{env, fs, io};
 
 use tempfile::TempDir;
 
-use crate::system::process;
+use crate::system::{privacy, process};
 use crate::text::sanitize::plain;
 
 const TIMEOUT: Duration = Duration::from_secs(30);
@@ -236,6 +236,7 @@ impl Revision {
             write_named()?;
         }
 
+        privacy::record_revision(&root, Path::new(&self.repository.root));
         Ok(Checkout {
             _folder: folder,
             root,

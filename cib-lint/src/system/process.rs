@@ -64,6 +64,22 @@ pub(crate) fn run_with_variables(
     })
 }
 
+/// Like [`run`], with only these variables, and in this folder.
+#[cfg(feature = "cli")]
+pub(super) fn run_in_environment(
+    program: &str,
+    args: &[&str],
+    variables: &[(&OsStr, &OsStr)],
+    folder: &Path,
+    limit: Duration,
+) -> io::Result<Option<Answer>> {
+    run_with(program, args, limit, |mut command| {
+        command.env_clear().envs(variables.iter().copied());
+        command.current_dir(folder);
+        spawn(command, Stdio::null())
+    })
+}
+
 /// Like [`run`], but with `stdin` as input and in the environment of a daemon: no ssh agent, no graphical prompts, and
 /// the C locale.
 ///

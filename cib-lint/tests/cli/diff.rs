@@ -2,6 +2,7 @@
 
 mod gates;
 mod operations;
+mod patches;
 mod plans;
 mod scripts;
 mod steps;

@@ -10,6 +10,7 @@ mod index;
 pub(super) mod libvirt;
 pub(super) mod logic;
 pub(crate) mod named_nodes;
+pub(crate) mod node_machines;
 pub(crate) mod race;
 mod shortcuts;
 mod split;

@@ -290,15 +290,36 @@ pub fn is_in_membership(cluster: &Cluster<'_>, name: &str) -> bool {
     })
 }
 
+/// Returns the cluster nodes that could join, but are not members of this partition.
+pub fn missing_members<'v>(cluster: &'v Cluster<'_>) -> Vec<&'v str> {
+    let members = voting_members(cluster).unwrap_or_default();
+    let names = members.into_iter().map(|node| &*node.name);
+    names
+        .filter(|name| !is_in_membership(cluster, name))
+        .collect()
+}
+
+/// Returns the [`missing_members`] of a partition without quorum, whatever the policy says. They may form another
+/// partition, which runs the services.
+pub fn missing_without_quorum<'v>(cluster: &'v Cluster<'_>) -> Vec<&'v str> {
+    if shows_no_quorum(cluster) {
+        missing_members(cluster)
+    } else {
+        Vec::new()
+    }
+}
+
+fn shows_no_quorum(cluster: &Cluster<'_>) -> bool {
+    let quorum = cluster.cib.have_quorum.as_ref();
+    quorum.is_some_and(|quorum| quorum.get() == Ok(false)) && !cluster.node_statuses().is_empty()
+}
+
 /// Returns whether the status is that of a partition without quorum, and the policy does not ignore that.
 pub fn lacks_quorum(cluster: &Cluster<'_>) -> bool {
     let is_ignored = cluster
         .no_quorum_policy()
         .is_some_and(|(policy, setting)| policy == NoQuorumPolicy::Ignore || setting.conditional);
-    let quorum = cluster.cib.have_quorum.as_ref();
-    quorum.is_some_and(|quorum| quorum.get() == Ok(false))
-        && !is_ignored
-        && !cluster.node_statuses().is_empty()
+    shows_no_quorum(cluster) && !is_ignored
 }
 
 /// Returns whether the cluster lacks quorum only because some node has not joined since the others started.

@@ -382,7 +382,7 @@ fn ignores_encoding(bytes: &[u8]) -> bool {
 }
 
 /// Returns the range of the encoding name in the XML declaration.
-fn encoding_name_range(text: &str) -> Option<Range<usize>> {
+pub fn encoding_name_range(text: &str) -> Option<Range<usize>> {
     const KEY: &str = "encoding";
     let text_start = text.len() - text.trim_start_matches('\u{feff}').len();
     let declaration = text[text_start..].strip_prefix("<?xml")?;

@@ -87,15 +87,6 @@ pub(crate) fn after_split_warning(cluster: &Cluster<'_>, node: &str, advice: Str
     }
 }
 
-/// Returns the cluster nodes that could join, but are not members of this partition.
-pub(crate) fn missing_members<'v>(cluster: &'v Cluster<'_>) -> Vec<&'v str> {
-    let members = voting_members(cluster).unwrap_or_default();
-    let names = members.into_iter().map(|node| &*node.name);
-    names
-        .filter(|name| !is_in_membership(cluster, name))
-        .collect()
-}
-
 fn list_nodes(nodes: &[&str]) -> String {
     prose_list(nodes.iter().map(|node| quote_value(node)), "and")
 }

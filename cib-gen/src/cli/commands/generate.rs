@@ -10,10 +10,11 @@ use clap::ColorChoice;
 use crate::cli::arguments::GenerateArguments;
 use crate::cli::done::CommandOutput;
 use crate::cli::message::{Failure, Messages, input_secrets, use_color};
-use crate::cli::output::write_file;
-use crate::cli::{new_configuration, overwrite, summary};
+use crate::cli::{output_file, replaced_cib, summary};
+use crate::diagnostic::note::Note;
+use crate::emit::Format;
 use crate::generate::output::Generated;
-use crate::review::{ReviewOptions, generate_for_running_votes};
+use crate::review::{ReviewOptions, STATUS_MISSING, generate_for_running_votes};
 
 /// Returns the configuration or its diff, for stdout. Notes and the summary go to stderr.
 pub(in crate::cli) fn run(
@@ -35,7 +36,8 @@ pub(in crate::cli) fn run(
     let spec = arguments.apply_merge_flags(spec);
     // A preview applies nothing, so it shows the harm instead of refusing it.
     let options = ReviewOptions {
-        force: arguments.reach.force || arguments.diff || arguments.check,
+        force: arguments.reach.forces_all() || arguments.diff || arguments.check,
+        forced_ids: arguments.reach.forced_ids(),
         format: arguments.output.format,
         ..ReviewOptions::default()
     };
@@ -48,23 +50,24 @@ pub(in crate::cli) fn run(
     if prints_text && io::stdout().is_terminal() {
         messages.defer();
     }
-    if context.base.is_none()
-        && !arguments.new
-        && let Some(warning) = new_configuration::check(arguments.output.format)?
-    {
-        reviewed.add_warning(warning);
+    match context.base {
+        None if !arguments.new => {
+            if let Some(warning) =
+                replaced_cib::check_new_configuration(options.format, prints_text)?
+            {
+                reviewed.add_warning(warning);
+            }
+        }
+        Some(base)
+            if prints_text
+                && options.format == Format::Xml
+                && reviewed.generated.plan.notes.contains(&Note::StatusMissing)
+                && !(options.force || options.forced_ids.contains(STATUS_MISSING)) =>
+        {
+            replaced_cib::check_missing_status(base)?;
+        }
+        _ => {}
     }
-
-    let format = arguments.output.format;
-    let lost = match &arguments.output.output {
-        Some(path) if !arguments.new => overwrite::check(
-            path.as_ref(),
-            context.base,
-            &reviewed.generated.document,
-            format,
-        )?,
-        _ => Vec::new(),
-    };
 
     let generated = &reviewed.generated;
     let secrets = input_secrets(file.as_ref(), &context);
@@ -76,7 +79,8 @@ pub(in crate::cli) fn run(
         Vec::new()
     } else if let Some(path) = &arguments.output.output {
         let bytes = reviewed.emit_for_file().map_err(located)?;
-        if let Some(note) = write_file(path.as_ref(), &bytes, &lost)? {
+        let document = &generated.document;
+        for note in output_file::write(path.as_ref(), &bytes, document, context.base, arguments)? {
             messages.message(note, &secrets);
         }
         Vec::new()

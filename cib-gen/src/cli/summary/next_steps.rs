@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use cib_lint::system::pipe_reader::stdout_pipe;
 use cib_model::text::prose_list;
 use cib_model::{Cluster, SourceFile, Version, parse};
 
 use crate::agent::Agent;
 use crate::cli::arguments::GenerateArguments;
-use crate::cli::output::stdout_pipe;
 use crate::emit::Format;
 use crate::plan::Plan;
 use crate::review::Reviewed;

@@ -4,7 +4,7 @@ mod base;
 mod plan;
 mod spec;
 
-pub(crate) use plan::safe_way;
+pub(crate) use plan::{force_advice, safe_way};
 
 use super::problem::Problem;
 use crate::diagnostic::text::escape_unprintable;

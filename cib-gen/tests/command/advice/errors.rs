@@ -195,7 +195,7 @@ fn merge_errors() -> [Error; 3] {
     [
         generate(&crate::bases::spec(&["vm-a:a"]), &context).unwrap_err(),
         emit(&result.generated, None, Format::Patch).unwrap_err(),
-        result.emit().unwrap_err(),
+        result.emit_for_file().unwrap_err(),
     ]
 }
 

@@ -364,6 +364,19 @@ fn advice_in_a_lasting_split_spares_the_serving_node() {
     );
     run_on(cluster, "b", "pgrep --exact pacemakerd", "");
 
+    // A change on this side would later replace those of the serving one, or be lost.
+    let changed = format!("monitor-interval = '90s'\n{SPEC}");
+    let pipe = format!("{CIB_GEN} --live --allow-insecure - | cibadmin --replace --xml-pipe");
+    let interval =
+        |node| run_on(cluster, node, "cibadmin --query --scope resources", "").contains("90s");
+    let refused = shell(cluster, "b", &pipe, &changed);
+    assert!(
+        refused.stderr.contains("(gen/no-quorum") && !interval("b"),
+        "{refused:?}"
+    );
+    let applied = shell(cluster, "a", &pipe, &changed);
+    assert!(applied.code == 0 && interval("a"), "{applied:?}");
+
     // A fencing would take the delay of 10 seconds.
     run(cluster, "sleep 20");
     assert_eq!(cluster.life("a").unwrap(), serving);

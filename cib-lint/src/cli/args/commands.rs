@@ -105,7 +105,7 @@ Examples:
   cib-lint diff cib.xml new.xml
   cib-lint diff --live change.sh
   cib-lint diff --live --fail-on change desired.crm
-  cib-lint diff --live --format pcs desired.crm >plan.sh
+  cib-lint diff --live --format pcs -o plan.sh desired.crm
   cib-lint diff --format markdown origin/main:cib.xml cib.xml"
     )]
     Diff(super::diff::DiffArgs),

@@ -25,7 +25,7 @@ pub(in crate::cli) struct DiffArgs {
     #[command(flatten)]
     pub(in crate::cli) report: ReportArgs<DiffFormat>,
 
-    /// Results that cause exit status 1, separated by commas [default: `disruption,regression,unknown`; none for a plan]
+    /// Results that cause exit status 1, separated by commas [default: `disruption,regression,unknown`; none for a plan]. A patch that fails is not written, except for `change`; only `never` lets a harmful patch through
     #[arg(long, value_name = "RESULTS", value_delimiter = ',')]
     pub(in crate::cli) fail_on: Vec<DiffResult>,
 

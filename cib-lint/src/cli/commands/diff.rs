@@ -1,10 +1,11 @@
 //! `cib-lint diff`: shows what a change does to the running cluster.
 
 mod clusters;
+mod plan;
 mod several;
 mod sides;
 
-use cib_model::plan::{Plan, PlanFormat};
+use cib_model::plan::PlanFormat;
 use sides::Sides;
 
 use super::report;
@@ -19,7 +20,6 @@ use crate::compare::{self, CompareError, DiffGate, DiffReport};
 use crate::linter::Linter;
 use crate::report::not_checked::lines;
 use crate::text::phrases::count;
-use crate::text::sanitize::plain;
 
 pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     input::record::named_inputs(&args.paths, args.live);
@@ -63,7 +63,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         );
     }
     if let Some(format) = format {
-        let (plan, report) = parallel::with_progress("planning", || {
+        let reviewed = parallel::with_progress("planning", || {
             compare::plan::reviewed_plan(&old, &new, &linter, format, args.prune)
         })
         .map_err(|error| describe_error(&error, args, &sides))?;
@@ -73,7 +73,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
             output::print_message(&message);
             return Ok(EXIT_ERROR);
         }
-        return print_plan(args, &plan, &report);
+        return plan::print(args, &reviewed);
     }
 
     let kind = sides.kind();
@@ -86,7 +86,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     report::write(
         (&args.report, args.format),
         (&args.paths, &args.settings),
-        Access::Umask,
+        Access::LikeInputs,
         color,
         |format, terminal, out| match format {
             DiffFormat::Markdown => compare::markdown(&report, out),
@@ -160,38 +160,6 @@ fn describe_strict_failure(report: &DiffReport) -> Option<String> {
     Some(format!(
         "--strict fails with {commands} not followed; {first}"
     ))
-}
-
-/// Prints a plan, and on stderr its notes and what it makes worse.
-fn print_plan(args: &DiffArgs, plan: &Plan, report: &DiffReport) -> CommandResult {
-    for note in &plan.notes {
-        output::print_message(&plain(note));
-    }
-
-    for consequence in report.worse.iter().filter(|it| it.severity != Some("info")) {
-        output::print_message(&format_args!(
-            "worse afterwards: {}",
-            plain(&consequence.message)
-        ));
-    }
-
-    if !report.has_changes() {
-        output::print_message(&"nothing to change");
-    }
-    report::write(
-        (&args.report, args.format),
-        (&args.paths, &args.settings),
-        // A plan has the real passwords.
-        Access::Owner,
-        Color::Never,
-        |_, _, out| out.write_all(plan.text.as_bytes()),
-    )?;
-    // A plan fails only for what `--fail-on` names.
-    let gate = DiffGate {
-        fail_on: args.fail_on.clone(),
-        strict: false,
-    };
-    Ok(exit_status(report, args, gate))
 }
 
 fn plan_format(format: DiffFormat) -> Option<PlanFormat> {

@@ -152,7 +152,7 @@ pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
         report::write(
             (&args.report, args.format),
             args.cluster.inputs(),
-            Access::Umask,
+            Access::LikeInputs,
             color,
             |format, look, out| match format {
                 TableFormat::Json => drill::json_with_outcome(&report, enforced, &not_checked, out),

@@ -35,7 +35,7 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
         report::write(
             (&args.report, args.format),
             args.cluster.inputs(),
-            Access::Umask,
+            Access::LikeInputs,
             color,
             |format, look, out| match format {
                 FencingFormat::Text => check.write_text(look.color, look.width, out),

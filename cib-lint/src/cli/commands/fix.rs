@@ -25,6 +25,14 @@ use crate::text::sanitize::plain;
 pub(in crate::cli) enum WriteBackError {
     #[error("cannot write {name}: {reason}; nothing was written")]
     File { name: String, reason: WriteError },
+    #[error(
+        "cannot write {name}: {reason}, or print the fixed text with `{command}`; nothing was written"
+    )]
+    Mounted {
+        name: String,
+        reason: WriteError,
+        command: String,
+    },
     #[error("cannot fix {name}: {reason}")]
     Encoding { name: String, reason: EncodingError },
     #[error("cannot fix {name}: it is compressed; run `{command}`")]
@@ -102,9 +110,19 @@ pub(in crate::cli) fn write_back(read: &InputFile, fixed: &Fixed) -> Result<(), 
         Input::File(path) | Input::Found(path) if !is_same => {
             let old = bytes(&read.source)?;
             let new = bytes(&fixed.source)?;
-            atomic_write::replace_bytes(path, &old, &new).map_err(|reason| WriteBackError::File {
-                name: plain(read.source.name()).into_owned(),
-                reason,
+            atomic_write::replace_bytes(path, &old, &new).map_err(|reason| {
+                let name = plain(read.source.name()).into_owned();
+                match reason {
+                    WriteError::Mounted => {
+                        let command = format!("cib-lint --{FIX} - <{}", shell_word(&name));
+                        WriteBackError::Mounted {
+                            name,
+                            reason,
+                            command,
+                        }
+                    }
+                    _ => WriteBackError::File { name, reason },
+                }
             })
         }
         Input::Stdin => {

@@ -17,7 +17,7 @@ pub(in crate::cli) fn run(args: &NeedsArgs, color: Color) -> CommandResult {
         report::write(
             (&args.report, args.format),
             args.cluster.inputs(),
-            Access::Umask,
+            Access::LikeInputs,
             color,
             |format, look, out| match format {
                 TableFormat::Text => needs::table_with_width(&report, look.color, look.width, out),

@@ -124,11 +124,7 @@ pub(super) fn write<F: ValueEnum + Copy + Send + Sync>(
         let is_shared = format
             .to_possible_value()
             .is_some_and(|value| matches!(value.get_name(), "nagios" | "prometheus"));
-        let access = if is_shared {
-            Access::Umask
-        } else {
-            access.limited_by(inputs.iter().map(PathBuf::as_path))
-        };
+        let access = if is_shared { Access::Shared } else { access };
         output::write_atomically(path, access, |look, out| render(format, look, out))?;
     }
 

@@ -19,7 +19,7 @@ pub(in crate::cli) fn run(mut args: ShowArgs, color: Color) -> CommandResult {
         report::write(
             (&args.report, args.format),
             args.cluster.inputs(),
-            Access::Umask,
+            Access::LikeInputs,
             color,
             |format, look, out| match format {
                 ShowFormat::Text => show::text(&overview, look.color, look.width, out),

@@ -196,7 +196,7 @@ fn write(
     let access = if args.history {
         Access::Owner
     } else {
-        Access::Umask
+        Access::LikeInputs
     };
     report::write(
         (&destinations, args.format),

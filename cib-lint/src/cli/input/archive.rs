@@ -13,6 +13,7 @@ use super::{Input, InputFile};
 use crate::input::Note;
 use crate::input::archive::{self, ArchiveKind, Budget, Contents, DecodedFile, Role, Unpacked};
 use crate::status::history::series::SavedCib;
+use crate::system::privacy;
 
 /// A support archive to read.
 #[derive(Debug)]
@@ -112,6 +113,7 @@ impl Archive {
         match self {
             Self::Folder(path) => folder::read(path, budget),
             Self::File(path) => {
+                privacy::record_file(path);
                 let form = ArchiveKind::detect(File::open(path)?).unwrap_or(ArchiveKind::Packed);
                 archive::contents(form, File::open(path)?, budget)
             }

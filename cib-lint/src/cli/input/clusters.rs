@@ -385,7 +385,7 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
         inputs.clusters.splice(at..=at, clusters);
     }
 
-    record::clusters(&inputs.clusters);
+    record::clusters(&inputs);
     inputs
 }
 

@@ -9,6 +9,7 @@ use ignore::WalkBuilder;
 use crate::input::archive::{ArchiveKind, Budget, scan_archive, scan_log};
 use crate::names;
 use crate::status::logs::LogScanner;
+use crate::system::privacy;
 
 /// The depth of `sos_commands/pacemaker/crm_report/NODE/pacemaker.log` in a folder of several reports.
 const MAX_DEPTH: usize = 7;
@@ -53,6 +54,7 @@ pub(in crate::cli) fn read(paths: &[PathBuf], limit_gib: u64, scanner: &mut LogS
 }
 
 fn read_file(path: &Path, limit: u64, scanner: &mut LogScanner) -> io::Result<()> {
+    privacy::record_file(path);
     if names::is_log(path) || is_log_file(path) {
         scan_log(&path.to_string_lossy(), File::open(path)?, limit, scanner)
     } else if ArchiveKind::detect(File::open(path)?) == Some(ArchiveKind::Packed) {

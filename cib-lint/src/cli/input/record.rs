@@ -1,13 +1,13 @@
-//! Records the inputs for `--debug` and for the message of a panic.
+//! Records the inputs for `--debug`, for the message of a panic, and for the mode of an output file.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use cib_model::input::{FileKind, Translation};
 use cib_model::text::Language;
 
-use super::{Input, InputFile};
+use super::{Input, InputFile, Inputs};
 use crate::input::{host, is_document};
-use crate::system::crash;
+use crate::system::{crash, privacy};
 
 /// Records the inputs that the user has named, before they are read.
 pub(in crate::cli) fn named_inputs(paths: &[PathBuf], is_live: bool) {
@@ -19,10 +19,17 @@ pub(in crate::cli) fn named_inputs(paths: &[PathBuf], is_live: bool) {
     }
 }
 
-/// Logs the kind of each file, and which files are checked together.
-pub(super) fn clusters(clusters: &[Vec<InputFile>]) {
-    for (number, files) in (1..).zip(clusters) {
+/// Records the files that were read. Logs the kind of each, and which are checked together.
+pub(super) fn clusters(inputs: &Inputs) {
+    for path in &inputs.play_paths {
+        privacy::record_file(path);
+    }
+    for (number, files) in (1..).zip(&inputs.clusters) {
         for file in files {
+            file.input.record_privacy();
+            for (name, _) in file.play().iter().flat_map(|play| &play.files) {
+                privacy::record_file(Path::new(name));
+            }
             log::debug!(
                 "{}: read as {}, in cluster {number}",
                 file.source.name(),

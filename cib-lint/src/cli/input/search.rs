@@ -11,9 +11,11 @@ use super::archive::Archive;
 use super::folder;
 use crate::input::archive::Role;
 use crate::input::{Note, content};
+use crate::system::backups;
 use crate::text::sanitize::plain;
 
-const VERSION_CONTROL: [&str; 4] = [".git", ".hg", ".jj", ".svn"];
+/// The folders of version control and of backups.
+const SKIPPED_FOLDERS: [&str; 5] = [".git", ".hg", ".jj", ".svn", backups::FOLDER];
 
 /// The limit for a search that the user has not asked for, which may be in a home folder.
 pub(super) const MAX_ENTRIES: usize = 10_000;
@@ -176,7 +178,7 @@ fn walker(top: &Path) -> WalkBuilder {
         .parents(is_in_repository)
         .require_git(is_in_repository)
         .sort_by_file_name(Ord::cmp)
-        .filter_entry(|entry| !VERSION_CONTROL.iter().any(|it| entry.file_name() == *it));
+        .filter_entry(|entry| !SKIPPED_FOLDERS.iter().any(|it| entry.file_name() == *it));
     walker
 }
 

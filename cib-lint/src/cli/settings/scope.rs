@@ -16,6 +16,7 @@ use crate::linter::preview::Previews;
 use crate::linter::{Config, Linter};
 use crate::settings::Settings;
 use crate::settings::values::conflicting_profiles;
+use crate::system::privacy;
 
 /// The options for the clusters that share a settings file.
 pub(in crate::cli) struct SettingsScope {
@@ -146,6 +147,9 @@ impl SettingsScope {
             None => log::debug!("settings: no file"),
         }
 
+        if let Some(path) = path {
+            privacy::record_file(path);
+        }
         let settings = path.map(Settings::read).transpose()?;
         if let Some(settings) = &settings {
             settings::apply(settings, &mut args);

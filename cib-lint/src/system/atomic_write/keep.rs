@@ -3,6 +3,9 @@
 use std::fs::{File, Metadata};
 use std::io;
 
+/// The extended attribute that holds the ACL. A new file inherits it from the default ACL of its folder.
+const ACCESS_LIST: &str = "system.posix_acl_access";
+
 /// Gives `new` the owner, permissions and extended attributes of `old`. Each is compared first: a file system with one
 /// owner or mode for all files refuses to set even the same value.
 ///
@@ -14,11 +17,28 @@ pub(super) fn copy_metadata(old: &File, new: &File) -> io::Result<()> {
     let wanted = old.metadata()?;
     copy_owner(new, &wanted)?;
     // Set the permissions last: changing the owner clears some bits, and with an ACL they are its mask.
-    copy_xattrs(old, new)?;
+    copy_xattrs(old, new, &[])?;
     if new.metadata()?.permissions() != wanted.permissions() {
         new.set_permissions(wanted.permissions())?;
     }
     Ok(())
+}
+
+/// Like [`copy_metadata`], but `new` keeps its own mode, and does not get the ACL.
+pub(super) fn copy_all_but_permissions(old: &File, new: &File) -> io::Result<()> {
+    copy_owner(new, &old.metadata()?)?;
+    copy_xattrs(old, new, &[ACCESS_LIST])
+}
+
+#[cfg(unix)]
+pub(super) fn can_others_read(file: &File) -> io::Result<bool> {
+    use std::os::unix::fs::MetadataExt as _;
+    Ok(file.metadata()?.mode() & 0o004 != 0)
+}
+
+#[cfg(not(unix))]
+pub(super) fn can_others_read(_: &File) -> io::Result<bool> {
+    Ok(false)
 }
 
 #[cfg(unix)]
@@ -56,11 +76,9 @@ fn copy_owner(_: &File, _: &Metadata) -> io::Result<()> {
 
 /// Copies the extended attributes: POSIX ACLs, security labels, capabilities and user attributes.
 #[cfg(target_os = "linux")]
-fn copy_xattrs(old: &File, new: &File) -> io::Result<()> {
+fn copy_xattrs(old: &File, new: &File, except: &[&str]) -> io::Result<()> {
     use xattr::FileExt as _;
 
-    /// The only attribute that a new file inherits, from the default ACL of its folder.
-    const ACCESS_LIST: &str = "system.posix_acl_access";
     /// Signatures of the old content. The kernel writes new ones where needed.
     const SIGNATURES: [&str; 2] = ["security.evm", "security.ima"];
 
@@ -76,7 +94,11 @@ fn copy_xattrs(old: &File, new: &File) -> io::Result<()> {
     }
 
     for name in names {
-        if SIGNATURES.iter().any(|signature| name == *signature) {
+        if SIGNATURES
+            .iter()
+            .chain(except)
+            .any(|left_out| name == *left_out)
+        {
             continue;
         }
 
@@ -94,7 +116,7 @@ fn copy_xattrs(old: &File, new: &File) -> io::Result<()> {
 
 /// Copies nothing: other systems have attributes that cannot be set, such as `com.apple.provenance`.
 #[cfg(not(target_os = "linux"))]
-fn copy_xattrs(_: &File, _: &File) -> io::Result<()> {
+fn copy_xattrs(_: &File, _: &File, _: &[&str]) -> io::Result<()> {
     Ok(())
 }
 

@@ -31,26 +31,39 @@ fn cluster() -> Sandbox {
         ("history/pe-input-2", new.as_bytes()),
     ]);
     // The umask of the test must not make them private.
-    for name in ["old.xml", "new.xml"] {
-        fs::set_permissions(sandbox.path(name), Permissions::from_mode(0o644)).unwrap();
-    }
+    shell(&sandbox, "chmod -R u=rwX,go=rX .");
     sandbox
+}
+
+/// Runs a script in which `$0` is cib-lint, and returns its stderr.
+#[track_caller]
+fn shell(sandbox: &Sandbox, script: &str) -> String {
+    let output = Command::new("/bin/sh")
+        .args(["-c", script, env!("CARGO_BIN_EXE_cib-lint")])
+        .env_clear()
+        .env(
+            "PATH",
+            format!("{}:/usr/bin:/bin", sandbox.path("bin").display()),
+        )
+        .current_dir(sandbox.path(""))
+        .output()
+        .unwrap();
+    String::from_utf8_lossy(&output.stderr).into_owned()
+}
+
+fn mode_of_output(sandbox: &Sandbox) -> u32 {
+    sandbox.path("out").metadata().unwrap().permissions().mode() & 0o777
 }
 
 /// Runs a command that writes the file `out`, and returns the permissions of that file.
 #[track_caller]
 fn written_mode(sandbox: &Sandbox, umask: &str, arguments: &str) -> u32 {
-    let output = Command::new("/bin/sh")
-        .arg("-c")
-        .arg(format!("umask {umask}; exec \"$0\" {arguments} -o out"))
-        .arg(env!("CARGO_BIN_EXE_cib-lint"))
-        .env_clear()
-        .current_dir(sandbox.path(""))
-        .output()
-        .unwrap();
-    let file = sandbox.path("out");
-    assert!(file.exists(), "{arguments}: {output:?}");
-    file.metadata().unwrap().permissions().mode() & 0o777
+    let stderr = shell(
+        sandbox,
+        &format!("umask {umask}; exec \"$0\" {arguments} -o out"),
+    );
+    assert!(sandbox.path("out").exists(), "{arguments}: {stderr}");
+    mode_of_output(sandbox)
 }
 
 #[test]
@@ -129,5 +142,84 @@ fn report_of_a_private_file_is_private() {
             mode,
             "{arguments}"
         );
+    }
+}
+
+#[test]
+fn report_is_public_only_if_every_input_is() {
+    let commit =
+        "git init -q; git add .; git -c user.name=t -c user.email=t@example.org commit -qm old";
+    let save = "\"$0\" --format=json old.xml >saved.json";
+    let two_folders = "mkdir a b; cp old.xml a; cp new.xml b";
+    for (setup, input, arguments) in [
+        ("true", ".", "new.xml"),
+        ("true", "old.xml", "--baseline old.xml new.xml"),
+        (save, "saved.json", "--baseline saved.json new.xml"),
+        ("touch cib-lint.toml", "cib-lint.toml", "new.xml"),
+        (two_folders, "b/new.xml", "diff a b"),
+        (two_folders, "b/new.xml", "show b"),
+        (two_folders, "b/new.xml", "status b"),
+        ("tar cf all.tar new.xml", "all.tar", "all.tar"),
+        (commit, "old.xml", "--baseline HEAD:old.xml new.xml"),
+        (commit, "old.xml", "diff HEAD:old.xml new.xml"),
+    ] {
+        for (change, mode) in [("true", 0o644), ("chmod o=", 0o600)] {
+            let sandbox = cluster();
+            shell(&sandbox, &format!("umask 022; {setup}; {change} {input}"));
+            assert_eq!(
+                written_mode(&sandbox, "022", arguments),
+                mode,
+                "{change} {input}: {arguments}"
+            );
+        }
+    }
+}
+
+#[test]
+fn unrelated_private_file_leaves_report_public() {
+    let sandbox = cluster();
+    shell(
+        &sandbox,
+        "mkdir a; cp new.xml a; echo key >a/id_rsa; chmod -R a+rX a; chmod 600 a/id_rsa",
+    );
+    assert_eq!(written_mode(&sandbox, "022", "a"), 0o644);
+}
+
+#[test]
+fn report_of_stdin_or_running_cluster_is_private() {
+    for (arguments, mode) in [
+        ("- <new.xml", 0o600),
+        ("drill - <new.xml", 0o600),
+        ("--live", 0o600),
+        ("status --live", 0o600),
+        ("diff --live new.xml", 0o600),
+        ("status --live --format=nagios", 0o644),
+    ] {
+        let sandbox = cluster();
+        sandbox.write("bin/cibadmin", "#!/bin/sh\ncat old.xml\n");
+        shell(&sandbox, "chmod +x bin/cibadmin");
+        shell(
+            &sandbox,
+            &format!("umask 022; CIB_file=old.xml \"$0\" {arguments} -o out"),
+        );
+        assert_eq!(mode_of_output(&sandbox), mode, "{arguments}");
+    }
+}
+
+#[test]
+fn private_input_narrows_a_replaced_file() {
+    for (arguments, before, after) in [
+        ("new.xml", "644", 0o600),
+        ("export new.xml", "664", 0o600),
+        ("diff --format=pcs old.xml new.xml", "644", 0o600),
+        ("status --history history", "644", 0o600),
+        ("new.xml", "640", 0o640),
+        ("status --format=prometheus new.xml", "644", 0o644),
+    ] {
+        let sandbox = cluster();
+        let setup = format!("chmod 600 new.xml history/*; touch out; chmod {before} out");
+        let stderr = shell(&sandbox, &format!("{setup}; \"$0\" {arguments} -o out"));
+        assert_eq!(mode_of_output(&sandbox), after, "{arguments}");
+        assert_eq!(stderr.contains("`>out`"), after == 0o600, "{stderr}");
     }
 }

@@ -3,10 +3,10 @@
 use cib_model::Cluster;
 use cib_model::cib::FencingLevel;
 use cib_model::facts::Through;
+use cib_model::internal::selectors;
 use foldhash::HashMap;
 
 use crate::prelude::*;
-use crate::shared::selectors::selectors;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-device-repeated",

@@ -1,9 +1,9 @@
 //! `quorum-lost`: a partition without quorum
 
-use cib_model::internal::lacks_quorum;
+use cib_model::internal::{lacks_quorum, missing_members};
 
 use crate::prelude::*;
-use crate::shared::absent_nodes::{missing_members, start_advice, wait_for_all_advice};
+use crate::shared::absent_nodes::{start_advice, wait_for_all_advice};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-lost",

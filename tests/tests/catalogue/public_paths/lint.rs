@@ -24,7 +24,7 @@ fn paths() {
     { use cib_lint::render::{HtmlOptions, html_body_with_status, html_review, html_with_drills, html_with_status}; }
     { use cib_lint::render::{Look, checkstyle, concise, fancy, fancy_review, github, gitlab, html, html_body, json, json_review,
         junit, markdown, sarif, sarif_review, sarif_with_sources}; }
-    { use cib_lint::write::{WriteError, put, put_bytes, replace, replace_bytes}; }
+    { use cib_lint::write::{WriteError, replace, replace_bytes}; }
 }
 
 #[rustfmt::skip]
@@ -99,7 +99,7 @@ fn types() {
     variants!(cib_lint::needs::Place: Ensured, AnyRole, Missing);
     fields!(cib_lint::program::Answer: status stdout stderr);
     fields!(cib_lint::render::Look: color width);
-    variants!(cib_lint::write::WriteError: Io(_), Irregular, Changed);
+    variants!(cib_lint::write::WriteError: Io(_), Irregular, Changed, Mounted);
 }
 
 #[rustfmt::skip]

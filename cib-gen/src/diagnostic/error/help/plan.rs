@@ -1,5 +1,7 @@
 //! Help texts for conflicts between the specification and the existing cluster.
 
+use std::borrow::Borrow;
+
 use cib_lint::hazards::{Hazard, HazardKind};
 use cib_model::text::prose_list;
 
@@ -82,15 +84,20 @@ fn help_with_names(problem: &Problem) -> Option<String> {
         Problem::Harmful(hazards) => {
             // The state of a node explains the other hazards, such as the stop of a service.
             let first = hazards.iter().min_by_key(|hazard| hazard.help.is_none())?;
-            format!("{}; use `--force` to proceed anyway", safe_way(first))
+            format!("{}; {}", safe_way(first), force_advice(&problem.ids()))
         }
-        Problem::ActionPending { .. } => {
+        Problem::ActionPending { .. } => format!(
             "use `--format patch` with `cibadmin --patch --xml-pipe`, or run `crm_resource --wait` \
-            and read the configuration again; `--force` writes the result anyway"
-                .to_owned()
-        }
+            and read the configuration again; {}",
+            force_advice(&problem.ids())
+        ),
         _ => return None,
     })
+}
+
+/// Returns the advice that overrides the refusals with these ids.
+pub(crate) fn force_advice(ids: &[impl Borrow<str>]) -> String {
+    format!("to proceed anyway, add `--force={}`", ids.join(","))
 }
 
 /// Returns the way to avoid a hazard for which a change is refused.

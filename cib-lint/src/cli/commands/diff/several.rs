@@ -103,7 +103,7 @@ pub(super) fn run(args: &DiffArgs, clusters: Clusters, color: Color) -> CommandR
     report::write(
         (&args.report, args.format),
         (&args.paths, &args.settings),
-        Access::Umask,
+        Access::LikeInputs,
         color,
         |format, terminal, out| write(&reports, format, terminal, out),
     )?;

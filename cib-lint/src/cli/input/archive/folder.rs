@@ -8,6 +8,7 @@ use std::time::SystemTime;
 use cib_model::internal::StableSort as _;
 
 use crate::input::archive::{self, ArchiveKind, Budget, Contents, Omission, Role};
+use crate::system::privacy;
 
 /// Entries that identify an unpacked sosreport or supportconfig.
 const ARCHIVE_MARKERS: [&str; 2] = ["sos_commands", "ha.txt"];
@@ -103,6 +104,7 @@ impl FolderWalker<'_> {
             return Err(io::ErrorKind::InvalidInput.into());
         }
 
+        privacy::record_file(file);
         let mut file = File::open(target)?;
         if role == Role::Archive {
             let inner = archive::contents(ArchiveKind::Packed, file, self.budget)?;

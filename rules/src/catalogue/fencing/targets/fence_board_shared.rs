@@ -4,10 +4,10 @@ use cib_model::Cluster;
 use cib_model::cluster::{ClusterNode, Endpoint, FenceDevice, Targets, host_name};
 use cib_model::facts::{FenceAction, FenceAgent};
 use cib_model::internal::switched_machines;
+use cib_model::internal::{SELECTORS, selectors};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::prelude::*;
-use crate::shared::selectors::{SELECTORS, selectors};
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-board-shared",

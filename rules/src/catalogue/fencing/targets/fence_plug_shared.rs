@@ -3,14 +3,15 @@
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Plug, host_name};
 use cib_model::facts::{FenceAgent, Through};
-use cib_model::internal::{SwitchedMachine, disks_of, switched_machines, uses_reservations};
+use cib_model::internal::{
+    SwitchedMachine, disks_of, selectors, switched_machines, uses_reservations,
+};
 use foldhash::{HashMap, HashMapExt as _};
 use std::cell::LazyCell;
 
 use crate::host_lists::evidence::may_switch_host;
 use crate::prelude::*;
 use crate::shared::agents::plug_noun;
-use crate::shared::selectors::selectors;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-plug-shared",

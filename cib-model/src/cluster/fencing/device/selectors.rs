@@ -1,10 +1,10 @@
 //! Tells apart the BMCs, switches and accounts that fence devices use.
 
-use cib_model::Cluster;
-use cib_model::cluster::FenceDevice;
+use crate::cluster::Cluster;
+use crate::cluster::fencing::FenceDevice;
 
 /// Parameters that select one of several machines, or sets of plugs, behind the same address.
-pub(crate) const SELECTORS: [&str; 8] = [
+pub const SELECTORS: [&str; 8] = [
     "ipport",
     "target",
     "systems_uri",
@@ -15,11 +15,13 @@ pub(crate) const SELECTORS: [&str; 8] = [
     "suborg",
 ];
 
-/// The ports that agents use by default.
-const DEFAULT_PORTS: [&str; 6] = ["22", "23", "161", "443", "623", "8006"];
+/// Returns whether agents use this port by default.
+pub(crate) fn is_default_port(port: &str) -> bool {
+    ["22", "23", "161", "443", "623", "8006"].contains(&port)
+}
 
 /// Returns the values that distinguish a device from others with the same host.
-pub(crate) fn selectors<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<&'c str> {
+pub fn selectors<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<&'c str> {
     let mut values = Vec::new();
     for name in SELECTORS {
         let Some(setting) = cluster.device_parameter(device, name) else {
@@ -29,7 +31,7 @@ pub(crate) fn selectors<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> 
         if setting.conditional || setting.is_hidden() {
             // An unknown value may differ from any other.
             values.push(device.id());
-        } else if name != "ipport" || !DEFAULT_PORTS.contains(&value) {
+        } else if name != "ipport" || !is_default_port(value) {
             values.push(value.trim_end_matches('/'));
         }
     }

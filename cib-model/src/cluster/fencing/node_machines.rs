@@ -1,0 +1,153 @@
+//! Identifies the machine that fencing switches for each node, whichever device or agent reaches it.
+
+use super::device::machines::switched_machines;
+use super::device::selectors::{SELECTORS, is_default_port, selectors};
+use crate::cluster::Cluster;
+use crate::cluster::fencing::FenceDevice;
+use crate::facts::Through;
+use crate::libvirt::uri::parse_hypervisor_uri;
+
+/// A domain on a hypervisor, the computer of a BMC, or an outlet of a switch.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Machine<'c> {
+    /// The kind of the machine.
+    pub kind: MachineKind,
+    /// The domain, the outlet, or the address of the BMC.
+    pub name: String,
+    /// The hypervisor or switch. `None` for a BMC, and if the device does not name it, as with multicast.
+    pub host: Option<String>,
+    /// The values that select one of several hypervisors, switches or BMCs at the same address, such as `ipport`.
+    pub selectors: Vec<&'c str>,
+}
+
+/// The kind of a [`Machine`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum MachineKind {
+    /// A virtual machine or container.
+    Domain,
+    /// A computer with its own BMC.
+    Board,
+    /// An outlet of a power switch, or a slot of a chassis.
+    Outlet,
+}
+
+impl Machine<'_> {
+    /// Returns whether both can be the same machine. A host that is not named can be any.
+    pub fn may_be(&self, other: &Machine<'_>) -> bool {
+        let has_same_host = self.host == other.host && self.selectors == other.selectors;
+        self.kind == other.kind
+            && self.name == other.name
+            && (has_same_host || !self.is_certain() || !other.is_certain())
+    }
+
+    /// Returns whether the values identify one machine.
+    pub fn is_certain(&self) -> bool {
+        self.kind == MachineKind::Board || self.host.is_some()
+    }
+}
+
+/// A machine that a device switches to fence a node.
+#[derive(Debug, Clone)]
+pub struct NodeMachine<'c> {
+    /// The node name as written.
+    pub node: &'c str,
+    /// The device.
+    pub device: &'c FenceDevice<'c>,
+    /// The machine.
+    pub machine: Machine<'c>,
+}
+
+/// Returns the machines of all targets, as far as the configuration shows them. The BMC or outlet of a hypervisor, as a
+/// later level of its guests, is not the machine of any of them.
+pub fn node_machines<'c>(cluster: &'c Cluster<'c>) -> Vec<NodeMachine<'c>> {
+    let mut all = Vec::new();
+    for device in cluster.fence_devices() {
+        let Some(kind) = machine_kind(device) else {
+            continue;
+        };
+        for target in switched_machines(cluster, device) {
+            if kind != MachineKind::Domain && switches_hypervisor(cluster, device, target.node) {
+                continue;
+            }
+            let plug = target.plug().map(|plug| plug.name);
+            for machine in machines(cluster, device, kind, plug) {
+                all.push(NodeMachine {
+                    node: target.node,
+                    device,
+                    machine,
+                });
+            }
+        }
+    }
+    all
+}
+
+fn machine_kind(device: &FenceDevice<'_>) -> Option<MachineKind> {
+    let agent = device.known.filter(|agent| !agent.heuristic)?;
+    match agent.through {
+        Some(Through::Board) => Some(MachineKind::Board),
+        Some(Through::Switch) => Some(MachineKind::Outlet),
+        Some(Through::Disk) => None,
+        Some(Through::Hypervisor | Through::Multicast | Through::Manager | Through::Cloud) => {
+            Some(MachineKind::Domain)
+        }
+        None => agent.libvirt.then_some(MachineKind::Domain),
+    }
+}
+
+/// Returns whether a BMC or switch comes after the first fencing level of a guest. At that level, a BMC is a virtual one.
+fn switches_hypervisor<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, node: &str) -> bool {
+    if !cluster.are_guests_of_one_host(&[node]) {
+        return false;
+    }
+    let steps = cluster.node(node).and_then(|it| cluster.fencing_steps(it));
+    let first = steps.iter().flatten().take(1);
+    !first
+        .flat_map(|step| &step.devices)
+        .any(|entry| entry.name == device.id())
+}
+
+/// Returns the machines that a device switches if its agent receives this plug.
+fn machines<'c>(
+    cluster: &'c Cluster<'c>,
+    device: &'c FenceDevice<'c>,
+    kind: MachineKind,
+    plug: Option<&'c str>,
+) -> Vec<Machine<'c>> {
+    // Any hypervisor can answer a multicast address.
+    let endpoint = cluster.endpoint(device);
+    let host = endpoint.filter(|it| it.through != Through::Multicast);
+    let host = host.map(|endpoint| endpoint.host);
+    let mut selectors = selectors(cluster, device);
+    let machine = |name: &str, host: &Option<String>, selectors: &[&'c str]| Machine {
+        kind,
+        name: name.to_owned(),
+        host: host.clone(),
+        selectors: selectors.to_vec(),
+    };
+
+    if kind != MachineKind::Board {
+        selectors.extend(port_in_uri(cluster, device));
+        // A node with two power supplies has two outlets: `pcmk_host_map=node1:3,4`.
+        let names = plug.into_iter().flat_map(|plug| plug.split(','));
+        return names.map(|name| machine(name, &host, &selectors)).collect();
+    }
+
+    // `pcmk_host_argument=ipport pcmk_host_map=node1:6231` selects one of several virtual BMCs.
+    let argument = cluster.device_parameter(device, "pcmk_host_argument");
+    if argument.is_some_and(|argument| SELECTORS.contains(&argument.value.as_str())) {
+        selectors.extend(plug.filter(|plug| !is_default_port(plug)));
+    }
+    let address = match cluster.port_as_ip(device) {
+        Some(_) => plug.map(str::to_ascii_lowercase),
+        None => host,
+    };
+    Vec::from_iter(address.map(|address| machine(&address, &None, &selectors)))
+}
+
+fn port_in_uri<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<&'c str> {
+    let setting = cluster.device_parameter(device, "hypervisor_uri")?;
+    let text = setting.value.as_str();
+    let port = &text[parse_hypervisor_uri(text).ok()?.port?.range];
+    (!is_default_port(port)).then_some(port)
+}
