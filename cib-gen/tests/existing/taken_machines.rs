@@ -18,11 +18,11 @@ const AGENTS: [&str; 3] = ["external/libvirt", "fence_virsh", "fence_xvm"];
 fn hosts(agent: &str, guests: &[(&str, &str)]) -> Spec {
     let mut text = format!("agent = '{agent}'\n");
     for (number, (host, list)) in guests.iter().enumerate() {
-        let mut rest = format!("guests = [{list}]\n");
-        if agent == "fence_xvm" {
-            rest += &format!("parameters = {{ multicast_address = '225.0.1.{number}' }}\n");
-        }
-        text += &host_table(host, &rest);
+        let daemon = match agent {
+            "fence_xvm" => format!("parameters = {{ multicast_address = '225.0.1.{number}' }}"),
+            _ => String::new(),
+        };
+        text += &host_table(host, &format!("guests = [{list}]\n{daemon}"));
     }
     parsed_spec(&text).pruning()
 }

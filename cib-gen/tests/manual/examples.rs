@@ -176,4 +176,27 @@ fn ansible_example_applies_only_changes_without_new_warnings() {
             "{output}"
         );
     }
+
+    // Only the first node is online.
+    let states = [(1, "true", "online", "member"), (2, "false", "offline", "down"), (3, "false", "offline", "down")].map(|(id, is_member, controller, state)| {
+        format!(r#"<node_state id="{id}" uname="n{id}" in_ccm="{is_member}" crmd="{controller}" join="{state}" expected="{state}"/>"#)
+    });
+    let isolated = base("stop")
+        .replace("<cib ", r#"<cib have-quorum="0" "#)
+        .replace(
+            "<status/>",
+            &format!("<status>{}</status>", states.concat()),
+        );
+    shell.write("cib.xml", &isolated);
+    for (ids, is_applied) in [
+        ("gen/fence-race", false),
+        ("gen/fence-race, gen/no-quorum", true),
+    ] {
+        let output = play(
+            &mut shell,
+            &format!("--extra-vars '{{fencing_forced: [{ids}]}}'"),
+        );
+        let cib = shell.run("cat cib.xml");
+        assert_eq!(cib.contains("fence-n1"), is_applied, "{output}");
+    }
 }

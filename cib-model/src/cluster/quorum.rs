@@ -303,10 +303,24 @@ pub fn missing_members<'v>(cluster: &'v Cluster<'_>) -> Vec<&'v str> {
 /// partition, which runs the services.
 pub fn missing_without_quorum<'v>(cluster: &'v Cluster<'_>) -> Vec<&'v str> {
     if shows_no_quorum(cluster) {
-        missing_members(cluster)
-    } else {
-        Vec::new()
+        return missing_members(cluster);
     }
+
+    // Until a node that starts alone has elected itself, after `dc-deadtime`, its CIB has no node states and the
+    // `have-quorum` from before. (Seen for 20 seconds with Pacemaker 2.1.5.)
+    let running = cluster.node_files.running_votes.as_ref();
+    let Some(running) = running.filter(|running| !running.is_quorate()) else {
+        return Vec::new();
+    };
+    let is_online = |name: &str| {
+        let mut elements = cluster.cib.nodes();
+        let element =
+            elements.find(|node| node.uname.as_ref().is_some_and(|it| it.as_str() == name));
+        running.has_member(name, element.map_or("", |node| node.id()))
+    };
+    let members = voting_members(cluster).unwrap_or_default();
+    let names = members.into_iter().map(|node| &*node.name);
+    names.filter(|name| !is_online(name)).collect()
 }
 
 fn shows_no_quorum(cluster: &Cluster<'_>) -> bool {

@@ -101,7 +101,17 @@ impl RunningVotes {
             .map(|member| member.votes)
             .fold(device, u64::saturating_add);
         let has_enough = self.has(Flag::TwoNode) || votes > self.expected_votes / 2;
-        has_enough && self.has(Flag::WaitForAll) && !self.flags.iter().any(|flag| flag == "Quorate")
+        has_enough && self.has(Flag::WaitForAll) && !self.is_quorate()
+    }
+
+    pub(crate) fn is_quorate(&self) -> bool {
+        self.flags.iter().any(|flag| flag == "Quorate")
+    }
+
+    /// Returns whether a node is online, by its name or by its id in the CIB.
+    pub(crate) fn has_member(&self, name: &str, id: &str) -> bool {
+        let mut members = self.members.iter();
+        members.any(|member| member.name.eq_ignore_ascii_case(name) || id.parse() == Ok(member.id))
     }
 
     /// Returns the online nodes that have no vote from a quorum device.

@@ -186,3 +186,29 @@ fn patch_notes_an_outdated_file() {
             .contains("exported")
     );
 }
+
+/// The CIB of a node that has just started has no node states, and its old `have-quorum`.
+#[test]
+fn running_votes_show_missing_quorum_before_the_status() {
+    let (configuration, _) = OLD.split_once("<status>").unwrap();
+    let old = format!("{configuration}<status/></cib>");
+    let new = edited(&old, &[RESTART]);
+    for (flag, code) in [("", 1), ("Quorate", 0)] {
+        let votes = format!(
+            "Quorum information\nExpected votes: 2\nHighest expected: 2\nFlags: 2Node {flag} WaitForAll\n\n\
+             Membership information\nNodeid Votes Name\n1 1 192.0.2.1 (local)\n"
+        );
+        let sandbox = Sandbox::new(&[
+            ("old/cib.xml", old.as_bytes()),
+            ("old/corosync-quorumtool.txt", votes.as_bytes()),
+            ("new.xml", new.as_bytes()),
+        ]);
+        let ran = sandbox.run(&["diff", "--format=patch", "old", "new.xml"]);
+        assert_eq!(ran.code, code, "{ran:?}");
+        assert_eq!(
+            ran.stderr.contains(", and `elm` is missing"),
+            code == 1,
+            "{ran:?}"
+        );
+    }
+}
