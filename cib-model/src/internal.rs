@@ -35,7 +35,7 @@ pub use crate::cluster::fencing::expired_bans::{
 pub use crate::cluster::fencing::is_connection_parameter;
 pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node, fencing_nodes};
 pub use crate::cluster::fencing::node_machines::{
-    Machine, MachineKind, NodeMachine, node_machines,
+    Machine, MachineKind, NodeMachine, is_same_host, node_machines,
 };
 pub use crate::cluster::fencing::race::{FenceRace, RaceTarget, lacks_priorities};
 pub use crate::cluster::fencing::steps::left_out_of_levels;

@@ -200,6 +200,17 @@ impl GenerateArguments {
         self.output.check(sources, self.cluster.base.as_ref())
     }
 
+    /// Fails for `--force ID`, where the id counts as a specification or a guest.
+    pub(super) fn check_force(&self) -> Result<(), Failure> {
+        let mut words = self.source.words.iter().filter_map(|word| word.to_str());
+        if self.reach.forces_all() && words.any(|word| word.parse::<ForcedIds>().is_ok()) {
+            return Err(Failure::Usage(
+                "the ids of `--force` need an equals sign: write `--force=ID`",
+            ));
+        }
+        Ok(())
+    }
+
     /// Returns whether `--output` is the file of the base.
     pub(super) fn edits_base(&self) -> bool {
         match &self.cluster.base {

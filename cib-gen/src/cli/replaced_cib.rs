@@ -1,7 +1,7 @@
 //! Protects the CIB that the output is likely to replace: that of the `cibadmin` in the pipe, or else this machine's.
 
 use cib_lint::system::cibadmin::{self, LiveError};
-use cib_lint::system::pipe_reader;
+use cib_lint::system::pipe_reader::Cibadmin;
 use cib_model::{Cluster, SourceFile, parse};
 
 use super::message::Failure;
@@ -29,11 +29,12 @@ pub(super) fn check_new_configuration(
         Failure::refusal(DELETES_CONFIGURATION, message, help.to_owned())
     };
 
-    if is_printed && let Some(answer) = pipe_reader::query_cibadmin() {
-        let reason = match answer.ok().and_then(has_resources) {
+    let reader = is_printed.then(Cibadmin::find).flatten();
+    if let Some(reader) = reader.as_ref().filter(|reader| reader.replaces()) {
+        let reason = match reader.query().and_then(has_resources) {
             Some(false) => return Ok(None),
-            Some(true) => "`cibadmin` would change a cluster with resources",
-            None => "`cibadmin` would change a CIB that cib-gen cannot read",
+            Some(true) => "`cibadmin` would replace a cluster with resources",
+            None => "`cibadmin` would replace a CIB that cib-gen cannot read",
         };
         let help = "add `--live` for the running cluster, or `--base FILE` for a `CIB_file`; \
             to replace everything with a configuration that has only the fencing, add `--new`";
@@ -45,7 +46,7 @@ pub(super) fn check_new_configuration(
         Ok(Some(false)) | Err(_) => return Ok(None),
         Ok(_) => "`cibadmin --query` shows a cluster with resources".to_owned(),
     };
-    if format == Format::Configuration {
+    if format == Format::Configuration || reader.is_some() {
         return Err(refusal(reason, ADD_BASE));
     }
     let text = format!("{reason}, and this output ignores it: {ADD_BASE}");
@@ -55,10 +56,10 @@ pub(super) fn check_new_configuration(
 
 /// Checks a whole CIB that was made from a base without a status. Fails if a pipe would erase the state of a cluster.
 pub(super) fn check_missing_status(base: &SourceFile) -> Result<(), Failure> {
-    let Some(answer) = pipe_reader::query_cibadmin() else {
+    let Some(reader) = Cibadmin::find().filter(Cibadmin::replaces_status) else {
         return Ok(());
     };
-    let erased = answer.ok().and_then(|bytes| {
+    let erased = reader.query().and_then(|bytes| {
         let base = parse(base).ok()?;
         with_cluster(bytes, |target| erased_state(target, &base.cib))
     });

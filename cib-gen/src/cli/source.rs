@@ -16,7 +16,7 @@ pub(super) struct SourceArguments {
     /// The specification, a TOML file; - is stdin. With --uri, the guests instead; by default, the cluster nodes. With --domains or --discover, only the nodes
     /// whose domain name differs, as NODE:DOMAIN. In a cluster of two nodes, the first guest survives a split, unless delays already decide that
     #[arg(value_name = "SPEC", required_unless_present_any = ["uri", "discover"])]
-    words: Vec<OsString>,
+    pub(super) words: Vec<OsString>,
     #[command(flatten)]
     guests: GuestArguments,
 }

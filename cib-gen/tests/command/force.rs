@@ -70,6 +70,11 @@ fn unknown_or_missing_id_is_a_usage_error() {
 }
 
 #[test]
+fn id_after_a_space_is_a_usage_error() {
+    refused(&run(&["--force", "gen/no-quorum"]), &["write `--force=ID`"]);
+}
+
+#[test]
 fn every_documented_id_can_be_forced() {
     let manual = include_str!("../../../docs/reference/cib-gen.md");
     let (_, table) = manual.split_once("| id | the change would |").unwrap();

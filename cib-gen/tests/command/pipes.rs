@@ -7,8 +7,8 @@
 
 use std::fs;
 
-use cib_tests::run::{Invocation, RunOutput};
-use cib_tests::skip::require;
+use cib_tests::run::{Invocation, RunOutput, as_root};
+use cib_tests::skip::{require, skip_unless_required};
 use cib_tests::tools::Tool;
 
 use crate::bases::{ON, WEB, cib, nodes, online, with_status};
@@ -151,4 +151,41 @@ fn base_without_status_goes_to_its_copy_and_elsewhere() {
         );
         assert_applied(&script, &with_ticket(), &granted);
     }
+}
+
+#[test]
+#[ignore = "offline: needs cibadmin"]
+fn cibadmin_that_keeps_the_rest_is_not_refused() {
+    if !has_cibadmin() {
+        return;
+    }
+    let scoped = format!("gen --base base.xml | {REPLACE} --scope configuration");
+    let granted = with_status(&with_ticket(), GRANTED);
+    assert!(assert_applied(&scoped, &with_ticket(), &granted).contains("granted"));
+
+    let merging = "gen --format configuration | CIB_file=target.xml cibadmin --modify --allow-create -o configuration -p";
+    assert!(assert_applied(merging, "", &young(WEB)).contains("Dummy"));
+    let short = "gen | CIB_file=target.xml cibadmin -Rp";
+    assert_refused(short, "", &young(WEB), "(gen/deletes-configuration)");
+}
+
+/// This is `cib-gen | sudo cibadmin`.
+#[test]
+#[ignore = "offline: needs cibadmin and root"]
+fn cibadmin_of_another_user_cannot_be_read() {
+    if !as_root().is_empty() {
+        return skip_unless_required("pipes into the cibadmin of another user", "root");
+    }
+    if !has_cibadmin() {
+        return;
+    }
+    // Another user may not be allowed into the folder of the build.
+    let script = |flags: &str, reader: &str| {
+        format!(
+            "chmod 755 .; cp {CIB_GEN} .; setpriv --reuid 65534 ./cib-gen --uri {URI} a b {flags} | {reader}"
+        )
+    };
+    assert_refused(&script("", REPLACE), "", &young(WEB), "cannot read");
+    assert_applied(&script("--new", REPLACE), "", &young(WEB));
+    assert_applied(&script("", "cat >target.xml"), "", "");
 }

@@ -82,6 +82,17 @@ fn refuses_swapped_hypervisors_of_equal_domains() {
 }
 
 #[test]
+fn hypervisor_is_the_same_without_its_dns_domain() {
+    let base = fenced(&hosts(
+        AGENTS[0],
+        &[("h1.east.test", "'a:red', 'b:blue', 'c'")],
+    ));
+    let swapped = |host| hosts(AGENTS[0], &[(host, "'a:blue', 'b:red', 'c'")]);
+    assert_eq!(refusal_ids(&swapped("h1"), &base), [ID]);
+    assert!(refusal_ids(&swapped("h1.west.test"), &base).is_empty());
+}
+
+#[test]
 fn accepts_renamed_moved_and_added_guests() {
     for agent in AGENTS {
         let base = fenced(&hosts(agent, &[("h1", "'a:red', 'b:blue'")]));

@@ -4,8 +4,8 @@ use std::cell::LazyCell;
 use std::fmt;
 
 use cib_model::Cluster;
-use cib_model::cluster::{FenceDevice, host_name};
-use cib_model::internal::{Machine, MachineKind, NodeMachine, node_machines};
+use cib_model::cluster::FenceDevice;
+use cib_model::internal::{Machine, MachineKind, NodeMachine, is_same_host, node_machines};
 use cib_model::text::quote_value;
 use cib_rules::internal::{DoubtKind, IntendedList, TargetEvidence};
 use foldhash::{HashMap, HashSet};
@@ -26,7 +26,7 @@ pub(crate) fn find<'c>(old: &'c Cluster<'c>, new: &'c Cluster<'c>) -> Vec<TakenM
     let [old_index, new_index] = [&before, &after].map(|machines| MachineIndex::new(machines));
     let is_in_new_cluster = |node: &str| match new.nodes() {
         Some(_) => new.node(node).is_some(),
-        None => after.iter().any(|it| is_same_node(it.node, node)),
+        None => after.iter().any(|it| is_same_host(it.node, node)),
     };
 
     let doubtful = LazyCell::new(|| doubtful_targets(old, &before));
@@ -35,7 +35,7 @@ pub(crate) fn find<'c>(old: &'c Cluster<'c>, new: &'c Cluster<'c>) -> Vec<TakenM
     let mut taken: Vec<TakenMachine<'_>> = Vec::new();
     for NodeMachine { node, machine, .. } in &after {
         let mut owners: Vec<_> = old_index.users_of(machine).collect();
-        if owners.iter().any(|owner| is_same_node(owner.node, node)) {
+        if owners.iter().any(|owner| is_same_host(owner.node, node)) {
             continue;
         }
         owners.retain(|owner| old.nodes().is_none() || old.node(owner.node).is_some());
@@ -46,10 +46,10 @@ pub(crate) fn find<'c>(old: &'c Cluster<'c>, new: &'c Cluster<'c>) -> Vec<TakenM
         // Without the name of the hypervisor, two guests can have equal domain names on different ones.
         let mut users = new_index.users_of(machine);
         let may_be_namesake = !(machine.is_certain() && owner.machine.is_certain())
-            && users.any(|user| is_same_node(user.node, owner.node));
+            && users.any(|user| is_same_host(user.node, owner.node));
         if is_in_new_cluster(owner.node)
             && !may_be_namesake
-            && !taken.iter().any(|known| is_same_node(known.node, node))
+            && !taken.iter().any(|known| is_same_host(known.node, node))
         {
             taken.push(TakenMachine {
                 node,
@@ -67,7 +67,7 @@ fn sole_owner<'m, 'c>(
     is_doubtful: impl Fn(&NodeMachine<'_>) -> bool,
 ) -> Option<&'m NodeMachine<'c>> {
     let first = *owners.first()?;
-    if owners.iter().any(|it| !is_same_node(it.node, first.node)) {
+    if owners.iter().any(|it| !is_same_host(it.node, first.node)) {
         return None;
     }
     owners.iter().copied().find(|owner| !is_doubtful(owner))
@@ -106,13 +106,6 @@ fn doubtful_targets<'c>(
         }
     }
     doubtful
-}
-
-fn is_same_node(one: &str, other: &str) -> bool {
-    // A host map can list a node both with and without its DNS domain.
-    let is_short = |name: &str| !name.contains('.');
-    one.eq_ignore_ascii_case(other)
-        || ((is_short(one) || is_short(other)) && host_name(one) == host_name(other))
 }
 
 /// The machines of a cluster, by their names.

@@ -35,7 +35,7 @@ impl fmt::Display for Narrowed {
         write!(
             f,
             "only its owner can read {name} now, because an input is private; \
-             to publish the output, run `chmod a+r {word}`, and write it with `>{word}` instead of `-o`"
+             if everyone may read the output, publish it with `chmod a+r {word}`, and with `>{word}` instead of `-o`"
         )
     }
 }

@@ -7,7 +7,7 @@ use crate::system::process;
 use crate::text::sanitize::plain;
 
 /// Timeout for the cluster, which normally answers within a second.
-const TIMEOUT: Duration = Duration::from_secs(20);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The reason why the configuration of the running cluster could not be read.
 #[derive(Debug, thiserror::Error)]
@@ -33,14 +33,7 @@ pub enum LiveError {
 ///
 /// [`LiveError`] if no cluster answers on this machine.
 pub fn query() -> Result<Vec<u8>, LiveError> {
-    query_with(|arguments, timeout| process::run("cibadmin", arguments, timeout))
-}
-
-/// Like [`query`], where `run` starts `cibadmin` with the arguments and the timeout.
-pub(super) fn query_with(
-    run: impl FnOnce(&[&str], Duration) -> io::Result<Option<process::Answer>>,
-) -> Result<Vec<u8>, LiveError> {
-    let answer = run(&["--query"], TIMEOUT).map_err(LiveError::NotRun)?;
+    let answer = process::run("cibadmin", ["--query"], TIMEOUT).map_err(LiveError::NotRun)?;
     let answer = answer.ok_or(LiveError::TimedOut)?;
     if answer.status.success() {
         Ok(answer.stdout)

@@ -22,6 +22,7 @@ pub(in crate::cli) fn run(
     color: ColorChoice,
     messages: &mut Messages,
 ) -> Result<CommandOutput, Failure> {
+    arguments.check_force()?;
     arguments.check_output()?;
     let files = arguments.cluster.read(arguments.source.files())?;
     let context = files.context(arguments.pacemaker);

@@ -2,8 +2,8 @@
 
 use super::device::machines::switched_machines;
 use super::device::selectors::{SELECTORS, is_default_port, selectors};
-use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
+use crate::cluster::{Cluster, host_name};
 use crate::facts::Through;
 use crate::libvirt::uri::parse_hypervisor_uri;
 
@@ -34,16 +34,28 @@ pub enum MachineKind {
 impl Machine<'_> {
     /// Returns whether both can be the same machine. A host that is not named can be any.
     pub fn may_be(&self, other: &Machine<'_>) -> bool {
-        let has_same_host = self.host == other.host && self.selectors == other.selectors;
-        self.kind == other.kind
-            && self.name == other.name
-            && (has_same_host || !self.is_certain() || !other.is_certain())
+        if self.kind != other.kind || self.name != other.name {
+            return false;
+        }
+        match (&self.host, &other.host) {
+            (Some(host), Some(other_host)) => {
+                is_same_host(host, other_host) && self.selectors == other.selectors
+            }
+            _ => self.kind != MachineKind::Board || self.selectors == other.selectors,
+        }
     }
 
     /// Returns whether the values identify one machine.
     pub fn is_certain(&self) -> bool {
         self.kind == MachineKind::Board || self.host.is_some()
     }
+}
+
+/// Returns whether two names are equal, or one is the other without its DNS domain.
+pub fn is_same_host(one: &str, other: &str) -> bool {
+    let is_short = |name: &str| !name.contains('.');
+    one.eq_ignore_ascii_case(other)
+        || ((is_short(one) || is_short(other)) && host_name(one) == host_name(other))
 }
 
 /// A machine that a device switches to fence a node.

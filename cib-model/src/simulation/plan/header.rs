@@ -63,12 +63,13 @@ impl Parts {
         let undo = match self.format {
             PlanFormat::Patch => "write a plan with before.xml as the new configuration".to_owned(),
             format => format!(
-                "run `cib-lint diff --live --prune --format {} before.xml >undo.sh`, then `sh undo.sh`",
+                "run `cib-lint diff --live --prune --format {} -o undo.sh before.xml`, then `sh undo.sh`",
                 format.name()
             ),
         };
         [
-            "To go back: first save the CIB with `cibadmin -Q >before.xml`;".to_owned(),
+            "To go back: first save the CIB with `(umask 077; cibadmin -Q >before.xml)`;"
+                .to_owned(),
             format!("  later, {undo}."),
         ]
     }
