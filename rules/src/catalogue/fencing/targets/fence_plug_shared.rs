@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         let switches = |agent: &FenceAgent| {
             (!agent.is_onboard() || has_addresses) && !agent.storage && !agent.heuristic
         };
-        if !device.known.is_none_or(switches) {
+        if !device.known.is_none_or(switches) || cluster.is_stopped(&device.resource).is_some() {
             continue;
         }
 
@@ -131,11 +131,9 @@ fn check(cx: &mut Context<'_>) {
 fn check_keys(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut owners: HashMap<_, Plug<'_>> = HashMap::new();
-    for device in cluster
-        .fence_devices()
-        .iter()
-        .filter(|device| uses_reservations(device))
-    {
+    for device in cluster.fence_devices().iter().filter(|device| {
+        uses_reservations(device) && cluster.is_stopped(&device.resource).is_none()
+    }) {
         let mut disks: Vec<_> = disks_of(cluster, device)
             .iter()
             .map(|disk| disk.path)
@@ -256,7 +254,15 @@ fn virt_daemon<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Ve
     // The defaults are from `fence_xvm -h` and `fence_virt -h`. For `fence_virt`, a value also selects the kind of channel.
     const KEY: (&str, &str) = ("key_file", "/etc/cluster/fence_xvm.key");
     const PORT: (&str, &str) = ("ipport", "1229");
+    let value = |name, default| match cluster.device_parameter(device, name) {
+        Some(setting) if setting.conditional || setting.is_hidden() => None,
+        Some(setting) => Some(setting.value.as_str()),
+        None => Some(default),
+    };
     let settings: &[_] = match device.agent() {
+        "fence_xvm" if value("ip_family", "auto")?.eq_ignore_ascii_case("ipv6") => {
+            &[KEY, PORT, ("multicast_address", "ff05::3:1")]
+        }
         "fence_xvm" => &[KEY, PORT, ("multicast_address", "225.0.0.12")],
         "fence_virt" => &[
             KEY,
@@ -271,11 +277,7 @@ fn virt_daemon<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Ve
 
     let mut values = vec![device.agent()];
     for &(name, default) in settings {
-        values.push(match cluster.device_parameter(device, name) {
-            Some(setting) if setting.conditional || setting.is_hidden() => return None,
-            Some(setting) => setting.value.as_str(),
-            None => default,
-        });
+        values.push(value(name, default)?);
     }
     Some(values)
 }
