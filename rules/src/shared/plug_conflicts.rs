@@ -10,10 +10,12 @@ use cib_model::internal::{
 
 use crate::prelude::*;
 
-/// Returns the finding for a device whose plugs conflict now, or will in the `upgraded` cluster.
+/// Returns the finding for a device whose plugs conflict now, or will in the `upgraded` cluster. `only_target` is the one
+/// node for which the fencer uses a device without a host list.
 pub(crate) fn conflict_finding<'c>(
     cx: &Context<'c>,
     device: &FenceDevice<'c>,
+    only_target: Option<&'c str>,
     upgraded: Option<&Cluster<'c>>,
 ) -> Option<Finding> {
     let cluster = cx.cluster;
@@ -22,10 +24,11 @@ pub(crate) fn conflict_finding<'c>(
         return None;
     }
 
-    let current = first_conflict(cluster, device);
+    let current = first_conflict(cluster, device, only_target);
     if current.is_none_or(|conflict| conflict.only_in == Some(PREFERS_PLUG_SINCE))
         && let Some(upgraded) = upgraded
-        && let Some(conflict) = first_conflict(upgraded, upgraded.fence_device(device.id())?)
+        && let Some(conflict) =
+            first_conflict(upgraded, upgraded.fence_device(device.id())?, only_target)
     {
         let when = format!(" after the upgrade to Pacemaker {}", upgraded.version);
         return Some(finding(cluster, device, &conflict, &when).not_core());
@@ -55,7 +58,15 @@ pub(crate) fn address_help<'c>(
     ))
 }
 
-fn first_conflict<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<PlugConflict<'c>> {
+fn first_conflict<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    only_target: Option<&str>,
+) -> Option<PlugConflict<'c>> {
+    if let Some(node) = only_target {
+        return plug_conflict(cluster, device, node);
+    }
+
     let machines = switched_machines(cluster, device);
     let mut nodes: Vec<_> = machines.iter().map(|machine| machine.node).collect();
     if nodes.is_empty() {

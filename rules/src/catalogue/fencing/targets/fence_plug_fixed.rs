@@ -67,11 +67,40 @@ fn check(cx: &mut Context<'_>) {
         .map(|upgrade| Cluster::new(cx.cluster.parsed(), Some(upgrade.target)));
 
     for device in cx.cluster.fence_devices() {
-        cx.report_if(
-            wrong_machine_finding(cx, device)
-                .or_else(|| conflict_finding(cx, device, upgraded.as_ref())),
-        );
+        cx.report_if(wrong_machine_finding(cx, device).or_else(|| {
+            conflict_finding(
+                cx,
+                device,
+                only_target(cx.cluster, device),
+                upgraded.as_ref(),
+            )
+        }));
     }
+}
+
+/// Returns the node that the plug of a device without a host list names, if the fencer uses the device for no other.
+fn only_target<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<&'c str> {
+    let plug = configured_plug(cluster, device).filter(|plug| cluster.node(plug).is_some())?;
+    let is_only = has_no_target(cluster, device)
+        && (fences_only_peer(cluster, device, plug)
+            || lists_other_node(cluster, device, plug) == Some(false));
+    is_only.then_some(plug)
+}
+
+/// Returns the plug that a device sets, even if the fencer overrides it with the target.
+fn configured_plug<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<&'c str> {
+    let overridden = || {
+        cluster
+            .first_parameter(device, plug_names(device.agent()))
+            .filter(|plug| !plug.conditional)
+    };
+    Some(
+        cluster
+            .fixed_plug(device)
+            .or_else(overridden)?
+            .value
+            .as_str(),
+    )
 }
 
 /// Returns the finding for a fixed plug that does not belong to each target.
@@ -246,10 +275,8 @@ fn lists_other_node<'c>(
     let own_zones = zones(cluster, device)?;
     let mut located = BTreeSet::from([plug]);
     for other in cluster.fence_devices() {
-        let machine = match cluster.fixed_plug(other) {
-            Some(fixed) => Some(fixed.value.as_str()),
-            None => other.only_target().map(|target| target.name),
-        };
+        let machine =
+            configured_plug(cluster, other).or(other.only_target().map(|target| target.name));
         if other.agent() == device.agent()
             && let Some(machine) = machine.filter(|machine| *machine != plug)
             && let Some(other_zones) = zones(cluster, other)
