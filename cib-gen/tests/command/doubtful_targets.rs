@@ -251,3 +251,47 @@ fn ban_from_a_witness_casts_no_doubt() {
     let base = cib([ON, &nodes(&["web1", "web2", "vote"]), &devices, &bans]);
     assert!(draft(&base).stdout.contains("\"web1:vm1\""));
 }
+
+#[test]
+fn shared_ban_from_a_third_node_is_kept() {
+    let devices =
+        libvirt("st1", "web1:vm1") + &libvirt("st2", "web2:vm2") + &libvirt("st3", "web3:vm3");
+    let bans = ban("st1", "web3", "-INFINITY") + &ban("st2", "web3", "-INFINITY");
+    let base = cib([ON, &nodes(&["web1", "web2", "web3"]), &devices, &bans]);
+    let merged = adopt(&base, &draft(&base).stdout);
+    for (id, node) in [
+        ("st1", "web1"),
+        ("st1", "web3"),
+        ("st2", "web2"),
+        ("st2", "web3"),
+    ] {
+        assert!(
+            merged
+                .stdout
+                .contains(&format!(r#"rsc="{id}" node="{node}""#)),
+            "{merged:?}"
+        );
+    }
+}
+
+#[test]
+fn name_of_a_domain_refuses_only_beside_another_ban() {
+    let merge = |banned| {
+        let base = base([
+            ["st-web1", "web1", "web1"],
+            ["st-web2", "web2:web1-clone", banned],
+        ]);
+        adopt(&base, &spec(["web1", "web2:web1-clone"]))
+    };
+    let merged = merge("");
+    assert!(
+        merged.code == 0 && merged.stderr.contains("(fence-domain-of-another-node)"),
+        "{merged:?}"
+    );
+    assert!(
+        merged.stdout.contains(r#"rsc="st-web2" node="web2""#),
+        "{merged:?}"
+    );
+
+    refused(&merge("web1"), &["(gen/doubtful-target)"]);
+}

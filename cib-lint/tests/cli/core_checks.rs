@@ -1,6 +1,7 @@
 //! Every report ends with the four core checks, and `--strict` fails if one was not decided.
 
 mod affected_nodes;
+mod deliberate_bans;
 mod expired_bans;
 mod lines;
 mod running_votes;

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
+use cib_model::internal::other_banned_node;
 use cib_rules::internal::{Doubt, DoubtKind, TargetEvidence, node_of_copy};
 
 use super::targets::{libvirt_devices, targets_of};
@@ -73,9 +74,16 @@ pub(crate) fn doubtful_targets<'c>(cluster: &'c Cluster<'c>) -> Vec<DoubtfulTarg
     all
 }
 
-/// Fails if the merge would ban a device from a doubtful target that it keeps. With that ban, the device looks right.
+/// Fails if the merge would ban a device from a doubtful target that it keeps, and so erase evidence against that target.
 pub(crate) fn check_new_bans(planned: &[Device], cluster: &Cluster<'_>) -> Result<(), Error> {
     for doubtful in doubtful_targets(cluster) {
+        // The lint reports the name of a domain with any ban.
+        let has_other_ban =
+            || other_banned_node(cluster, doubtful.device, &doubtful.target.node).is_some();
+        if doubtful.doubt.kind == DoubtKind::Domain && !has_other_ban() {
+            continue;
+        }
+
         let id = doubtful.device.id();
         let Some(device) = planned.iter().find(|own| own.exists && own.id == id) else {
             continue;
