@@ -12,7 +12,7 @@ use cib_model::text::quote_value;
 use super::check::{Check, HostCheck};
 use super::claims::Claims;
 use super::configured::{usable_device, watchdog};
-use super::levels::{self, Attempt, Finding, Level};
+use super::levels::{self, Attempt, Finding, Level, OwnNode};
 use super::machine::Machine;
 use super::obstacle::{Obstacle, ObstacleKind};
 use super::report::{ProbeReport, ProbedNode};
@@ -102,8 +102,7 @@ impl<'v, 'c> Probe<'v, 'c> {
         for mut step in self.cluster.fencing_steps(node).unwrap_or_default() {
             // The only question about this node is whether the devices name its domain.
             if is_own {
-                step.devices
-                    .retain(|it| self.own_uuid.is_some() && is_for_libvirt(it));
+                step.devices.retain(is_for_libvirt);
             }
             let plans: Vec<_> = step
                 .devices
@@ -179,7 +178,12 @@ impl<'v, 'c> Probe<'v, 'c> {
             let name = target.node.name.to_string();
             let is_online = self.is_online(target.node);
             let (result, devices) = if name == report.from {
-                match levels::combine_own(&levels, is_online) {
+                let node = OwnNode {
+                    is_online,
+                    knows_uuid: self.own_uuid.is_some(),
+                    has_fallback: self.has_fallback(target.node),
+                };
+                match levels::combine_own(&levels, node) {
                     Ok(combined) => combined,
                     Err(reason) => {
                         let note = "not checked whether the devices for this node name its domain";
@@ -327,6 +331,19 @@ impl<'v, 'c> Probe<'v, 'c> {
         Some(ban)
     }
 
+    /// Returns whether a node may be fenced without any device for libvirt.
+    fn has_fallback(&self, node: &ClusterNode<'c>) -> bool {
+        let may_stop = |entry: &StepDevice<'_, '_>| {
+            !is_for_libvirt(entry) && entry.is_usable() != Some(false) && !entry.stops_nothing()
+        };
+        let steps = self.cluster.fencing_steps(node).unwrap_or_default();
+        self.cluster.is_fenced_by_watchdog(node)
+            || steps.iter().any(|step| {
+                let needs_libvirt = step.level.is_some() && step.devices.iter().any(is_for_libvirt);
+                !needs_libvirt && step.devices.iter().any(may_stop)
+            })
+    }
+
     /// Returns whether the node is a member now, which proves that its machine runs.
     fn is_online(&self, node: &ClusterNode<'c>) -> Option<bool> {
         let statuses = self.cluster.node_statuses();
@@ -347,11 +364,6 @@ impl<'v, 'c> Probe<'v, 'c> {
             report
                 .notes
                 .push("fencing is disabled, so the cluster does not use these devices".to_owned());
-        }
-        if self.own_uuid.is_none() && self.checks.iter().any(Check::is_for_libvirt) {
-            report.notes.push(
-                "not checked whether the devices for this node name its domain: this node cannot read its UUID".to_owned(),
-            );
         }
     }
 

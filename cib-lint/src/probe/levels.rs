@@ -1,5 +1,6 @@
 //! Combines the answers of a node's devices as the fencer would: level by level, until one reports success.
 
+use cib_model::cluster::WATCHDOG;
 use cib_model::facts::Through;
 
 use super::check::Check;
@@ -38,6 +39,10 @@ pub(super) enum Finding {
 impl Finding {
     fn is(&self, kind: ObstacleKind) -> bool {
         matches!(self, Self::Obstacle(obstacle) if obstacle.kind == kind)
+    }
+
+    fn is_missing_domain(&self) -> bool {
+        matches!(self, Self::Obstacle(obstacle) if obstacle.is_missing_domain)
     }
 
     fn outcome(&self) -> Outcome {
@@ -86,27 +91,50 @@ pub(super) fn combine(
     (result, devices)
 }
 
+/// What is known about the node that runs the probe.
+#[derive(Clone, Copy)]
+pub(super) struct OwnNode {
+    pub(super) is_online: Option<bool>,
+    pub(super) knows_uuid: bool,
+    /// Whether it can also be fenced without libvirt.
+    pub(super) has_fallback: bool,
+}
+
 /// Returns whether the devices for this node name its domain, or else the reason why that is not known.
 ///
-/// A failed connection proves nothing here, because other nodes run these devices.
+/// A failed connection proves nothing here, because other nodes run these devices. A missing domain is missing for them too.
 pub(super) fn combine_own(
     levels: &[Level<'_>],
-    is_online: Option<bool>,
+    node: OwnNode,
 ) -> Result<(Outcome, Vec<ProbedDevice>), String> {
+    let is_missing = is_domain_missing(levels);
     let mut devices = Vec::new();
-    let mut reason = "the agent does not report the UUID of a domain".to_owned();
+    let mut is_fenced_falsely = false;
+    let mut reason = if node.knows_uuid {
+        "the agent does not report the UUID of a domain".to_owned()
+    } else {
+        "this node cannot read its UUID".to_owned()
+    };
     for level in levels {
-        for (attempt, finding) in level.attempts.iter().zip(judge(level, is_online)) {
+        for (attempt, finding) in level.attempts.iter().zip(judge(level, node.is_online)) {
             match (&finding, attempt.check) {
                 (Finding::Machine(machine), Some(check))
-                    if machine.power == Power::On && machine.known_uuid(check).is_some() =>
+                    if node.knows_uuid
+                        && machine.power == Power::On
+                        && machine.known_uuid(check).is_some() =>
                 {
                     devices.push(describe(level, attempt, &finding));
                 }
                 _ if finding.is(ObstacleKind::FalseSuccess) => {
+                    is_fenced_falsely = true;
                     devices.push(describe(level, attempt, &finding));
                 }
-                (Finding::Obstacle(obstacle), _) => reason.clone_from(&obstacle.message),
+                _ if is_missing && finding.is_missing_domain() => {
+                    devices.push(describe(level, attempt, &finding));
+                }
+                (Finding::Obstacle(obstacle), _) if node.knows_uuid => {
+                    reason.clone_from(&obstacle.message)
+                }
                 _ => {}
             }
         }
@@ -116,15 +144,33 @@ pub(super) fn combine_own(
         return Err(reason);
     }
 
-    let has_failed = devices
-        .iter()
-        .any(|device| device.result == Outcome::Failed);
-    let result = if has_failed {
+    let result = if is_fenced_falsely || (is_missing && !node.has_fallback) {
         Outcome::Failed
+    } else if is_missing {
+        // Its devices fail the probe, but only another node can probe the fallback.
+        Outcome::NotChecked
     } else {
         Outcome::Passed
     };
     Ok((result, devices))
+}
+
+/// Returns whether a hypervisor lacks the domain, and no other may run it.
+fn is_domain_missing(levels: &[Level<'_>]) -> bool {
+    let attempts = levels.iter().flat_map(|level| &level.attempts);
+    // A device that fails without being asked, such as a disabled one, uses no hypervisor.
+    let mut asked = attempts.filter(|attempt| {
+        attempt.check.is_some()
+            || (attempt.finding.is(ObstacleKind::NotChecked) && attempt.name != WATCHDOG)
+    });
+    let runs_no_domain = |attempt: &Attempt<'_>| match &attempt.finding {
+        Finding::Machine(machine) => matches!(machine.power, Power::Off | Power::Missing),
+        finding => finding.is_missing_domain() || finding.is(ObstacleKind::NotListed),
+    };
+    asked
+        .clone()
+        .any(|attempt| attempt.finding.is_missing_domain())
+        && asked.all(runs_no_domain)
 }
 
 /// Returns the findings of a level, in which "off" for a node that is online has become an obstacle.

@@ -137,7 +137,7 @@ fn explain_virsh_failure(
         && let Some(names) = list.stdout_if_successful()
     {
         let help = missing_domain(check, "", &read_names(names)).help;
-        return Obstacle::failure(
+        return Obstacle::missing_domain(
             format!(
                 "`virsh` on the hypervisor does not find the domain {} (`fence_virsh`)",
                 check.quote(&check.machine)
@@ -226,7 +226,7 @@ fn missing_domain(check: &Check, place: &str, domains: &[ListedDomain<'_>]) -> O
         help += "; also check the driver, because this hypervisor has no domains";
     }
     let domain = check.quote(&check.machine);
-    Obstacle::failure(format!("{place} has no domain {domain}"), help)
+    Obstacle::missing_domain(format!("{place} has no domain {domain}"), help)
 }
 
 /// Reads the output of `virsh dominfo`, even if it fails after the relevant fields. For a running container, libvirt can

@@ -10,6 +10,8 @@ pub struct Obstacle {
     pub message: String,
     /// The remedy, if there is one.
     pub help: Option<String>,
+    /// Whether the hypervisor has answered that it has no such domain.
+    pub(super) is_missing_domain: bool,
 }
 
 /// The consequence of an [`Obstacle`] for the fencing of a node.
@@ -32,11 +34,19 @@ impl Obstacle {
             kind,
             message: message.into(),
             help: None,
+            is_missing_domain: false,
         }
     }
 
     pub(super) fn failure(message: impl Into<String>, help: impl Into<String>) -> Self {
         Self::new(ObstacleKind::Failure, message).with_help(help)
+    }
+
+    pub(super) fn missing_domain(message: impl Into<String>, help: impl Into<String>) -> Self {
+        Self {
+            is_missing_domain: true,
+            ..Self::failure(message, help)
+        }
     }
 
     pub(super) fn false_success(message: impl Into<String>, help: impl Into<String>) -> Self {

@@ -1,9 +1,11 @@
 //! The agents for libvirt, whose monitors stay green for most failures.
 
+use std::fs;
 use std::process::Command;
 
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
+use serde_json::{Value, json};
 
 use super::node::{Node, device, levels};
 use super::{OFF, assert_failed};
@@ -185,6 +187,82 @@ fn migrating_guest_runs_on_one_of_its_hypervisors() {
     );
     assert_eq!(probe(OFF)["result"], "failed");
     assert_eq!(probe("has ip=192.0.2.2")["result"], "failed");
+}
+
+/// Probes from `node1`, which has only these devices. Returns the exit status, and the result for `node1` if there is one.
+fn probe_own_domain(devices: &str, sections: &str, virsh: &str) -> (i32, Option<Value>) {
+    let node = Node::with(&(external("f2", "node2") + devices), sections).answers("virsh", virsh);
+    let cib = fs::read_to_string(node.0.path("cib.xml")).unwrap();
+    node.0
+        .write("cib.xml", cib.replace("node1:1;node3:3", "node3:3"));
+
+    let ran = node.run(&["fencing", "--live", "--probe", "--format=json"]);
+    let report: Value = serde_json::from_str(&ran.stdout).unwrap();
+    let mut nodes = report["probe"]["nodes"].as_array().unwrap().iter();
+    let own = nodes.find(|node| node["name"] == "node1").cloned();
+    let monitoring = node
+        .run(&["status", "--live", "--probe", "--format=nagios"])
+        .stdout;
+    assert_eq!(
+        monitoring.contains("probe_devices_failed=0"),
+        ran.code == 0,
+        "{monitoring}"
+    );
+    (ran.code, own)
+}
+
+#[test]
+fn missing_domain_of_this_node_fails() {
+    let own = external("f1", "node1:old");
+    let (code, probed) = probe_own_domain(&own, "<constraints/>", VIRSH);
+    assert_eq!(code, 1);
+    assert_failed(
+        &probed.unwrap(),
+        "has no domain `old`",
+        "did you mean `node1`",
+    );
+
+    // The node may still be fenced, but not by this device.
+    let parameters = [
+        ("ip", "192.0.2.9"),
+        ("username", "fence"),
+        ("password", "hunter2"),
+        ("pcmk_host_map", "node1:1"),
+    ];
+    let fallback = own + &device("pdu", "fence_apc", &parameters);
+    let topology = levels(&["f1", "pdu"]).replace("node2", "node1");
+    let (code, probed) = probe_own_domain(&fallback, &topology, VIRSH);
+    assert_eq!(
+        (code, &probed.unwrap()["result"]),
+        (1, &json!("not-checked"))
+    );
+}
+
+#[test]
+fn own_domain_must_be_missing_on_every_hypervisor() {
+    const REFUSED: &str = "echo 'Permission denied (publickey)' >&2; exit 1";
+    const MISSING: &str =
+        "case \"$*\" in *' list '*) exit 0 ;; esac; echo 'error: failed to get domain' >&2; exit 1";
+    let on = |id, host| external(id, "node1").replace("192.0.2.1", host);
+    let devices = on("a", "192.0.2.2") + &on("b", "192.0.2.3");
+    let topology = levels(&["a", "b"]).replace("node2", "node1");
+
+    // An empty answer stands for a hypervisor that runs the domain.
+    for (first, second, code) in [
+        (MISSING, MISSING, 1),
+        (MISSING, ":", 0),
+        (MISSING, REFUSED, 0),
+        (REFUSED, REFUSED, 0),
+    ] {
+        let virsh = format!(
+            "case \"$*\" in *192.0.2.2*) {first} ;; *192.0.2.3*) {second} ;; esac\n{VIRSH}"
+        );
+        assert_eq!(
+            probe_own_domain(&devices, &topology, &virsh).0,
+            code,
+            "{first}, {second}"
+        );
+    }
 }
 
 #[test]
