@@ -229,10 +229,22 @@ pub struct PlayedEvent {
     pub harms: Vec<EventHarm>,
 }
 
+/// What the drill assumes without `corosync.conf`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum AssumedQuorum {
+    /// No failure costs the quorum.
+    Holds,
+    /// Each node has one vote.
+    EqualVotes,
+    /// Each node has one vote, and the others continue if a hypervisor fails with half of the nodes.
+    EqualVotesAndTie,
+}
+
 /// The assumptions that a status section or `corosync.conf` can replace.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 struct Assumed {
-    quorum: bool,
+    /// The assumption about the votes.
+    quorum: Option<AssumedQuorum>,
     promotion_scores: bool,
     node_attributes: bool,
     /// The assumption about the sets that pcs does not print.

@@ -43,6 +43,7 @@
 //! | the nodes of a document that lists none | `fencing/named_nodes` |
 //! | the state after the recorded operations | `status/replay` |
 
+pub(crate) mod acls;
 #[cfg(feature = "simulation")]
 pub(crate) mod changed;
 pub(crate) mod clock;
@@ -398,7 +399,10 @@ impl<'c> Cluster<'c> {
                 && all.resources.is_some()
                 && self.cib.nodes().next().is_some()
         };
+        // Hidden options are taken to have their defaults. Without any value, not even a visible outage could be found.
+        let is_hidden = self.node_files.is_filtered && gap != Gap::Options;
         !self.parsed.has_gap(gap)
+            && !is_hidden
             && configuration.is_some_and(|all| has_section(all) || is_whole(all))
     }
 

@@ -16,6 +16,9 @@ pub use crate::cib::gap::{
 };
 pub use crate::cib::query::document::{first_masked_value, has_namespace};
 pub use crate::cib::query::setting::is_hidden;
+pub use crate::cluster::acls::{
+    AclUser, UNRESTRICTED_USERS, is_filtered, may_be_filtered_for, with_hidden_parts,
+};
 pub use crate::cluster::arguments::{
     Argument, PREFERS_PLUG_SINCE, PREFERS_PORT_UNTIL, agent_arguments, is_passed_to_agent,
 };
@@ -64,11 +67,12 @@ pub use crate::cluster::shared_storage::dlm;
 pub use crate::cluster::shipping::{
     MissingAgent, missing_agent, missing_cluster_glue, unlisted_agents,
 };
-pub use crate::cluster::status::fencing_history::{FencingResult, fencing_results};
+pub use crate::cluster::status::fencing_history::{BY_HAND, FencingResult, fencing_results};
 pub use crate::cluster::status::history::has_run_agent;
 pub use crate::cluster::status::node_conditions::configured_condition;
 pub use crate::cluster::status::pending_fencing::{
-    failed_fencings, nodes_awaiting_fencing, with_fencing_history,
+    failed_fencings, has_unresolved_failure, nodes_awaiting_fencing, relevant_failures,
+    with_fencing_history,
 };
 pub use crate::cluster::status::promotion_scores::{PromotionScores, ScoreOwner, promotion_scores};
 pub use crate::cluster::tickets::is_held_by_other_site;
@@ -157,7 +161,10 @@ pub use crate::simulation::drill::{
     execution_order::ExecutionOrder,
     judgement::{Judgement, Loss, Shortfall},
     model::setters::attribute_setter,
-    simulator::{count_runs, quorum::acts_without},
+    simulator::{
+        count_runs,
+        quorum::{acts_without, assumes_votes},
+    },
     what_if::ended_conditions::ConditionKind,
 };
 #[cfg(feature = "simulation")]

@@ -5,14 +5,14 @@
 use cib_model::cib::Operation;
 use cib_model::cluster::{NoQuorumPolicy, ResolvedPrimitive, StepDevice};
 use cib_model::input::FileId;
-use cib_model::internal::{hides_agent_operations, is_guide};
+use cib_model::internal::{hides_agent_operations, is_filtered, is_guide};
 use cib_model::text::quote_value;
 use cib_model::value::Duration;
 use cib_model::{Cluster, Parsed, facts};
 
 use crate::context::Context;
 use crate::finding::Finding;
-use crate::rule::Rule;
+use crate::rule::{Area, Category, Rule};
 use crate::severity::Severity;
 
 /// Something that must be true for a finding to apply.
@@ -86,6 +86,17 @@ pub fn lower_in_guide(finding: Finding, rule: &Rule, parsed: &Parsed<'_>) -> Fin
     }
 
     finding.assuming("the reader runs exactly these steps", Severity::Info)
+}
+
+/// Lowers a finding about the schema or the ACLs to an info if these may hide parts of the CIB. The rules for both take the
+/// document as complete.
+pub fn lower_if_filtered(finding: Finding, rule: &Rule, cluster: &Cluster<'_>) -> Finding {
+    let needs_whole = rule.category == Category::Schema || rule.area == Area::Acls;
+    if !needs_whole || !is_filtered(cluster) {
+        return finding;
+    }
+
+    finding.assuming("ACLs hide nothing", Severity::Info)
 }
 
 /// Lowers the severity of a finding by one level if it assumes that the resource's agent is a copy of a packaged one.

@@ -4,7 +4,7 @@ mod classify;
 
 pub use classify::{classify, may_concern_core_check};
 
-pub use crate::assumptions::lower_in_guide;
+pub use crate::assumptions::{lower_if_filtered, lower_in_guide};
 pub use crate::catalogue::{CHANGE_CAUSES_OUTAGE, declared_traits, ids};
 use crate::context::Context;
 pub use crate::context::Skip;
@@ -17,7 +17,7 @@ use crate::severity::Severity;
 pub use crate::shared::absent_nodes::{
     absent_node_advice, confirmation_advice, split_warning, wait_for_all_advice,
 };
-pub use crate::shared::failures::PROBE_ADVICE;
+pub use crate::shared::failures::{PROBE_ADVICE, earlier_failure_advice, retest_advice};
 pub use crate::shared::quorum_advice::distribution_advice;
 pub use crate::traits::{Classification, CoreCheck, Fact, FencingEffect, Impact, Traits, Words};
 

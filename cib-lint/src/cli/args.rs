@@ -322,6 +322,9 @@ pub(super) struct SettingsArgs {
     /// The fencing history that was found with the input.
     #[arg(skip)]
     pub(super) fencer: FencerAnswer,
+    /// The name of the input that ACLs may have filtered.
+    #[arg(skip)]
+    pub(super) filtered_cib: Option<String>,
     #[command(flatten)]
     pub(super) agents: AgentArgs,
     /// Read the settings from this file [default: the nearest `cib-lint.toml` in or above the folder of each cluster]

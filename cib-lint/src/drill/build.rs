@@ -11,7 +11,9 @@ use cib_model::analysis;
 use cib_model::cluster::{ClusterResource, NodeKind, ResourceElement};
 use cib_model::drill::{Drill, Event, NotKnown};
 use cib_model::input::Companions;
-use cib_model::internal::{Judgement, acts_without, assumption, hides_node_attributes};
+use cib_model::internal::{
+    Judgement, acts_without, assumes_votes, assumption, hides_node_attributes, is_filtered,
+};
 use cib_model::secrets::Secrets;
 use cib_model::value::DateTime;
 use cib_model::value::{Boolean, Scalar as _};
@@ -21,8 +23,8 @@ use stage::{EventSimulator, new_event, placement};
 use unaffected::ServiceIndex;
 
 use super::{
-    Assumed, Conditions, DrillReport, EventKind, PlacedInstance, PlayedEvent, Service,
-    UnknownEvent, query,
+    Assumed, AssumedQuorum, Conditions, DrillReport, EventKind, PlacedInstance, PlayedEvent,
+    Service, UnknownEvent, query,
 };
 use crate::linter::Config;
 use crate::linter::core_checks::verdict::FencingFindings;
@@ -194,7 +196,8 @@ impl DrillReport {
 
     /// Creates a report without events.
     fn empty(cluster: &Cluster<'_>) -> Option<Self> {
-        if !cluster.knows_resources() || !cluster.knows_constraints() {
+        let is_complete = cluster.knows_resources() && cluster.knows_constraints();
+        if !is_complete && !is_filtered(cluster) {
             return None;
         }
 
@@ -307,7 +310,7 @@ impl DrillReport {
         self.assumed = Assumed {
             node_attributes: hides_node_attributes(cluster.parsed()),
             sets: assumption(cluster.parsed()),
-            quorum: acts_without(drill, &[]).is_none(),
+            quorum: assumed_quorum(drill, events),
             promotion_scores: Judgement::new(drill).is_ok_and(|it| it.assumes_promotion_scores()),
         };
         self.running = self.running(drill, events, &redactor);
@@ -453,4 +456,24 @@ fn services(cluster: &Cluster<'_>, redactor: &Redactor<'_>) -> Vec<Service> {
         }
     });
     services.collect()
+}
+
+/// Returns what the simulation of these events assumes about the votes.
+fn assumed_quorum(drill: &Drill<'_, '_>, events: &[Event<'_>]) -> Option<AssumedQuorum> {
+    if !assumes_votes(drill) {
+        return acts_without(drill, &[])
+            .is_none()
+            .then_some(AssumedQuorum::Holds);
+    }
+
+    for event in events {
+        if let Event::HypervisorFails(host) = event {
+            let guests = drill.lost_guests(host);
+            let names: Vec<_> = guests.iter().map(|guest| guest.node).collect();
+            if acts_without(drill, &names).is_none() {
+                return Some(AssumedQuorum::EqualVotesAndTie);
+            }
+        }
+    }
+    Some(AssumedQuorum::EqualVotes)
 }

@@ -12,7 +12,7 @@ use cib_model::text::{prose_list, truncated_list};
 use events::EventRow;
 
 use super::effect::{Kind, Severity};
-use super::{DrillReport, EventKind, PlayedEvent, Role};
+use super::{AssumedQuorum, DrillReport, EventKind, PlayedEvent, Role};
 use crate::text::phrases::{count, line, name};
 use crate::text::terminal::Style;
 
@@ -380,11 +380,14 @@ fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
             "no node is in standby or maintenance (`pcs config` does not show that)",
         ),
         (
-            has_event(EventKind::NodeFails) && report.assumed.quorum,
-            if has(Kind::NoQuorum) {
-                "quorum holds in the other events"
-            } else {
-                "quorum holds"
+            has_event(EventKind::NodeFails) && report.assumed.quorum.is_some(),
+            match report.assumed.quorum {
+                Some(AssumedQuorum::EqualVotes) => "each node has one vote",
+                Some(AssumedQuorum::EqualVotesAndTie) => {
+                    "each node has one vote, quorum survives the loss of a hypervisor with half of them"
+                }
+                _ if has(Kind::NoQuorum) => "quorum holds in the other events",
+                _ => "quorum holds",
             },
         ),
         (has(Kind::Fences) || has(Kind::Fenced), "fencing succeeds"),

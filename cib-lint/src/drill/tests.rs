@@ -129,7 +129,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         found: Vec::new(),
         idle_by: None,
         assumed: Assumed {
-            quorum: true,
+            quorum: Some(super::AssumedQuorum::Holds),
             promotion_scores: true,
             node_attributes: false,
             sets: None,

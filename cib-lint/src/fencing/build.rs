@@ -185,6 +185,10 @@ fn reason_for(node: &NodeVerdict) -> Option<Weakness> {
         Fenceability::Disputed if node.is_decided_by_quorum => {
             format!("unknown: quorum depends on a node that the CIB lacks{see_rules}")
         }
+        Fenceability::Disputed if node.has_failed_earlier => format!(
+            "unknown: an earlier attempt to fence it has failed; {}",
+            node.advice_after_failure()
+        ),
         Fenceability::Disputed => format!("unknown: may not work, because of {rules}"),
         Fenceability::Unknown => {
             format!("unknown: {}", node.doubt.as_ref()?.details())

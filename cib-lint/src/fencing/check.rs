@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::io::{self, Write};
 
 use cib_model::SourceFile;
+use cib_model::internal::is_filtered;
 use cib_rules::internal::ids;
 
 use super::table::{details, verdict_style};
@@ -12,6 +13,7 @@ use crate::linter::Config;
 use crate::linter::core_checks::verdict::{Fenceability, FencingFindings, NodeVerdict};
 use crate::linter::project::{LoadError, Project};
 use crate::probe::report::{Outcome as ProbeOutcome, ProbeReport};
+use crate::report::core_reason::FILTERED;
 use crate::report::not_checked::{Cause, NotChecked, Topic, unjudged};
 use crate::report::outcome::Outcome;
 use crate::text::sanitize::plain;
@@ -147,6 +149,7 @@ impl FencingCheck {
 
         let is_complete = cluster.nodes().is_some()
             && !is_suspended
+            && !is_filtered(cluster)
             && report.enabled.is_some()
             && !not_checked.iter().any(|entry| {
                 entry.cause == Cause::Nodes
@@ -256,9 +259,13 @@ impl FencingCheck {
         if probe.is_none() && self.nodes.iter().any(has_failed) {
             return Some("the last fencing has failed (`--live --probe` tests the devices)");
         }
+        if self.nodes.iter().any(|node| node.has_failed_earlier) {
+            return Some("an earlier fencing has failed");
+        }
         self.not_checked
             .iter()
             .find_map(|entry| match (entry.cause, entry.topic) {
+                (_, Topic::Filtered) => Some(FILTERED),
                 _ if entry.leaves_cluster_open() => Some("part of the input was not read"),
                 (Cause::Status, Topic::Quorum) => {
                     Some("no node is fenced until the cluster has quorum")

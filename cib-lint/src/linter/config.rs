@@ -11,7 +11,8 @@ use cib_model::cluster::FencingHistory;
 use cib_model::facts::{Agent, Platform, Profile, Schema};
 use cib_model::input::Companions;
 use cib_model::internal::{
-    ReleaseOrigin, release_of, set_corosync_release, with_fencing_history, with_votes,
+    ReleaseOrigin, release_of, set_corosync_release, with_fencing_history, with_hidden_parts,
+    with_votes,
 };
 use cib_model::text::Language;
 use cib_model::value::DateTime;
@@ -64,7 +65,9 @@ pub struct Config {
     pub(crate) local_node: Option<String>,
     /// Whether the CIB is that of the running cluster.
     pub(crate) is_live: bool,
-    /// What the fencer knows about the nodes that wait to be fenced.
+    /// The name of the CIB from which ACLs may have removed parts.
+    pub(crate) filtered_cib: Option<String>,
+    /// What the fencer knows about the attempts to fence the nodes.
     pub(crate) fencer: FencerAnswer,
     /// The patterns of the values that a comparison treats as state.
     pub(crate) ignored_values: Vec<String>,
@@ -109,6 +112,7 @@ impl Default for Config {
             has_whole_crm_files: false,
             local_node: None,
             is_live: false,
+            filtered_cib: None,
             fencer: FencerAnswer::NotAsked,
             shipped_agents: Vec::new(),
             ignored_values: Vec::new(),
@@ -190,6 +194,9 @@ impl Config {
             && self.checks_status()
         {
             cluster = with_fencing_history(cluster, history);
+        }
+        if self.filtered_cib.as_deref() == Some(parsed.source.name()) {
+            cluster = with_hidden_parts(cluster);
         }
         for conf in &companions.corosync {
             set_corosync_release(conf, self.corosync, &cluster);

@@ -191,6 +191,7 @@ impl<'l> Loader<'l> {
         }
 
         unread.extend(syntax::host_entries(sources, hosts, &secrets));
+        unread.extend(unjudged::filtered(source.name(), &cluster));
         if trimmed.is_some() {
             let message = format!("skipped the text around the XML in {}", source.name());
             unread.push(NotChecked::new(Cause::Skipped, source.name(), message));

@@ -6,8 +6,8 @@ use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
 use cib_model::{Cluster, Parsed, Span};
 use cib_rules::internal::{
-    Classification, Skip, classify, ids, lower_in_guide, may_concern_core_check, simulated_work,
-    take_skips, traits,
+    Classification, Skip, classify, ids, lower_if_filtered, lower_in_guide, may_concern_core_check,
+    simulated_work, take_skips, traits,
 };
 use cib_rules::{Category, Context, Rule, Severity, reading};
 
@@ -347,6 +347,7 @@ pub(super) fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostic
         if rule.category == Category::State {
             finding = lower_in_guide(finding, rule, context.cluster.parsed());
         }
+        finding = lower_if_filtered(finding, rule, context.cluster);
 
         let mut diagnostic = Diagnostic::new(rule, finding);
         diagnostic.record.classification = classify(context, rule, &diagnostic.finding);

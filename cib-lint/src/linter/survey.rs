@@ -129,6 +129,7 @@ impl CibInfo {
         if linter.is_enabled(ids::NODE_WITHOUT_FENCING) {
             self.unjudged.extend(unjudged::nodes(file, cluster));
         }
+        self.unjudged.extend(unjudged::filtered(file, cluster));
         self.unjudged.extend(unjudged::assumed(file, cluster));
         self.unjudged.extend(unjudged::plug_order(file, cluster));
         self.unjudged.extend(unjudged::sbd_devices(file, cluster));

@@ -43,7 +43,7 @@ pub(crate) fn probe(
     };
 
     let mut report = probe.report(&run(&probe.checks));
-    super::verdicts::reconcile(&mut report, verdicts);
+    super::verdicts::reconcile(cluster, &mut report, verdicts);
     Ok(report)
 }
 

@@ -1,6 +1,8 @@
 //! Combines the result of a probe with the verdicts from the configuration.
 
+use cib_model::Cluster;
 use cib_model::cluster::FencingVerdict;
+use cib_model::internal::is_filtered;
 use cib_model::text::quote_value;
 use foldhash::HashMap;
 
@@ -8,7 +10,11 @@ use super::report::{Outcome, ProbeReport};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict, list_rules};
 
 /// Gives each node the same answer in both. An answer of a device refutes no finding: a wrong machine is on too.
-pub(super) fn reconcile(report: &mut ProbeReport, verdicts: &mut [NodeVerdict]) {
+pub(super) fn reconcile(
+    cluster: &Cluster<'_>,
+    report: &mut ProbeReport,
+    verdicts: &mut [NodeVerdict],
+) {
     let mut by_name: HashMap<_, _> = verdicts
         .iter_mut()
         .map(|node| (node.node.clone(), node))
@@ -32,7 +38,12 @@ pub(super) fn reconcile(report: &mut ProbeReport, verdicts: &mut [NodeVerdict]) 
             continue;
         }
 
+        node.has_passed_probe = true;
         let (result, problem) = match node.verdict {
+            // The devices are what the probe tests, but only a new fencing ends the dispute.
+            Fenceability::Disputed if node.has_failed_earlier => continue,
+            // ACLs may hide another device, or an option.
+            Fenceability::Unknown if is_filtered(cluster) => continue,
             Fenceability::Broken => (Outcome::Failed, "is broken"),
             Fenceability::Disputed => (Outcome::NotChecked, "may not work"),
             _ => {

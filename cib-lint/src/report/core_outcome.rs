@@ -128,7 +128,7 @@ impl CoreOutcome {
         Self {
             status: reason.status(),
             reason: reason.describe(&concerned),
-            help: reason.help(),
+            help: reason.help(&concerned),
             evidence: None,
             basis: Basis {
                 reason,
@@ -215,7 +215,12 @@ impl CoreOutcome {
     }
 
     pub(crate) fn redact(&mut self, secrets: &Secrets<'_>) {
-        for text in self.reason.iter_mut().chain(&mut self.evidence) {
+        for text in self
+            .reason
+            .iter_mut()
+            .chain(&mut self.evidence)
+            .chain(&mut self.help)
+        {
             secrets.hide_in_message(text);
         }
         if let Reason::RuleGaveUp { reason, .. } = &mut self.basis.reason {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cib_model::secrets::Secrets;
 use cib_model::text::quote_value;
-use cib_rules::internal::PROBE_ADVICE;
+use cib_rules::internal::{PROBE_ADVICE, earlier_failure_advice};
 
 use super::core_outcome::Status;
 use super::not_checked::unjudged::list;
@@ -15,6 +15,11 @@ pub(crate) const QUERY: &str = "pass the whole CIB, from `cibadmin --query`";
 /// The help if a hand-written crm file may lack a part.
 pub(crate) const DECLARE: &str = "set `whole-cluster = true` in cib-lint.toml if the crm files of the folder are complete, \
     or pass `cibadmin --query`";
+
+/// The reason why nothing passes if the reply of cibadmin may be filtered.
+pub(crate) const FILTERED: &str = "ACLs may hide parts of the CIB from this user";
+pub(crate) const UNFILTERED_USER: &str =
+    "run as root, or as a user whose roles read `/cib` and deny nothing";
 
 const INSTALLED_AGENTS: &str = "run `cib-lint --installed-agents` on a node";
 const CORRECT_VOTES: &str = "correct the votes in corosync.conf";
@@ -77,6 +82,7 @@ pub(crate) enum Reason {
 
     // Not checked: the input as a whole.
     Unread,
+    Filtered,
     NoCib,
     /// The file is a script, or a section of a CIB.
     Excerpt,
@@ -106,6 +112,8 @@ pub(crate) enum Reason {
     FailedStart,
     /// The nodes wait to be fenced, and the fencer does not tell whether attempts have failed.
     HistoryUnread,
+    /// An attempt to fence the nodes has failed, and no device has fenced them since.
+    FailedEarlier,
     /// The device lacks a host list, which would be this parameter.
     NoHostList(&'static str),
     /// This parameter of the device is masked or computed.
@@ -181,6 +189,7 @@ impl Reason {
             Self::QuorumNeedsNodes { is_reset: true } => "sbd resets the surviving node",
             Self::QuorumNeedsNodes { .. } => &format!("quorum depends on {nodes}"),
             Self::Unread => "part of the input was not read",
+            Self::Filtered => FILTERED,
             Self::NoCib => "there is no CIB",
             Self::Excerpt => "the file may be only a part of the configuration",
             Self::UnlistedNodes { .. } if concerned.nodes.is_empty() => NO_NODES,
@@ -210,6 +219,7 @@ impl Reason {
                 &format!("the file does not show whether another node can use {device}")
             }
             Self::FailedStart => &format!("{device} has failed to start on {nodes}"),
+            Self::FailedEarlier => &format!("an earlier attempt to fence {nodes} has failed"),
             Self::HistoryUnread => {
                 &format!("{nodes} must be fenced, and the fencing history cannot be read")
             }
@@ -254,7 +264,7 @@ impl Reason {
     }
 
     /// Returns the one thing to do about it.
-    pub(super) fn help(&self) -> Option<String> {
+    pub(super) fn help(&self, concerned: &Concerned) -> Option<String> {
         let text = match self {
             Self::Explained
             | Self::OtherRules
@@ -284,12 +294,17 @@ impl Reason {
             Self::OnlyByItself => "allow each fence device on a node other than its target",
             Self::NeedsTarget => "fence through the hypervisor, a BMC, a power supply, or SBD",
             Self::Unread => "correct the input, or check the output of `cibadmin --query`",
+            Self::Filtered => UNFILTERED_USER,
             Self::NoCib => "also pass the CIB of the cluster",
             Self::TooLarge => "name the targets of each device in `pcmk_host_list`",
             Self::RuleGaveUp { help, .. } => help,
             Self::Disputed => "check that the CIB and corosync.conf have the same nodes",
             Self::Maintenance => "check again afterwards",
             Self::FailedStart => &format!("{PROBE_ADVICE} there"),
+            Self::FailedEarlier => match Vec::from_iter(&concerned.nodes)[..] {
+                [node] => &earlier_failure_advice(node),
+                _ => &format!("for each node, {}", earlier_failure_advice("NODE")),
+            },
             Self::HistoryUnread => &format!("as root, {PROBE_ADVICE}"),
             Self::NoHostList(name) => &format!("add `{name}`, or {PROBE_ADVICE}"),
             Self::SbdDiskUnknown => "also pass /etc/sysconfig/sbd",

@@ -97,6 +97,11 @@ pub(crate) enum Topic {
     Limit,
     /// Failed resources or lost nodes in the status section.
     Failures,
+    /// The fencing history.
+    #[cfg(feature = "cli")]
+    History,
+    /// The parts of the CIB that ACLs may hide.
+    Filtered,
     /// A file whose fixes could not be written.
     Unwritten,
     Template,

@@ -5,7 +5,9 @@ mod groups;
 use cib_model::cluster::{ActiveInstance, ClusterResource, RecordedFailure};
 use cib_model::drill::{Drill, PlanAction};
 use cib_model::input::{Companions, HostFiles};
-use cib_model::internal::{StableSort as _, changed_cluster, with_files_of};
+use cib_model::internal::{
+    StableSort as _, assumes_votes, changed_cluster, is_filtered, with_files_of,
+};
 use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{self, DateTime};
@@ -27,6 +29,7 @@ use crate::drill::{PlacedInstance, Role};
 use crate::linter::Config;
 use crate::linter::core_checks::verdict::{FencingFindings, NodeVerdict};
 use crate::linter::project::Project;
+use crate::report::not_checked::unjudged;
 use crate::text::sanitize::plain;
 
 /// The maximum number of problems whose remedy is simulated.
@@ -140,14 +143,16 @@ impl StatusReport {
             problems: problems
                 .map(|(at, it)| builder.problem(it, at < MAX_SIMULATED))
                 .collect(),
-            risks: builder.messages(&risks.messages),
+            risks: builder.messages(&risks.with_advice()),
             placement: builder.messages(&placement.unwrap_or_default()),
             history: None,
             incidents: Vec::new(),
             timeline: Timeline::default(),
             cluster_name: None,
             is_verbose: options.is_verbose,
-            not_checked: Vec::new(),
+            not_checked: Vec::from_iter(
+                assumes_votes(&drill).then(|| unjudged::equal_votes(cluster)),
+            ),
             probe: None,
             health: builder.health(Health::new(&investigator, &groups, risks, &state)),
         })
@@ -159,11 +164,10 @@ pub(super) fn check_complete(cluster: &Cluster<'_>) -> Result<(), StatusError> {
     if cluster.node_statuses().is_empty() {
         return Err(StatusError::NoStatus(name()));
     }
-    let is_complete = cluster.nodes().is_some()
-        && cluster.knows_options()
-        && cluster.knows_resources()
-        && cluster.knows_constraints();
-    if is_complete {
+    // An outage counts even if ACLs hide other objects.
+    let has_objects =
+        (cluster.knows_resources() && cluster.knows_constraints()) || is_filtered(cluster);
+    if cluster.nodes().is_some() && cluster.knows_options() && has_objects {
         Ok(())
     } else {
         Err(StatusError::Incomplete(name()))

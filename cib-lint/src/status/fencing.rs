@@ -3,6 +3,7 @@
 use cib_model::cluster::{
     ClusterNode, FencingAttempt, FencingVerdict, NodeCondition, NodeKind, StepDevice,
 };
+use cib_model::internal::relevant_failures;
 use cib_model::text::quote_value;
 
 use super::snapshot::Snapshot;
@@ -13,7 +14,7 @@ pub(super) struct Outlook<'s> {
     snapshot: &'s Snapshot<'s>,
     node: &'s str,
     pub(super) fault: Option<DeviceFault<'s>>,
-    /// The failed attempts since the last success, newest first.
+    /// The failed attempts, newest first: see [`relevant_failures`].
     pub(super) failed: Vec<&'s FencingAttempt>,
     pub(super) is_pending: bool,
 }
@@ -29,16 +30,19 @@ pub(super) enum DeviceFault<'s> {
 
 impl<'s> Outlook<'s> {
     pub(super) fn new(snapshot: &'s Snapshot<'s>, node: &'s str) -> Self {
-        let history = snapshot.fencing_history.iter();
-        let attempts = history.flat_map(|it| it.open_attempts(node, false));
-        let (pending, failed): (Vec<_>, _) = attempts.partition(|it| it.is_pending);
-        Self {
+        let mut outlook = Self {
             snapshot,
             node,
             fault: device_fault(snapshot, node),
-            failed,
-            is_pending: !pending.is_empty(),
+            failed: Vec::new(),
+            is_pending: false,
+        };
+        if let Some(history) = snapshot.fencing_history {
+            let attempts = history.open_attempts(node, false);
+            outlook.is_pending = attempts.iter().any(|attempt| attempt.is_pending);
+            outlook.failed = relevant_failures(snapshot.cluster, history, node);
         }
+        outlook
     }
 
     /// Returns the main obstacle, as a short clause.

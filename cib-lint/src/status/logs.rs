@@ -10,7 +10,6 @@ mod zones;
 
 use cib_model::internal::{FencingResult, StableSort as _};
 use cib_model::value::DateTime;
-pub(super) use records::BY_HAND;
 pub(crate) use scanner::LogScanner;
 use serde::Serialize;
 

@@ -6,7 +6,7 @@ use cib_model::cib::Attr;
 use cib_model::cluster::NodeKind;
 use cib_model::internal::{
     Shortfall, broken_replication, cannot_join, describe_lingering_bans, doubtful_drbd_score,
-    ignored_failures,
+    ignored_failures, is_filtered,
 };
 use cib_model::text::quote_value;
 use cib_model::value::Role;
@@ -23,11 +23,14 @@ use super::snapshot::Snapshot;
 use super::wording::{self, names, names_are};
 use crate::conditions::leftover_bans;
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict, list_rules};
+use crate::report::core_reason::FILTERED;
 
 /// The risks as sentences, and as numbers for monitoring.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Risks {
     pub(super) messages: Vec<String>,
+    /// The next steps for some of the messages, by their index. They are too long for the first line of a report.
+    advice: Vec<(usize, String)>,
     pub(super) unavailable_nodes: usize,
     pub(super) unfenceable_nodes: usize,
     pub(super) leftover_moves: usize,
@@ -110,11 +113,24 @@ impl Risks {
             risks.messages.extend(failover.messages);
             risks.pins = names(failover.pins);
         }
+        if is_filtered(snapshot.cluster) {
+            risks.unknown = Some(FILTERED.to_owned());
+            risks.without_failover = None;
+        }
         risks.add_doubtful_replicas(snapshot);
         risks.add_shortfalls(investigator);
         risks.messages.extend(disabled::monitors(snapshot));
         risks.add_open_fencing(verdicts);
         risks
+    }
+
+    /// Returns the messages, each with its advice.
+    pub(super) fn with_advice(&self) -> Vec<String> {
+        let mut messages = self.messages.clone();
+        for (index, advice) in &self.advice {
+            messages[*index] = format!("{}; {advice}", messages[*index]);
+        }
+        messages
     }
 
     /// Returns the clauses that limit an all-clear, each after a semicolon.
@@ -256,7 +272,15 @@ impl Risks {
                     self.messages.push(message);
                 }
                 _ if outlook.fault == Some(DeviceFault::Missing) => uncovered.push(node),
-                Some(details) => self.messages.push(format!("{details}, {CONSEQUENCE}")),
+                Some(details) => {
+                    if !outlook.failed.is_empty()
+                        && let Some(verdict) = verdicts.iter().find(|verdict| verdict.node == node)
+                    {
+                        self.advice
+                            .push((self.messages.len(), verdict.advice_after_failure()));
+                    }
+                    self.messages.push(format!("{details}, {CONSEQUENCE}"));
+                }
                 None => {}
             }
             let unfencing = fencing::failed_unfencing(snapshot, node);

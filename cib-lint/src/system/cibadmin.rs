@@ -3,6 +3,13 @@
 use std::io;
 use std::time::Duration;
 
+#[cfg(feature = "cli")]
+use cib_model::internal::{AclUser, UNRESTRICTED_USERS, may_be_filtered_for};
+#[cfg(feature = "cli")]
+use cib_model::{Cluster, SourceFile, parse};
+
+#[cfg(feature = "cli")]
+use crate::system::identity;
 use crate::system::process;
 use crate::text::sanitize::plain;
 
@@ -41,4 +48,31 @@ pub fn query() -> Result<Vec<u8>, LiveError> {
         let stderr = String::from_utf8_lossy(&answer.stderr);
         Err(LiveError::Refused(plain(stderr.trim()).into_owned()))
     }
+}
+
+/// Returns whether ACLs may have removed parts from this output of [`query`].
+#[cfg(feature = "cli")]
+pub fn may_be_filtered(reply: &SourceFile) -> bool {
+    let Some(user) = acl_user() else {
+        return false;
+    };
+    parse(reply).is_ok_and(|parsed| may_be_filtered_for(&Cluster::new(&parsed, None), &user))
+}
+
+/// Returns the user whose ACLs apply to a query. `None` if none do.
+#[cfg(feature = "cli")]
+fn acl_user() -> Option<AclUser> {
+    // A file has no ACLs unless `CIB_user` is set, and a remote connection logs in as `hacluster` by default. The local
+    // cluster accepts that variable only from an unrestricted user.
+    let named = || std::env::var("CIB_user").ok();
+    let name = if identity::has_other_cib() || identity::is_root() {
+        Some(named()?)
+    } else {
+        match identity::user_name() {
+            Some(own) if UNRESTRICTED_USERS.contains(&own.as_str()) => Some(named()?),
+            own => own,
+        }
+    };
+    let groups = name.as_deref().and_then(identity::groups_of);
+    Some(AclUser { name, groups })
 }

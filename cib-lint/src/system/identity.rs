@@ -21,7 +21,24 @@ pub fn is_root() -> bool {
 
 /// Returns the name of this machine in its cluster, as `crm_node` reports it.
 pub fn node_name() -> Option<String> {
-    let answer = process::run("crm_node", ["--name"], TIMEOUT).ok()??;
+    output_of("crm_node", &["--name"])
+}
+
+/// Returns the name of the user that runs this process.
+#[cfg(feature = "cli")]
+pub(crate) fn user_name() -> Option<String> {
+    output_of("id", &["-un"])
+}
+
+/// Returns the names of the groups of a user.
+#[cfg(feature = "cli")]
+pub(crate) fn groups_of(user: &str) -> Option<Vec<String>> {
+    let names = output_of("id", &["-Gn", "--", user])?;
+    Some(names.split_whitespace().map(str::to_owned).collect())
+}
+
+fn output_of(program: &str, args: &[&str]) -> Option<String> {
+    let answer = process::run(program, args, TIMEOUT).ok()??;
     answer
         .status
         .success()

@@ -3,6 +3,7 @@
 mod affected_nodes;
 mod deliberate_bans;
 mod expired_bans;
+mod failed_fencing;
 mod lines;
 mod running_votes;
 mod survivor;

@@ -1,5 +1,6 @@
 //! The record of what was not checked, in every command and format.
 
+mod acls;
 mod fencing;
 mod fragments;
 mod limits;

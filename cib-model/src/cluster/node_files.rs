@@ -24,6 +24,8 @@ pub(crate) struct NodeFiles {
     pub(super) running_votes: Option<RunningVotes>,
     /// The recent attempts to fence a node, if the fencer was asked.
     pub(super) fencing_history: Option<FencingHistory>,
+    /// Whether ACLs may have removed parts of the CIB.
+    pub(super) is_filtered: bool,
     /// The platform that the user has stated.
     pub(super) platform: Option<&'static Platform>,
 }

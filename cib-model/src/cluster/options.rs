@@ -290,6 +290,7 @@ impl<'c> Cluster<'c> {
     pub fn lacks_fencing(&self) -> bool {
         self.fencing_enabled() == Some(true)
             && self.fence_devices().is_empty()
+            && !self.node_files.is_filtered
             && !self.has_watchdog()
     }
 
@@ -348,7 +349,7 @@ impl<'c> Cluster<'c> {
         (Boolean::read(setting.value.as_str()) == Ok(to)).then_some(setting)
     }
 
-    fn boolean_option(&self, name: &str, default: bool) -> Option<bool> {
+    pub(super) fn boolean_option(&self, name: &str, default: bool) -> Option<bool> {
         match self.option(name) {
             Some(setting) if setting.conditional => None,
             Some(setting) => Some(Boolean::read(setting.value.as_str()).unwrap_or(default)),

@@ -251,6 +251,15 @@ impl<'v, 'c> Quorum<'v, 'c> {
         !is_reset && self.tallies().all(|tally| tally.keeps_quorum(online, lost))
     }
 
+    /// Like [`keeps_quorum`](Self::keeps_quorum), with one vote for each node. `None` if that assumption does not decide:
+    /// for a pair, for a tie, and if the `online` nodes have quorum although they are no majority.
+    #[cfg(feature = "simulation")]
+    pub(crate) fn keeps_assumed_quorum(&self, online: &[&str], lost: &[&str]) -> Option<bool> {
+        let is_decided =
+            self.voting_nodes() > 2 && !self.is_unknown_tie(lost) && self.keeps_quorum(online, &[]);
+        is_decided.then(|| self.keeps_quorum(online, lost))
+    }
+
     /// Returns whether exactly half of four or more nodes are lost, so that only `corosync.conf` can tell.
     fn is_unknown_tie(&self, lost: &[&str]) -> bool {
         let count = self.worst.voters(lost).len();

@@ -404,6 +404,32 @@ fn failing_fencing_is_reported_until_it_is_repaired() {
 
 #[test]
 #[ignore = "live: needs a cluster"]
+fn failed_test_is_disputed_until_it_is_cleared() {
+    let Some(lab) = Lab::pair("two_node: 1") else {
+        return;
+    };
+    let cluster = &lab.cluster;
+    let outcome = |flags: &str| {
+        let command = format!("{} fencing --live --format json {flags}", lab.cib_lint);
+        let ran = shell(cluster, "a", &command, "");
+        serde_json::from_str::<Value>(&ran.stdout).unwrap()["outcome"].clone()
+    };
+    assert_eq!(outcome(""), "passed");
+    apply(cluster, &SPEC.replace("'b'", "'b:renamed'"));
+    cluster.settle().unwrap();
+    assert_ne!(shell(cluster, "a", "stonith_admin --reboot b", "").code, 0);
+    assert_eq!(outcome(""), "unknown");
+
+    apply(cluster, &SPEC.replace("'b'", "'b:b'"));
+    cluster.settle().unwrap();
+    assert_eq!(outcome("--probe"), "unknown");
+
+    run_on(cluster, "b", "stonith_admin --history b --cleanup", "");
+    wait_for(cluster, "the report passes", |_| outcome("") == "passed");
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
 fn failed_device_is_probed_and_cleaned_up() {
     let Some(lab) = Lab::pair("two_node: 1") else {
         return;

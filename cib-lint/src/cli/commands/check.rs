@@ -34,7 +34,8 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     overwrite::check_read_files(&args.report.output, &inputs.paths())?;
     let mut args = args.clone();
     args.settings.agents.shipped = std::mem::take(&mut inputs.agents);
-    args.settings.fencer = fencing_history::of_inputs(&inputs);
+    args.settings.fencer = fencing_history::of_inputs(&mut inputs);
+    args.settings.filtered_cib = inputs.filtered_cib.take();
     let coverage = Coverage::new(&inputs);
     let is_live = inputs
         .clusters

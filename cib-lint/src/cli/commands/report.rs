@@ -15,7 +15,7 @@ use crate::cli::{CommandResult, EXIT_ERROR, input, output};
 use crate::linter::Config;
 use crate::linter::project::{LoadError, Project, unreadable_parts};
 use crate::render::TerminalOptions;
-use crate::report::not_checked::{Cause, NotChecked, lines};
+use crate::report::not_checked::{Cause, NotChecked, Topic, lines};
 use crate::report::outcome::Outcome;
 
 /// Loads the cluster with its settings, and calls `report`, which prints a report and returns whether it shows a problem.
@@ -32,13 +32,13 @@ pub(super) fn run_with_settings(
     args: &ClusterArgs,
     report: impl FnOnce(&Project<'_>, Vec<NotChecked>, &SettingsScope) -> CommandResult<bool>,
 ) -> CommandResult {
-    let inputs = input::read(&args.paths, args.live, &args.settings);
+    let mut inputs = input::read(&args.paths, args.live, &args.settings);
     inputs.print_notes();
     if !inputs.is_complete() {
         return Ok(EXIT_ERROR);
     }
     let mut args = args.clone();
-    args.settings.fencer = fencing_history::of_inputs(&inputs);
+    args.settings.fencer = fencing_history::of_inputs(&mut inputs);
     load(&args, inputs, |project, not_checked, scope| {
         Ok(exit_status(
             report(project, not_checked, scope)?,
@@ -54,6 +54,7 @@ pub(super) fn load<T>(
     read: impl FnOnce(&Project<'_>, Vec<NotChecked>, &SettingsScope) -> CommandResult<T>,
 ) -> CommandResult<T> {
     let mut not_checked = inputs.not_checked();
+    let filtered_cib = inputs.filtered_cib.clone();
     let files = inputs.into_files();
     let path = scope::settings_path(&args.settings, &files);
     let joined = files
@@ -64,6 +65,7 @@ pub(super) fn load<T>(
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), sources.iter())?;
     let config = Config {
         is_live: args.live,
+        filtered_cib,
         ..scope.linter.config().clone()
     };
     Project::load(&sources, &config, |project| {
@@ -85,7 +87,10 @@ pub(super) fn load<T>(
 
 /// Prints what was assumed about the input, for a report that has no place for it.
 pub(super) fn print_assumptions(of_input: &[NotChecked]) {
-    for entry in of_input.iter().filter(|it| it.cause == Cause::Assumed) {
+    for entry in of_input
+        .iter()
+        .filter(|it| it.cause == Cause::Assumed || it.topic == Topic::Filtered)
+    {
         output::print_message(entry);
     }
 }

@@ -117,7 +117,10 @@ fn diagnose(
     let mut report = if args.history {
         let path = settings_path(&args.cluster);
         let scope = SettingsScope::for_report(settings, path.as_deref(), std::iter::empty())?;
-        let config = scope.linter.config();
+        let config = &Config {
+            filtered_cib: inputs.filtered_cib.take(),
+            ..scope.linter.config().clone()
+        };
         let mut report = parallel::with_progress("reading the history", || {
             StatusReport::from_history(&series, config, &options(config), read_logs)
         })?;
@@ -125,7 +128,7 @@ fn diagnose(
         report.not_checked.extend(inputs.not_checked());
         report
     } else {
-        report::load(&args.cluster, inputs, |project, not_checked, _| {
+        report::load(&args.cluster, inputs, |project, mut not_checked, _| {
             let options = options(project.config);
             let mut report = if args.probe {
                 StatusReport::with_probe(project, &options, &|checks| {
@@ -136,6 +139,7 @@ fn diagnose(
                     StatusReport::of_project(project, &options)
                 })?
             };
+            not_checked.append(&mut report.not_checked);
             report.quote_logs(project.cluster, options.now, read_logs);
             output::print_messages(&report.not_checked);
             // cron mails each line on stderr. These formats show an unchecked quorum device themselves.

@@ -20,6 +20,7 @@ use crate::cli::{output, parallel};
 use crate::input::archive::{Cluster, has_same_settings, is_cib};
 use crate::input::{Note, host};
 use crate::report::not_checked::NotChecked;
+use crate::system::cibadmin;
 use crate::text::sanitize::plain;
 
 /// The files that the path arguments resolve to, grouped by cluster.
@@ -35,6 +36,8 @@ pub(in crate::cli) struct Inputs {
     pub(in crate::cli) agents: Vec<String>,
     /// The fencing history of the first cluster, if it comes from an archive that has one.
     pub(in crate::cli) fencing_history: Option<FencingHistory>,
+    /// The name of the running CIB, if ACLs may have removed parts of it.
+    pub(in crate::cli) filtered_cib: Option<String>,
     /// The files that were read as parts of playbooks and roles.
     pub(in crate::cli) play_paths: Vec<PathBuf>,
 }
@@ -103,8 +106,15 @@ pub(in crate::cli) fn read_paths(
         }
     }
 
+    let mut filtered_cib = None;
     if live {
         let cib = Input::Live.read_named();
+        if cib
+            .as_ref()
+            .is_ok_and(|cib| cibadmin::may_be_filtered(&cib.source))
+        {
+            filtered_cib = Some(Input::Live.name());
+        }
         // Named files replace those of this machine: the user may check them before installing them.
         let node = match &cib {
             Ok(cib) if paths.is_empty() => this_node::read(&cib.source),
@@ -120,7 +130,10 @@ pub(in crate::cli) fn read_paths(
     }
     remove_files_of_plays(&mut parts);
     let limit_gib = settings.args.settings.archive.unpack_limit;
-    group_into_clusters(parts, limit_gib, extent)
+    Inputs {
+        filtered_cib,
+        ..group_into_clusters(parts, limit_gib, extent)
+    }
 }
 
 /// Adds a named file, or the whole cluster of which it is a part.

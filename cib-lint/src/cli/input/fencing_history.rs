@@ -4,13 +4,13 @@ use std::path::Path;
 use std::time::Duration;
 
 use cib_model::cluster::FencingHistory;
-use cib_model::internal::nodes_awaiting_fencing;
 use cib_model::{Cluster, SourceFile, parse};
 
 use super::{Input, Inputs};
 use crate::cli::CommandResult;
-use crate::input;
+use crate::input::{self, Note};
 use crate::linter::config::FencerAnswer;
+use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::system::identity;
 use crate::system::process;
 use crate::text::sanitize::plain;
@@ -39,9 +39,9 @@ pub(in crate::cli) fn from_cluster() -> Option<Result<FencingHistory, String>> {
     })
 }
 
-/// Returns the history that belongs to the only cluster of the inputs: from its archive, or from the running fencer if a
-/// node waits to be fenced.
-pub(in crate::cli) fn of_inputs(inputs: &Inputs) -> FencerAnswer {
+/// Returns the history that belongs to the only cluster of the inputs: from its archive, or from the running fencer. If
+/// that does not answer, the inputs get a note.
+pub(in crate::cli) fn of_inputs(inputs: &mut Inputs) -> FencerAnswer {
     let [files] = &inputs.clusters[..] else {
         return FencerAnswer::NotAsked;
     };
@@ -50,17 +50,27 @@ pub(in crate::cli) fn of_inputs(inputs: &Inputs) -> FencerAnswer {
     }
 
     let mut live = files.iter().filter(|file| file.input == Input::Live);
-    if !live.any(|file| awaits_fencing(&file.source)) {
+    if !live.any(|file| may_have_fenced(&file.source)) {
         return FencerAnswer::NotAsked;
     }
     match from_cluster() {
         Some(Ok(history)) => FencerAnswer::History(history),
-        Some(Err(_)) => FencerAnswer::Unreadable,
+        Some(Err(reason)) => {
+            let message = format!("no earlier fencing has failed; `stonith_admin` {reason}");
+            let entry = NotChecked::new(Cause::Assumed, Input::Live.name(), message);
+            inputs
+                .notes
+                .push(Note::NotChecked(entry.about(Topic::History)));
+            FencerAnswer::Unreadable
+        }
         None => FencerAnswer::NotAsked,
     }
 }
 
-fn awaits_fencing(source: &SourceFile) -> bool {
-    parse(source)
-        .is_ok_and(|parsed| !nodes_awaiting_fencing(&Cluster::new(&parsed, None)).is_empty())
+/// Returns whether a file is the CIB of a running cluster in which fencing is not disabled.
+fn may_have_fenced(source: &SourceFile) -> bool {
+    parse(source).is_ok_and(|parsed| {
+        let cluster = Cluster::new(&parsed, None);
+        !cluster.node_statuses().is_empty() && cluster.fencing_enabled() != Some(false)
+    })
 }

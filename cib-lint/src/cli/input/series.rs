@@ -2,11 +2,13 @@
 
 use std::path::PathBuf;
 
+use cib_model::SourceFile;
+
 use super::archive::Archive;
 use super::{Input, Inputs, record};
 use crate::input::Note;
 use crate::status::history::series::SavedCib;
-use crate::system::identity;
+use crate::system::{cibadmin, identity};
 
 /// Returns the name and content of each scheduler input and CIB, and the notes on what could not be read.
 pub(in crate::cli) fn read(
@@ -21,11 +23,18 @@ pub(in crate::cli) fn read(
     let local = (is_live && !identity::has_other_cib())
         .then(|| PathBuf::from("/var/lib/pacemaker/pengine"));
     match is_live.then(|| Input::Live.bytes()) {
-        Some(Ok(bytes)) => files.push(SavedCib {
-            name: Input::Live.name(),
-            bytes,
-            modified: None,
-        }),
+        Some(Ok(bytes)) => {
+            let name = Input::Live.name();
+            if cibadmin::may_be_filtered(&SourceFile::new(&*name, String::from_utf8_lossy(&bytes)))
+            {
+                inputs.filtered_cib = Some(name.clone());
+            }
+            files.push(SavedCib {
+                name,
+                bytes,
+                modified: None,
+            });
+        }
         Some(Err(error)) => inputs
             .notes
             .push(Note::unreadable(&Input::Live.name(), error)),

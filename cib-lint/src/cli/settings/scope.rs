@@ -205,6 +205,7 @@ fn with_flags<'r>(
         drill: args.drill,
         is_live: args.live,
         fencer: args.settings.fencer.clone(),
+        filtered_cib: args.settings.filtered_cib.clone(),
         rules: select::rules(args, &config.checks),
         selected: args.select.clone(),
         severities: [config.severities, args.severity.clone()].concat(),

@@ -9,7 +9,7 @@ use cib_model::cluster::{FenceDevice, OnOwnTarget, Targets};
 use cib_model::corosync::CorosyncConf;
 use cib_model::input::Companions;
 use cib_model::internal::{
-    Quorum, fencing_members, has_diskless_sbd, has_one_machine, with_priorities,
+    Quorum, fencing_members, has_diskless_sbd, has_one_machine, is_filtered, with_priorities,
 };
 use cib_model::value::{Scalar as _, Score};
 use cib_rules::internal::{CoreCheck, Skip, traits};
@@ -61,6 +61,9 @@ pub(in crate::linter) fn outcomes(
             CoreCheck::Quorum => quorum(cluster, companions, &votes),
             _ => Reason::Unread.into(),
         };
+        if is_filtered(cluster) && outcome.status != Status::Failed {
+            return Reason::Filtered.into();
+        }
         match skips
             .iter()
             .find(|(rule, _)| traits(rule).core_check == Some(check))
@@ -112,6 +115,9 @@ fn fencing(cluster: &Cluster<'_>, votes: &Quorum<'_, '_>, nodes: &NodeSummary) -
     }
     if !nodes.disputed.is_empty() {
         return CoreOutcome::about_nodes(Reason::Disputed, nodes.disputed.clone());
+    }
+    if !nodes.failed_earlier.is_empty() {
+        return CoreOutcome::about_nodes(Reason::FailedEarlier, nodes.failed_earlier.clone());
     }
     if cluster.fencing_enabled().is_none() && !cluster.knows_options() {
         return Reason::Excerpt.into();

@@ -37,6 +37,8 @@ pub(in crate::linter) struct NodeSummary {
     /// The nodes whose loss leaves the others without quorum.
     pub(super) essential: BTreeSet<String>,
     pub(super) disputed: BTreeSet<String>,
+    /// The nodes that only an earlier failed attempt disputes.
+    pub(super) failed_earlier: BTreeSet<String>,
     pub(in crate::linter) unknown: BTreeSet<String>,
     /// The reason why the first of these nodes is unknown.
     pub(in crate::linter) doubt: Option<CoreOutcome>,
@@ -134,6 +136,7 @@ impl NodeSummary {
                 }
                 &mut self.unknown
             }
+            Fenceability::Disputed if node.has_failed_earlier => &mut self.failed_earlier,
             Fenceability::Disputed => &mut self.disputed,
         };
         names.insert(node.node.clone());

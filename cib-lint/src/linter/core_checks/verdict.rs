@@ -17,6 +17,7 @@ mod scopes;
 use cib_model::cluster::{FencingVerdict, NodeFencing, NodeKind};
 use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, truncated_list};
+use cib_rules::internal::{earlier_failure_advice, retest_advice};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use findings::FencingFindings;
@@ -36,7 +37,7 @@ pub enum Fenceability {
     Fenceable,
     /// The files have too little information, as for a device without a host list.
     Unknown,
-    /// A warning says that the fencing may not work, depending on what the files do not show.
+    /// A warning or an earlier failed attempt says that the fencing may not work, depending on what the files do not show.
     Disputed,
     /// No device works, the other nodes lose quorum with the node, or it would count as fenced while it still runs.
     Broken,
@@ -67,6 +68,12 @@ pub struct NodeVerdict {
     /// Whether the verdict is `Broken` or `Disputed` only because of the votes.
     #[serde(skip)]
     pub(crate) is_decided_by_quorum: bool,
+    /// Whether the verdict is `Disputed` only because an earlier attempt has failed.
+    #[serde(skip)]
+    pub(crate) has_failed_earlier: bool,
+    /// Whether the devices have passed a probe from another node.
+    #[serde(skip)]
+    pub(crate) has_passed_probe: bool,
     /// The reason for the verdict `Unknown`.
     #[serde(skip)]
     pub(crate) doubt: Option<Box<CoreOutcome>>,
@@ -110,6 +117,8 @@ impl NodeVerdict {
             rules: Vec::new(),
             model: FencingVerdict::Undecided,
             is_decided_by_quorum: false,
+            has_failed_earlier: false,
+            has_passed_probe: false,
             doubt: None,
             devices: Vec::new(),
             other_devices: Vec::new(),
@@ -131,6 +140,19 @@ impl NodeVerdict {
     pub(crate) fn involves(&self, id: &str) -> bool {
         let mut devices = self.devices.iter().chain(&self.other_devices);
         self.node == id || devices.any(|device| device == id)
+    }
+
+    /// Returns the next steps after an attempt to fence the node has failed. A probe shows no power-off, so it saves only
+    /// the first.
+    pub(crate) fn advice_after_failure(&self) -> String {
+        if self.has_passed_probe {
+            format!(
+                "its devices pass the probe now: {}",
+                retest_advice(&self.node)
+            )
+        } else {
+            earlier_failure_advice(&self.node)
+        }
     }
 
     /// Returns whether the node is broken although Pacemaker has a way to fence it.

@@ -8,13 +8,14 @@ use cib_model::facts::{self, Platform};
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::internal::{
     Quorum, assumes_current_glib, assumption, depends_on_time_zone, fencing_members,
-    hides_set_order, lacks_quorum, lacks_sbd_devices, sets_up_cluster, status_line,
+    hides_set_order, is_filtered, lacks_quorum, lacks_sbd_devices, sets_up_cluster, status_line,
 };
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Parsed, SourceFile};
 
 use super::{Cause, NotChecked, Topic};
+use crate::report::core_reason::UNFILTERED_USER;
 
 /// The maximum number of names in a message. The rest is counted.
 pub(super) const MAX_NAMES: usize = 3;
@@ -67,6 +68,35 @@ pub(crate) fn two_node(
     let message = format!("either node has quorum alone, with {aid}");
     let help = "also pass corosync.conf";
     Some(entry(file, cluster, Cause::Assumed, message, help).about(Topic::Quorum))
+}
+
+/// Returns the entry for a simulation that counts the votes without `corosync.conf`.
+pub(crate) fn equal_votes(cluster: &Cluster<'_>) -> NotChecked {
+    let file = cluster.parsed().source.name();
+    let message = "each node has one vote".to_owned();
+    entry(
+        file,
+        cluster,
+        Cause::Assumed,
+        message,
+        "also pass corosync.conf",
+    )
+    .about(Topic::Quorum)
+}
+
+/// Returns an entry if ACLs may have removed parts of the CIB.
+pub(crate) fn filtered(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    let message = "the parts of the CIB that ACLs may hide from this user";
+    is_filtered(cluster).then(|| {
+        entry(
+            file,
+            cluster,
+            Cause::Excerpt,
+            message.to_owned(),
+            UNFILTERED_USER,
+        )
+        .about(Topic::Filtered)
+    })
 }
 
 /// Returns an entry if a rule with a date has another result on nodes that do not use UTC.

@@ -1,5 +1,6 @@
 //! Decides whether a node was fenced. The CIB has no lasting record of that, so only a log or the fencer's history gives certainty.
 
+use cib_model::internal::BY_HAND;
 use cib_model::internal::FencingResult;
 use cib_model::text::quote_value;
 
@@ -7,7 +8,7 @@ use super::event::{Certainty, Event, EventKind, Source};
 use super::grouping::REBOOT;
 use super::moment::{Moment, Presence};
 use super::step::{Step, index_at};
-use crate::status::logs::{BY_HAND, Logs};
+use crate::status::logs::Logs;
 
 /// Returns an event if a node was fenced between two moments. A lost node can also return before fencing succeeds.
 pub(super) fn between(

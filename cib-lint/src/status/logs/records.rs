@@ -10,9 +10,6 @@ use super::{Entry, Logs, Topic};
 /// The seconds within which all nodes log the success of one fencing.
 const SAME_FENCING: i64 = 10;
 
-/// The executor of a fencing that an administrator has only confirmed.
-pub(in crate::status) const BY_HAND: &str = "a human";
-
 /// The report of one node that others have left without a word.
 pub(in crate::status) struct Loss<'l> {
     pub(in crate::status) time: i64,

@@ -5,9 +5,9 @@ use std::os::unix::fs::PermissionsExt as _;
 
 use crate::support::sandbox::{RunResult, Sandbox};
 
-const TWO_NODE: &str = "two_node: 1";
+pub(super) const TWO_NODE: &str = "two_node: 1";
 const DEVICE: &str = "device {\nmodel: net\nvotes: 1\nnet {\nhost: 192.0.2.9\n}\n}";
-const PAIR: &str = "1 1 n1 (local)\n2 1 n2";
+pub(super) const PAIR: &str = "1 1 n1 (local)\n2 1 n2";
 
 fn cib() -> String {
     crate::support::running_cib::running(
@@ -25,12 +25,12 @@ fn corosync_conf(quorum: &str) -> String {
 }
 
 /// Returns a script that prints what `corosync-quorumtool -s` does.
-fn votes(expected: u8, flags: &str, members: &str) -> String {
+pub(super) fn votes(expected: u8, flags: &str, members: &str) -> String {
     format!("echo 'Quorum information\nHighest expected: {expected}\nFlags: {flags}\n{members}'")
 }
 
 /// A node whose corosync tools run this script.
-fn node(quorum: &str, tools: &str) -> Sandbox {
+pub(super) fn node(quorum: &str, tools: &str) -> Sandbox {
     let sandbox = Sandbox::new(&[
         ("live.txt", cib().as_bytes()),
         ("corosync.conf", corosync_conf(quorum).as_bytes()),
@@ -47,7 +47,7 @@ fn node(quorum: &str, tools: &str) -> Sandbox {
     sandbox
 }
 
-fn run_live(sandbox: &Sandbox, args: &[&str], variables: &[(&str, &str)]) -> RunResult {
+pub(super) fn run_live(sandbox: &Sandbox, args: &[&str], variables: &[(&str, &str)]) -> RunResult {
     // `status --live` takes no files, so it knows only the running votes.
     let files: &[&str] = if args.first() == Some(&"status") {
         &[]
@@ -317,89 +317,6 @@ fn node_without_quorum_first_doubts_that_its_peer_is_off() {
             for command in ["check", "status"] {
                 assert!(!json(command).to_string().contains("may still be running"));
             }
-        }
-    }
-}
-
-#[test]
-fn failed_fencing_counts_only_while_the_node_waits() {
-    const FAILED: &str = r#"status="failed" completed="2026-06-01 10:00:10Z""#;
-    const SUCCEEDED: &str = r#"status="success" completed="2026-06-01 10:00:20Z""#;
-    const PENDING: &str = r#"status="pending""#;
-    const ONLINE: &str =
-        r#"uname="n2" in_ccm="true" crmd="online" join="member" expected="member""#;
-    let online = crate::support::running_cib::running(
-        "primitive vip Dummy\n",
-        &[("n1", "sbd"), ("n2", "vip")],
-    );
-    let lost = online.replace(
-        ONLINE,
-        r#"uname="n2" in_ccm="false" crmd="offline" join="down" expected="member""#,
-    );
-    let fenced = crate::support::running_cib::running("", &[("n1", "sbd"), ("n2", "")]).replace(
-        ONLINE,
-        r#"uname="n2" in_ccm="false" crmd="offline" join="down" expected="down""#,
-    );
-    let failed_stop = online.replace(
-        r#"vip_start_0" operation="start" call-id="2" rc-code="0""#,
-        r#"vip_stop_0" operation="stop" call-id="2" rc-code="1""#,
-    );
-    // The node has started a service one day after the failed attempt.
-    let lost_again = lost.replace("1780300800", "1780394400");
-
-    let sandbox = node(TWO_NODE, &votes(2, "2Node Quorate WaitForAll", PAIR));
-    let verdicts = || {
-        let lint: serde_json::Value =
-            serde_json::from_str(&run_live(&sandbox, &["--format=json"], &[]).stdout).unwrap();
-        (
-            lint["core_checks"][0]["result"].clone(),
-            run_live(&sandbox, &["fencing"], &[]),
-        )
-    };
-
-    // The stand-in for `stonith_admin` fails.
-    sandbox.write("live.txt", &lost);
-    let (result, report) = verdicts();
-    assert_eq!(
-        (result.as_str(), report.code),
-        (Some("not-checked"), 0),
-        "{report:?}"
-    );
-
-    for (cib, attempts, is_broken) in [
-        (&lost, &[FAILED][..], true),
-        (&lost, &[PENDING, FAILED], true),
-        (&failed_stop, &[FAILED], true),
-        (&lost, &[PENDING], false),
-        (&lost_again, &[PENDING, FAILED], false),
-        (&lost, &[PENDING, SUCCEEDED, FAILED], false),
-        (&online, &[FAILED], false),
-        (&fenced, &[FAILED], false),
-    ] {
-        let events = attempts
-            .iter()
-            .map(|attempt| format!(r#"<fence_event action="reboot" target="n2" {attempt}/>"#));
-        let history = format!(
-            "<pacemaker-result>{}</pacemaker-result>",
-            events.collect::<String>()
-        );
-        sandbox.write("stonith_admin", format!("#!/bin/sh\necho '{history}'\n"));
-        sandbox.write("live.txt", cib);
-
-        let (result, report) = verdicts();
-        assert_eq!(
-            result,
-            if is_broken { "failed" } else { "passed" },
-            "{attempts:?}"
-        );
-        assert_eq!(report.code, i32::from(is_broken), "{report:?}");
-        assert_eq!(report.stdout.contains("--probe"), is_broken, "{report:?}");
-        for command in ["check", "status"].into_iter().filter(|_| is_broken) {
-            let report = run_live(&sandbox, &[command, "--format=json"], &[]).stdout;
-            assert!(
-                report.contains("cib-lint fencing --live --probe"),
-                "{report}"
-            );
         }
     }
 }

@@ -61,3 +61,77 @@ fn offline_node_can_only_return() {
         "{text}"
     );
 }
+
+/// Runs a command without `corosync.conf` on a cluster with this number of nodes, of which the last few are offline.
+fn without_votes(command: &str, (nodes, offline): (usize, usize), options: &str) -> String {
+    let names: Vec<_> = (1..=nodes).map(|id| format!("n{id}")).collect();
+    let more: Vec<_> = (3..=nodes)
+        .map(|id| format!("node {id}: n{id}\n"))
+        .collect();
+    let mut states: Vec<_> = names.iter().map(|name| (&**name, "")).collect();
+    states[0].1 = "vip sbd";
+    let services = format!(
+        "{}primitive vip Dummy op monitor interval=10s\n{options}",
+        more.concat()
+    );
+    let mut cib = crate::support::running_cib::running(&services, &states);
+    for name in &names[nodes - offline..] {
+        cib = cib.replace(
+            &format!(r#""{name}" in_ccm="true" crmd="online" join="member" expected="member""#),
+            &format!(r#""{name}" in_ccm="false" crmd="offline" join="down" expected="down""#),
+        );
+    }
+
+    let ran = Sandbox::new(&[("cib.xml", cib.as_bytes())]).run(&[command, "cib.xml"]);
+    (ran.stdout + &ran.stderr)
+        .split_whitespace()
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+#[test]
+fn three_or_more_nodes_have_one_vote_each() {
+    for (cluster, loses_quorum) in [
+        ((3, 0), false),
+        ((3, 1), true),
+        ((4, 1), true),
+        ((5, 1), false),
+        ((5, 2), true),
+    ] {
+        let drill = without_votes("drill", cluster, "");
+        assert_eq!(drill.contains("Result: an outage"), loses_quorum, "{drill}");
+        assert!(
+            drill.contains("Assumes that each node has one vote"),
+            "{drill}"
+        );
+
+        let status = without_votes("status", cluster, "");
+        assert_eq!(
+            status.contains("the cluster loses quorum"),
+            loses_quorum,
+            "{status}"
+        );
+        assert!(
+            status.contains("assumed: each node has one vote"),
+            "{status}"
+        );
+    }
+}
+
+#[test]
+fn votes_are_not_assumed_against_the_evidence() {
+    // A pair, a minority that has quorum, and a cluster that needs none.
+    for (cluster, options) in [
+        ((2, 0), ""),
+        ((4, 2), ""),
+        ((3, 1), "property no-quorum-policy=ignore\n"),
+    ] {
+        for command in ["drill", "status"] {
+            let text = without_votes(command, cluster, options);
+            assert!(
+                !text.contains("one vote") && !text.contains("loses quorum"),
+                "{text}"
+            );
+        }
+    }
+}

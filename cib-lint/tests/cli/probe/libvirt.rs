@@ -316,3 +316,31 @@ fn compares_the_uuid_of_this_node_with_each_domain() {
         assert!(ran.0 == code && ran.1.contains(expected), "{ran:?}");
     }
 }
+
+#[test]
+fn passing_probe_does_not_resolve_an_earlier_failure() {
+    let node = Node::new(&external("f", "node2")).answers("virsh", VIRSH);
+    let failure = r#"<fence_event action="reboot" target="node2" status="failed" completed="2026-06-01 10:00:10Z"/>"#;
+    let fencer = fs::read_to_string(node.0.path("bin/stonith_admin")).unwrap();
+    node.0.write(
+        "bin/stonith_admin",
+        fencer.replace("<fence_history/>", failure),
+    );
+    assert_eq!(node.probe().1["result"], "passed");
+
+    let report = |command| {
+        node.run(&[command, "--live", "--probe", "--format=json"])
+            .stdout
+    };
+    let fencing = report("fencing");
+    assert!(
+        fencing.contains(r#""disputed""#) && fencing.contains(r#""outcome": "unknown""#),
+        "{fencing}"
+    );
+    for report in [fencing, report("status")] {
+        assert!(
+            report.contains("pass the probe now") && report.contains("--reboot node2"),
+            "{report}"
+        );
+    }
+}

@@ -138,9 +138,13 @@ impl<'c> Cluster<'c> {
         missing
     }
 
-    /// Returns whether a primitive probably has parameters that pcs has not printed: the set that it has printed has
-    /// a score or a rule, which are of use only beside another set.
+    /// Returns whether ACLs may hide parameters of a primitive, or it probably has some that pcs has not printed: the set
+    /// that pcs has printed has a score or a rule, which are of use only beside another set.
     pub(crate) fn hides_parameters(&self, of: &ResolvedPrimitive<'_>) -> bool {
+        if self.node_files.is_filtered {
+            return true;
+        }
+
         let mut sets = of.primitive.instance_attributes.iter();
         self.parsed.has_gap(Gap::Sets)
             && sets.any(|set| set.score.is_some() || !set.rules.is_empty())

@@ -8,6 +8,9 @@ use crate::text::sort::StableSort as _;
 use crate::value::{Date, Scalar as _};
 use crate::xml::{Document, Node};
 
+/// The executor of a fencing that an administrator has only confirmed.
+pub const BY_HAND: &str = "a human";
+
 /// The attempts of a cluster to fence its nodes.
 #[derive(Debug, Clone, Default)]
 pub struct FencingHistory {
@@ -69,6 +72,22 @@ impl FencingHistory {
     }
 }
 
+/// Returns the failed attempts to fence a node since a device last fenced it, the newest first. A confirmation by hand
+/// ends the wait for a node, but does not show that a device works.
+pub(super) fn unresolved_failures<'h>(
+    history: &'h FencingHistory,
+    node: &str,
+) -> Vec<&'h FencingAttempt> {
+    let attempts = history.attempts.iter();
+    attempts
+        .filter(|attempt| attempt.target.eq_ignore_ascii_case(node) && !attempt.is_unfencing)
+        .take_while(|attempt| {
+            !attempt.has_succeeded || attempt.executor.as_deref() == Some(BY_HAND)
+        })
+        .filter(|attempt| !attempt.has_succeeded && !attempt.is_pending)
+        .collect()
+}
+
 /// The end of an attempt to fence a node, as the fencer's history or its log records it.
 #[derive(Debug, Clone)]
 pub struct FencingResult {
@@ -100,6 +119,11 @@ pub fn fencing_results(history: &FencingHistory) -> impl Iterator<Item = Fencing
 }
 
 impl FencingAttempt {
+    /// Returns whether an administrator asked for the fencing. pcs also uses `stonith_admin` for that.
+    pub(super) fn is_manual(&self) -> bool {
+        self.requester.starts_with("stonith_admin")
+    }
+
     fn new(event: Node<'_, '_>) -> Option<Self> {
         let status = attribute(event, "status").or_else(|| attribute(event, "state"))?;
         Some(Self {

@@ -1,6 +1,8 @@
 //! Finds the nodes that wait to be fenced, and the attempts that have failed for them.
 
-use super::{FencingHistory, NodeCondition, OnFail, UncleanReason};
+use super::fencing_history::unresolved_failures;
+use super::{FencingAttempt, FencingHistory, NodeCondition, OnFail, UncleanReason};
+use crate::cluster::quorum::lacks_quorum;
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::value::DateTime;
 
@@ -63,14 +65,57 @@ pub fn failed_fencings<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<(&'v ClusterNode
 
     let mut failed = Vec::new();
     for (node, since) in waiting_nodes(cluster) {
-        let mut attempts = history.open_attempts(&node.name, false);
-        attempts.retain(|attempt| {
-            let is_old = attempt.completed.is_some() && attempt.completed < since;
-            !attempt.is_pending && !is_old
-        });
+        let attempts = failures_during_wait(cluster, history, node, since);
         if !attempts.is_empty() {
             failed.push((node, attempts.len()));
         }
     }
     failed
+}
+
+/// Returns whether an attempt to fence a node has failed at any time, and no device has fenced it since.
+pub fn has_unresolved_failure(cluster: &Cluster<'_>, node: &str) -> bool {
+    let history = cluster.node_files.fencing_history.as_ref();
+    history.is_some_and(|history| !unresolved_failures(history, node).is_empty())
+}
+
+/// Returns the failed attempts that explain the state of a node, the newest first: those since its loss if it waits to be
+/// fenced, and otherwise all since a device last fenced it.
+pub fn relevant_failures<'h>(
+    cluster: &Cluster<'_>,
+    history: &'h FencingHistory,
+    name: &str,
+) -> Vec<&'h FencingAttempt> {
+    let failures = unresolved_failures(history, name);
+    if failures.is_empty() {
+        return failures;
+    }
+
+    let mut waiting = waiting_nodes(cluster).into_iter();
+    match waiting.find(|(node, _)| node.is_named(name)) {
+        Some((node, since)) => failures_during_wait(cluster, history, node, since),
+        None => failures,
+    }
+}
+
+/// Returns the attempts that have failed since a node began to wait, which was at `since` or later.
+fn failures_during_wait<'h>(
+    cluster: &Cluster<'_>,
+    history: &'h FencingHistory,
+    node: &ClusterNode<'_>,
+    since: Option<i64>,
+) -> Vec<&'h FencingAttempt> {
+    let mut attempts = history.open_attempts(&node.name, false);
+    attempts.retain(|attempt| attempt.completed.is_none() || attempt.completed >= since);
+
+    // In a quiet cluster, `since` can be weeks before the loss. But the cluster asks for the fencing as soon as it may, so
+    // a manual attempt before its first one is an earlier test.
+    match attempts.iter().rposition(|attempt| !attempt.is_manual()) {
+        Some(first) => attempts.truncate(first + 1),
+        None if lacks_quorum(cluster) => attempts.clear(),
+        // The history was cleared during the wait.
+        None => {}
+    }
+    attempts.retain(|attempt| !attempt.is_pending);
+    attempts
 }

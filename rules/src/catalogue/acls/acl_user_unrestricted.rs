@@ -1,11 +1,9 @@
 //! `acl-user-unrestricted`: ACLs do not restrict `root` and `hacluster`
 
 use cib_model::cib::Attr;
+use cib_model::internal::UNRESTRICTED_USERS;
 
 use crate::prelude::*;
-
-/// The users that ACLs do not restrict (`lib/common/acl.c`; tested with `cibadmin --show-access`).
-const UNRESTRICTED: [&str; 2] = ["root", "hacluster"];
 
 pub(crate) const RULE: Rule = Rule {
     id: "acl-user-unrestricted",
@@ -49,7 +47,7 @@ fn check(cx: &mut Context<'_>) {
 
     for target in &acls.targets {
         let name: Option<&Attr<'_>> = target.name.as_ref().or(target.id.as_ref());
-        let Some(name) = name.filter(|name| UNRESTRICTED.contains(&name.as_str())) else {
+        let Some(name) = name.filter(|name| UNRESTRICTED_USERS.contains(&name.as_str())) else {
             continue;
         };
 

@@ -17,8 +17,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A node is lost and has not been fenced yet",
     why: "Pacemaker does not know the state of a lost node. Until the node is fenced, resources \
           that may still run there do not start on other nodes. If this lasts, fencing fails, or \
-          the cluster has no quorum for it. With `--live`, a node whose last attempt has failed counts as \
-          one that cannot be fenced, even during a retry.",
+          the cluster has no quorum for it. With `--live`, a node counts as one that cannot be fenced \
+          if an attempt has failed since its loss, even during a retry.",
     remedy: "Find out why the node was not fenced: `cib-lint status --live` shows the failed \
              attempts, and `cib-lint fencing --live --probe` tests its devices. Without quorum, first check its \
              console and the network: it may still be running the services. Run `stonith_admin \

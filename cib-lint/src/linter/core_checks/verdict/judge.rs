@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cluster::{NodeFencing, NodeKind};
 use cib_model::input::Companions;
-use cib_model::internal::{Quorum, nodes_awaiting_fencing};
+use cib_model::internal::{Quorum, has_unresolved_failure, is_filtered, nodes_awaiting_fencing};
 use cib_rules::Rule;
 use cib_rules::finding::Finding;
 use cib_rules::internal::{Classification, Impact, traits};
@@ -152,7 +152,18 @@ impl<'v, 'c> Judge<'v, 'c> {
     /// Judges the devices first. Unless they already break the node, the votes can then make the verdict worse.
     fn decide(&self, fencing: &NodeFencing<'_, '_>) -> NodeVerdict {
         let mut result = self.faults.verdict(fencing);
-        if result.verdict == Fenceability::Unknown {
+        let may_work = matches!(
+            result.verdict,
+            Fenceability::Fenceable | Fenceability::Unknown
+        );
+        if may_work && has_unresolved_failure(self.cluster, &fencing.node.name) {
+            // A failure since the node was lost has a finding, which has broken the node.
+            result.verdict = Fenceability::Disputed;
+            result.has_failed_earlier = true;
+        } else if may_work && is_filtered(self.cluster) {
+            result.verdict = Fenceability::Unknown;
+            result.doubt = Some(CoreOutcome::from(Reason::Filtered).into());
+        } else if result.verdict == Fenceability::Unknown {
             result.doubt = Some(doubt::about_devices(self.cluster, fencing).into());
         } else if result.verdict == Fenceability::Fenceable
             && let Some(doubt) = self.doubt_from_status(fencing)
@@ -183,6 +194,7 @@ impl<'v, 'c> Judge<'v, 'c> {
         };
         result.verdict = verdict;
         result.is_decided_by_quorum = true;
+        result.has_failed_earlier = false;
         result.rules.clone_from(&self.quorum_rules);
         result.rules.sort_unstable();
         result

@@ -3,6 +3,7 @@
 use super::Model;
 use crate::cib::gap::hides_set_order;
 use crate::cib::{Rule, Setting};
+use crate::cluster::acls::is_filtered;
 use crate::cluster::{Cluster, ClusterResource};
 use crate::facts;
 use crate::simulation::drill::outcome::NotKnown;
@@ -41,9 +42,11 @@ pub(super) fn check_supported<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKno
         return Err(NotKnown::new("the configuration lists no nodes"));
     }
 
+    // An outage counts even if ACLs hide other objects.
+    let uses_visible = is_filtered(cluster);
     for (is_known, objects) in [
-        (cluster.knows_resources(), "resources"),
-        (cluster.knows_constraints(), "constraints"),
+        (cluster.knows_resources() || uses_visible, "resources"),
+        (cluster.knows_constraints() || uses_visible, "constraints"),
         (cluster.knows_options(), "cluster options"),
     ] {
         if !is_known {

@@ -1,8 +1,10 @@
 //! Decides whether the nodes that survive a failure keep quorum.
 
 use super::Drill;
+use crate::cluster::quorum::Quorum;
 use crate::cluster::quorum::sbd::has_diskless_sbd;
 use crate::cluster::{Cluster, NoQuorumPolicy};
+use crate::input::Companions;
 use crate::simulation::drill::index::NodeId;
 use crate::simulation::drill::model::Model;
 use crate::simulation::drill::outcome::NotKnown;
@@ -19,9 +21,21 @@ pub fn acts_without(drill: &Drill<'_, '_>, lost: &[&str]) -> Option<bool> {
     if reaction_to_loss(drill.cluster, model) == NoQuorumPolicy::Ignore {
         return Some(true);
     }
-    drill
-        .cluster
-        .keeps_quorum(&online_members(model, state), lost)
+    let online = online_members(model, state);
+    if drill.cluster.knows_votes() {
+        return drill.cluster.keeps_quorum(&online, lost);
+    }
+    Quorum::new(drill.cluster, &Companions::default()).keeps_assumed_quorum(&online, lost)
+}
+
+/// Returns whether the drill gives each node one vote, because the input does not show the votes.
+pub fn assumes_votes(drill: &Drill<'_, '_>) -> bool {
+    let Ok(model) = &drill.model else {
+        return false;
+    };
+    !drill.cluster.knows_votes()
+        && reaction_to_loss(drill.cluster, model) != NoQuorumPolicy::Ignore
+        && acts_without(drill, &[]) == Some(true)
 }
 
 impl<'v> Drill<'v, '_> {
