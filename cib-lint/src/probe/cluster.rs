@@ -178,12 +178,12 @@ impl<'v, 'c> Probe<'v, 'c> {
             let name = target.node.name.to_string();
             let is_online = self.is_online(target.node);
             let (result, devices) = if name == report.from {
-                let node = OwnNode {
+                let own = OwnNode {
                     is_online,
                     knows_uuid: self.own_uuid.is_some(),
                     has_fallback: self.has_fallback(target.node),
                 };
-                match levels::combine_own(&levels, node) {
+                match levels::combine_own(&levels, own) {
                     Ok(combined) => combined,
                     Err(reason) => {
                         let note = "not checked whether the devices for this node name its domain";

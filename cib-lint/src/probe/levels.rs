@@ -133,7 +133,7 @@ pub(super) fn combine_own(
                     devices.push(describe(level, attempt, &finding));
                 }
                 (Finding::Obstacle(obstacle), _) if node.knows_uuid => {
-                    reason.clone_from(&obstacle.message)
+                    reason.clone_from(&obstacle.message);
                 }
                 _ => {}
             }

@@ -70,7 +70,7 @@ fn may_read_everything(acls: &Acls<'_>, user: &AclUser) -> bool {
     for group in &acls.groups {
         match &user.groups {
             Some(groups) if groups.iter().any(|own| name_of(group) == Some(own)) => {
-                subjects.push((group, true))
+                subjects.push((group, true));
             }
             Some(_) => {}
             // The user may be a member, so its denials count, and its grants do not.
