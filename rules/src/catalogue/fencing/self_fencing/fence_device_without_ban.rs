@@ -127,16 +127,16 @@ fn check(cx: &mut Context<'_>) {
                 .doubt(device, target.name, domain)
                 .is_some()
         {
-            let mut help = format!(
-                "check that {name} runs in {}; if so, ban {id} from {name} instead of {}; otherwise correct its target",
+            // In a pair, two bans would leave no node for the device.
+            let alternative = match cluster.two_members() {
+                Some(_) => "",
+                None => " (if that ban is deliberate, add a second one)",
+            };
+            cx.report(finding.severity(Severity::Warning).help(format!(
+                "check that {name} runs in {}; if so, ban {id} from {name} instead of {}{alternative}; otherwise correct its target",
                 quote_value(domain),
                 quote_value(&other.name)
-            );
-            // In a pair, two bans would leave no node for the device.
-            if cluster.two_members().is_none() {
-                help.push_str("; if that ban is deliberate, add a second one instead");
-            }
-            cx.report(finding.severity(Severity::Warning).help(help));
+            )));
             continue;
         }
         let obstacles = obstacles.get_or_insert_with(|| BanObstacles::new(cx));
