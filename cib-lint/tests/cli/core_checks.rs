@@ -1,7 +1,9 @@
 //! Every report ends with the four core checks, and `--strict` fails if one was not decided.
 
 mod affected_nodes;
+mod deliberate_bans;
 mod expired_bans;
+mod failed_fencing;
 mod lines;
 mod running_votes;
 mod survivor;
