@@ -54,7 +54,13 @@ impl ClusterArguments {
             crash::add_input(LIVE);
             privacy::record_other_input();
             let bytes = cibadmin::query().map_err(Failure::Live)?;
-            Some(input::decode_text(LIVE, bytes)?)
+            let cib = input::decode_text(LIVE, bytes)?;
+            // The result would lack the hidden parts, and so delete them.
+            if cibadmin::may_be_filtered(&cib) {
+                let [reason, help] = cibadmin::FILTERED_REPLY.map(str::to_owned);
+                return Err(Failure::refusal("gen/invalid-base", reason, help));
+            }
+            Some(cib)
         } else {
             file(&self.base)?
         };

@@ -11,7 +11,7 @@ use cib_tests::run::{Invocation, RunOutput, as_root};
 use cib_tests::skip::{require, skip_unless_required};
 use cib_tests::tools::Tool;
 
-use crate::bases::{ON, WEB, cib, nodes, online, with_status};
+use crate::bases::{ON, WEB, cib, nodes, online, option, with_section, with_status};
 use crate::common::{CIB_GEN, URI};
 
 const REPLACE: &str = "CIB_file=target.xml cibadmin --replace --xml-pipe";
@@ -188,4 +188,20 @@ fn cibadmin_of_another_user_cannot_be_read() {
     assert_refused(&script("", REPLACE), "", &young(WEB), "cannot read");
     assert_applied(&script("--new", REPLACE), "", &young(WEB));
     assert_applied(&script("", "cat >target.xml"), "", "");
+}
+
+#[test]
+#[ignore = "offline: needs cibadmin"]
+fn base_that_acls_have_filtered_is_refused() {
+    if !has_cibadmin() {
+        return;
+    }
+    let acls = r#"<acl_role id="role"><acl_permission id="all" kind="write" xpath="/cib"/>
+        <acl_permission id="hide" kind="deny" reference="web"/></acl_role>
+        <acl_target id="nobody"><role id="role"/></acl_target>"#;
+    let enabled = option("options", "enable-acl", "true");
+    let target = with_section(&cib([&enabled, &nodes(&["a", "b"]), WEB, ""]), "acls", acls);
+    let script = |user| format!("CIB_user={user} CIB_file=target.xml gen --live | {REPLACE}");
+    assert_refused(&script("nobody"), "", &target, "ACLs may hide");
+    assert!(assert_applied(&script("root"), "", &target).contains("Dummy"));
 }

@@ -9,6 +9,8 @@ use cib_model::internal::{AclUser, UNRESTRICTED_USERS, may_be_filtered_for};
 use cib_model::{Cluster, SourceFile, parse};
 
 #[cfg(feature = "cli")]
+use crate::report::core_reason;
+#[cfg(feature = "cli")]
 use crate::system::identity;
 use crate::system::process;
 use crate::text::sanitize::plain;
@@ -49,6 +51,10 @@ pub fn query() -> Result<Vec<u8>, LiveError> {
         Err(LiveError::Refused(plain(stderr.trim()).into_owned()))
     }
 }
+
+/// The reason why a command that needs the whole CIB refuses a reply that [`may_be_filtered`], and the remedy.
+#[cfg(feature = "cli")]
+pub const FILTERED_REPLY: [&str; 2] = [core_reason::FILTERED, core_reason::UNFILTERED_USER];
 
 /// Returns whether ACLs may have removed parts from this output of [`query`].
 #[cfg(feature = "cli")]

@@ -19,6 +19,7 @@ use crate::cli::{CommandResult, EXIT_ERROR};
 use crate::compare::{self, CompareError, DiffGate, DiffReport};
 use crate::linter::Linter;
 use crate::report::not_checked::lines;
+use crate::system::cibadmin;
 use crate::text::phrases::count;
 
 pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
@@ -38,6 +39,11 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     new.print_notes();
     if !old.is_complete() || !new.is_complete() {
         return Ok(EXIT_ERROR);
+    }
+
+    if old.filtered_cib.is_some() {
+        let [reason, help] = cibadmin::FILTERED_REPLY;
+        return Err(format!("cannot compare with the running cluster: {reason}; {help}").into());
     }
 
     let not_checked = [old.not_checked(), new.not_checked()].concat();

@@ -196,3 +196,16 @@ fn what_real_acls_hide_is_no_alarm() {
         assert_not_checked(|args| real(&cib, args));
     }
 }
+
+#[test]
+fn diff_needs_the_complete_reply() {
+    for (permissions, code) in [([READ, DENY].concat(), 2), (READ.to_owned(), 0)] {
+        let ran = run(
+            &cib(ON, &permissions, TARGET),
+            "nobody",
+            &["diff", "live.txt"],
+        );
+        assert_eq!(ran.code, code, "{ran:?}");
+        assert_eq!(ran.stderr.contains("ACLs may hide"), code == 2, "{ran:?}");
+    }
+}
