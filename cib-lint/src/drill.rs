@@ -68,11 +68,14 @@ use crate::linter::core_checks::verdict::NodeVerdict;
 /// Names are unescaped, as in the document. The output formats escape them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "the facts are independent")]
 pub struct DrillReport {
     /// What the simulation has assumed because the input does not show it.
     assumed: Assumed,
     /// Whether the input has a status section.
     has_status: bool,
+    /// Whether the cluster may differ from the simulated one, because part of the input was not read as it is.
+    is_read_in_part: bool,
     is_fencing_disabled: bool,
     conditions: Conditions,
     /// The release that is assumed.

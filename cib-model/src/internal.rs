@@ -103,7 +103,7 @@ pub use crate::readers::other_formats::status_line;
 pub use crate::readers::paste::lacks_backslash;
 #[cfg(feature = "readers")]
 pub use crate::readers::translation::{
-    Mistake, accept_commands, acts_on_cluster, first_include,
+    Mistake, accept_commands, acts_on_cluster, altering_damage, first_include,
     generated::{GeneratedFiles, generated_files},
     has_guessed_lines,
     literals::{is_editable, literal_edit},

@@ -28,6 +28,7 @@ use crate::linter::Config;
 use crate::linter::core_checks::verdict::FencingFindings;
 use crate::linter::project::Project;
 use crate::linter::threads;
+use crate::report::not_checked::NotChecked;
 
 /// The work budget for simulating events, which takes a few seconds. See [`event_cost`].
 const MAX_WORK: usize = 50_000_000;
@@ -178,6 +179,7 @@ impl DrillReport {
     /// `project` must be the one that the report is about.
     #[must_use]
     pub fn with_lines(mut self, project: &Project<'_>) -> Self {
+        self.is_read_in_part = project.unread.iter().any(NotChecked::leaves_cluster_open);
         fencing::add_verdicts(
             &mut self.events,
             &FencingFindings::of_project(project).verdicts,
@@ -219,6 +221,7 @@ impl DrillReport {
             is_fencing_disabled: cluster.fencing_enabled() == Some(false),
             idle_by: blocking_option(cluster).map(str::to_owned),
             has_status: !cluster.node_statuses().is_empty(),
+            is_read_in_part: false,
             pacemaker: cluster.version.to_string(),
             conditions: Conditions::default(),
             running: Vec::new(),

@@ -55,7 +55,10 @@ impl DrillReport {
             Outcome::Failed
         } else if !verdict.undecided.is_empty() {
             Outcome::Incomplete
-        } else if self.unproven_fencing().is_some() || self.outcomes().any(is_unknown) {
+        } else if self.is_read_in_part
+            || self.unproven_fencing().is_some()
+            || self.outcomes().any(is_unknown)
+        {
             Outcome::Unknown
         } else {
             Outcome::Passed

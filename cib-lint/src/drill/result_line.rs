@@ -41,6 +41,9 @@ pub(crate) fn result_line(report: &DrillReport, outcome: Outcome) -> String {
         (Outcome::Incomplete, ..) => format!("Incomplete: {fact}"),
         _ if report.has_failed_event() => format!("Not enforced: {fact}"),
         (_, Severity::Risk, _) => format!("At risk: {fact}"),
+        _ if report.is_read_in_part => {
+            format!("Not fully checked: {fact}; part of the input was not read")
+        }
         (.., Some(node)) => format!(
             "Not fully checked: {fact}; the files do not show that {} can be fenced",
             name(node)

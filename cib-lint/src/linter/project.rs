@@ -3,7 +3,9 @@
 use std::fmt;
 
 use cib_model::input::{Companions, FileKind, HostFiles, Translation};
-use cib_model::internal::{CrmContext, Play, translate_in_context, without_surrounding_text};
+use cib_model::internal::{
+    CrmContext, Play, altering_damage, translate_in_context, without_surrounding_text,
+};
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, SourceFile, Span, parse};
 
@@ -63,7 +65,7 @@ impl Project<'_> {
     /// Loads the files of one cluster, and calls `read` with the result, which borrows from temporary data.
     ///
     /// The CIB can have any supported form. A line that cannot be read is an error, because a report on the rest could be
-    /// wrong. Only a malformed host file is tolerated, and listed in [`unread`](Self::unread).
+    /// wrong. Only a malformed host file and a repaired text are tolerated, and listed in [`unread`](Self::unread).
     pub fn load<T>(
         sources: &[SourceFile],
         config: &Config,
@@ -190,6 +192,13 @@ impl<'l> Loader<'l> {
             return Err(LoadError::Unreadable(unread));
         }
 
+        if let Some(damage) = translation.and_then(altering_damage) {
+            let mut entry = syntax::entry_at(source, damage.span, &damage.message, &secrets);
+            entry.cause = Cause::Partial;
+            entry.help = Some(damage.help.clone());
+            locate_in_parts(std::slice::from_mut(&mut entry), source);
+            unread.push(entry);
+        }
         unread.extend(syntax::host_entries(sources, hosts, &secrets));
         if trimmed.is_some() {
             let message = format!("skipped the text around the XML in {}", source.name());

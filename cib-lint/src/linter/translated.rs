@@ -1,10 +1,10 @@
 //! Lints crm and pcs text, scripts, guides and playbooks through their translation to XML.
 
 use cib_model::input::{FileId, Translation};
-use cib_model::internal::{Play, generated_files};
+use cib_model::internal::{Play, altering_damage, generated_files};
 use cib_model::text::Language;
 use cib_model::{SourceFile, Span};
-use cib_rules::reading;
+use cib_rules::{Severity, reading};
 use foldhash::HashSet;
 
 use super::alternatives::{equates_descriptions, is_between_branches};
@@ -37,6 +37,7 @@ impl Linter {
         info.language = Some(translation.language());
         info.add_syntax_errors(unread_cause, translation.unread());
         info.add_syntax_errors(Cause::Command, translation.ignored());
+        info.add_syntax_errors(Cause::Partial, altering_damage(translation));
 
         let mut findings = self.syntax_findings(translation);
         let Ok(parsed) = parsed else {
@@ -112,7 +113,11 @@ impl Linter {
         }
 
         if let Some(damage) = translation.damage() {
-            self.push_if_enabled(&mut findings, reading::TEXT_DAMAGED, syntax_finding(damage));
+            let mut finding = syntax_finding(damage);
+            if altering_damage(translation).is_none() {
+                finding = finding.severity(Severity::Info);
+            }
+            self.push_if_enabled(&mut findings, reading::TEXT_DAMAGED, finding);
         }
         findings
     }

@@ -14,6 +14,7 @@ mod section;
 
 pub(crate) use detect::{is_container, is_crm_text, is_definition, starts_with_keyword};
 use lex::cursor::Cursor;
+pub(super) use lex::skipped::has_only_settings;
 use parse::acls::AclSyntax;
 use parse::definitions::{Context, Definition, parse as parse_definition};
 use parse::resources::operations::parse_monitor;
@@ -47,9 +48,12 @@ fn is_prose(text: &str) -> bool {
 
 /// Returns whether a line contains `name=value`, an agent name, or a score before its last word.
 fn has_crm_syntax(text: &str) -> bool {
+    text.contains('=') || has_agent_or_score(text)
+}
+
+fn has_agent_or_score(text: &str) -> bool {
     let mut words = text.split_whitespace().skip(2);
-    text.contains('=')
-        || words.any(|word| {
+    words.any(|word| {
             let is_agent = ["ocf:", "stonith:", "systemd:", "lsb:"]
                 .iter()
                 .any(|it| word.starts_with(it));

@@ -239,6 +239,7 @@ pub(super) fn invocations(script: &SpannedText) -> (Vec<Invocation>, Vec<SyntaxE
         false,
         &mut contents,
     );
+    contents.errors.extend(contents.repairs.alteration_error());
     (contents.invocations.unwrap_or_default(), contents.errors)
 }
 

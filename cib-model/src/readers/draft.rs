@@ -9,7 +9,7 @@ pub(super) mod values;
 pub(super) mod writer;
 
 pub(super) use element::Element;
-pub(super) use repairs::{Repair, Repairs};
+pub(super) use repairs::{Alteration, Repair, Repairs};
 pub(super) use spanned_text::SpannedText;
 
 use crate::cib::gap::Gap;
@@ -29,7 +29,7 @@ pub(crate) struct Draft {
     pub(crate) ignored: Vec<SyntaxError>,
     /// A summary of the copy-and-paste damage that was repaired.
     pub(crate) damage: Option<SyntaxError>,
-    /// Whether that repair has joined or skipped lines.
+    /// Whether that repair has altered, joined or skipped lines.
     pub(crate) has_guessed_lines: bool,
     /// The spans of the commands that were read or rejected.
     pub(crate) commands: Vec<Span>,

@@ -1,5 +1,6 @@
 //! Cleans up pasted text: removes what terminals, mail, tickets and web pages add to its lines.
 
+pub(super) mod conflicts;
 mod entities;
 mod fences;
 mod prefixes;

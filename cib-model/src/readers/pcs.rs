@@ -26,8 +26,10 @@ use lex::lines::Line;
 use lex::outline::Entry;
 
 use crate::cib::gap::Gap;
+use crate::facts;
 use crate::readers::calls::Call;
-use crate::readers::draft::{Draft, DraftKind, Element, Repair, Repairs, SpannedText};
+use crate::readers::crmsh::has_only_settings;
+use crate::readers::draft::{Alteration, Draft, DraftKind, Element, Repair, Repairs, SpannedText};
 use crate::readers::parts::{Outline, Part};
 use crate::text::Span;
 use crate::text::hash::HashSet;
@@ -157,7 +159,7 @@ fn read_output(outputs: Vec<Vec<Line>>, file: &Outline<'_>, repairs: &mut Repair
                 }
                 headings.push(heading.text().to_owned());
             }
-            None => read_without_heading(&entries, &mut builder, repairs),
+            None => read_without_heading(&entries, file, &mut builder, repairs),
         }
     }
 
@@ -198,10 +200,7 @@ fn indent_parts(mut lines: Vec<Line>) -> Vec<Line> {
     let mut margin = None;
     for line in &mut lines {
         let text = line.text.text();
-        let is_part = ["Attributes:", "Meta Attrs:", "Operations:"]
-            .iter()
-            .any(|label| text.starts_with(label));
-        if is_part && line.indent == 0 && margin == Some(0) {
+        if is_resource_part(text) && line.indent == 0 && margin == Some(0) {
             line.indent = 1;
         } else {
             margin = text.starts_with("Resource: ").then_some(line.indent);
@@ -323,7 +322,12 @@ fn read_tag(entry: &Entry, builder: &mut DraftBuilder) {
 }
 
 /// Reads entries without a heading, as `pcs resource config` and `pcs stonith level` print them. Skips all other text.
-fn read_without_heading(entries: &[Entry], builder: &mut DraftBuilder, repairs: &mut Repairs) {
+fn read_without_heading(
+    entries: &[Entry],
+    file: &Outline<'_>,
+    builder: &mut DraftBuilder,
+    repairs: &mut Repairs,
+) {
     for entry in entries {
         let text = entry.text.text();
         if config::resources::is_resource(entry) {
@@ -339,9 +343,26 @@ fn read_without_heading(entries: &[Entry], builder: &mut DraftBuilder, repairs: 
         } else if !detect::is_ignorable(text) {
             // Output can be indented below the sentence that introduces it.
             repairs.note(Repair::Skipped, entry.text.span());
-            read_without_heading(&entry.children, builder, repairs);
+            if !file.is_structured && is_setting(text) {
+                repairs.note_alteration(Some((entry.text.span(), Alteration::SkippedLine)));
+            }
+            read_without_heading(&entry.children, file, builder, repairs);
         }
     }
+}
+
+/// Returns whether a line is a part of a resource, or an option: `stonith-enabled=false`, `stonith-enabled: false`.
+fn is_setting(line: &str) -> bool {
+    let name = line.split_once(": ").map(|(name, _)| name);
+    is_resource_part(line)
+        || has_only_settings(line)
+        || name.is_some_and(|name| facts::cluster_option(name).is_some())
+}
+
+fn is_resource_part(line: &str) -> bool {
+    ["Attributes:", "Meta Attrs:", "Operations:"]
+        .iter()
+        .any(|label| line.starts_with(label))
 }
 
 #[cfg(test)]

@@ -15,6 +15,7 @@ mod quoting;
 mod scanner;
 mod secret_expansion;
 mod semicolon;
+pub(super) mod typography;
 mod variables;
 pub(super) mod words;
 
@@ -26,7 +27,7 @@ pub(super) use scanner::{Scanner, Scope};
 
 use std::rc::Rc;
 
-use crate::readers::draft::SpannedText;
+use crate::readers::draft::{Alteration, SpannedText};
 use crate::text::{Span, SyntaxError};
 
 /// The kind of text that a [`Scanner`] reads.
@@ -113,6 +114,8 @@ pub(super) struct Command {
     pub(super) is_unclosed: bool,
     /// The first syntax error. The words are a best guess then.
     pub(super) error: Option<SyntaxError>,
+    /// The first typographic character outside quotes. The words are those that were probably meant.
+    pub(super) typography: Option<(Span, Alteration)>,
 }
 
 impl Command {
@@ -203,6 +206,8 @@ const MAX_BRANCHES: usize = 16;
 /// The commands of a line, including its continuation lines and here-documents.
 #[derive(Debug, Default)]
 pub(super) struct Line {
+    /// The first no-break space outside quotes, even if the line has no command.
+    pub(super) special_space: Option<(Span, Alteration)>,
     pub(super) commands: Vec<Command>,
     pub(super) comment: Option<Span>,
     /// The offset of the next line.

@@ -45,6 +45,7 @@ use crate::facts::command_forms::ToolReleases;
 use crate::readers::document::play::Play;
 use crate::readers::{ansible, document, pcs, script};
 use crate::text::sort::StableSort as _;
+use crate::text::syntax_error::ErrorKind;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 use crate::value::Version;
 use crate::xml::XmlError;
@@ -380,13 +381,21 @@ impl Translation {
         self.has_commands
     }
 
-    /// Returns a summary of the copy-and-paste damage that was repaired, with the span of the first repair.
+    /// Returns a summary of the copy-and-paste damage that was repaired, with the span of the first repair. If some
+    /// repairs can change the meaning of the text, it describes only those.
     pub fn damage(&self) -> Option<&SyntaxError> {
         self.damage.as_ref()
     }
 }
 
-/// Returns whether the [damage](Translation::damage) includes joined or skipped lines, so that values may be wrong or missing.
+/// Returns the [damage](Translation::damage) if its repair can change the meaning of the text.
+pub fn altering_damage(translation: &Translation) -> Option<&SyntaxError> {
+    translation
+        .damage()
+        .filter(|error| error.kind == ErrorKind::Alteration)
+}
+
+/// Returns whether the [damage](Translation::damage) includes altered, joined or skipped lines, so that values may be wrong or missing.
 pub fn has_guessed_lines(translation: &Translation) -> bool {
     translation.has_guessed_lines
 }

@@ -29,6 +29,10 @@ pub(crate) enum ErrorKind {
     MissingObject,
     /// A command names an object that does not exist, and another has a similar name.
     MisspeltName,
+    /// The text was repaired in a way that can change its meaning.
+    Alteration,
+    /// The text has the conflict markers of a merge.
+    MergeConflict,
     Other,
 }
 

@@ -18,3 +18,4 @@ mod rejections;
 mod same_cluster;
 mod scripts;
 mod shown;
+mod typography;

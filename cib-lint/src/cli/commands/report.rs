@@ -71,7 +71,7 @@ pub(super) fn load<T>(
         for entry in project
             .unread
             .iter()
-            .filter(|entry| entry.cause == Cause::Skipped)
+            .filter(|entry| matches!(entry.cause, Cause::Skipped | Cause::Partial))
         {
             output::print_message(entry);
         }

@@ -5,4 +5,5 @@ pub(super) mod cursor;
 mod lines;
 mod mixed;
 pub(super) mod prompts;
+pub(super) mod skipped;
 pub(super) mod unfold;

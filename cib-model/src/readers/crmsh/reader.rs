@@ -14,7 +14,7 @@ use crate::readers::draft::{
 };
 use crate::readers::parts::{CrmContext, Outline, Part};
 use crate::readers::paste::lacks_backslash;
-use crate::readers::shell::words;
+use crate::readers::shell::{typography, words};
 use crate::text::{Span, SyntaxError, quote_value};
 
 /// Reads the crm parts of a file. The first draft has the last definition of each object, and the others have the
@@ -218,7 +218,9 @@ impl Reader<'_> {
         let mut arguments = call.arguments.clone();
         // crm splits a command that is quoted as a whole.
         if let [] | [_] | [_, _] = &arguments[..] {
-            arguments = words::split(&SpannedText::join(&arguments)).unwrap_or(arguments);
+            let whole = SpannedText::join(&arguments);
+            self.repairs.note_alteration(typography::find(&whole));
+            arguments = words::split(&whole).unwrap_or(arguments);
         }
         let level = arguments
             .iter()
@@ -226,7 +228,6 @@ impl Reader<'_> {
         let start = level.map_or(0, |at| at + usize::from(is_configure(arguments[at].text())));
         let words = &arguments[start..];
         let command = SpannedText::join(words);
-        self.note_typography(&command);
         if let Err(error) = self.apply_command(&command, Some(words), call.is_optional) {
             self.reject(&command, error, call.is_in_prose);
         }
@@ -243,6 +244,7 @@ impl Reader<'_> {
             }
             Err(error) => self.reject(command, error, is_doubtful),
         }
+        self.repairs.note_alteration(typography::find(command));
         self.draft.commands.push(command.span());
     }
 
@@ -267,11 +269,9 @@ impl Reader<'_> {
             (None, Origin::Dump) => Delivery::Dump,
             (None, Origin::Guide | Origin::Other) => Delivery::File,
         };
-        let mut words = if let Some(words) = words {
-            words.to_vec()
-        } else {
-            self.note_typography(command);
-            words::split(command)?
+        let mut words = match words {
+            Some(words) => words.to_vec(),
+            None => words::split(command)?,
         };
         let open = take_open_words(&mut words);
         self.draft.ignored.extend(open.map(values::open_word_note));
@@ -388,21 +388,6 @@ impl Reader<'_> {
             ),
             "run the command, then check the output of `crm configure show`",
         ));
-    }
-
-    /// Records the typographic quotes, dashes and no-break spaces that word processors and web pages introduce.
-    fn note_typography(&mut self, command: &SpannedText) {
-        let text = command.text();
-        for (repair, signs) in [
-            (Repair::Quotes, &['“', '”', '„', '«'][..]),
-            (Repair::Dashes, &['–', '—', '−'][..]),
-            (Repair::Blanks, &['\u{a0}'][..]),
-        ] {
-            if let Some((at, sign)) = text.match_indices(signs).next() {
-                let span = command.slice(at..at + sign.len()).span();
-                self.repairs.note(repair, span);
-            }
-        }
     }
 
     fn reject(&mut self, command: &SpannedText, mut error: SyntaxError, is_doubtful: bool) {

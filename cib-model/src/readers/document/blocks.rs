@@ -10,7 +10,7 @@ use super::session::{Lead, emphasized, is_hash_a_prompt, logical_line_end, may_b
 use super::{Block, BlockKind, Condition, Contents, continuation, languages};
 use crate::readers::calls::{self, Target, Wrappers, is_sentence, tools};
 use crate::readers::draft::SpannedText;
-use crate::readers::shell::{CallOrder, Command, Scanner, Scope, Syntax};
+use crate::readers::shell::{CallOrder, Command, Scanner, Scope, Syntax, assigned_name};
 use crate::readers::{crmsh, paste, skipped};
 use crate::text::{Span, SyntaxError};
 
@@ -66,6 +66,12 @@ impl Reader<'_> {
 
     /// Reads a block, and returns its text without the damage from copying.
     fn read_block(&mut self, text: &SpannedText) -> SpannedText {
+        let resolved = paste::conflicts::first_versions(text).map(|(resolved, errors)| {
+            self.contents.errors.extend(errors);
+            resolved
+        });
+        let text = resolved.as_ref().unwrap_or(text);
+
         let repairs = &mut self.contents.repairs;
         let lines = match self.kind {
             BlockKind::Script | BlockKind::Data => paste::lines(text).collect(),
@@ -103,6 +109,7 @@ impl Reader<'_> {
         let mut order = CallOrder::new(syntax, may_call);
         let hash_is_prompt =
             !is_script && self.kind != BlockKind::Data && is_hash_a_prompt(text, self.kind);
+        let has_variables = text.contains('$');
 
         let mut others = Vec::new();
         let mut script = Vec::new();
@@ -153,6 +160,11 @@ impl Reader<'_> {
                     self.kind,
                     repairs,
                 );
+                repairs.note_alteration(line.special_space.filter(|_| is_script));
+                // The calls can get their values from these commands.
+                for command in line.commands.iter().filter(|it| sets_variable(it)) {
+                    repairs.note_alteration(command.typography.filter(|_| has_variables));
+                }
                 let is_executed = is_script || lead.is_prompt;
                 let is_read = |it: &Command| is_relevant(it) || order.calls_function(it);
                 if is_executed || line.commands.iter().any(is_read) {
@@ -219,6 +231,16 @@ fn may_call(command: &Command) -> bool {
     calls::find_target(&command.words, true).is_some()
         || calls_other_tool(command)
         || scripts.any(|it| calls::mentions_program(it.text()))
+}
+
+fn sets_variable(command: &Command) -> bool {
+    matches!(
+        command.name(),
+        "for" | "export" | "local" | "readonly" | "declare"
+    ) || command
+        .words
+        .first()
+        .is_some_and(|word| assigned_name(word.text()).is_some())
 }
 
 /// Returns whether a command in mixed text is a call or has a here-document, and so cannot be prose or tool output.

@@ -65,6 +65,7 @@ pub(super) fn join_arguments(
         let mut commands = next.commands.into_iter();
         if let Some(more) = commands.next() {
             command.words.extend(more.words);
+            command.typography = command.typography.or(more.typography);
             command.span = command
                 .span
                 .zip(more.span)

@@ -1,6 +1,7 @@
 //! Detects the outer format of a file from its name and content.
 
 use crate::readers::draft::values::is_listed;
+use crate::readers::paste::conflicts::starts_with_conflict;
 use crate::readers::shell;
 use crate::text::SourceFile;
 use crate::xml::root;
@@ -27,7 +28,7 @@ impl Format {
         if is_program_source(source) {
             return None;
         }
-        if text.starts_with('<') && !text.starts_with("<%") {
+        if text.starts_with('<') && !text.starts_with("<%") && !starts_with_conflict(text) {
             if root::root_tag(text)
                 .is_some_and(|tag| root::is_root(tag) || root::is_part(tag, text))
             {

@@ -10,6 +10,7 @@ use crate::readers::other_formats::OtherFormat;
 use crate::readers::paste::has_xml;
 use crate::readers::skipped::Reason;
 use crate::text::SourceFile;
+use crate::text::syntax_error::ErrorKind;
 
 /// Splits a file into its contents. Returns `None` if it has nothing to translate, or is better read as a whole: as XML,
 /// or as the settings of a daemon.
@@ -43,7 +44,9 @@ pub(in crate::readers) fn contents(source: &SourceFile) -> Option<Vec<Contents>>
                 && (line.contains('}') || line.contains("%>"))
         });
         let has_files = !contents.corosync.is_empty() || !contents.xml.is_empty();
-        let has_errors = !contents.errors.is_empty()
+        // A guide to git can show a conflict.
+        let mut errors = contents.errors.iter();
+        let has_errors = errors.any(|it| it.kind != ErrorKind::MergeConflict || !format.is_guide())
             || contents.skipped.iter().any(|skipped| {
                 // A guide can mention a tool that it does not run.
                 let is_run = skipped.reason != Reason::Ambiguous

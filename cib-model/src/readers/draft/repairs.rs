@@ -1,16 +1,15 @@
 //! Records the repairs made to a pasted text, so that they are reported in one message.
 
+use std::collections::BTreeMap;
+
+use crate::text::syntax_error::ErrorKind;
 use crate::text::{Span, SyntaxError};
 
-/// A kind of copy-and-paste damage that the readers repair.
+/// A kind of copy-and-paste damage whose repair restores the original text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Repair {
     /// A line continued on the next line without a backslash.
     Joined,
-    Quotes,
-    Dashes,
-    /// No-break spaces were used instead of ordinary spaces.
-    Blanks,
     /// Several commands were on one line.
     Folded,
     /// Lines began with a prefix such as `> ` or a line number.
@@ -21,35 +20,81 @@ pub(crate) enum Repair {
     Skipped,
 }
 
-/// The repairs made to a file: the count and first span of each kind.
+/// A kind of damage that can change the meaning: the cluster may get another configuration than the one that is checked.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Alteration {
+    Quote,
+    Dash,
+    /// A no-break space, or another special or invisible one.
+    Space,
+    /// An HTML entity in a setting.
+    Entity,
+    /// A line that looks like configuration, but belongs to no command.
+    SkippedLine,
+}
+
+/// The repairs made to a file.
 #[derive(Debug, Default)]
-pub(crate) struct Repairs(Vec<(Repair, usize, Span)>);
+pub(crate) struct Repairs {
+    /// The count and first span of each kind.
+    counts: Vec<(Repair, usize, Span)>,
+    alterations: BTreeMap<Span, Alteration>,
+}
 
 impl Repairs {
     pub(crate) fn note(&mut self, repair: Repair, span: Span) {
-        match self.0.iter_mut().find(|(known, ..)| *known == repair) {
+        match self.counts.iter_mut().find(|(known, ..)| *known == repair) {
             Some((_, count, _)) => *count += 1,
-            None => self.0.push((repair, 1, span)),
+            None => self.counts.push((repair, 1, span)),
         }
+    }
+
+    /// Records an alteration, if one was found.
+    pub(crate) fn note_alteration(&mut self, found: Option<(Span, Alteration)>) {
+        self.alterations.extend(found);
+    }
+
+    /// Removes the alterations of one kind.
+    pub(crate) fn forget_alteration(&mut self, alteration: Alteration) {
+        self.alterations.retain(|_, known| *known != alteration);
     }
 
     /// Removes the repairs of one kind from the summary.
     pub(crate) fn forget(&mut self, repair: Repair) {
-        self.0.retain(|(known, ..)| *known != repair);
+        self.counts.retain(|(known, ..)| *known != repair);
     }
 
-    /// Returns whether lines were joined or skipped. Unlike the other repairs, that is a guess which can change values.
+    /// Returns whether lines were altered, joined or skipped. Unlike the other repairs, that is a guess which can change values.
     pub(crate) fn has_guessed_lines(&self) -> bool {
-        let mut repairs = self.0.iter();
-        repairs.any(|(repair, ..)| matches!(repair, Repair::Joined | Repair::Skipped))
+        let mut repairs = self.counts.iter();
+        !self.alterations.is_empty()
+            || repairs.any(|(repair, ..)| matches!(repair, Repair::Joined | Repair::Skipped))
     }
 
-    /// Summarizes all repairs in one diagnostic. `save` is the command that exports an undamaged text.
+    /// Returns the diagnostic for the first alteration, with the number of the others.
+    pub(crate) fn alteration_error(&self) -> Option<SyntaxError> {
+        let (span, alteration) = self.alterations.first_key_value()?;
+        let mut error = alteration.error(*span);
+        let others = match self.alterations.len() - 1 {
+            0 => String::new(),
+            1 => " (and 1 more damaged place)".to_owned(),
+            count => format!(" (and {count} more damaged places)"),
+        };
+        error.message.push_str(&others);
+        Some(error)
+    }
+
+    /// Returns one diagnostic: for the alterations, or else for all repairs. `save` is the command that exports an
+    /// undamaged text.
     pub(crate) fn into_error(mut self, save: &str) -> Option<SyntaxError> {
-        self.0.sort_unstable_by_key(|(repair, ..)| *repair);
-        let span = self.0.iter().map(|(.., span)| *span).min()?;
+        if let Some(error) = self.alteration_error() {
+            return Some(error);
+        }
+
+        self.counts.sort_unstable_by_key(|(repair, ..)| *repair);
+        let span = self.counts.iter().map(|(.., span)| *span).min()?;
         let descriptions: Vec<_> = self
-            .0
+            .counts
             .iter()
             .map(|(repair, count, _)| repair.describe(*count))
             .collect();
@@ -73,13 +118,39 @@ impl Repair {
         };
         match self {
             Self::Joined => format!("{count} {lines} {were} joined with the line before"),
-            Self::Quotes => format!("{count} {lines} with typographic quotes"),
-            Self::Dashes => format!("{count} {lines} with a dash in the place of `-`"),
-            Self::Blanks => format!("{count} {lines} with no-break spaces"),
             Self::Folded => format!("{count} {lines} with several commands"),
             Self::Marks => format!("{count} {lines} with the same mark before the text"),
             Self::Entities => format!("{count} {lines} with HTML escapes"),
             Self::Skipped => format!("{count} {lines} {were} skipped"),
         }
+    }
+}
+
+impl Alteration {
+    /// Returns the diagnostic. It quotes nothing, because the character can be a part of a password.
+    pub(crate) fn error(self, span: Span) -> SyntaxError {
+        let (message, help) = match self {
+            Self::Quote => (
+                "typographic quote instead of a straight one: crm and pcs keep it in the value",
+                "replace the typographic quotes with `\"` or `'`",
+            ),
+            Self::Dash => (
+                "typographic dash instead of `-`: the command fails, or sets another value",
+                "replace the dash with `-`, or quote the value if the dash is intended",
+            ),
+            Self::Space => (
+                "no-break or invisible space: the command fails, or sets another value",
+                "replace the character with an ordinary space, or remove it",
+            ),
+            Self::Entity => (
+                "this line has HTML escapes such as `&quot;`: the command fails, or sets another value",
+                "replace each escape with its character, such as `&quot;` with `\"`",
+            ),
+            Self::SkippedLine => (
+                "this line looks like configuration, but belongs to no command: it was skipped",
+                "join the line to its command, or make it a comment with `#`",
+            ),
+        };
+        SyntaxError::new(span, message, help).with_kind(ErrorKind::Alteration)
     }
 }

@@ -1,6 +1,6 @@
 //! Decodes HTML entities in text that was copied from the source of a web page.
 
-use crate::readers::draft::{Repair, Repairs, SpannedText};
+use crate::readers::draft::{Alteration, Repair, Repairs, SpannedText};
 
 pub(in crate::readers) const ENTITIES: [(&str, &str); 6] = [
     ("&quot;", "\""),
@@ -21,6 +21,7 @@ pub(super) fn decode(line: &SpannedText, repairs: &mut Repairs) -> SpannedText {
     let text = line.text();
     let mut rest = SpannedText::default();
     let mut at = 0;
+    let mut first = None;
     while let Some(found) = text[at..].find('&') {
         let start = at + found;
         let entity = ENTITIES
@@ -30,7 +31,10 @@ pub(super) fn decode(line: &SpannedText, repairs: &mut Repairs) -> SpannedText {
         rest.push(&line.slice(at..start));
         let written = line.slice(start..end);
         match entity {
-            Some((_, character)) => rest.push(&SpannedText::replaced(*character, written.span())),
+            Some((_, character)) => {
+                first.get_or_insert(written.span());
+                rest.push(&SpannedText::replaced(*character, written.span()));
+            }
             None => rest.push(&written),
         }
         at = end;
@@ -38,6 +42,9 @@ pub(super) fn decode(line: &SpannedText, repairs: &mut Repairs) -> SpannedText {
 
     if at > 0 {
         repairs.note(Repair::Entities, line.span());
+    }
+    if text.contains("=&") && !text.trim_start().starts_with('#') {
+        repairs.note_alteration(first.map(|span| (span, Alteration::Entity)));
     }
     rest.push(&line.slice(at..text.len()));
     rest

@@ -127,8 +127,16 @@ fn load(line: &SpannedText, run: &mut Run<'_>) -> Outcome {
     if line.text().trim_start().starts_with("xml <") {
         return cibadmin::define(line, run);
     }
-    let words = shell::words::split(line)?;
+    let words = split(line)?;
     run.change(&words, |store| edit::load(store, &words))
+}
+
+/// Splits a line into words. Refuses typographic characters, which crm would not read as they were meant.
+fn split(line: &SpannedText) -> Outcome<Vec<SpannedText>> {
+    match shell::typography::find(line) {
+        Some((span, alteration)) => Err(alteration.error(span)),
+        None => shell::words::split(line),
+    }
 }
 
 fn shadow_or_live(name: &SpannedText) -> Option<SpannedText> {
@@ -148,7 +156,13 @@ fn lines(text: &SpannedText) -> Vec<SpannedText> {
             continue;
         }
 
-        open.push(&text.slice(start..start + content.trim_end_matches('\\').len()));
+        // crm strips the indentation, even if it has no-break spaces.
+        let indent = content.len() - content.trim_start().len();
+        if indent > 0 {
+            let span = text.slice(start..start + indent).span();
+            open.push(&SpannedText::replaced(" ", span));
+        }
+        open.push(&text.slice(start + indent..start + content.trim_end_matches('\\').len()));
         if !content.ends_with('\\') {
             lines.push(std::mem::take(&mut open));
         }
@@ -173,7 +187,7 @@ impl Session {
             if matches!(line.text().trim(), "quit" | "exit" | "bye") {
                 return;
             }
-            let outcome = shell::words::split(&line).and_then(|words| self.command(&words, run));
+            let outcome = split(&line).and_then(|words| self.command(&words, run));
             run.report(outcome);
             // At the level `configure`, changes wait for `commit`.
             if self.level != Level::Configure || line.text().trim_start().starts_with("commit") {

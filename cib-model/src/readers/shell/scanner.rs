@@ -13,9 +13,9 @@ use super::nesting::Nesting;
 use super::variables::{Assignments, Variables};
 use super::{
     Command, Line, MAX_BRANCHES, Separator, Syntax, assigned_name, line_end, quoting,
-    secret_expansion, semicolon, words,
+    secret_expansion, semicolon, typography, words,
 };
-use crate::readers::draft::{SpannedText, values};
+use crate::readers::draft::{Alteration, SpannedText, values};
 use crate::text::{Span, SyntaxError};
 
 /// The built-in node attributes of rules. Guides do not quote them, although a shell would read a comment.
@@ -181,6 +181,8 @@ impl<'t> Scanner<'t> {
             self.read_document(&document, &mut line);
         }
 
+        let mut found = line.commands.iter().filter_map(|it| it.typography);
+        line.special_space = found.find(|(_, kind)| *kind == Alteration::Space);
         line.commands.retain(|it| !it.is_empty());
         line.end = self.at;
         line
@@ -238,11 +240,20 @@ impl<'t> Scanner<'t> {
         self.at += 1;
     }
 
+    /// Records the first typographic character of a command, if this range has it.
+    fn note_typography(&self, range: Range<usize>, command: &mut Command) {
+        if command.typography.is_none() && !self.text[range.clone()].is_ascii() {
+            command.typography = typography::find(&self.script.slice(range));
+        }
+    }
+
     /// Skips spaces and line continuations.
     fn skip_blanks(&mut self, command: &mut Command) {
         loop {
             let rest = self.rest().trim_start_matches(is_space);
-            self.at = self.text.len() - rest.len();
+            let end = self.text.len() - rest.len();
+            self.note_typography(self.at..end, command);
+            self.at = end;
             let Some(escaped) = rest.strip_prefix('\\') else {
                 return;
             };
@@ -378,6 +389,7 @@ impl<'t> Scanner<'t> {
         let word = self
             .variables
             .expand(self.script, range, Context::Word, substitutions);
+        command.typography = command.typography.or_else(|| typography::find(&word));
         if self.calls.is_some() && is_array_assignment(written) {
             return vec![word];
         }
@@ -441,6 +453,8 @@ impl<'t> Scanner<'t> {
 
         self.at = self.text.len().min(line_end(self.text, range.end) + 1);
         if let Some(command) = line.commands.get_mut(document.command) {
+            // With a no-break space, the delimiter does not end the document.
+            self.note_typography(range.end..self.at, command);
             command.input = Some(if document.is_quoted {
                 self.script.slice(range)
             } else {

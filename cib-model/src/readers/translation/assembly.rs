@@ -5,13 +5,14 @@ use crate::cib::gap::Gap;
 use crate::facts;
 use crate::readers::calls::Program;
 use crate::readers::document::{Contents, Part};
-use crate::readers::draft::{Draft, DraftKind, Mistake, Repair, Repairs};
+use crate::readers::draft::{Alteration, Draft, DraftKind, Mistake, Repair, Repairs};
 use crate::readers::parts::Outline;
 use crate::readers::skipped::Reason;
 use crate::readers::store::{resources_in, tree};
 use crate::readers::{ansible, crmsh, embedded, pcs};
 use crate::text::hash::HashSet;
 use crate::text::sort::StableSort as _;
+use crate::text::syntax_error::ErrorKind;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 use crate::value::Version;
 
@@ -193,12 +194,22 @@ fn read(source: &SourceFile, contents: &mut Contents, notes: &mut Draft) -> Vec<
     if contents.is_structured {
         repairs.forget(Repair::Marks);
     }
+    // In the markup of a guide, entities are the way to write these characters.
+    if contents.is_structured && contents.is_guide {
+        repairs.forget_alteration(Alteration::Entity);
+    }
     let save = match language {
         Language::Crm => "crm configure show > cluster.crm",
         _ => "pcs config > cluster.txt",
     };
     notes.has_guessed_lines |= repairs.has_guessed_lines();
-    notes.damage = notes.damage.take().or_else(|| repairs.into_error(save));
+    // An alteration in any variant comes before the harmless repairs of an earlier one.
+    let all = notes
+        .damage
+        .take()
+        .into_iter()
+        .chain(repairs.into_error(save));
+    notes.damage = all.min_by_key(|error| error.kind != ErrorKind::Alteration);
     drafts
 }
 

@@ -111,6 +111,7 @@ impl Translation {
             all.append(more);
             all.stable_sort_by_key(|error| error.span);
         }
+        self.damage = tasks.damage.take();
         self.statements = std::mem::take(&mut tasks.statements);
         self.secrets = std::mem::take(&mut tasks.secrets);
         self.branches = std::mem::take(&mut tasks.branches);

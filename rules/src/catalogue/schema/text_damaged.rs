@@ -7,21 +7,32 @@ pub(crate) static RULE: Rule = Rule {
     id: "text-damaged",
     area: Area::Schema,
     category: Category::Schema,
-    severity: Severity::Info,
+    severity: Severity::Warning,
     since: "0.1.0",
     summary: "A configuration in the syntax of `crm` or `pcs` was damaged when it was copied",
-    why: "Web pages, mail programs and chats remove backslashes, change quotes and put other text \
-          around a configuration. cib-lint repairs what it can, but `crm` rejects such a file.",
-    remedy: "Save the original with `crm configure show > cluster.crm` or `pcs config > cluster.txt`, and \
-             check that file.",
+    why: "Web pages and word processors change quotes, hyphens and spaces. `crm` and `pcs` then reject the \
+          command, or keep these characters in a value. cib-lint checks the repaired text, but no core check \
+          passes; the same holds if it skips a line that looks like configuration. Lost backslashes, mail \
+          quoting and prose around a configuration give only an info.",
+    remedy: "Correct the reported place in a plain text editor. If the text is a copy, save the original with \
+             `crm configure show > cluster.crm` or `pcs config > cluster.txt`, and check that file.",
     references: &["https://crmsh.github.io/man/"],
-    bad: &[Example::new(
-        "All lines have lost the backslash at their end",
-        "primitive vip IPaddr2
+    bad: &[
+        Example::new(
+            "crm keeps typographic quotes as a part of the address",
+            r"primitive vip IPaddr2 \
+  params ip=«“»192.0.2.10” \
+  op monitor interval=10s
+",
+        ),
+        Example::new(
+            "All lines have lost the backslash at their end",
+            "primitive vip IPaddr2
   «params ip=192.0.2.10»
   op monitor interval=10s
 ",
-    )],
+        ),
+    ],
     good: &[Example::new(
         "The same configuration as `crm` prints it",
         r"primitive vip IPaddr2 \
@@ -30,4 +41,9 @@ pub(crate) static RULE: Rule = Rule {
 ",
     )],
     check: |_| {},
+};
+
+pub(crate) const TRAITS: Traits = Traits {
+    other_severities: &[Severity::Info],
+    ..Traits::NOT_CORE
 };

@@ -1,6 +1,7 @@
 //! Groups the lines of a crm text into commands.
 
 use super::lines::{self, Line};
+use super::skipped::note_skipped;
 use crate::readers::calls::crm_keywords::{
     DEFINING, LineKind, begins_with_pair, is_indirect_change,
 };
@@ -35,7 +36,7 @@ pub(in crate::readers) fn split_commands(text: &CrmText, repairs: &mut Repairs) 
     let mut joiner = LineJoiner {
         has_backslashes: text.trust == Trust::Input || lines.iter().any(|line| line.is_joined),
         is_crm_output: text.is_output(),
-        is_input: text.trust == Trust::Input,
+        trust: text.trust,
         repairs,
         commands: Commands::default(),
         open: None,
@@ -90,8 +91,7 @@ struct LineJoiner<'r> {
     has_backslashes: bool,
     /// Whether the text is crm output, so that any syntax error must come from copying.
     is_crm_output: bool,
-    /// Whether a script passes the text to crm, so that every line must be a command.
-    is_input: bool,
+    trust: Trust,
     repairs: &'r mut Repairs,
     commands: Commands,
     open: Option<SpannedText>,
@@ -247,7 +247,8 @@ impl LineJoiner<'_> {
 
         let is_long = word.len() > SHORT_WORD_LENGTH;
         let is_among_commands = follows || self.last == PreviousLine::Unread || line.is_prompted;
-        let is_input = self.is_input;
+        // If a script passes the text to crm, every line must be a command.
+        let is_input = self.trust == Trust::Input;
         let is_command = text.contains(' ') && !is_prose(text);
         let suggestion = suggest(word, DEFINING.into_iter()).filter(|suggestion| {
             // Short keywords resemble too many other words, such as `sed` and `tar`.
@@ -273,7 +274,7 @@ impl LineJoiner<'_> {
             return PreviousLine::Unread;
         }
 
-        self.repairs.note(Repair::Skipped, line.text.span());
+        note_skipped(&line.text, self.trust, self.repairs);
         PreviousLine::Other
     }
 }

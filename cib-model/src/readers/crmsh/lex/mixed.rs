@@ -1,10 +1,11 @@
 //! Separates crm commands from the prose and other output around them.
 
 use super::lines::Line;
+use super::skipped::note_skipped;
 use crate::readers::calls::crm_keywords::{DEFINING, LineKind, is_indirect_change};
 use crate::readers::calls::is_sentence;
 use crate::readers::crmsh::{Trust, detect, has_crm_syntax};
-use crate::readers::draft::{Repair, Repairs, SpannedText};
+use crate::readers::draft::{Repairs, SpannedText};
 use crate::text::suggest;
 
 /// Empties the lines that are not crm commands, although they may start with a keyword such as `node` or `group`.
@@ -22,7 +23,7 @@ pub(super) fn remove_other_text(lines: &mut [Line], trust: Trust, repairs: &mut 
         for line in paragraph {
             let text = line.text.text();
             if !text.is_empty() && (!is_crm || (!is_continued && is_other_text(line))) {
-                repairs.note(Repair::Skipped, line.text.span());
+                note_skipped(&line.text, trust, repairs);
                 (line.text, line.is_joined) = (SpannedText::default(), false);
             }
             is_continued = line.is_joined;

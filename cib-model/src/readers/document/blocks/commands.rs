@@ -66,6 +66,9 @@ impl Reader<'_> {
             command.input = command.input.take().or(piped.take().flatten());
             if command.separator == Separator::Pipe {
                 piped = Some(take_printed(&mut command));
+                if commands.peek().is_some_and(may_call) {
+                    self.contents.repairs.note_alteration(command.typography);
+                }
             }
             self.read_command(command, position);
             self.contents.record_conditions(&self.conditions);
@@ -169,6 +172,9 @@ impl Reader<'_> {
                 if command.name() == "trap" && !command.is_exit_trap() {
                     self.conditions
                         .push(Condition::Quoted(script.span().start()));
+                }
+                if position.is_executed {
+                    self.contents.repairs.note_alteration(command.typography);
                 }
                 self.read_nested(&script, BlockKind::Script, true);
             }
@@ -283,6 +289,11 @@ impl Reader<'_> {
             && calls::is_edit(call.program, &call.arguments)
         {
             effect = Effect::Changes;
+        }
+        // A sentence can quote a command, with any punctuation.
+        let is_sentence = call.is_in_prose && effect != Effect::Changes;
+        if effect != Effect::Reads && !is_sentence {
+            self.contents.repairs.note_alteration(command.typography);
         }
         let reads_input =
             call.program == Program::Crm && matches!(effect, Effect::ReadsInput | Effect::Loads);
