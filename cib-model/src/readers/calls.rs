@@ -4,6 +4,7 @@ mod copies;
 pub(super) mod crm_keywords;
 mod effect;
 pub(super) mod pcs_arguments;
+mod pcs_levels;
 mod prose;
 pub(super) mod reason;
 mod releases;

@@ -306,7 +306,7 @@ pub(super) fn is_file(path: &Path) -> bool {
             metadata.is_file() && (names::is_named_like_configuration(path) || is_archive(path))
         }
         Ok(metadata) => metadata.is_file(),
-        Err(_) => names::may_be_configuration(path),
+        Err(_) => names::may_be_configuration(path) || names::has_cluster_extension(path),
     }
 }
 

@@ -192,13 +192,20 @@ fn belongs_to_cluster(path: &Path, start: String, reason: SourceError) -> bool {
     if is_unread || (is_damaged && start.is_empty()) {
         return names::may_be_configuration(path);
     }
+    // A crash can leave NUL bytes in a text. A really binary file has other control characters too.
+    let is_padded = reason == SourceError::Binary
+        && !start.contains(|c: char| c.is_ascii_control() && !c.is_ascii_whitespace());
+    if is_padded && Translation::reads(&SourceFile::new(path.to_string_lossy(), start.as_str())) {
+        return true;
+    }
+
     let start = SourceFile::new("", start);
     let is_cluster_file = || {
         content::contains_configuration(path, start.text())
             // A truncated CIB can end before anything that identifies it.
-|| (FileKind::of(&start).is_some() && (is_damaged || !is_unrelated(&start)))
+            || (FileKind::of(&start).is_some() && (is_damaged || !is_unrelated(&start)))
             || (host::kind(&start).is_some_and(|it| !it.is_generic())
                 && host::is_installed(path, &start))
     };
-    (is_damaged || is_encoding_error(reason)) && is_cluster_file()
+    (is_damaged || is_padded || is_encoding_error(reason)) && is_cluster_file()
 }

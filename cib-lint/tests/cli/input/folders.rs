@@ -305,6 +305,45 @@ fn reports_dangling_symlink_named_like_configuration() {
     );
 }
 
+#[cfg(unix)]
+#[test]
+fn reports_dangling_crm_symlink_in_subfolder() {
+    let text = cib(5, "", "");
+    let sandbox = Sandbox::new(&[("shop/cib.xml", text.as_bytes()), ("lab/notes.txt", b"x")]);
+    let link = |name| std::os::unix::fs::symlink("gone", sandbox.path(name)).unwrap();
+    let json = || sandbox.run(&["--format", "json", "."]).stdout;
+    link("lab/latest.log");
+    link("lab/.#lab.crm");
+    assert!(!json().contains("lab/"));
+    link("lab/lab.crm");
+    assert!(json().contains("cannot read ./lab/lab.crm"), "{}", json());
+}
+
+#[test]
+fn reports_configuration_with_trailing_nul_bytes() {
+    let text = cib(5, "", "");
+    let is_recorded = |name: &str, start: &str| {
+        let bytes = [start.as_bytes(), &[0; 512]].concat();
+        let sandbox = Sandbox::new(&[("shop/cib.xml", text.as_bytes()), (name, &bytes)]);
+        let json = sandbox.run(&["--format", "json", "."]).stdout;
+        json.contains(name)
+    };
+    assert!(is_recorded("lab/lab.xml", &text));
+    assert!(is_recorded(
+        "lab/setup.sh",
+        "#!/bin/sh\npcs property set stonith-enabled=false\n"
+    ));
+    assert!(!is_recorded(
+        "lab/pom.xml",
+        "<project><name>a</name></project>\n"
+    ));
+    assert!(!is_recorded("lab/notes.txt", "Buy disks.\n"));
+    assert!(!is_recorded(
+        "lab/core",
+        &format!("\u{7f}ELF\u{2}\u{1}\0\0\n{text}")
+    ));
+}
+
 #[test]
 fn crm_or_pcs_text_beside_a_cib_is_checked_on_its_own() {
     let crm = b"node 1: a\nprimitive vip IPaddr2 \\\n\tparams ip=192.0.2.1\n";

@@ -4,7 +4,7 @@
 //! in guides.
 
 use super::Program;
-use super::crm_keywords;
+use super::{crm_keywords, pcs_levels};
 use crate::readers::draft::SpannedText;
 use crate::readers::draft::values::is_listed;
 use crate::text::suggest;
@@ -92,6 +92,8 @@ const PCS: [Subcommand; 11] = [
     subcommand("cib", "", "", "element"),
 ];
 const PCS_OTHERS: &str = "status pcsd quorum qdevice booth host client dr help";
+/// The subcommands of `pcs cluster node` that change a node in a way that the readers do not apply.
+const UNSUPPORTED_NODE_CHANGES: &str = "add-guest add-remote delete-guest delete-remote remove-guest remove-remote rename-cib rename-corosync";
 
 const CRM: [Subcommand; 3] = [
     subcommand(
@@ -197,6 +199,10 @@ pub(crate) fn is_configure(word: &str) -> bool {
 }
 
 fn pcs_effect(words: &[&str]) -> Effect {
+    if let Some(unknown) = pcs_levels::unknown_subcommand(words) {
+        return unknown;
+    }
+
     match words {
         []
         | ["cluster", "cib" | "corosync" | "pcsd-status", ..]
@@ -216,8 +222,11 @@ fn pcs_effect(words: &[&str]) -> Effect {
         ["cluster", "cib-push" | "edit", ..]
         | ["config", "restore", ..]
         | ["config", "checkpoint", "restore", ..] => Effect::Loads,
+        ["cluster", "node", verb, ..] if is_listed(UNSUPPORTED_NODE_CHANGES, verb) => {
+            Effect::Unsupported
+        }
         ["stonith", "sbd", "disable", ..]
-        | ["cluster", "node", "add-remote" | "add-guest", ..]
+        | ["cluster", "remote-node", ..]
         | ["constraint", "rule", "add", ..]
         | ["resource", "bundle", "reset", ..]
         | ["resource", "ban" | "move-with-constraint", _] => Effect::Unsupported,

@@ -52,11 +52,11 @@ pub(super) fn complete(
     if !doubts.contains(&Gap::Resources) {
         doubts.extend(unknown_ids::report(source, contents, draft, rest, &nodes));
     }
-    // `pcs cluster node add-remote` is not applied.
+    // `pcs cluster node add-remote` and `rename-corosync` are not applied.
     let mut calls = contents.call_texts.iter();
     if nodes.is_empty()
         || has_other_node(draft, &nodes)
-        || calls.any(|call| call.contains("cluster node add-"))
+        || calls.any(|call| call.contains("cluster node add-") || call.contains("cluster node rename-"))
     {
         doubts.push(Gap::Nodes);
     }
