@@ -12,7 +12,7 @@ pub use crate::analysis::timeouts::repair::TimeoutRepair;
 pub use crate::analysis::upgrade::rolling::RollingUpgrade;
 pub use crate::cib::gap::{
     assumption, has_uncertain_devices, hides_agent_operations, hides_capacities,
-    hides_node_attributes, hides_set_order, is_guide,
+    hides_node_attributes, hides_set_order, is_guide, never_enables_sbd,
 };
 pub use crate::cib::query::document::{first_masked_value, has_namespace};
 pub use crate::cib::query::setting::is_hidden;

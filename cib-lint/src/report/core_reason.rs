@@ -114,6 +114,8 @@ pub(crate) enum Reason {
     TargetsFromAgent,
     ActionWithoutQuorumUnknown,
     SbdDiskUnknown,
+    /// The nodes rely on SBD, and the script that sets up the cluster does not enable it.
+    SbdNotEnabled,
 
     // Not checked: self-fencing.
     ScoreInvalid,
@@ -227,6 +229,7 @@ impl Reason {
                 "the files do not show whether the other nodes may act without quorum"
             }
             Self::SbdDiskUnknown => "if it has no disk, sbd resets the surviving node",
+            Self::SbdNotEnabled => "fencing relies on SBD, but no command enables it",
             Self::ScoreInvalid => &format!("a location constraint of {device} has no valid score"),
             Self::PreferenceUnknown => {
                 &format!("the file does not tell whether {device} prefers its own target")
@@ -293,6 +296,7 @@ impl Reason {
             Self::HistoryUnread => &format!("as root, {PROBE_ADVICE}"),
             Self::NoHostList(name) => &format!("add `{name}`, or {PROBE_ADVICE}"),
             Self::SbdDiskUnknown => "also pass /etc/sysconfig/sbd",
+            Self::SbdNotEnabled => "run `pcs stonith sbd enable` before the cluster starts",
             Self::ScoreInvalid => {
                 "give each location constraint a valid score, such as -INFINITY for a ban"
             }

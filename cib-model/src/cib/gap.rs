@@ -36,6 +36,8 @@ pub(crate) enum Gap {
     AgentOperations,
     /// The statements are steps of a guide, whose reader may skip or undo them.
     Steps,
+    /// The text sets up its cluster and never enables SBD, so SBD runs only if something else has enabled it.
+    Sbd,
 }
 
 impl Gap {
@@ -88,4 +90,9 @@ pub fn hides_agent_operations(parsed: &super::Parsed<'_>) -> bool {
 /// Returns whether the input is a guide, and not the whole output of a cluster within one.
 pub fn is_guide(parsed: &super::Parsed<'_>) -> bool {
     parsed.has_gap(Gap::Steps)
+}
+
+/// Returns whether the input sets up a cluster without enabling SBD.
+pub fn never_enables_sbd(parsed: &super::Parsed<'_>) -> bool {
+    parsed.has_gap(Gap::Sbd)
 }

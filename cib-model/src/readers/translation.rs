@@ -26,6 +26,7 @@ pub(crate) mod literals;
 mod placeholders;
 mod remarks;
 pub(crate) mod role;
+mod sbd;
 pub(super) mod setup;
 mod unknown_ids;
 

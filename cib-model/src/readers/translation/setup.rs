@@ -1,7 +1,7 @@
 //! Completes the configuration of a text that sets up its cluster: the nodes are known, and what the text does not
 //! define is missing.
 
-use super::unknown_ids;
+use super::{sbd, unknown_ids};
 use crate::cib::gap::Gap;
 use crate::readers::calls::Program;
 use crate::readers::corosync_setup::{CorosyncSetup, is_setup};
@@ -52,17 +52,28 @@ pub(super) fn complete(
     if !doubts.contains(&Gap::Resources) {
         doubts.extend(unknown_ids::report(source, contents, draft, rest, &nodes));
     }
-    // `pcs cluster node add-remote` and `rename-corosync` are not applied.
-    let mut calls = contents.call_texts.iter();
+    // `pcs cluster node add-remote` and the renaming of a node are not applied.
     if nodes.is_empty()
         || has_other_node(draft, &nodes)
-        || calls.any(|call| call.contains("cluster node add-") || call.contains("cluster node rename-"))
+        || has_call(contents, "cluster node add-")
+        || has_call(contents, "cluster node rename-")
     {
         doubts.push(Gap::Nodes);
+    }
+    // This also changes the host lists.
+    if has_call(contents, "cluster node rename-cib") {
+        doubts.push(Gap::Resources);
+    }
+    if has_setup && !sbd::is_enabled(source.text()) {
+        doubts.push(Gap::Sbd);
     }
     draft.gaps.retain(|gap| !Gap::OF_EXCERPT.contains(gap));
     draft.gaps.extend(doubts);
     add_sections(draft, nodes);
+}
+
+fn has_call(contents: &Contents, words: &str) -> bool {
+    contents.call_texts.iter().any(|call| call.contains(words))
 }
 
 /// Returns whether a command is about a node that neither the set-up nor a resource defines.
@@ -117,13 +128,12 @@ fn inventory_nodes(
 /// Returns the gaps that remain although the cluster is empty at first.
 fn doubts(source: &SourceFile, contents: &Contents, draft: &Draft, rest: &Rest<'_>) -> Vec<Gap> {
     let all = tree::walk(&draft.configuration);
-    let has_call = |words: &str| contents.call_texts.iter().any(|call| call.contains(words));
     // Without a resource, this is only the first step. The three calls create devices and set options themselves.
     if !is_followed(source, contents)
         || !all.iter().any(|element| tree::is_resource(element))
         || ["sbd enable", "cluster init", "config restore"]
             .into_iter()
-            .any(has_call)
+            .any(|words| has_call(contents, words))
     {
         return unapplied::ANYTHING.to_vec();
     }

@@ -1,9 +1,9 @@
 //! Combines the two conditions of a recovery: the other nodes may fence a lost node, and have a device that works.
 
 use cib_model::Cluster;
-use cib_model::cluster::{NodeFencing, NodeKind};
+use cib_model::cluster::{FenceDevice, NodeFencing, NodeKind};
 use cib_model::input::Companions;
-use cib_model::internal::{Quorum, nodes_awaiting_fencing};
+use cib_model::internal::{Quorum, never_enables_sbd, nodes_awaiting_fencing};
 use cib_rules::Rule;
 use cib_rules::finding::Finding;
 use cib_rules::internal::{Classification, Impact, traits};
@@ -154,6 +154,9 @@ impl<'v, 'c> Judge<'v, 'c> {
         let mut result = self.faults.verdict(fencing);
         if result.verdict == Fenceability::Unknown {
             result.doubt = Some(doubt::about_devices(self.cluster, fencing).into());
+        } else if result.verdict == Fenceability::Fenceable && self.may_lack_sbd(fencing) {
+            result.verdict = Fenceability::Unknown;
+            result.doubt = Some(Box::new(Reason::SbdNotEnabled.into()));
         } else if result.verdict == Fenceability::Fenceable
             && let Some(doubt) = self.doubt_from_status(fencing)
         {
@@ -209,6 +212,26 @@ impl<'v, 'c> Judge<'v, 'c> {
             return None;
         }
         Some(doubt::about_failed_start(first, self.failed_starts[first]))
+    }
+
+    /// Returns whether the node's fencing needs SBD, which the script that sets up the cluster never enables.
+    fn may_lack_sbd(&self, fencing: &NodeFencing<'_, '_>) -> bool {
+        if !never_enables_sbd(self.cluster.parsed()) {
+            return false;
+        }
+        // Without SBD, pcs refuses this option and Pacemaker shuts down for it, whichever devices exist.
+        if self.cluster.sets_watchdog_timeout() {
+            return true;
+        }
+
+        let devices: Vec<_> = self
+            .cluster
+            .sbd_fence_devices()
+            .map(FenceDevice::id)
+            .collect();
+        let mut tried = fencing.steps.iter().flat_map(|step| &step.devices);
+        tried.any(|device| devices.contains(&device.name))
+            && !self.faults.has_fallback(fencing, &devices)
     }
 
     /// Returns whether these verdicts on all nodes show that the cluster makes up for its broken devices.
