@@ -2,7 +2,7 @@
 
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::internal::{
-    CrmContext, GeneratedFiles, corosync_nodes, generated_files, translate_in_context,
+    CrmContext, GeneratedFiles, ToolReleases, corosync_nodes, generated_files, translate_in_context,
 };
 use cib_model::{SourceFile, Span};
 use cib_rules::Label;
@@ -54,6 +54,9 @@ impl<'c> RelatedFiles<'c> {
             nodes: nodes.map(|(_, name)| name.value.to_owned()).collect(),
             is_whole: config.has_whole_crm_files && !self.sources.is_empty(),
             accepted_lines,
+            tools: config
+                .pacemaker
+                .map(|release| ToolReleases::new(release, config.current_platform)),
         }
     }
 

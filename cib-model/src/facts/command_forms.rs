@@ -87,6 +87,11 @@ impl ToolReleases {
         (oldest == newest).then_some(oldest)
     }
 
+    /// Returns whether all possible releases of crmsh add `interleave` and `promotable` to a new clone.
+    pub(crate) fn completes_clones(self) -> bool {
+        self.crmsh[0] >= Version::new(4, 5, 0)
+    }
+
     /// Returns the forms in a command that all possible releases reject, each with the range of the word to report.
     pub(crate) fn rejected_forms(
         self,

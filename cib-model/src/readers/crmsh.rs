@@ -4,6 +4,7 @@
 //! [`builder`] puts the elements into their sections. [`edit`] applies the commands that change them. The behavior was tested with crmsh 1.2.6 to 5.1.
 
 mod builder;
+pub(super) mod clone_defaults;
 mod detect;
 pub(super) mod edit;
 mod lex;
@@ -54,13 +55,13 @@ fn has_crm_syntax(text: &str) -> bool {
 fn has_agent_or_score(text: &str) -> bool {
     let mut words = text.split_whitespace().skip(2);
     words.any(|word| {
-            let is_agent = ["ocf:", "stonith:", "systemd:", "lsb:"]
-                .iter()
-                .any(|it| word.starts_with(it));
-            is_agent
-                || (word.strip_suffix(':').is_some_and(is_score)
-                    && (!text.ends_with(word) || word.ends_with("inf:")))
-        })
+        let is_agent = ["ocf:", "stonith:", "systemd:", "lsb:"]
+            .iter()
+            .any(|it| word.starts_with(it));
+        is_agent
+            || (word.strip_suffix(':').is_some_and(is_score)
+                && (!text.ends_with(word) || word.ends_with("inf:")))
+    })
 }
 
 /// Returns whether a word is a score or the kind of an order constraint.

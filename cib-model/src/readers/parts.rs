@@ -2,6 +2,7 @@
 
 use super::calls::{Call, CallText};
 use super::draft::SpannedText;
+use crate::facts::command_forms::ToolReleases;
 use crate::text::Span;
 
 /// What is known about a hand-written crm file or a script besides its commands.
@@ -14,6 +15,8 @@ pub struct CrmContext {
     /// The lines of a script that run another one, where the user has declared that it does not change the cluster. They are
     /// trimmed.
     pub accepted_lines: Vec<String>,
+    /// The releases of pcs and crmsh, if the user has named the release of Pacemaker or the platform.
+    pub tools: Option<ToolReleases>,
 }
 
 /// What a reader needs to know about the file that its parts come from.
@@ -66,6 +69,8 @@ pub(super) struct CrmText {
     pub(super) may_be_wrapped: bool,
     /// Whether a backslash at the end shows that text was lost. Templates and guides often have one too many.
     pub(super) may_be_truncated: bool,
+    /// Whether crm runs each line as a command. It adds no defaults to the lines that it loads.
+    pub(super) is_typed: bool,
 }
 
 /// How certain it is that the lines of a [`CrmText`] are meant for crm.

@@ -117,7 +117,8 @@ impl Translation {
 
     fn in_context(source: &SourceFile, context: &CrmContext) -> Option<Self> {
         if let Some(play) = Play::of_ansible(source) {
-            let tasks = vec![play.contents()];
+            let mut tasks = vec![play.contents()];
+            tasks[0].context.tools = context.tools;
             return Some(match &play.role {
                 Some(role) => Self::of_role(source, role.clone(), tasks),
                 None => assembly::translate(source, tasks),

@@ -65,6 +65,8 @@ pcs resource defaults update resource-stickiness=100
 pcs node standby n2
 pcs node attribute n1 rack=1
 pcs stonith level add 1 n1 fence
+pcs stonith create disks fence_scsi devices=/dev/sdb op monitor interval=60s meta provides=nothing
+pcs stonith create switch fence_brocade ip=192.0.2.9 username=admin op monitor interval=60s
 ";
 
 /// `crm node standby` is left out, because it pings the node.

@@ -1,11 +1,9 @@
 //! Builds the pcs commands for bundles, primitives, groups and clones, in the order in which the role runs them.
 
-use super::command::{Command, first_set, name_and_value, name_of, value_named};
+use super::command::{Command, first_set, name_and_value, name_of};
 use super::diagnostics::Diagnostics;
 use super::scopes::Scope;
 use crate::cib::gap::Gap;
-use crate::facts;
-use crate::readers::draft::SpannedText;
 use crate::readers::yaml::Node;
 use crate::text::hash::{HashMap, HashSet};
 use crate::text::quote_value;
@@ -93,11 +91,6 @@ fn primitive(item: &Node, bundle: Option<&Node>) -> Command {
         .value(item.get("agent"))
         .pairs(first_set(item.list("instance_attrs")))
         .section("meta", meta);
-    let unfences = facts::agent(agent).is_some_and(|it| it.unfences());
-    if unfences && value_named(meta, "provides").is_none() {
-        let provides = SpannedText::synthetic("provides=unfencing");
-        command = command.keywords("meta").word(provides);
-    }
 
     for operation in item.list("operations") {
         command = command.keywords("op").value(operation.get("action"));

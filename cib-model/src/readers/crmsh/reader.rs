@@ -4,9 +4,10 @@ use super::builder::ConfigBuilder;
 use super::edit::Level;
 use super::lex::commands::{Commands, split_commands};
 use super::parse::options::Delivery;
-use super::references;
 use super::{AclSyntax, Context, CrmText, Cursor, Section, Trust, is_prose, parse, parse_monitor};
+use super::{clone_defaults, references};
 use crate::cib::gap::Gap;
+use crate::facts::command_forms::ToolReleases;
 use crate::readers::calls::reason::Reason;
 use crate::readers::calls::{Call, Program, is_configure, is_reset};
 use crate::readers::draft::{
@@ -55,10 +56,17 @@ pub(in crate::readers) fn read(
         },
         has_complete_options: false,
         may_join_files: file.context.is_whole && !has_calls,
+        completes_clones: false,
         doubts: Vec::new(),
     };
 
+    let completes_clones = file
+        .context
+        .tools
+        .is_some_and(ToolReleases::completes_clones);
     for part in parts {
+        let is_loaded = matches!(part, Part::Crm(text) if !text.is_typed);
+        reader.completes_clones = completes_clones && !is_loaded;
         match part {
             Part::Call(call) => reader.read_call(call),
             Part::Crm(text) => reader.read_text(text),
@@ -111,6 +119,8 @@ struct Reader<'r> {
     has_complete_options: bool,
     /// Whether the text can consist of several files, each of which can end with `quit`.
     may_join_files: bool,
+    /// Whether crm adds its defaults to the clones of the current part.
+    completes_clones: bool,
     /// The parts of the configuration that may be incomplete, because a statement was not applied.
     doubts: Vec<Gap>,
 }
@@ -244,7 +254,9 @@ impl Reader<'_> {
             }
             Err(error) => self.reject(command, error, is_doubtful),
         }
-        self.repairs.note_alteration(typography::find(command));
+        if !is_prose(command.text()) {
+            self.repairs.note_alteration(typography::find(command));
+        }
         self.draft.commands.push(command.span());
     }
 
@@ -336,6 +348,9 @@ impl Reader<'_> {
             let is_options = definition.section == Section::Options;
             self.has_complete_options |= definition.is_complete && is_options;
             self.builder.add(definition, command);
+            if self.completes_clones {
+                clone_defaults::add(&mut self.builder.store, words);
+            }
             return Ok(());
         }
 

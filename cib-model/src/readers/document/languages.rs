@@ -49,6 +49,7 @@ pub(super) fn read(mut lines: Vec<SpannedText>, kind: BlockKind, contents: &mut 
             trust,
             may_be_wrapped,
             may_be_truncated: kind == BlockKind::Plain,
+            is_typed: false,
         }));
     } else if kind != BlockKind::Prose && is_xml(first) {
         contents.xml.push(paste::join_lines(&lines).trimmed());

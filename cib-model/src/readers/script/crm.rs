@@ -2,6 +2,8 @@
 
 use super::moves::is_promotable;
 use super::{Run, cibadmin, files};
+use crate::facts::command_forms::ToolReleases;
+use crate::readers::crmsh::clone_defaults;
 use crate::readers::crmsh::edit::{self, Level};
 use crate::readers::document::Invocation;
 use crate::readers::draft::SpannedText;
@@ -333,8 +335,13 @@ impl Session {
             }
             _ => {}
         }
+        let tools = run.environment.tools;
         run.change(words, |store| {
-            edit::apply(store, level, words, self.is_forced)
+            edit::apply(store, level, words, self.is_forced)?;
+            if tools.is_some_and(ToolReleases::completes_clones) {
+                clone_defaults::add(store, words);
+            }
+            Ok(())
         })
     }
 }

@@ -307,6 +307,7 @@ impl Reader<'_> {
                     trust: Trust::Input,
                     may_be_wrapped: false,
                     may_be_truncated: false,
+                    is_typed: !call.subcommands().contains(&"load"),
                 };
                 return self.contents.parts.push(Part::Crm(text));
             }

@@ -66,6 +66,10 @@ pub(super) fn create(
         }
     }
 
+    if is_device && provides_unfencing(&agent) {
+        let provides = [nvsets::implied(verb, "provides", "unfencing")];
+        nvsets::update_nvset(&mut primitive, "meta_attributes", verb.span(), &provides);
+    }
     add_default_operations(
         &mut primitive,
         &agent,
@@ -98,6 +102,15 @@ pub(super) fn create(
         (None, None, Some(bundle)) => state.store.add_member(bundle.text(), primitive),
         (None, ..) => state.store.add(primitive),
     }
+}
+
+/// Returns whether `stonith create` sets `provides=unfencing` for an agent, even over another value. That includes
+/// `fence_scsi`, but not the switches of a SAN. Source: `provides_unfencing` in `pcs/lib/resource_agent/types.py`.
+fn provides_unfencing(agent: &str) -> bool {
+    facts::agent(agent).is_some_and(|agent| {
+        let mut actions = agent.actions.iter();
+        actions.any(|action| action.name == "on" && action.automatic && action.on_target)
+    })
 }
 
 /// Sets the class, provider and type of a primitive, and returns the full agent name.
