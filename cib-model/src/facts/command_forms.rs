@@ -39,13 +39,15 @@ impl CommandForm {
         } else {
             "pcs"
         };
-        let releases = self
-            .removed
-            .map(|it| format!("{name} {}.{} and later", it.major, it.minor));
-        releases
+        let release = |it: Version| match it.patch {
+            0 => format!("{name} {}.{}", it.major, it.minor),
+            _ => format!("{name} {it}"),
+        };
+        let removed = self.removed.map(|it| format!("{} and later", release(it)));
+        removed
             .or(self
                 .added
-                .map(|it| format!("releases before {name} {}.{}", it.major, it.minor)))
+                .map(|it| format!("releases before {}", release(it))))
             .unwrap_or_default()
     }
 }
@@ -67,8 +69,13 @@ impl ToolReleases {
             _ => ([12, 12], [5, 5]),
         };
         let shipped = platform.and_then(Platform::pcs);
+        let [oldest, mut newest] = pcs.map(|minor| shipped.unwrap_or(Version::new(0, minor, 0)));
+        // "0.11" stands for any release of that series.
+        if newest.patch == 0 {
+            newest.patch = u16::MAX;
+        }
         Self {
-            pcs: pcs.map(|minor| shipped.unwrap_or(Version::new(0, minor, 0))),
+            pcs: [oldest, newest],
             crmsh: crmsh.map(|major| Version::new(major, 0, 0)),
         }
     }

@@ -94,6 +94,7 @@ fn check(cx: &mut Context<'_>) {
     };
     // `ignore` would only be another mistake.
     let meant = suggest(value, known())
+        .or_else(|| known().find(|policy| is_form_of(policy, value)))
         .filter(|meant| *meant != "ignore" || cluster.is_before_corosync_2());
     let help = match meant {
         Some(meant) => format!("did you mean `no-quorum-policy={meant}`?"),
@@ -107,4 +108,12 @@ fn check(cx: &mut Context<'_>) {
         finding = finding.fix(Fix::new(Safety::Unsafe, title, edits));
     }
     cx.report(finding);
+}
+
+/// Returns whether a value is another form of the verb that names a policy, such as `stopped` or `frozen`.
+fn is_form_of(policy: &str, value: &str) -> bool {
+    let value = value.to_ascii_lowercase();
+    let ending = value.strip_prefix(policy.trim_end_matches('e'));
+    matches!(ending, Some("ed" | "ped" | "ing" | "ping"))
+        || (policy == "freeze" && value.starts_with("froze"))
 }

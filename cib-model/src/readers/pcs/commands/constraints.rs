@@ -8,7 +8,7 @@ use crate::readers::draft::{Element, SpannedText, values};
 use crate::readers::pcs::builder::DraftBuilder;
 use crate::readers::pcs::config::operand::Operand;
 use crate::readers::pcs::pairs::implied;
-use crate::text::Span;
+use crate::text::{Span, SyntaxError};
 
 /// Applies a `pcs constraint` command. Returns false if it has an unknown form.
 pub(super) fn apply(
@@ -262,6 +262,9 @@ fn add_order(
     });
     let words: Vec<_> = normalized.collect();
     let (words, options) = split_options(&words);
+    if let Some(error) = bare_option_error(words) {
+        return state.unread.push(error);
+    }
     let Some((first, then)) = Operand::parse_pair(words, "then") else {
         return report_unreadable(kind, words, "`ID then ID`", state);
     };
@@ -275,6 +278,28 @@ fn add_order(
     let kind = kind.map_or("mandatory", SpannedText::text);
     let id = format!("order-{}-{}-{kind}", first.id.text(), then.id.text());
     add_relation(call, element.with_default_id(id), state);
+}
+
+/// Returns the error for a word after the second resource of an order, as in `a then b Mandatory`. crm has such words,
+/// but pcs takes them for options without a value.
+fn bare_option_error(words: &[SpannedText]) -> Option<SyntaxError> {
+    let then = words.iter().position(|word| word.text() == "then")?;
+    let rest = &words[then + 1..];
+    let has_action = values::is_listed("start stop promote demote", rest.first()?.text());
+    let word = rest.get(1 + usize::from(has_action))?;
+    let option = match &*word.text().to_ascii_lowercase() {
+        "mandatory" | "inf" | "infinity" | "+infinity" => "kind=Mandatory",
+        "optional" | "0" => "kind=Optional",
+        "serialize" => "kind=Serialize",
+        number if has_action || number.parse::<u32>().is_ok() => "kind=Mandatory",
+        // The first word can be a misspelt action.
+        _ => return None,
+    };
+    Some(SyntaxError::new(
+        word.span(),
+        "pcs rejects this argument: after the second resource, it accepts only `NAME=VALUE`",
+        format!("remove it, or write an option such as `{option}`"),
+    ))
 }
 
 /// Applies a constraint with resource sets: `colocation set ID ... [NAME=VALUE]... [set ...]... [setoptions NAME=VALUE
