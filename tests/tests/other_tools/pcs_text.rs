@@ -109,6 +109,10 @@ fn output_of_many_releases_adds_no_findings() {
         hides_rule |= more.remove("maintenance-mode-left-on").is_some();
         // The commands omit `stonith-enabled=false`, so its default is assumed.
         more.retain(|rule, _| *rule != "fence-race" || !name.contains("cmd"));
+        // The pcs of Pacemaker 2 rejects the two `location add ... score=` that pcs 0.12 prints.
+        if name == "pcs-0.12.3.cmd" && pacemaker_release().major < 3 {
+            assert_eq!(more.remove("command-unsupported"), Some(2));
+        }
         assert!(more.is_empty(), "{name}: {more:?}");
         let less = extra_findings(&expected, &found);
         let kept = found.values().sum::<usize>();
