@@ -4,6 +4,7 @@
 //! [`builder`] puts the elements into their sections. [`edit`] applies the commands that change them. The behavior was tested with crmsh 1.2.6 to 5.1.
 
 mod builder;
+pub(super) mod clone_defaults;
 mod detect;
 pub(super) mod edit;
 mod lex;
@@ -14,6 +15,7 @@ mod section;
 
 pub(crate) use detect::{is_container, is_crm_text, is_definition, starts_with_keyword};
 use lex::cursor::Cursor;
+pub(super) use lex::skipped::has_only_settings;
 use parse::acls::AclSyntax;
 use parse::definitions::{Context, Definition, parse as parse_definition};
 use parse::resources::operations::parse_monitor;
@@ -47,16 +49,19 @@ fn is_prose(text: &str) -> bool {
 
 /// Returns whether a line contains `name=value`, an agent name, or a score before its last word.
 fn has_crm_syntax(text: &str) -> bool {
+    text.contains('=') || has_agent_or_score(text)
+}
+
+fn has_agent_or_score(text: &str) -> bool {
     let mut words = text.split_whitespace().skip(2);
-    text.contains('=')
-        || words.any(|word| {
-            let is_agent = ["ocf:", "stonith:", "systemd:", "lsb:"]
-                .iter()
-                .any(|it| word.starts_with(it));
-            is_agent
-                || (word.strip_suffix(':').is_some_and(is_score)
-                    && (!text.ends_with(word) || word.ends_with("inf:")))
-        })
+    words.any(|word| {
+        let is_agent = ["ocf:", "stonith:", "systemd:", "lsb:"]
+            .iter()
+            .any(|it| word.starts_with(it));
+        is_agent
+            || (word.strip_suffix(':').is_some_and(is_score)
+                && (!text.ends_with(word) || word.ends_with("inf:")))
+    })
 }
 
 /// Returns whether a word is a score or the kind of an order constraint.

@@ -26,6 +26,7 @@ pub(crate) mod literals;
 mod placeholders;
 mod remarks;
 pub(crate) mod role;
+mod sbd;
 pub(super) mod setup;
 mod unknown_ids;
 
@@ -45,6 +46,7 @@ use crate::facts::command_forms::ToolReleases;
 use crate::readers::document::play::Play;
 use crate::readers::{ansible, document, pcs, script};
 use crate::text::sort::StableSort as _;
+use crate::text::syntax_error::ErrorKind;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 use crate::value::Version;
 use crate::xml::XmlError;
@@ -115,7 +117,8 @@ impl Translation {
 
     fn in_context(source: &SourceFile, context: &CrmContext) -> Option<Self> {
         if let Some(play) = Play::of_ansible(source) {
-            let tasks = vec![play.contents()];
+            let mut tasks = vec![play.contents()];
+            tasks[0].context.tools = context.tools;
             return Some(match &play.role {
                 Some(role) => Self::of_role(source, role.clone(), tasks),
                 None => assembly::translate(source, tasks),
@@ -380,13 +383,21 @@ impl Translation {
         self.has_commands
     }
 
-    /// Returns a summary of the copy-and-paste damage that was repaired, with the span of the first repair.
+    /// Returns a summary of the copy-and-paste damage that was repaired, with the span of the first repair. If some
+    /// repairs can change the meaning of the text, it describes only those.
     pub fn damage(&self) -> Option<&SyntaxError> {
         self.damage.as_ref()
     }
 }
 
-/// Returns whether the [damage](Translation::damage) includes joined or skipped lines, so that values may be wrong or missing.
+/// Returns the [damage](Translation::damage) if its repair can change the meaning of the text.
+pub fn altering_damage(translation: &Translation) -> Option<&SyntaxError> {
+    translation
+        .damage()
+        .filter(|error| error.kind == ErrorKind::Alteration)
+}
+
+/// Returns whether the [damage](Translation::damage) includes altered, joined or skipped lines, so that values may be wrong or missing.
 pub fn has_guessed_lines(translation: &Translation) -> bool {
     translation.has_guessed_lines
 }

@@ -4,9 +4,10 @@ use super::builder::ConfigBuilder;
 use super::edit::Level;
 use super::lex::commands::{Commands, split_commands};
 use super::parse::options::Delivery;
-use super::references;
 use super::{AclSyntax, Context, CrmText, Cursor, Section, Trust, is_prose, parse, parse_monitor};
+use super::{clone_defaults, references};
 use crate::cib::gap::Gap;
+use crate::facts::command_forms::ToolReleases;
 use crate::readers::calls::reason::Reason;
 use crate::readers::calls::{Call, Program, is_configure, is_reset};
 use crate::readers::draft::{
@@ -14,7 +15,7 @@ use crate::readers::draft::{
 };
 use crate::readers::parts::{CrmContext, Outline, Part};
 use crate::readers::paste::lacks_backslash;
-use crate::readers::shell::words;
+use crate::readers::shell::{typography, words};
 use crate::text::{Span, SyntaxError, quote_value};
 
 /// Reads the crm parts of a file. The first draft has the last definition of each object, and the others have the
@@ -55,10 +56,17 @@ pub(in crate::readers) fn read(
         },
         has_complete_options: false,
         may_join_files: file.context.is_whole && !has_calls,
+        completes_clones: false,
         doubts: Vec::new(),
     };
 
+    let completes_clones = file
+        .context
+        .tools
+        .is_some_and(ToolReleases::completes_clones);
     for part in parts {
+        let is_loaded = matches!(part, Part::Crm(text) if !text.is_typed);
+        reader.completes_clones = completes_clones && !is_loaded;
         match part {
             Part::Call(call) => reader.read_call(call),
             Part::Crm(text) => reader.read_text(text),
@@ -111,6 +119,8 @@ struct Reader<'r> {
     has_complete_options: bool,
     /// Whether the text can consist of several files, each of which can end with `quit`.
     may_join_files: bool,
+    /// Whether crm adds its defaults to the clones of the current part.
+    completes_clones: bool,
     /// The parts of the configuration that may be incomplete, because a statement was not applied.
     doubts: Vec<Gap>,
 }
@@ -218,7 +228,9 @@ impl Reader<'_> {
         let mut arguments = call.arguments.clone();
         // crm splits a command that is quoted as a whole.
         if let [] | [_] | [_, _] = &arguments[..] {
-            arguments = words::split(&SpannedText::join(&arguments)).unwrap_or(arguments);
+            let whole = SpannedText::join(&arguments);
+            self.repairs.note_alteration(typography::find(&whole));
+            arguments = words::split(&whole).unwrap_or(arguments);
         }
         let level = arguments
             .iter()
@@ -226,7 +238,6 @@ impl Reader<'_> {
         let start = level.map_or(0, |at| at + usize::from(is_configure(arguments[at].text())));
         let words = &arguments[start..];
         let command = SpannedText::join(words);
-        self.note_typography(&command);
         if let Err(error) = self.apply_command(&command, Some(words), call.is_optional) {
             self.reject(&command, error, call.is_in_prose);
         }
@@ -242,6 +253,9 @@ impl Reader<'_> {
                 return self.repairs.note(Repair::Skipped, command.span());
             }
             Err(error) => self.reject(command, error, is_doubtful),
+        }
+        if !is_prose(command.text()) {
+            self.repairs.note_alteration(typography::find(command));
         }
         self.draft.commands.push(command.span());
     }
@@ -267,11 +281,9 @@ impl Reader<'_> {
             (None, Origin::Dump) => Delivery::Dump,
             (None, Origin::Guide | Origin::Other) => Delivery::File,
         };
-        let mut words = if let Some(words) = words {
-            words.to_vec()
-        } else {
-            self.note_typography(command);
-            words::split(command)?
+        let mut words = match words {
+            Some(words) => words.to_vec(),
+            None => words::split(command)?,
         };
         let open = take_open_words(&mut words);
         self.draft.ignored.extend(open.map(values::open_word_note));
@@ -336,6 +348,9 @@ impl Reader<'_> {
             let is_options = definition.section == Section::Options;
             self.has_complete_options |= definition.is_complete && is_options;
             self.builder.add(definition, command);
+            if self.completes_clones {
+                clone_defaults::add(&mut self.builder.store, words);
+            }
             return Ok(());
         }
 
@@ -388,21 +403,6 @@ impl Reader<'_> {
             ),
             "run the command, then check the output of `crm configure show`",
         ));
-    }
-
-    /// Records the typographic quotes, dashes and no-break spaces that word processors and web pages introduce.
-    fn note_typography(&mut self, command: &SpannedText) {
-        let text = command.text();
-        for (repair, signs) in [
-            (Repair::Quotes, &['“', '”', '„', '«'][..]),
-            (Repair::Dashes, &['–', '—', '−'][..]),
-            (Repair::Blanks, &['\u{a0}'][..]),
-        ] {
-            if let Some((at, sign)) = text.match_indices(signs).next() {
-                let span = command.slice(at..at + sign.len()).span();
-                self.repairs.note(repair, span);
-            }
-        }
     }
 
     fn reject(&mut self, command: &SpannedText, mut error: SyntaxError, is_doubtful: bool) {
