@@ -181,7 +181,8 @@ impl DrillReport {
     /// `project` must be the one that the report is about.
     #[must_use]
     pub fn with_lines(mut self, project: &Project<'_>) -> Self {
-        self.is_read_in_part = project.unread.iter().any(NotChecked::leaves_cluster_open);
+        self.is_read_in_part = project.unread.iter().any(NotChecked::leaves_cluster_open)
+            || is_filtered(project.cluster);
         fencing::add_verdicts(
             &mut self.events,
             &FencingFindings::of_project(project).verdicts,

@@ -167,6 +167,11 @@ impl Overview {
         } else if let Some(blocked) = report.running.iter().find(|it| it.is_blocked) {
             verdict = format!("{verdict}; {} is blocked already", name(blocked.member()));
         }
+        if report.is_read_in_part && worst != Severity::Outage {
+            verdict = format!(
+                "not fully checked, because part of the input is damaged or hidden; in the rest, {verdict}"
+            );
+        }
         Self {
             title: match &report.cluster {
                 Some(cluster) => format!("Fire drill of cluster {}", name(cluster)),

@@ -151,6 +151,16 @@ fn typographic_character_in_script_prevents_a_pass() {
         ("=true\n", "=true\u{a0}\n", "\u{a0}"),
         (
             "pcs property set stonith-enabled=true",
+            "for on in “true”; do pcs property set stonith-enabled=$on; done",
+            "“",
+        ),
+        (
+            "pcs property set stonith-enabled=true",
+            "for on in “true” yes\ndo\n  pcs property set stonith-enabled=$on\ndone",
+            "“",
+        ),
+        (
+            "pcs property set stonith-enabled=true",
             "ssh ash 'pcs property set stonith-enabled=“true”'",
             "“",
         ),
@@ -189,6 +199,20 @@ fn repaired_text_is_still_linted() {
         findings(&text, "fencing-disabled"),
         [(Severity::Error, "false")]
     );
+}
+
+#[test]
+fn last_line_of_the_drill_names_the_doubt() {
+    for (text, is_damaged) in [
+        (CRM.to_owned(), false),
+        (changed(CRM, "=root", "=“root”"), true),
+    ] {
+        let report = drill::of_files(&files(&text), None).remove(0).unwrap();
+        let mut table = Vec::new();
+        drill::table(&report, false, 200, &mut table).unwrap();
+        let table = String::from_utf8(table).unwrap();
+        assert_eq!(table.contains("not fully checked"), is_damaged, "{table}");
+    }
 }
 
 #[test]
@@ -254,6 +278,7 @@ fn intended_typographic_characters_are_no_finding() {
         changed(SCRIPT, "=true", "=true # “on” –\u{a0}always"),
         changed(SCRIPT, "=24", "=24 meta description=\"the “shop”\""),
         format!("{SCRIPT}echo “done” – ok\n"),
+        format!("{SCRIPT}echo Done\u{a0}!\n"),
     ] {
         assert_eq!(findings(&text, "text-damaged"), [], "{text}");
         assert_passes(&text);

@@ -206,8 +206,8 @@ const MAX_BRANCHES: usize = 16;
 /// The commands of a line, including its continuation lines and here-documents.
 #[derive(Debug, Default)]
 pub(super) struct Line {
-    /// The first no-break space outside quotes, even if the line has no command.
-    pub(super) special_space: Option<(Span, Alteration)>,
+    /// The first typographic character that matters even if the line has no call, such as a no-break space.
+    pub(super) alteration: Option<(Span, Alteration)>,
     pub(super) commands: Vec<Command>,
     pub(super) comment: Option<Span>,
     /// The offset of the next line.

@@ -160,7 +160,7 @@ impl Reader<'_> {
                     self.kind,
                     repairs,
                 );
-                repairs.note_alteration(line.special_space.filter(|_| is_script));
+                repairs.note_alteration(line.alteration.filter(|_| is_script));
                 // The calls can get their values from these commands.
                 for command in line.commands.iter().filter(|it| sets_variable(it)) {
                     repairs.note_alteration(command.typography.filter(|_| has_variables));

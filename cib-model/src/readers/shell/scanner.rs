@@ -181,8 +181,13 @@ impl<'t> Scanner<'t> {
             self.read_document(&document, &mut line);
         }
 
-        let mut found = line.commands.iter().filter_map(|it| it.typography);
-        line.special_space = found.find(|(_, kind)| *kind == Alteration::Space);
+        // The end of a here-document is known only now.
+        let mut found = line
+            .commands
+            .iter()
+            .filter(|it| it.input.is_some())
+            .filter_map(lasting_alteration);
+        line.alteration = line.alteration.or_else(|| found.next());
         line.commands.retain(|it| !it.is_empty());
         line.end = self.at;
         line
@@ -468,6 +473,7 @@ impl<'t> Scanner<'t> {
     }
 
     fn finish(&mut self, mut command: Command, end: u32, line: &mut Line) {
+        line.alteration = line.alteration.or_else(|| lasting_alteration(&command));
         if command.name() == "done"
             && let Some(body) =
                 self.loops
@@ -498,6 +504,16 @@ impl<'t> Scanner<'t> {
         self.variables.leave_branches(&self.nesting);
         line.commands.push(command);
     }
+}
+
+/// Returns a typographic character that matters even if its command is no call: one among the items of a loop, or a special
+/// space, which can hide a call. A message may have any characters.
+fn lasting_alteration(command: &Command) -> Option<(Span, Alteration)> {
+    let is_message =
+        matches!(command.name(), "echo" | "printf") && command.separator != Separator::Pipe;
+    command.typography.filter(|(_, kind)| {
+        loops::head(&command.words).is_some() || (*kind == Alteration::Space && !is_message)
+    })
 }
 
 /// Returns whether a word has the form `NAME=(...)`.
