@@ -164,10 +164,14 @@ fn take_over_all(documents: impl IntoIterator<Item = (String, String)>) -> (usiz
             let after = with_cluster(&result, machines).unwrap();
             for (node, old) in &before {
                 // A device without a host list may lose the nodes that have their own device.
-                assert!(
-                    after.get(node).is_some_and(|new| new.is_subset(old)),
-                    "{name}: {before:?}\n{after:?}"
-                );
+                // A node is left without a machine only if it had none but the domain of another node.
+                let is_of_other =
+                    |(_, domain): &(_, String)| domain != node && before.contains_key(domain);
+                let is_kept = match after.get(node) {
+                    Some(new) => new.is_subset(old),
+                    None => old.iter().all(is_of_other),
+                };
+                assert!(is_kept, "{name}: {before:?}\n{after:?}");
             }
             if let Some(old) = survivor(&base) {
                 assert_eq!(survivor(&result), Some(old), "{name}");

@@ -51,7 +51,7 @@ const FILESYSTEM: &str = "device=/dev/mapper/data directory=/srv/data fstype=xfs
 /// `nI` runs on `hv{hosts[I]}`.
 fn cluster(device: &str, hosts: [usize; 3], file: &str) -> [SourceFile; 2] {
     let mut crm = "node 1: n1\nnode 2: n2\nnode 3: n3\n".to_owned();
-    let mut pcs = "#!/bin/sh\npcs cluster setup shop n1 n2 n3\n".to_owned();
+    let mut pcs = "#!/bin/sh\nsystemctl enable sbd\npcs cluster setup shop n1 n2 n3\n".to_owned();
     for (index, host) in (1..).zip(hosts) {
         let device = device
             .replace("NODE", "nINDEX")

@@ -29,7 +29,7 @@ const UNKNOWN: [&str; 8] = [
 /// assume the usual.
 const EXCUSES: [(&str, &str); 11] = [
     (
-        "fence-agent-for-testing sbd-not-running unique-parameter-shared watchdog-timeout-with-sbd-disk",
+        "fence-agent-for-testing fence-plug-shared sbd-not-running unique-parameter-shared watchdog-timeout-with-sbd-disk",
         " target-role=Stopped",
     ),
     (
