@@ -163,3 +163,13 @@ fn accepts_correction_of_doubtful_or_shared_target() {
     let crossed = fenced(&spec(&["a:vm-b", "b:vm-a", "c"]));
     assert!(refusal_ids(&spec(&["a:vm-a", "b:vm-b", "c"]), &crossed).is_empty());
 }
+
+#[test]
+fn doubt_excuses_the_other_node_unless_it_has_its_namesake() {
+    let crossed = fenced(&spec(&["a:vm-b", "b:red", "c"]));
+    assert!(refusal_ids(&spec(&["a:red", "b:vm-b", "c"]), &crossed).is_empty());
+
+    let cloned = fenced(&spec(&["a:b-clone", "b:b", "c"]));
+    let ids = refusal_ids(&spec(&["a:b", "b:b-clone", "c"]), &cloned);
+    assert!(ids.contains(&ID.to_owned()), "{ids:?}");
+}

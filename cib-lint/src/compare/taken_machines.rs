@@ -4,10 +4,10 @@ use std::cell::LazyCell;
 use std::fmt;
 
 use cib_model::Cluster;
-use cib_model::cluster::FenceDevice;
+use cib_model::cluster::{FenceDevice, host_name};
 use cib_model::internal::{Machine, MachineKind, NodeMachine, is_same_host, node_machines};
 use cib_model::text::quote_value;
-use cib_rules::internal::{DoubtKind, IntendedList, TargetEvidence};
+use cib_rules::internal::{IntendedList, TargetEvidence};
 use foldhash::{HashMap, HashSet};
 
 /// The way on after a refusal.
@@ -95,13 +95,20 @@ fn doubtful_targets<'c>(
         if doubt.is_some() || malformed.contains(device.id()) {
             doubtful.insert((device.id(), *node));
         }
-        // If this device is meant for another node, the one that lists that node is probably crossed with it.
-        if let Some(doubt) = doubt.filter(|doubt| doubt.kind == DoubtKind::Node) {
-            crossed_nodes.insert(doubt.other.to_ascii_lowercase());
-        }
+        crossed_nodes.extend(doubt.map(|doubt| doubt.other.to_ascii_lowercase()));
     }
-    for NodeMachine { node, device, .. } in machines {
-        if crossed_nodes.contains(&node.to_ascii_lowercase()) {
+    // If a machine seems to be that of another node, the two are probably crossed, unless that node has its namesake.
+    for NodeMachine {
+        node,
+        device,
+        machine,
+    } in machines
+    {
+        let is_namesake = machine
+            .name
+            .to_ascii_lowercase()
+            .contains(&*host_name(node));
+        if crossed_nodes.contains(&node.to_ascii_lowercase()) && !is_namesake {
             doubtful.insert((device.id(), *node));
         }
     }
