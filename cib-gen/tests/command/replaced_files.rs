@@ -16,7 +16,8 @@ use crate::common::{CIB_GEN, URI, refused};
 
 /// Runs a script in which `gen` is cib-gen, in a public folder with a public `base.xml` and `spec.toml`.
 fn run(script: &str) -> (RunOutput, TempDir) {
-    let folder = TempDir::new().unwrap();
+    // `TMPDIR` can be private, and so would be all files in it.
+    let folder = TempDir::new_in("/tmp").unwrap();
     let spec = format!("[[hypervisor]]\nuri = '{URI}'\nguests = ['a', 'b']\n");
     fs::write(folder.path().join("spec.toml"), spec).unwrap();
     fs::write(

@@ -24,12 +24,16 @@ fn cluster() -> Sandbox {
     );
     let old = cib(1, "");
     let new = cib(2, &device);
-    let sandbox = Sandbox::new(&[
+    // `TMPDIR` can be private, and so would be all files in it.
+    let sandbox = Sandbox(tempfile::tempdir_in("/tmp").unwrap());
+    for (name, bytes) in [
         ("old.xml", old.as_bytes()),
         ("new.xml", new.as_bytes()),
         ("history/pe-input-1", old.as_bytes()),
         ("history/pe-input-2", new.as_bytes()),
-    ]);
+    ] {
+        sandbox.write(name, bytes);
+    }
     // The umask of the test must not make them private.
     shell(&sandbox, "chmod -R u=rwX,go=rX .");
     sandbox
