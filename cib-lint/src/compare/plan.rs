@@ -32,10 +32,6 @@ pub fn plan(
 }
 
 /// A plan, with the comparison of the old configuration and its result.
-#[cfg_attr(
-    not(feature = "cli"),
-    expect(dead_code, reason = "only the command reads the review")
-)]
 pub(crate) struct ReviewedPlan {
     pub(crate) plan: Plan,
     pub(crate) report: DiffReport,
