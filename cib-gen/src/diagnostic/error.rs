@@ -7,7 +7,9 @@ mod inventory;
 mod problem;
 
 use cib_model::Span;
-pub(crate) use help::{force_advice, safe_way};
+#[cfg(feature = "cli")]
+pub(crate) use help::force_advice;
+pub(crate) use help::safe_way;
 pub use inventory::InventoryProblem;
 pub use problem::Problem;
 

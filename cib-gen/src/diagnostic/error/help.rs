@@ -4,7 +4,9 @@ mod base;
 mod plan;
 mod spec;
 
-pub(crate) use plan::{force_advice, safe_way};
+#[cfg(feature = "cli")]
+pub(crate) use plan::force_advice;
+pub(crate) use plan::safe_way;
 
 use super::problem::Problem;
 use crate::diagnostic::text::escape_unprintable;
