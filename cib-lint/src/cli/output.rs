@@ -1,5 +1,6 @@
 //! Writes reports and error messages.
 
+mod checkout;
 pub(super) mod cluster_reports;
 pub(super) mod overwrite;
 
@@ -8,6 +9,7 @@ use std::fmt::Display;
 use std::io::{self, BufWriter, Write};
 use std::path::Path;
 
+use checkout::Checkout;
 use cib_model::SourceFile;
 
 use super::args::report::is_stdout;
@@ -155,16 +157,20 @@ fn write_as(
 ) -> io::Result<()> {
     let review = &reported.review;
     let sources = &reported.sources;
-    // A job starts in the root of the repository.
-    let root = || env::current_dir().ok();
     match format {
         Format::Fancy => TerminalView::new(&review.report, &review.file_infos, look, is_verbose)
             .write(review, sources, out),
         Format::Concise => render::concise_review(review, out),
         Format::Json => render::json_with_fixes(review, reported.fixes.as_deref(), out),
-        Format::Sarif => render::sarif_review(review, sources, out),
-        Format::Github => render::github_review_in(root().as_deref(), review, out),
-        Format::Gitlab => render::gitlab_review_in(root().as_deref(), review, out),
+        Format::Sarif | Format::Github | Format::Gitlab => {
+            let checkout = Checkout::find();
+            let review = &checkout.review_from_root(review);
+            match format {
+                Format::Github => render::github_review_in(Some(&checkout.root), review, out),
+                Format::Gitlab => render::gitlab_review_in(Some(&checkout.root), review, out),
+                _ => render::sarif_review(review, sources, out),
+            }
+        }
         Format::Junit => render::junit_review(review, out),
         Format::Checkstyle => render::checkstyle_review(review, out),
         Format::Markdown => match &reported.predictions {

@@ -47,7 +47,11 @@ fn write(report: &Report, not_checked: &[NotChecked], out: &mut dyn Write) -> io
                     Severity::Info => "info",
                 },
             );
-            writer.write_attribute("message", &xml::sanitize(&finding.message));
+            let message = match &finding.help {
+                Some(help) => &format!("{} (help: {help})", finding.message),
+                None => &finding.message,
+            };
+            writer.write_attribute("message", &xml::sanitize(message));
             writer.write_attribute("source", &format!("cib-lint.{}", finding.rule.id));
             writer.end_element();
         }

@@ -299,11 +299,16 @@ impl<'a> SarifResult<'a> {
                 id: Some(id),
                 ..SarifLocation::new(file, related)
             });
+        // Code hosts show only the message, and it alone can suggest an unsafe step.
+        let mut text = problem.text("\n");
+        if let Some(help) = help {
+            text = format!("{text}\nhelp: {help}");
+        }
         Self {
             rule_id: finding.rule.id,
             rule_index,
             level: level(problem.severity),
-            message: message(&problem.text("\n")),
+            message: message(&text),
             locations: [location],
             related_locations: related.collect(),
             partial_fingerprints,

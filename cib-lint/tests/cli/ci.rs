@@ -291,6 +291,81 @@ fn reports_for_code_hosts_have_relative_paths() {
     }
 }
 
+const CODE_HOST_FORMATS: [&str; 3] = ["github", "gitlab", "sarif"];
+
+#[test]
+fn report_from_a_subfolder_equals_that_from_the_root() {
+    let sandbox = Sandbox::new(&[
+        ("repo/web/cib.xml", FAULTY.as_bytes()),
+        ("repo/db/notes", b""),
+    ]);
+    let run = |folder: &str, job: Option<(&str, &str)>, args: &[&str]| {
+        let mut command = sandbox.command(args);
+        command.current_dir(sandbox.path(folder));
+        command.envs(job.map(|(name, folder)| (name, sandbox.path(folder))));
+        RunResult::from(command.output().unwrap()).stdout
+    };
+    let compare = |job| {
+        for format in CODE_HOST_FORMATS {
+            let from_root = run("repo", job, &["--format", format, "web/cib.xml"]);
+            assert!(from_root.contains("web/cib.xml") && !from_root.contains("repo/"));
+            for (folder, path) in [
+                ("repo/web", "cib.xml"),
+                ("repo/web", "."),
+                ("repo/db", "../web"),
+            ] {
+                assert_eq!(
+                    run(folder, job, &["--format", format, path]),
+                    from_root,
+                    "{job:?} {path}"
+                );
+            }
+        }
+    };
+
+    compare(Some(("CI_PROJECT_DIR", "repo")));
+    sandbox.write("repo/.git/HEAD", "");
+    compare(None);
+    // The job has checked out into a subfolder, and `web` is a submodule.
+    sandbox.write("repo/web/.git", "");
+    compare(Some(("GITHUB_WORKSPACE", ".")));
+}
+
+#[test]
+fn other_formats_and_standard_input_keep_their_names() {
+    let sandbox = Sandbox::new(&[("web/cib.xml", FAULTY.as_bytes()), (".git/HEAD", b"")]);
+    for (format, path, name) in [
+        ("concise", "cib.xml", "cib.xml:"),
+        ("github", "-", "file=<stdin>,"),
+    ] {
+        let mut command = sandbox.command(&["--format", format, path]);
+        command.current_dir(sandbox.path("web"));
+        command.stdin(fs::File::open(sandbox.path("web/cib.xml")).unwrap());
+        let report = RunResult::from(command.output().unwrap()).stdout;
+        assert!(
+            report.contains(name) && !report.contains("web/"),
+            "{report}"
+        );
+    }
+}
+
+#[test]
+fn sarif_and_checkstyle_messages_have_the_help() {
+    let sandbox = Sandbox::new(&[("cib.xml", FAULTY.as_bytes())]);
+    let sarif = sandbox.run(&["--format=sarif", "cib.xml"]).stdout;
+    let sarif: serde_json::Value = serde_json::from_str(&sarif).unwrap();
+    let checkstyle = sandbox.run(&["--format=checkstyle", "cib.xml"]).stdout;
+
+    let results = sarif["runs"][0]["results"].as_array().unwrap();
+    assert!(!results.is_empty());
+    for result in results {
+        let help = result["properties"]["help"].as_str().unwrap();
+        assert!(result["message"]["text"].as_str().unwrap().ends_with(help));
+        let help = help.replace('"', "&quot;");
+        assert!(checkstyle.contains(&format!("(help: {help})")), "{help}");
+    }
+}
+
 /// The combined action `actions/cache` saves only if the job succeeds, so findings would cause a build in every run.
 #[test]
 fn github_action_saves_build_before_checking() {
