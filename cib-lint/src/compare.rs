@@ -19,6 +19,7 @@
 pub(crate) mod brief;
 pub(crate) mod build;
 pub(crate) mod clusters;
+pub(crate) mod concerns;
 mod damage;
 mod error;
 mod failures;
@@ -28,8 +29,9 @@ mod findings;
 mod gate;
 mod harms;
 mod json;
-pub(crate) mod machines;
+mod machines;
 pub(crate) mod markdown;
+mod notes;
 pub(crate) mod obstacle;
 mod outcomes;
 mod outdated;
@@ -38,10 +40,12 @@ mod patch_gate;
 pub(crate) mod plan;
 pub(crate) mod preconditions;
 pub(crate) mod quorum;
+mod reasons;
 mod regressions;
 mod rows;
 mod script;
 pub(crate) mod services;
+mod swap;
 pub(crate) mod taken_machines;
 mod terminal;
 
@@ -107,7 +111,11 @@ pub struct DiffReport {
     pub unknown_fencing: Vec<String>,
     /// The assumptions behind the prediction, and the values that could not be compared.
     pub notes: Vec<String>,
-    /// The parts of the input that were skipped, and the commands of a script that are not followed.
+    /// The notes that a review does not show as a warning or a gap.
+    #[serde(skip)]
+    remarks: Vec<String>,
+    /// The parts of the input that were skipped, the commands of a script that are not followed, and the effects that are not
+    /// predicted.
     pub not_checked: Vec<NotChecked>,
     /// The programs of those commands.
     #[serde(skip)]
@@ -115,9 +123,11 @@ pub struct DiffReport {
     /// Whether a script may do more than the changes and actions show.
     #[serde(skip)]
     has_assumptions: bool,
-    /// Whether the outcome of some failures could not be simulated.
+    /// The nodes whose fencing switches another machine.
     #[serde(skip)]
-    has_unknown_failures: bool,
+    pub(crate) retargets: Vec<machines::Retarget>,
+    #[serde(skip)]
+    pub(crate) swap: Option<swap::Swap>,
     /// Whether the new side is a script.
     #[serde(skip)]
     is_script: bool,
@@ -297,11 +307,20 @@ pub struct Consequence {
     pub nodes: Vec<String>,
     /// For nodes whose fencing is worse, the [rules](crate::NodeVerdict::rules) of their new verdicts.
     pub rules: Vec<&'static str>,
-    /// Whether a failure shows a lost failover or colocation.
     #[serde(skip)]
-    is_loss: bool,
+    weight: Weight,
     #[serde(skip)]
     listing: Listing,
+}
+
+/// The way in which a review shows a consequence.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Weight {
+    /// A finding of the review, or a warning about a whole service, says the same.
+    Reported,
+    /// It is an effect without a warning, such as a failback.
+    Minor,
+    Warning,
 }
 
 /// The way in which the text and Markdown formats list a consequence. JSON and plans have each on its own.
@@ -353,8 +372,9 @@ impl DiffReport {
         !self.changes.is_empty() || (self.is_script && has_actions)
     }
 
-    /// Returns whether applying the change stops, moves or demotes something that runs, now or later, or may
-    /// do so because the actions are not [`known`](Self::known). [`outcome`](Self::outcome) is the complete answer.
+    /// Returns whether applying the change stops, moves or demotes a service, now or later, or may do so because the actions are
+    /// not [`known`](Self::known). A fence device counts only if it ends up stopped, unfences a node, or switches another machine.
+    /// [`outcome`](Self::outcome) is the complete answer.
     pub fn is_disruptive(&self) -> bool {
         self.shows_disruption() || !self.is_predicted()
     }
@@ -369,18 +389,46 @@ impl DiffReport {
     }
 
     fn shows_disruption(&self) -> bool {
-        self.actions.iter().any(|it| it.disruptive)
-            || !self.fencing.is_empty()
-            || self.after_maintenance.as_ref().is_some_and(|later| {
-                !later.fencing.is_empty() || later.actions.iter().any(|action| action.disruptive)
-            })
+        let disrupts = |actions: &[Action], fencing: &[NodeAction]| {
+            let mut disruptive = actions.iter().filter(|action| action.disruptive);
+            !fencing.is_empty() || disruptive.any(|action| !self.is_harmless(action))
+        };
+        let later = self.after_maintenance.as_ref();
+        disrupts(&self.actions, &self.fencing)
+            || later.is_some_and(|later| disrupts(&later.actions, &later.fencing))
             || !self.traps.is_empty()
             || self.has_manual_stops()
+            || self.switches_other_machine()
     }
 
-    /// Returns the nodes that lose a fencing level, a second device or SBD.
-    pub(crate) fn lost_fallbacks(&self) -> impl Iterator<Item = &Consequence> {
-        self.worse.iter().filter(|it| it.kind == "fallback")
+    /// Returns whether an action only starts, restarts, moves or renames a fence device.
+    fn is_harmless(&self, action: &Action) -> bool {
+        let is_stop = match self.own_change(action) {
+            _ if action.action != "stop" => false,
+            Some(ChangeKind::Renamed) => false,
+            Some(ChangeKind::Removed) => true,
+            _ => self.services.stopped.contains(&action.resource),
+        };
+        self.services.is_fence_device(&action.resource) && !is_stop
+    }
+
+    /// Returns the way in which the resource of an action has changed, if that is among its causes.
+    fn own_change(&self, action: &Action) -> Option<ChangeKind> {
+        let id = &action.resource;
+        let mut changes = action
+            .causes
+            .iter()
+            .map(|cause| &self.changes[cause.change]);
+        let own = changes.find(|change| change.id == *id || change.old_id.as_ref() == Some(id));
+        Some(own?.change)
+    }
+
+    /// Returns whether a node is fenced through another machine, and no allow accepts that.
+    fn switches_other_machine(&self) -> bool {
+        let is_accepted = |node| self.swap.as_ref().is_some_and(|swap| swap.accepts(node));
+        self.retargets
+            .iter()
+            .any(|retarget| !is_accepted(&retarget.node))
     }
 
     fn has_manual_stops(&self) -> bool {

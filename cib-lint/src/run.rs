@@ -181,8 +181,10 @@ impl<'r, W: Workers> Run<'r, W> {
             });
         let predictions: Predictions = reports.into_iter().flatten().collect();
 
+        let unpredicted = omission::without_old_files(&self.review);
+        self.review.not_checked.extend(unpredicted);
         for (&main_file, prediction) in &predictions {
-            let omitted = omission::entry(prediction, &self.review, main_file);
+            let omitted = omission::entries(prediction, &self.review, main_file);
             self.review.not_checked.extend(omitted);
 
             let sources = self.files.cluster(main_file);

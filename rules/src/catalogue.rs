@@ -318,6 +318,7 @@ mod fencing {
         pub(crate) mod hostlist_numeric_domain;
         pub(crate) mod hostlist_separator;
         pub(crate) mod hostlist_upper_case;
+        pub(crate) mod machine_of_another_node;
     }
 
     pub(super) mod timing {
@@ -683,6 +684,9 @@ pub static ALLOW_WITHOUT_EFFECT: &Rule = &schema::allow_without_effect::RULE;
 
 /// The rule for an outage that a comparison with a baseline predicts.
 pub static CHANGE_CAUSES_OUTAGE: &Rule = &location::change_causes_outage::RULE;
+
+/// The rule for a change that gives a node the machine of another.
+pub static MACHINE_OF_ANOTHER_NODE: &Rule = &fencing::targets::machine_of_another_node::RULE;
 
 /// The rule for a document that is not well-formed XML.
 pub static XML_SYNTAX: &Rule = &schema::xml_syntax::RULE;

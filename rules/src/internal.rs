@@ -5,7 +5,7 @@ mod classify;
 pub use classify::{classify, may_concern_core_check};
 
 pub use crate::assumptions::{lower_if_filtered, lower_in_guide};
-pub use crate::catalogue::{CHANGE_CAUSES_OUTAGE, declared_traits, ids};
+pub use crate::catalogue::{CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE, declared_traits, ids};
 use crate::context::Context;
 pub use crate::context::Skip;
 pub use crate::finding::faults::{Faults, take_faults};

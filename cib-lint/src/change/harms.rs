@@ -1,21 +1,19 @@
-//! Adds what a prediction shows to a review: a finding for each outage, and a warning for each lost failover, colocation or
-//! fencing level, and for a new node that would be fenced.
+//! Adds what a prediction shows to a review: a finding for each outage and for swapped machines, and a warning for each concern.
 
 use std::slice;
 
 use cib_model::SourceFile;
 use cib_model::diff::Harm;
 use cib_model::internal::StableSort as _;
-use cib_model::text::quote_value;
+use cib_rules::Subject;
 use cib_rules::finding::Finding;
-use cib_rules::internal::CHANGE_CAUSES_OUTAGE;
-use cib_rules::{Severity, Subject};
+use cib_rules::internal::{CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE};
 
 use crate::compare::DiffReport;
 use crate::compare::services::Outage;
 use crate::linter::Linter;
 use crate::linter::allow::describe_entry;
-use crate::linter::review::{Allowed, Excuse, FileInfo, Review};
+use crate::linter::review::{Allowed, FileInfo, Review};
 use crate::report::FileReport;
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::objects::quoted_names;
@@ -23,15 +21,17 @@ use crate::report::objects::quoted_names;
 /// Returns a review of the new `sources` that has only the predicted harms.
 pub(crate) fn review(prediction: &DiffReport, sources: &[SourceFile], linter: &Linter) -> Review {
     let services = &prediction.services;
-    let findings = services
-        .outages
-        .iter()
-        .map(|outage| finding(outage, prediction));
-    let mut review = linter.review_of(CHANGE_CAUSES_OUTAGE, findings.collect(), sources);
+    let outages = services.outages.iter();
+    let mut findings: Vec<_> = outages
+        .map(|outage| (CHANGE_CAUSES_OUTAGE, finding(outage, prediction)))
+        .collect();
+    let swap = prediction.swap.as_ref();
+    findings.extend(swap.map(|swap| (MACHINE_OF_ANOTHER_NODE, swap.finding())));
+    let mut review = linter.review_of(findings, sources);
 
     let warning = |message: String| NotChecked::new(Cause::Regression, &prediction.new, message);
     for outage in &services.outages {
-        if let Some(excuse) = excuse(outage, &review) {
+        if let Some(excuse) = review.excuse(CHANGE_CAUSES_OUTAGE, outage.span) {
             let rule = CHANGE_CAUSES_OUTAGE.id;
             let message = format!(
                 "{}; {}",
@@ -44,41 +44,12 @@ pub(crate) fn review(prediction: &DiffReport, sources: &[SourceFile], linter: &L
             });
         }
     }
-    if let Some(clause) = services.describe_new_export() {
+    for concern in prediction.concerns() {
         review.not_checked.push(NotChecked {
-            help: Some(
-                "run `cib-lint status` on the new export to see whether this change is the cause"
-                    .to_owned(),
-            ),
-            ..warning(format!("{clause}, unlike the old one"))
-        });
-    }
-    for loss in &services.losses {
-        let event = loss
-            .event
-            .as_ref()
-            .map(|event| format!(", for example {event}"));
-        let message = format!(
-            "this change {}{}",
-            services.describe_loss(loss),
-            event.unwrap_or_default()
-        );
-        review.not_checked.push(warning(message));
-    }
-    for lost in prediction.lost_fallbacks() {
-        review.not_checked.push(NotChecked {
-            nodes: lost.nodes.clone(),
-            ..warning(lost.message.clone())
-        });
-    }
-    for node in prediction.fenced_new_nodes() {
-        let message = format!(
-            "this change adds node {}, which Pacemaker fences unless it is started first",
-            quote_value(&node)
-        );
-        review.not_checked.push(NotChecked {
-            nodes: vec![node],
-            ..warning(message)
+            help: concern.help,
+            nodes: concern.nodes,
+            rule: concern.rule,
+            ..warning(concern.message)
         });
     }
     review
@@ -130,24 +101,6 @@ fn help(outage: &Outage) -> String {
         quoted_names(&outage.primitives),
         describe_entry(CHANGE_CAUSES_OUTAGE, &outage.service)
     )
-}
-
-/// Returns the setting or comment because of which an outage does not fail the run.
-fn excuse(outage: &Outage, review: &Review) -> Option<Excuse> {
-    if let Some(open) = review
-        .report
-        .findings()
-        .find(|finding| finding.primary.span == outage.span)
-    {
-        return (open.severity == Severity::Info).then_some(Excuse::Severity);
-    }
-    let allowed = review
-        .allowed
-        .iter()
-        .find(|allowed| allowed.finding.primary.span == outage.span);
-    Some(allowed.map_or(Excuse::Ignore, |allowed| {
-        Excuse::Allow(allowed.reason.clone())
-    }))
 }
 
 impl Review {

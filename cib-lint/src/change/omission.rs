@@ -5,43 +5,68 @@ use crate::compare::obstacle::Obstacle;
 use crate::linter::review::Review;
 use crate::report::core_reason::{QUERY, Reason};
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
-use crate::text::phrases::line;
 
 const ACCEPT: &str = "if this line does not change the cluster, write `# cib-lint: allow(command-not-checked) REASON` above it";
 const LIFT_BUDGET: &str = "add `--drill` to predict it anyway";
 
-/// Returns the entry for the cluster with this main file. `None` if nothing is omitted.
-pub(crate) fn entry(
+/// Returns the gaps in the prediction for the cluster with this main file.
+pub(crate) fn entries(
     prediction: &DiffReport,
     review: &Review,
     main_file: usize,
-) -> Option<NotChecked> {
-    let obstacle = prediction.obstacle?;
-    let message = match (&prediction.reason, &prediction.after_maintenance) {
-        (Some(reason), _) => format!("the effect of this change, because {}", line(reason)),
-        (None, later) => format!(
-            "the effect of this change when the maintenance ends, because {}",
-            line(later.as_ref()?.reason.as_ref()?)
-        ),
-    };
-    let file = &review.report.files[main_file].name;
-    let mut entry = NotChecked::new(Cause::Rule, file, message);
-    entry.main_file = Some(main_file);
-    entry.topic = Topic::Omitted(Omission::Prediction);
+) -> Vec<NotChecked> {
+    let mut entries: Vec<_> = prediction.gaps().cloned().collect();
+    for entry in &mut entries {
+        entry.file.clone_from(&review.report.files[main_file].name);
+        entry.main_file = Some(main_file);
+        if entry.omission() != Some(Omission::Prediction) {
+            continue;
+        }
 
-    match obstacle {
-        Obstacle::Size => {
-            entry.topic = Topic::Omitted(Omission::LargePrediction);
-            entry.help = Some(LIFT_BUDGET.to_owned());
+        match prediction.obstacle {
+            Some(Obstacle::Size) => {
+                entry.topic = Topic::Omitted(Omission::LargePrediction);
+                entry.help = Some(LIFT_BUDGET.to_owned());
+            }
+            Some(Obstacle::Include(position)) => {
+                entry.position = Some(position);
+                entry.help = Some(ACCEPT.to_owned());
+            }
+            Some(Obstacle::HiddenAttributes) => entry.help = Some(QUERY.to_owned()),
+            Some(Obstacle::Other) => entry.help = help_for_missing_parts(review, main_file),
+            None => {
+                entry.topic = Topic::Unpredicted;
+                "the effects of changing a related file".clone_into(&mut entry.message);
+            }
         }
-        Obstacle::Include(position) => {
-            entry.position = Some(position);
-            entry.help = Some(ACCEPT.to_owned());
-        }
-        Obstacle::HiddenAttributes => entry.help = Some(QUERY.to_owned()),
-        Obstacle::Other => entry.help = help_for_missing_parts(review, main_file),
     }
-    Some(entry)
+    entries.dedup_by(|next, one| [next.topic, one.topic] == [Topic::Unpredicted; 2]);
+    entries
+}
+
+/// Returns an entry for each cluster whose baseline is a saved report, and for each new script that changes a cluster.
+pub(crate) fn without_old_files(review: &Review) -> Vec<NotChecked> {
+    let mut entries = Vec::new();
+    for (main_file, file_info) in review.file_infos.iter().enumerate() {
+        let (topic, message) = match &file_info.past {
+            _ if file_info.core.is_none() => continue,
+            Some(past) if past.is_saved => (
+                Topic::SavedBaseline,
+                "the effect of a change, because the baseline is a saved report",
+            ),
+            Some(past) if !past.is_paired && file_info.verdicts.is_empty() => (
+                Topic::Unpredicted,
+                "the effect of this new file on a running cluster",
+            ),
+            _ => continue,
+        };
+        let file = &review.report.files[main_file].name;
+        entries.push(NotChecked {
+            main_file: Some(main_file),
+            ..NotChecked::new(Cause::Rule, file, message).about(topic)
+        });
+    }
+    entries
 }
 
 /// Returns the advice of a core check that lacks a part of the configuration too, such as to set `whole-cluster`.

@@ -6,10 +6,11 @@ use std::io::{self, Write};
 use cib_model::internal::{Phase, StableSort as _};
 use cib_model::text::quote_value;
 
+use super::concerns::PROBE_ADVICE;
 use super::markdown::labelled;
-use super::{Action, Cause, ChangeKind, DiffReport, NodeAction, rows, script};
+use super::{Action, Cause, ChangeKind, DiffReport, NodeAction, Weight, reasons, rows, script};
+use crate::report::not_checked::NotChecked;
 use crate::report::objects::quoted_names;
-use crate::text::phrases::line;
 
 /// The verbs of a headline, the most serious first. Other actions, such as starts, disturb nothing.
 const DISRUPTIONS: [&str; 11] = [
@@ -41,10 +42,7 @@ pub(crate) enum Detail {
 impl DiffReport {
     /// Returns whether the actions are all that the change does.
     pub(crate) fn is_fully_predicted(&self) -> bool {
-        self.is_predicted()
-            && self.warnings.is_empty()
-            && self.unfollowed.is_empty()
-            && self.changes.iter().all(|change| change.object != "file")
+        self.unfollowed.is_empty() && !self.gaps().any(NotChecked::is_about_prediction)
     }
 
     /// Returns whether the nodes on which the resources run are only a guess.
@@ -101,16 +99,25 @@ impl DiffReport {
         (!clauses.is_empty()).then(|| clauses.join(", and "))
     }
 
-    /// Returns the new nodes that Pacemaker fences, because the old status does not know them.
-    pub(crate) fn fenced_new_nodes(&self) -> Vec<String> {
+    /// Returns the failures that end a little worse, as with a failback. They get no warning.
+    pub(crate) fn minor_consequences(&self) -> Vec<String> {
+        let mut worse = self.worse.clone();
+        worse.retain(|other| other.weight == Weight::Minor);
+        rows::list_consequences(&worse, "new")
+    }
+
+    /// Returns the nodes that Pacemaker fences, now or when the maintenance ends.
+    pub(super) fn fenced_nodes(&self) -> impl Iterator<Item = &String> {
         let later = self.after_maintenance.iter().flat_map(|all| &all.fencing);
-        let mut nodes = Vec::new();
-        for action in self.fencing.iter().chain(later) {
-            if action.action == "fence" && self.services.added_nodes.contains(&action.node) {
-                nodes.push(action.node.clone());
-            }
-        }
-        nodes
+        let actions = self.fencing.iter().chain(later);
+        let fencings = actions.filter(|action| action.action == "fence");
+        fencings.map(|action| &action.node)
+    }
+
+    /// Returns the new nodes that Pacemaker fences, because the old status does not know them.
+    pub(super) fn fenced_new_nodes(&self) -> Vec<String> {
+        let is_new = |node: &&String| self.services.added_nodes.contains(node);
+        self.fenced_nodes().filter(is_new).cloned().collect()
     }
 
     /// Returns clauses such as "adds node `n3`".
@@ -178,20 +185,16 @@ impl DiffReport {
 
     /// Returns the verb for a headline. `None` for an action that is not worth one. `actions` has all of its phase.
     fn verb(&self, action: &Action, actions: &[Action]) -> Option<String> {
-        let id = &action.resource;
-        let mut changes = action
-            .causes
-            .iter()
-            .map(|cause| &self.changes[cause.change]);
-        let own = changes.find(|change| change.id == *id || change.old_id.as_ref() == Some(id));
-        let is_device = self.services.is_fence_device(id);
+        if self.is_harmless(action) {
+            return None;
+        }
 
-        let verb = match (action.action, own.map(|change| change.change)) {
-            ("stop", Some(ChangeKind::Renamed)) if !is_device => "renames",
+        let id = &action.resource;
+        let verb = match (action.action, self.own_change(action)) {
+            ("stop", Some(ChangeKind::Renamed)) => "renames",
             (_, Some(ChangeKind::Renamed)) => return None,
             ("stop", Some(ChangeKind::Removed)) => "deletes",
             ("stop", _) if self.services.stopped.contains(id) => "stops",
-            _ if is_device => return None,
             ("stop", _) => "stops instances of",
             ("start", _) if self.may_already_run(action) => "may start",
             ("move" | "migrate", _) if self.lacks_status() => MAY_MOVE,
@@ -201,7 +204,7 @@ impl DiffReport {
             ("demote", _) if is_switchover(action, actions) => MOVES_PROMOTION,
             (verb, _) => &format!("{verb}s"),
         };
-        Some(if is_device {
+        Some(if self.services.is_fence_device(id) {
             format!("{verb} fence device")
         } else {
             verb.to_owned()
@@ -228,7 +231,7 @@ impl DiffReport {
                 .collect(),
             None => return None,
         };
-        Some(rows::describe_causes(self, &causes))
+        Some(reasons::locate_causes(self, &causes))
     }
 
     /// Returns one line for each action. The members of a group share one.
@@ -262,22 +265,19 @@ impl DiffReport {
             } else {
                 String::new()
             };
-            let reason = rows::describe_reason(self, first);
+            let is_single = group.iter().all(|action| action.resource == first.resource);
+            let subject = is_single.then_some(first.resource.as_str());
+            let reason = reasons::describe_reason(self, first, subject);
             let colon = if reason.is_empty() { "" } else { ": " };
             lines.push(format!("{} {names}{place}{colon}{reason}", first.action));
         }
         lines
     }
 
-    /// Writes the actions, and the limits of the prediction. What a finding, a warning or the entry for an
-    /// [obstacle](Self::obstacle) reports is left out.
+    /// Writes the actions, the minor consequences and the assumptions. The review has the findings, [concerns](Self::concerns) and
+    /// [gaps](Self::gaps).
     pub(crate) fn write_brief(&self, out: &mut dyn Write) -> io::Result<()> {
-        let not_predicted = |reason: &String| {
-            let is_reported = self.obstacle.is_some();
-            (!is_reported).then(|| format!("not predicted, because {}", line(reason)))
-        };
         let mut lines = self.action_lines(&self.actions, &self.fencing);
-        lines.extend(self.reason.as_ref().and_then(not_predicted));
         let acting: BTreeSet<_> = self.actions.iter().map(|action| &action.resource).collect();
         let mut others = self
             .possible_moves()
@@ -288,7 +288,11 @@ impl DiffReport {
             lines.push(format!("{} {MAY_MOVE}", self.services.list(others)));
         }
 
-        let mut notes = [&self.warnings[..], &self.notes].concat();
+        let repairs = self.other_retargets().filter(|retarget| retarget.is_repair);
+        let mut notes: Vec<_> = repairs
+            .map(|repair| format!("{}; {PROBE_ADVICE}", repair.message))
+            .collect();
+        notes.extend_from_slice(&self.remarks);
         if !self.unfollowed.is_empty() {
             notes.push(format!("not followed: {}", script::names(&self.unfollowed)));
         }
@@ -300,33 +304,23 @@ impl DiffReport {
             let added = quoted_names(&self.services.added_nodes);
             notes.push(format!("start {added} before you apply this, because Pacemaker can fence a node that it has never seen"));
         }
-        // Otherwise a note says what is not predicted.
+        // Otherwise the review says what is not predicted.
         if lines.is_empty() && self.is_fully_predicted() {
             lines.push("no resource starts, stops or moves".to_owned());
         }
         labelled("When you apply this", &lines, out)?;
 
         if let Some(later) = &self.after_maintenance {
-            let mut lines = self.action_lines(&later.actions, &later.fencing);
-            lines.extend(later.reason.as_ref().and_then(not_predicted));
+            let lines = self.action_lines(&later.actions, &later.fencing);
             labelled("When the maintenance ends", &lines, out)?;
         }
-        labelled("Hidden side effects", &rows::traps(self), out)?;
 
-        let mut worse = self.worse.clone();
-        worse.retain(|other| {
-            !other.is_loss
-                && !matches!(
-                    other.kind,
-                    "finding" | "fencing" | "node-at-risk" | "fallback" | "quorum"
-                )
-        });
         let label = if self.lacks_status() {
             "Worse, if the resources run where a cold start puts them"
         } else {
             "Worse"
         };
-        labelled(label, &rows::list_consequences(&worse, "new"), out)?;
+        labelled(label, &self.minor_consequences(), out)?;
         labelled("Note", &notes, out)
     }
 }

@@ -3,11 +3,11 @@
 use std::cell::Cell;
 use std::collections::BTreeMap;
 
-use cib_model::diff::{self, ActionKind, Diff, DiffOptions, PropertyKind};
+use cib_model::diff::{self, Diff, DiffOptions, PropertyKind};
 use cib_model::input::Translation;
 use cib_model::internal::{
-    CrmContext, Phase, Play, down_with_new_status, drop_contradicted_outages, outage_preconditions,
-    predictions, translate_in_context, unknown_failures, verify_causes,
+    CrmContext, NewStatus, Phase, Play, apply_new_status, outage_preconditions, predictions,
+    translate_in_context, verify_causes,
 };
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
@@ -16,11 +16,12 @@ use super::CompareError;
 use super::fencing::describe_unknown;
 use super::files::changed_files;
 use super::findings::raise_severities;
-use super::machines::changed_machines;
+use super::notes::Notes;
 use super::obstacle::Obstacle;
 use super::quorum::QuorumChange;
 use super::regressions::{Regressions, Side};
 use super::services::Services;
+use super::swap::Swap;
 use super::{
     Action, Cause, Change, ChangeKind, DeferredActions, DiffReport, NodeAction, Property, Trap,
     damage, harms, outdated, regressions, script,
@@ -29,7 +30,6 @@ use crate::fencing::FencingReport;
 use crate::linter::Linter;
 use crate::linter::project::{Loader, Project, cibs};
 use crate::linter::whole;
-use crate::text::phrases::{count, short_list};
 
 impl DiffReport {
     /// Compares two configurations. Each is a CIB in any supported form, optionally with related files such as `corosync.conf`.
@@ -62,29 +62,22 @@ impl DiffReport {
             );
 
             let (before, after) = (old.project.cluster, new.project.cluster);
-            let mut running = Vec::new();
+            let mut new_status = NewStatus::default();
             let mut preconditions = BTreeMap::new();
             if kind == NewSide::Reviewed {
-                running = drop_contradicted_outages(&mut diff, before, after, &options);
+                new_status = apply_new_status(&mut diff, before, after, &options);
                 preconditions = outage_preconditions(&diff, before, after, &options);
             }
 
-            let mut services = Services::new(&diff, &preconditions, before, new.project);
-            if kind == NewSide::Reviewed {
-                services.down_in_new_export = down_with_new_status(&diff, before, after, &options);
-                for id in &mut services.down_in_new_export {
-                    new.project.secrets.hide_in_value(id);
-                }
-            }
+            let services = Services::new(&diff, &preconditions, before, new.project);
             let mut report = Comparison::new(old, new, diff, linter).report;
-            if !running.is_empty() {
-                for id in &mut running {
-                    new.project.secrets.hide_in_value(id);
-                }
-                report.notes.push(format!(
-                    "the old status predicts an outage of {}, which the status of the new export rules out",
-                    services.list(&running)
-                ));
+            report.services = services;
+            report.obstacle = Obstacle::of(&report, new.project);
+            report.add_new_status(new_status, &new.project.secrets);
+            if let Some((swap, open)) = Swap::find(old.project, new.project, linter) {
+                report.notes.extend(open.as_ref().map(|_| swap.help()));
+                report.worse.extend(open);
+                report.swap = Some(swap);
             }
             // A review shows the findings of its own lint.
             if kind != NewSide::Reviewed {
@@ -92,12 +85,33 @@ impl DiffReport {
                 raise_severities(&mut report.worse, || lint(new.sources(old)));
                 raise_severities(&mut report.better, || lint(old.sources(new)));
             }
-            Ok(Self {
-                services,
-                obstacle: Obstacle::of(&report, new.project),
-                ..report
-            })
+            Ok(report)
         })
+    }
+
+    fn add_new_status(&mut self, mut status: NewStatus, secrets: &Secrets<'_>) {
+        for id in status.running.iter_mut().chain(&mut status.down) {
+            secrets.hide_in_value(id);
+        }
+        self.services.down_in_new_export = status.down;
+
+        let has_caveat = self
+            .services
+            .outages
+            .iter()
+            .any(|outage| outage.caveat.is_some());
+        let note = if !status.running.is_empty() {
+            format!(
+                "the old status predicts an outage of {}, which the status of the new export rules out",
+                self.services.list(&status.running)
+            )
+        } else if status.may_be_older && has_caveat {
+            "the status of the new export is not used, because its operations do not show that it is newer".to_owned()
+        } else {
+            return;
+        };
+        self.remarks.push(note.clone());
+        self.notes.push(note);
     }
 }
 
@@ -120,6 +134,7 @@ impl Comparison {
             mut state_warnings,
             unknown_nodes,
             fencing,
+            mut retargets,
             quorum,
             advice_for_votes,
         } = regressions::find(old, new, &diff, linter);
@@ -128,10 +143,24 @@ impl Comparison {
             harms::stops_by_hand(old.project, new.project, &options(linter)),
         );
         let files = changed_files(old, new);
-        let mut notes = Vec::from_iter(describe_unknown(&unknown_nodes));
-        notes.extend(notes_on_prediction(&diff));
-        notes.extend(further_notes(fencing.as_ref(), quorum.as_ref(), &files));
         let (old, new) = (old.project, new.project);
+        let warnings = damage::warnings(old, new);
+
+        let mut notes = Notes::new(new.source.name(), &new.secrets);
+        if let Some(warning) = describe_unknown(&unknown_nodes) {
+            notes.list(&warning);
+        }
+        notes.add_prediction(&diff);
+        for retarget in &mut retargets {
+            retarget.redact(&new.secrets);
+            notes.list(&retarget.message);
+        }
+        if let Some(assumption @ QuorumChange::Unknown) = &quorum {
+            notes.remark(&assumption.to_string());
+        }
+        notes.add_files(&files);
+        notes.add_damage(&warnings);
+
         let (changes, state) = diff
             .changes
             .split_at(diff.changes.partition_point(|it| !it.is_state));
@@ -153,7 +182,7 @@ impl Comparison {
             consequence.redact(&new.secrets);
         }
 
-        let report = DiffReport {
+        let mut report = DiffReport {
             old: old.source.name().to_owned(),
             new: new.source.name().to_owned(),
             pacemaker: new.cluster.version.to_string(),
@@ -162,7 +191,7 @@ impl Comparison {
             } else {
                 outdated::note(old.cluster.cib, new.cluster.cib)
             },
-            warnings: damage::warnings(old, new),
+            warnings,
             known: effects.is_some(),
             reason: diff
                 .effects
@@ -197,18 +226,21 @@ impl Comparison {
             better,
             state_warnings,
             unknown_fencing: unknown_nodes,
-            notes: notes.iter().map(|it| builder.redact_message(it)).collect(),
+            notes: notes.all,
+            remarks: notes.remarks,
+            retargets,
+            swap: None,
             requested_outages: harms::outages(&diff, true)
                 .iter()
                 .map(|it| builder.redact(it))
                 .collect(),
-            has_unknown_failures: unknown_failures(&diff).is_some(),
             has_assumptions: !diff.assumptions.is_empty(),
-            not_checked: [&old.unread[..], &new.unread, &skipped].concat(),
+            not_checked: [&old.unread[..], &new.unread, &skipped, &notes.not_checked].concat(),
             unfollowed,
             services: Services::default(),
             obstacle: None,
         };
+        report.record_missing_prediction();
         Self {
             report,
             diff,
@@ -227,7 +259,7 @@ pub(crate) enum NewSide {
     /// Each side has all files of its version of the cluster, and a script defines its configuration.
     #[cfg(feature = "cli")]
     Version,
-    /// Like `Version`, in the review of a change. The status of a new export can then contradict an outage.
+    /// Like `Version`, in the review of a change. The status of a newer export then corrects the outages.
     Reviewed,
 }
 
@@ -294,81 +326,6 @@ fn is_other_version(source: &SourceFile, old: &Project<'_>) -> bool {
     let is_play = Play::of_ansible(source)
         .is_some_and(|play| play.calls_role() || Play::of_ansible(old.source).is_some());
     is_play || (old.translation.is_some() && new_name == old_name)
-}
-
-fn further_notes(
-    fencing: Option<&(FencingReport, FencingReport)>,
-    quorum: Option<&QuorumChange>,
-    files: &[Change],
-) -> Vec<String> {
-    let mut notes = Vec::new();
-    if let Some((before, after)) = fencing {
-        notes.extend(changed_machines(before, after));
-    }
-    if let Some(assumption @ QuorumChange::Unknown) = quorum {
-        notes.push(assumption.to_string());
-    }
-    if !files.is_empty() {
-        let names: Vec<_> = files.iter().map(|file| file.id.clone()).collect();
-        notes.push(format!(
-            "the effects of changing {} are not predicted",
-            short_list(&names, 3)
-        ));
-    }
-    notes
-}
-
-fn notes_on_prediction(diff: &Diff) -> Vec<String> {
-    let mut notes: Vec<_> = diff.assumptions.iter().map(|it| (*it).to_owned()).collect();
-    if let Ok(effects) = &diff.effects {
-        if let Some(number) = effects
-            .disruptions_at_once
-            .filter(|_| !diff.changes.is_empty())
-        {
-            notes.push(format!(
-                "applied in one step, the same changes cause {}: use `pcs -f FILE` and `pcs cluster cib-push FILE`, or one `commit` in `crm configure`",
-                count(number, "disruptive action")
-            ));
-        }
-        if !effects.unknown_agents.is_empty() {
-            let agents = short_list(&effects.unknown_agents, 5);
-            notes.push(format!("no metadata for {agents}: a changed parameter is assumed to cause a restart, not a reload"));
-        }
-        if !effects.is_from_status
-            && effects
-                .actions
-                .iter()
-                .any(|it| it.kind == ActionKind::Promote)
-        {
-            notes.push("the agent ranks the instances for promotion, so it can choose another node than the one shown".to_owned());
-        }
-    }
-    for prediction in predictions(diff) {
-        if let (Phase::WithAllNodes, Err(reason), Ok(_)) =
-            (prediction.phase, prediction.effects, &diff.effects)
-        {
-            notes.push(format!(
-                "not checked: the failover with all nodes back, because {reason}"
-            ));
-        }
-    }
-    if let Some(reason) = unknown_failures(diff) {
-        notes.push(format!(
-            "not checked: the outcome of some failures, because {reason}"
-        ));
-    }
-    if diff.changes.iter().any(|it| it.is_state) {
-        notes.push("replacing the whole CIB overwrites the state; a plan (--format pcs, crm or patch) keeps it".to_owned());
-    }
-    match &diff.not_compared[..] {
-        [] => {}
-        [only] => notes.push(format!("not compared: {only}")),
-        [first, rest @ ..] => notes.push(format!(
-            "not compared: {first}, and {}",
-            count(rest.len(), "other")
-        )),
-    }
-    notes
 }
 
 struct Builder<'b, 'o, 'n> {

@@ -127,14 +127,16 @@ impl DiffReport {
         let has_same_cib = cibs(old)
             .map(SourceFile::text)
             .eq(cibs(new).map(SourceFile::text));
-        Self {
+        let mut report = Self {
             obstacle: (!has_same_cib).then_some(Obstacle::Other),
             known: false,
             reason: Some(reason.to_owned()),
             // Like a script, such files may change the cluster although no change is listed.
             is_script: true,
             ..Self::empty(main_name(old), main_name(new))
-        }
+        };
+        report.record_missing_prediction();
+        report
     }
 
     fn empty(old: &str, new: &str) -> Self {
@@ -159,7 +161,9 @@ impl DiffReport {
             not_checked: Vec::new(),
             unfollowed: Vec::new(),
             unknown_fencing: Vec::new(),
-            has_unknown_failures: false,
+            remarks: Vec::new(),
+            retargets: Vec::new(),
+            swap: None,
             has_assumptions: false,
             is_script: false,
             requested_outages: Vec::new(),

@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 
 use cib_model::Cluster;
 use cib_model::diff::{Change, ChangeKind, Diff, EventChange, Harm, ObjectKind};
-use cib_model::internal::{Phase, predictions};
+use cib_model::internal::{Phase, Prediction, predictions};
 use foldhash::{HashMap, HashSet};
 
 use super::harms::{MAX_NAMES, consequence};
 use super::outcomes::{self, Outcome};
 use super::services::is_loss;
-use super::{Consequence, Listing};
+use super::{Consequence, Listing, Weight};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 use crate::text::phrases::short_list;
 
@@ -38,7 +38,7 @@ pub(super) fn failures(
     predictions(diff)
         .flat_map(|prediction| {
             let events = prediction.events.iter().filter(counts);
-            failures_in(prediction.phase, events, clusters[1])
+            failures_in(prediction, events, clusters[1])
         })
         .collect()
 }
@@ -78,7 +78,7 @@ fn may_place_services(changes: &[Change], clusters: [&Cluster<'_>; 2]) -> bool {
 
 /// Describes the failures of one phase. Resources with the same outcome share a line.
 fn failures_in<'e>(
-    phase: Phase,
+    prediction: Prediction<'_>,
     events: impl Iterator<Item = &'e EventChange>,
     new: &Cluster<'_>,
 ) -> Vec<Consequence> {
@@ -94,7 +94,7 @@ fn failures_in<'e>(
         }
     }
 
-    let period = match phase {
+    let period = match prediction.phase {
         Phase::Now => "",
         Phase::AfterMaintenance => "after the maintenance: ",
         Phase::WithAllNodes => "with all nodes back: ",
@@ -104,7 +104,7 @@ fn failures_in<'e>(
     for line in &lines {
         let message = format!("{period}{}", outcomes::describe(line, new));
         consequences.push(Consequence {
-            is_loss: is_loss(line[0].event),
+            weight: weight(line[0].event, prediction.events),
             ..consequence("failure", message)
         });
     }
@@ -120,6 +120,20 @@ fn failures_in<'e>(
         consequences[indexes[0]].listing = Listing::ForGroup(format!("{period}{sentence}"));
     }
     consequences
+}
+
+/// `events` has all changed outcomes of the same phase.
+fn weight(event: &EventChange, events: &[EventChange]) -> Weight {
+    let spares_another = |other: &EventChange| {
+        !other.is_worse && other.harm == Harm::Fenced && other.scenario == event.scenario
+    };
+    match event.harm {
+        _ if is_loss(event) => Weight::Reported,
+        Harm::MovesBack | Harm::Interrupted => Weight::Minor,
+        // A service with `on-fail=fence` has moved to this node.
+        Harm::Fenced if events.iter().any(spares_another) => Weight::Minor,
+        _ => Weight::Warning,
+    }
 }
 
 /// Returns the outcomes of each line. Failures of single resources with the same outcome share one.

@@ -34,7 +34,7 @@ impl Default for DiffGate {
 pub enum DiffResult {
     /// Any change, apart from the state that agents write
     Change,
-    /// A running resource stops, restarts, moves or is demoted, or the change has a hidden side effect
+    /// A running service stops, restarts, moves or is demoted, fencing switches another machine, or there is a hidden side effect
     Disruption,
     /// A service goes down or is left unmanaged, a node loses fencing, a failure has a worse outcome, or there is a new error or warning
     Regression,
@@ -53,7 +53,7 @@ impl DiffReport {
         }
 
         let has_unknown_effect =
-            self.has_unknown_failures || !self.is_predicted() || !self.unknown_fencing.is_empty();
+            self.is_partly_checked() || !self.is_predicted() || !self.unknown_fencing.is_empty();
         let outcome = if gate.fail_on.iter().any(|result| self.may_have(*result)) {
             Outcome::Failed
         } else if has_open_commands || has_unknown_effect {

@@ -10,7 +10,7 @@ use cib_model::internal::{
 };
 
 use super::fencing::is_unfenceable;
-use super::{Consequence, Listing};
+use super::{Consequence, Listing, Weight};
 use crate::fencing::FencingReport;
 use crate::linter::project::Project;
 use crate::text::phrases::{name, short_list};
@@ -244,7 +244,10 @@ pub(super) fn consequence(kind: &'static str, message: String) -> Consequence {
         severity: None,
         raised_severity: None,
         subject: None,
-        is_loss: false,
+        weight: match kind {
+            "outage" | "finding" | "fencing" | "node-at-risk" => Weight::Reported,
+            _ => Weight::Warning,
+        },
         listing: Listing::Alone,
         nodes: Vec::new(),
         rules: Vec::new(),

@@ -1,89 +1,189 @@
 //! Finds the nodes whose fencing switches another machine after a change.
 
+use cib_model::Cluster;
+use cib_model::cluster::FenceDevice;
+use cib_model::internal::selectors;
+use cib_model::secrets::Secrets;
 use foldhash::HashMap;
 
-use crate::fencing::{FencedNode, FencingReport};
+use crate::fencing::{Device, FencedNode, FencingReport};
+use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 use crate::text::phrases::name;
 
-/// Describes each node that loses one machine and gains another. A further device is no such change.
-pub(crate) fn changed_machines(old: &FencingReport, new: &FencingReport) -> Vec<String> {
+/// A node whose fencing loses one machine and gains another.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Retarget {
+    pub(crate) node: String,
+    /// A sentence such as "`web1` is now fenced through `10.9.0.77` (was `10.9.0.1`)".
+    pub(crate) message: String,
+    /// Whether it gets another shared disk, which is no machine.
+    pub(super) is_disk: bool,
+    /// Whether the lint had reported that its old fencing does not work, or may not.
+    pub(super) is_repair: bool,
+}
+
+impl Retarget {
+    pub(super) fn redact(&mut self, secrets: &Secrets<'_>) {
+        secrets.hide_in_value(&mut self.node);
+        secrets.hide_in_message(&mut self.message);
+    }
+}
+
+/// Compares the machines of each node. A further device is no retargeting.
+pub(super) fn retargets(
+    [old, new]: [&FencingReport; 2],
+    [old_cluster, new_cluster]: [&Cluster<'_>; 2],
+    old_verdicts: &[NodeVerdict],
+) -> Vec<Retarget> {
     let old_nodes: HashMap<_, _> = old.nodes.iter().map(|node| (&node.name, node)).collect();
 
-    let mut messages = Vec::new();
+    let mut retargets = Vec::new();
     for node in &new.nodes {
         let Some(old_node) = old_nodes.get(&node.name) else {
             continue;
         };
 
-        let before = machines(old_node);
-        let after = machines(node);
+        let before = machines(old_node, old_cluster);
+        let after = machines(node, new_cluster);
         if let Some(lost) = first_missing(&before, &after)
             && let Some(gained) = first_missing(&after, &before)
         {
-            messages.push(describe(&node.name, lost, gained));
+            let is_repair = old_verdicts.iter().any(|old| {
+                old.node == node.name
+                    && matches!(old.verdict, Fenceability::Broken | Fenceability::Disputed)
+            });
+            retargets.push(Retarget {
+                node: node.name.clone(),
+                message: describe(&node.name, lost, gained),
+                is_disk: gained.kind == PlugKind::Slot,
+                is_repair,
+            });
         }
     }
-    messages
+    retargets
 }
 
 /// The machine that a device switches.
+#[derive(Clone)]
 struct Machine<'r> {
     /// The hypervisor, board or power switch, if the device names it.
     host: Option<&'r str>,
+    /// The values that select one of several at that address, such as the `ipport` of a virtual BMC.
+    selectors: Vec<&'r str>,
     /// The name of the machine on that host.
     plug: &'r str,
-    /// The term for that name: `domain` or `plug`.
-    term: &'static str,
+    kind: PlugKind,
+}
+
+/// What the plug of a machine names.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum PlugKind {
+    Domain,
+    /// A slot or key on a shared disk.
+    Slot,
+    Other,
 }
 
 impl Machine<'_> {
     fn may_be(&self, other: &Self) -> bool {
-        let hosts = self.host.zip(other.host);
-        self.plug == other.plug && hosts.is_none_or(|(one, other)| one.eq_ignore_ascii_case(other))
+        if self.plug != other.plug {
+            return false;
+        }
+        match (self.host, other.host) {
+            (Some(host), Some(other_host)) => {
+                host.eq_ignore_ascii_case(other_host) && self.selectors == other.selectors
+            }
+            _ => self.kind == other.kind,
+        }
+    }
+
+    /// Returns the host with its selectors, as in "`10.9.0.1` at `6231`".
+    fn address(&self) -> Option<String> {
+        let host = format!("`{}`", name(self.host?));
+        if self.selectors.is_empty() {
+            return Some(host);
+        }
+        Some(format!("{host} at `{}`", name(&self.selectors.join(" "))))
+    }
+
+    fn describe_plug(&self) -> String {
+        let term = match self.kind {
+            PlugKind::Domain => "domain",
+            PlugKind::Slot | PlugKind::Other => "plug",
+        };
+        format!("{term} `{}`", name(self.plug))
     }
 }
 
-/// Returns a sentence such as "`web1` is now fenced through `10.9.0.77` (was `10.9.0.1`)".
 fn describe(node: &str, old: &Machine<'_>, new: &Machine<'_>) -> String {
-    let plug = |machine: &Machine<'_>| format!("{} `{}`", machine.term, name(machine.plug));
     let through = |machine: &Machine<'_>| {
-        let host = machine.host.map(name);
-        host.map_or_else(String::new, |host| format!(" through `{host}`"))
+        let address = machine.address();
+        address.map_or_else(String::new, |address| format!(" through {address}"))
     };
 
-    let before = match old.host {
-        Some(host) if old.plug == new.plug => format!("`{}`", name(host)),
-        _ if old.host == new.host => plug(old),
-        _ => plug(old) + &through(old),
+    let before = match old.address() {
+        Some(address) if old.plug == new.plug => address,
+        address if address == new.address() => old.describe_plug(),
+        _ => old.describe_plug() + &through(old),
     };
-    let now = if old.plug == node && new.plug == node {
+    let now = if old.plug == node && new.plug == node && new.host.is_some() {
         through(new)
     } else {
-        format!(" as {}{}", plug(new), through(new))
+        format!(" as {}{}", new.describe_plug(), through(new))
     };
     format!("`{}` is now fenced{now} (was {before})", name(node))
 }
 
-fn machines(node: &FencedNode) -> Vec<Machine<'_>> {
+fn machines<'r>(node: &'r FencedNode, cluster: &'r Cluster<'_>) -> Vec<Machine<'r>> {
+    let devices = node.ways.iter().flat_map(|way| &way.devices);
     let mut machines = Vec::new();
-    for device in node.ways.iter().flat_map(|way| &way.devices) {
-        let Some(endpoint) = &device.endpoint else {
-            continue;
-        };
-        // Any hypervisor can answer a multicast address.
-        let host = if endpoint.kind == "multicast" {
-            None
-        } else {
-            endpoint.host.as_deref()
-        };
-        let plug = device.plug.as_deref().unwrap_or(&node.name);
-        let term = match endpoint.kind {
-            "hypervisor" | "multicast" => "domain",
-            _ => "plug",
-        };
-        machines.push(Machine { host, plug, term });
+    for machine in devices.filter_map(|device| machine(&node.name, device, cluster)) {
+        match (machine.kind, machine.host) {
+            // `devices=/dev/a,/dev/b`
+            (PlugKind::Slot, Some(disks)) => {
+                let disks = disks.split([',', ';', ' ']).filter(|disk| !disk.is_empty());
+                machines.extend(disks.map(|disk| Machine {
+                    host: Some(disk),
+                    ..machine.clone()
+                }));
+            }
+            _ => machines.push(machine),
+        }
     }
     machines
+}
+
+fn machine<'r>(node: &'r str, device: &'r Device, cluster: &'r Cluster<'_>) -> Option<Machine<'r>> {
+    let definition = cluster.fence_device(&device.name);
+    let (host, kind) = match &device.endpoint {
+        // Any hypervisor can answer a multicast address.
+        Some(endpoint) if endpoint.kind == "multicast" => (None, PlugKind::Domain),
+        Some(endpoint) => {
+            let kind = match endpoint.kind {
+                "hypervisor" => PlugKind::Domain,
+                "disk" => PlugKind::Slot,
+                _ => PlugKind::Other,
+            };
+            (endpoint.host.as_deref(), kind)
+        }
+        None => {
+            let unknown = definition.filter(|device| device.known.is_none())?;
+            (usual_address(unknown, cluster), PlugKind::Other)
+        }
+    };
+    Some(Machine {
+        host,
+        selectors: definition.map_or_else(Vec::new, |device| selectors(cluster, device)),
+        plug: device.plug.as_deref().unwrap_or(node),
+        kind,
+    })
+}
+
+/// Returns the address of an unknown agent, if it has the parameter that most agents use for it.
+fn usual_address<'r>(device: &FenceDevice<'r>, cluster: &Cluster<'r>) -> Option<&'r str> {
+    let names = ["ip", "ipaddr"].into_iter();
+    let mut settings = names.filter_map(|name| cluster.device_parameter(device, name));
+    Some(settings.next()?.value.as_str())
 }
 
 fn first_missing<'m>(

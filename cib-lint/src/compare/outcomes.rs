@@ -80,6 +80,7 @@ pub(super) fn describe(outcomes: &[&Outcome<'_>], new: &Cluster<'_>) -> String {
             node: None,
         }
         | Scenario::ResourceKeepsFailing(id)
+        | Scenario::StopFails(id)
             if outcomes.len() == 1 && is_only_subject(id) =>
         {
             vec!["it".to_owned()]
@@ -235,6 +236,7 @@ pub(super) fn describe_scenario(scenario: &Scenario) -> String {
         Scenario::HypervisorFails(host) => format!("if the hypervisor {host} fails"),
         Scenario::ResourceKeepsFailing(id) => format!("if {id} keeps failing"),
         Scenario::StartFailsOnce(id) => format!("if one start of {id} fails"),
+        Scenario::StopFails(id) => format!("if a stop of {id} fails"),
         Scenario::ColdStart => "after a cold start".to_owned(),
         _ => "after a failure".to_owned(),
     }
@@ -266,6 +268,8 @@ fn predicate(outcomes: &[&Outcome<'_>], subjects: usize, new: &Cluster<'_>) -> S
     let harm = match &event.harm {
         Harm::NotFenced if event.is_worse => return "can no longer be fenced".to_owned(),
         Harm::NotFenced => return "can now be fenced".to_owned(),
+        Harm::NotRecovered if event.is_worse => return format!("{is} no longer recovered"),
+        Harm::NotRecovered => return format!("{is} now recovered"),
         Harm::Fenced => phrase("be", "being", "fenced"),
         Harm::NotPromoted => phrase("stay", "staying", "unpromoted"),
         Harm::Separated(other) => phrase("run", "running", &format!("apart from {other}")),

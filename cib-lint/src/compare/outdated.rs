@@ -2,12 +2,12 @@
 
 use cib_model::Cib;
 
-use crate::report::identity::{Identity, version};
+use crate::report::identity::Identity;
 
 /// Returns the note for an earlier export. It is no alarm: every applied plan raises the version, and so do some agents.
 pub(super) fn note(old: &Cib<'_>, new: &Cib<'_>) -> Option<String> {
     let [current, exported] = [old, new].map(|cib| {
-        let [admin_epoch, epoch, _] = version(cib);
+        let [admin_epoch, epoch, _] = cib.version();
         (admin_epoch, epoch)
     });
     // A document that no cluster has seen has no epoch, or the first.

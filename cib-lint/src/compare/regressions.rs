@@ -18,6 +18,7 @@ use super::failures::failures;
 use super::fencing::{lost_fallbacks, repaired_nodes, worse_nodes};
 use super::findings::{Unmatched, only_in};
 use super::harms::{self, consequence};
+use super::machines::{Retarget, retargets};
 use super::quorum::QuorumChange;
 use super::{Consequence, Listing};
 use crate::fencing::{FencingReport, ListDetail};
@@ -195,6 +196,7 @@ pub(super) struct Regressions {
     pub(super) unknown_nodes: Vec<String>,
     /// The old and the new fencing, if both are known.
     pub(super) fencing: Option<(FencingReport, FencingReport)>,
+    pub(super) retargets: Vec<Retarget>,
     pub(super) quorum: Option<QuorumChange>,
     pub(super) advice_for_votes: Option<String>,
 }
@@ -276,14 +278,16 @@ pub(super) fn find(
 
     let mut worse = harms::immediate(diff, old.project, new.project);
     worse.extend(worse_nodes(&declining));
+    let clusters = [old.project.cluster, new.project.cluster];
+    let mut retargeted = Vec::new();
     if let (Some(before), Some(after)) = (&old_state.fencing, &new_state.fencing) {
         worse.extend(lost_fallbacks(before, after));
+        retargeted = retargets([before, after], clusters, &old_state.verdicts);
     }
     let quorum = QuorumChange::between(&old.quorum(new), &new.quorum(old), old.project.cluster);
     if let Some(lost @ QuorumChange::Lost { .. }) = &quorum {
         worse.push(consequence("quorum", lost.to_string()));
     }
-    let clusters = [old.project.cluster, new.project.cluster];
     worse.extend(failures(diff, clusters, true, &old_state.verdicts));
     let (findings, state_warnings) = describe_new_findings(&appeared, &states);
     worse.extend(findings);
@@ -298,6 +302,7 @@ pub(super) fn find(
         state_warnings,
         unknown_nodes: unknown,
         fencing: old_state.fencing.zip(new_state.fencing),
+        retargets: retargeted,
         quorum,
         advice_for_votes: advice_for_votes(&new_state.review),
     }

@@ -4,9 +4,9 @@ use cib_model::internal::{StableSort as _, is_drbd_constraint};
 use cib_model::text::comma_list;
 use foldhash::HashMap;
 
+use super::reasons::describe_reason;
 use super::{
-    Action, Cause, Change, ChangeKind, Consequence, DiffReport, Listing, NodeAction, Property,
-    script,
+    Action, Change, ChangeKind, Consequence, DiffReport, Listing, NodeAction, Property, script,
 };
 use crate::text::phrases::{count, differing_lines, line, name, short_comma_list};
 use crate::text::terminal::Style;
@@ -106,20 +106,24 @@ pub(super) fn change_lines(report: &DiffReport) -> Vec<ChangeLine> {
     lines
 }
 
-fn title(change: &Change) -> String {
+pub(super) fn title(change: &Change) -> String {
     format!("{} {}", change.object, name(&change.id))
         .trim_end()
         .to_owned()
 }
 
-fn label(property: &Property) -> String {
-    let prefix = match property.kind {
+pub(super) fn label(property: &Property) -> String {
+    format!("{}{}", prefix(property), name(&property.name))
+}
+
+/// Returns the word before the name of a property, as in crm syntax.
+pub(super) fn prefix(property: &Property) -> &'static str {
+    match property.kind {
         "meta" => "meta ",
         "utilization" => "utilization ",
         "operation" => "op ",
         _ => "",
-    };
-    format!("{prefix}{}", name(&property.name))
+    }
 }
 
 fn describe_property(property: &Property, is_of_new_object: bool) -> String {
@@ -281,7 +285,7 @@ fn action_rows(report: &DiffReport, actions: &[Action]) -> Vec<ActionRow> {
             is_disruptive: first.disruptive,
             is_side_effect: !first.direct,
             subject: format!("{names} {place}"),
-            reason: describe_reason(report, first),
+            reason: describe_reason(report, first, Some(&first.resource)),
         }
     });
     rows.collect()
@@ -320,51 +324,6 @@ impl<'r> ResourceActions<'r> {
             place,
         }
     }
-}
-
-/// Names the changed lines that cause a direct action, or the link through which another one spreads.
-pub(super) fn describe_reason(report: &DiffReport, action: &Action) -> String {
-    if !action.direct {
-        return line(&action.reason);
-    }
-    let causes = describe_causes(report, &action.causes);
-    if report.may_already_run(action) {
-        return format!("{causes}, unless already running");
-    }
-    causes
-}
-
-/// Names the changed lines, as in `options of fs-data (line 31)`.
-pub(super) fn describe_causes(report: &DiffReport, causes: &[Cause]) -> String {
-    let described = causes.iter().take(2).map(|cause| {
-        let change = &report.changes[cause.change];
-        let (text, kind, line) = match cause.property.map(|it| &change.properties[it]) {
-            Some(property) if change.id.is_empty() => {
-                (label(property), property.change, property.line)
-            }
-            Some(property) => (
-                format!("{} of {}", label(property), name(&change.id)),
-                property.change,
-                property.line,
-            ),
-            None if change.change == ChangeKind::Renamed => {
-                ("renamed".to_owned(), change.change, change.line)
-            }
-            None if change.change == ChangeKind::Added => {
-                (format!("new {}", title(change)), change.change, change.line)
-            }
-            None => (title(change), change.change, change.line),
-        };
-        match (kind, line) {
-            (ChangeKind::Removed, Some(line)) => format!("{text} (removed, old line {line})"),
-            (ChangeKind::Removed, None) => format!("{text} (removed)"),
-            (_, Some(line)) => format!("{text} (line {line})"),
-            (_, None) => text,
-        }
-    });
-    let mut described: Vec<_> = described.collect();
-    described.extend((causes.len() > 2).then(|| format!("{} more", causes.len() - 2)));
-    described.join(", ")
 }
 
 /// Returns the lines with which the report starts: what is down or unpromoted afterwards.
@@ -608,6 +567,9 @@ fn describe_result(report: &DiffReport) -> String {
             sentences.push(sentence.to_owned());
         }
     }
+    if report.switches_other_machine() {
+        sentences.push("Fencing switches another machine".to_owned());
+    }
     match worse("failure") {
         0 => {}
         1 => sentences.push("1 failure scenario gets worse".to_owned()),
@@ -621,6 +583,9 @@ fn describe_result(report: &DiffReport) -> String {
     }
     if states > 0 {
         sentences.push(count(states, "new warning") + " about a temporary state");
+    }
+    if report.is_partly_checked() && report.warnings.is_empty() {
+        sentences.push("Some effects are not checked".to_owned());
     }
     sentences.join(". ") + "."
 }

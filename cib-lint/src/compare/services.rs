@@ -62,7 +62,7 @@ pub(crate) struct Outage {
     pub(crate) caveat: Option<Caveat>,
 }
 
-/// A failover or a colocation that some primitives lose.
+/// A failover, a recovery or a colocation that some primitives lose.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Loss {
     pub(crate) primitives: Vec<String>,
@@ -70,7 +70,7 @@ pub(crate) struct Loss {
     /// The first event that shows it, such as "if n2 fails". `None` if it needs none.
     pub(crate) event: Option<String>,
     is_at_cold_start: bool,
-    /// A predicate such as "stays down if it fails", if the event is the failure of the only service concerned.
+    /// A predicate such as "stays down if it fails", if the event is the failure of the only primitive concerned.
     after_own_failure: Option<String>,
 }
 
@@ -137,9 +137,7 @@ impl Services {
         }
         for ((scenario, harm), primitives) in by_event {
             let after_own_failure = match (&primitives[..], scenario) {
-                ([id], Some(scenario)) if services.service_of(id) == id => {
-                    describe_own_failure(id, scenario, harm, new.cluster)
-                }
+                ([id], Some(scenario)) => describe_own_failure(id, scenario, harm, new.cluster),
                 _ => None,
             };
             services.losses.push(Loss {
@@ -324,11 +322,27 @@ impl Services {
         }
     }
 
+    /// Returns the warning about a loss, with the event that shows it.
+    pub(super) fn explain_loss(&self, loss: &Loss) -> String {
+        match (&loss.harm, &loss.after_own_failure, &loss.event) {
+            (Harm::NotRecovered, Some(predicate), _) => {
+                let name = quoted_names(&loss.primitives);
+                format!("after this change, {name} {predicate}, because of its `on-fail`")
+            }
+            (.., Some(event)) => format!(
+                "this change {}, for example {event}",
+                self.describe_loss(loss)
+            ),
+            (.., None) => format!("this change {}", self.describe_loss(loss)),
+        }
+    }
+
     /// Returns a clause such as "removes a failover of `db`".
-    pub(crate) fn describe_loss(&self, loss: &Loss) -> String {
+    fn describe_loss(&self, loss: &Loss) -> String {
         let names = self.list(&loss.primitives);
         match &loss.harm {
             Harm::Separated(other) => format!("lets {names} run apart from {}", quote_value(other)),
+            Harm::NotRecovered => format!("leaves {names} without recovery"),
             _ => format!("removes a failover of {names}"),
         }
     }
@@ -342,6 +356,27 @@ impl Services {
 
     /// Describes the first kind of loss for a headline, as in "`db` cannot fail over if n1 fails".
     pub(crate) fn main_loss(&self) -> Option<String> {
+        let unrecovered = self
+            .losses
+            .iter()
+            .filter(|loss| loss.harm == Harm::NotRecovered);
+        match &unrecovered.collect::<Vec<_>>()[..] {
+            [] => {}
+            [
+                Loss {
+                    primitives,
+                    after_own_failure: Some(predicate),
+                    ..
+                },
+            ] => {
+                return Some(format!("{} {predicate}", quoted_names(primitives)));
+            }
+            losses => {
+                let names = self.list(losses.iter().flat_map(|loss| &loss.primitives));
+                return Some(format!("{names} can stay down after a failure"));
+            }
+        }
+
         let first = self.losses.first()?;
         if matches!(first.harm, Harm::Separated(_)) {
             return Some(self.describe_loss(first));
@@ -358,7 +393,7 @@ impl Services {
             .collect();
         let names = quoted_names(&Vec::from_iter(services));
         if let (Some(predicate), 1) = (&first.after_own_failure, alike.len()) {
-            return Some(format!("{names} {predicate}"));
+            return Some(format!("{} {predicate}", quoted_names(&first.primitives)));
         }
         Some(match &first.event {
             _ if first.is_at_cold_start => format!("{names} would not work after a cold start"),
@@ -376,9 +411,12 @@ fn describe_own_failure(
     new: &Cluster<'_>,
 ) -> Option<String> {
     match (scenario, harm) {
-        (Scenario::ResourceFails { resource, .. }, Harm::RunsNowhere) if resource == id => {
+        (Scenario::ResourceFails { resource, .. }, Harm::RunsNowhere | Harm::NotRecovered)
+            if resource == id =>
+        {
             Some(format!("stays down if it {}", trigger(id, new)))
         }
+        (Scenario::StopFails(_), _) => Some("is not recovered if it fails to stop".to_owned()),
         (Scenario::ResourceKeepsFailing(resource), _) if resource == id => {
             Some("cannot fail over if it keeps failing".to_owned())
         }
@@ -397,13 +435,17 @@ fn may_cause_move(property: &PropertyChange) -> bool {
     }
 }
 
-/// Returns whether an event shows a lost failover or colocation. A failback or an interruption is none.
+/// Returns whether an event shows a lost failover, recovery or colocation. A failback or an interruption is none.
 pub(super) fn is_loss(event: &EventChange) -> bool {
     event.is_worse
         && !matches!(event.scenario, Scenario::StartFailsOnce(_))
         && matches!(
             event.harm,
-            Harm::RunsNowhere | Harm::NotPromoted | Harm::Separated(_) | Harm::NeverMoves
+            Harm::RunsNowhere
+                | Harm::NotPromoted
+                | Harm::Separated(_)
+                | Harm::NeverMoves
+                | Harm::NotRecovered
         )
 }
 

@@ -15,7 +15,9 @@ pub(crate) const ADVICE: &str = "check which node really runs on that machine, a
 
 /// A node that gets the machine of another node, which is still in the cluster.
 pub(crate) struct TakenMachine<'c> {
-    node: &'c str,
+    pub(super) node: &'c str,
+    /// The id of the device that now switches it.
+    pub(super) device: &'c str,
     previous_node: &'c str,
     machine: Machine<'c>,
 }
@@ -33,7 +35,12 @@ pub(crate) fn find<'c>(old: &'c Cluster<'c>, new: &'c Cluster<'c>) -> Vec<TakenM
     let is_doubtful = |it: &NodeMachine<'_>| doubtful.contains(&(it.device.id(), it.node));
 
     let mut taken: Vec<TakenMachine<'_>> = Vec::new();
-    for NodeMachine { node, machine, .. } in &after {
+    for NodeMachine {
+        node,
+        device,
+        machine,
+    } in &after
+    {
         let mut owners: Vec<_> = old_index.users_of(machine).collect();
         if owners.iter().any(|owner| is_same_host(owner.node, node)) {
             continue;
@@ -53,6 +60,7 @@ pub(crate) fn find<'c>(old: &'c Cluster<'c>, new: &'c Cluster<'c>) -> Vec<TakenM
         {
             taken.push(TakenMachine {
                 node,
+                device: device.id(),
                 previous_node: owner.node,
                 machine: machine.clone(),
             });
@@ -145,6 +153,9 @@ impl fmt::Display for TakenMachine<'_> {
         write!(f, "{node} is now fenced through {noun} {name}")?;
         if let Some(host) = &self.machine.host {
             write!(f, " on {}", quote_value(host))?;
+        }
+        if !self.machine.selectors.is_empty() {
+            write!(f, " at {}", quote_value(&self.machine.selectors.join(" ")))?;
         }
         let previous_node = quote_value(self.previous_node);
         write!(f, ", which was the machine of {previous_node}")

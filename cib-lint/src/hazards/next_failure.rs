@@ -7,7 +7,6 @@ use cib_rules::internal::{absent_node_advice, ids};
 
 use super::{Hazard, HazardKind, MAX_NAMES, RACE_RULES};
 use crate::compare::build::Comparison;
-use crate::compare::machines::changed_machines;
 use crate::compare::quorum::QuorumChange;
 use crate::fencing::{FencingReport, Outcome};
 
@@ -89,8 +88,8 @@ fn weaker_fencing(comparison: &Comparison) -> Vec<Hazard> {
         hazards.extend(changed_survivor(old, new));
     }
 
-    for message in changed_machines(old, new) {
-        hazards.push(HazardKind::MachineChanges.with_message(message));
+    for retarget in &comparison.report.retargets {
+        hazards.push(HazardKind::MachineChanges.with_message(retarget.message.clone()));
     }
     hazards
 }

@@ -87,20 +87,21 @@ impl Linter {
     /// Returns a review with only these findings about one cluster, to which the settings and comments are applied.
     pub(crate) fn review_of(
         &self,
-        rule: &'static Rule,
-        mut findings: Vec<Finding>,
+        mut findings: Vec<(&'static Rule, Finding)>,
         sources: &[SourceFile],
     ) -> Review {
         let cib = sources.iter().position(FileKind::is_read_as_cib);
         let mut review = self.empty_review(sources, cib.unwrap_or_default());
-        if findings.is_empty() || !self.reports_all_of(rule) {
+        findings.retain(|(rule, _)| self.reports_all_of(rule));
+        if findings.is_empty() {
             return review;
         }
 
-        findings.stable_sort_by_key(|finding| finding.primary.span);
+        findings.stable_sort_by_key(|(_, finding)| finding.primary.span);
+        let rules: Vec<_> = findings.iter().map(|(rule, _)| *rule).collect();
         let found: Vec<_> = findings
             .into_iter()
-            .map(|finding| Diagnostic::new(rule, finding))
+            .map(|(rule, finding)| Diagnostic::new(rule, finding))
             .collect();
         add_findings(
             found.into(),
@@ -114,9 +115,10 @@ impl Linter {
         let mut review = self.apply_allows(review, sources);
         review
             .allowed
-            .retain(|allowed| allowed.finding.rule == rule);
+            .retain(|allowed| rules.contains(&allowed.finding.rule));
         for file in &mut review.report.files {
-            file.findings.retain(|finding| finding.rule == rule);
+            file.findings
+                .retain(|finding| rules.contains(&finding.rule));
         }
         review
     }

@@ -13,8 +13,9 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use cib_model::Span;
 use cib_model::internal::RollingUpgrade;
-use cib_rules::{Severity, Subject, reading};
+use cib_rules::{Rule, Severity, Subject, reading};
 pub(crate) use file_info::{Excuse, FileInfo, Past};
 use foldhash::HashSet;
 pub use gate::Gate;
@@ -95,6 +96,19 @@ impl Review {
     pub(crate) fn omissions(&self) -> impl Iterator<Item = (&NotChecked, Omission)> {
         let entries = self.not_checked.iter();
         entries.filter_map(|entry| Some((entry, entry.omission()?)))
+    }
+
+    /// Returns the setting or comment because of which the finding that a rule has made at `span` does not fail the run.
+    pub(crate) fn excuse(&self, rule: &Rule, span: Span) -> Option<Excuse> {
+        let is_it =
+            |finding: &ReportedFinding| finding.rule == rule && finding.primary.span == span;
+        if let Some(open) = self.report.findings().find(|finding| is_it(finding)) {
+            return (open.severity == Severity::Info).then_some(Excuse::Severity);
+        }
+        let allowed = self.allowed.iter().find(|allowed| is_it(&allowed.finding));
+        Some(allowed.map_or(Excuse::Ignore, |allowed| {
+            Excuse::Allow(allowed.reason.clone())
+        }))
     }
 
     /// Returns every object that a finding affects. That is usually its subject, and nothing for the cluster as a whole.

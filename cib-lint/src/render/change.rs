@@ -56,7 +56,7 @@ pub(crate) fn change_summary(
     }
     let mut entries: BTreeMap<Option<usize>, Vec<&NotChecked>> = BTreeMap::new();
     for entry in review.unreported() {
-        if entry.cause.severity() > Severity::Info || entry.omission().is_some() {
+        if entry.cause.severity() > Severity::Info || is_gap(entry) {
             entries.entry(entry.main_file).or_default().push(entry);
         }
     }
@@ -69,7 +69,7 @@ pub(crate) fn change_summary(
             .remove(&Some(main_file))
             .unwrap_or_default()
             .into_iter();
-        let (omissions, own) = own.partition(|entry| entry.omission().is_some());
+        let (omissions, own) = own.partition(|entry| is_gap(entry));
         let section = Section {
             review,
             results,
@@ -97,6 +97,11 @@ pub(crate) fn change_summary(
     }
     write_sections(&sections, MAX_COMMENT_BYTES - others.len(), out)?;
     out.write_all(&others)
+}
+
+/// Returns whether the summary lists an entry under "Not checked".
+fn is_gap(entry: &NotChecked) -> bool {
+    entry.omission().is_some() || entry.is_about_prediction()
 }
 
 /// Writes as many sections as fit into `room` bytes, and counts the others. Changed settings get the room that is left.
@@ -146,7 +151,7 @@ struct Section<'r> {
     problems: Vec<Problem<'r>>,
     /// The warnings about the change, and the input that could not be read.
     entries: Vec<&'r NotChecked>,
-    /// The entry about a missing prediction, if there is one.
+    /// The entries about effects that are not predicted.
     omissions: Vec<&'r NotChecked>,
     prediction: Option<&'r DiffReport>,
 }
@@ -204,14 +209,8 @@ impl Section<'_> {
         if past.solved > 0 {
             labelled("Solved", &[count(past.solved, "finding")], out)?;
         }
-        match self.prediction {
-            Some(report) => report.write_brief(out),
-            None if past.is_saved => {
-                let reason = "not predicted, because the baseline is a saved report".to_owned();
-                labelled("When you apply this", &[reason], out)
-            }
-            None => Ok(()),
-        }
+        self.prediction
+            .map_or(Ok(()), |report| report.write_brief(out))
     }
 
     /// Writes the checks that have another result than before, and names the others that do not pass.
@@ -282,11 +281,11 @@ fn write_findings(
     let (mut warnings, mut unread, mut omitted) = (Vec::new(), Vec::new(), Vec::new());
     for entry in entries {
         let text = entry.message_and_help();
-        match (entry.omission(), entry.position) {
-            (Some(_), Some(position)) => omitted.push(format!("line {}: {text}", position.line)),
-            (Some(_), None) => omitted.push(text),
-            (None, _) if entry.cause == Cause::Regression => warnings.push(text),
-            (None, _) => unread.push(entry.to_string()),
+        match (is_gap(entry), entry.position) {
+            (true, Some(position)) => omitted.push(format!("line {}: {text}", position.line)),
+            (true, None) => omitted.push(text),
+            (false, _) if entry.cause == Cause::Regression => warnings.push(text),
+            (false, _) => unread.push(entry.to_string()),
         }
     }
     labelled("Warning", &warnings, out)?;

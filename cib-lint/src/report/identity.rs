@@ -128,11 +128,3 @@ impl Identity {
         }
     }
 }
-
-/// Returns `admin_epoch`, `epoch` and `num_updates`, by which Pacemaker decides which CIB is newer.
-pub(crate) fn version(cib: &Cib<'_>) -> [u32; 3] {
-    [&cib.admin_epoch, &cib.epoch, &cib.num_updates].map(|number| {
-        let number = number.as_ref().and_then(|it| it.as_str().parse().ok());
-        number.unwrap_or_default()
-    })
-}

@@ -113,6 +113,12 @@ pub(crate) enum Topic {
     Accepted,
     /// The objects that an allow accepts without naming them.
     WiderAllow,
+    /// An effect that a review never predicts, such as that of a changed `corosync.conf`. It does not affect the outcome.
+    Unpredicted,
+    /// The effect of any change, because the baseline is a saved report. A terminal does not repeat this in every run.
+    SavedBaseline,
+    /// The values that a comparison takes to be unchanged, because a side hides or omits them.
+    Uncompared,
     /// Something that keeps the run from passing, although nothing was found.
     Omitted(Omission),
 }
@@ -128,6 +134,8 @@ pub(crate) enum Omission {
     Prediction,
     /// The effect of a change, because the cluster is too large.
     LargePrediction,
+    /// Some of the effects of a change, such as the outcome of a certain failure.
+    PartOfPrediction,
     /// A copy of a checked file, which the change adds or edits.
     ChangedCopy,
     /// A `*.crm` or `*.cib` file without any text, as a failed export leaves it.
@@ -217,6 +225,17 @@ impl NotChecked {
             Topic::Omitted(omission) => Some(omission),
             _ => None,
         }
+    }
+
+    /// Returns whether the entry names effects of a change that are not predicted.
+    pub(crate) fn is_about_prediction(&self) -> bool {
+        use Omission::{LargePrediction, PartOfPrediction, Prediction};
+        matches!(
+            self.topic,
+            Topic::Unpredicted
+                | Topic::SavedBaseline
+                | Topic::Omitted(Prediction | LargePrediction | PartOfPrediction)
+        )
     }
 
     /// Returns whether the cluster may differ from what the rules saw, and the user has not accepted that.

@@ -71,8 +71,8 @@ impl ReviewedChange {
         Ok(run(new, Some(baseline), linter))
     }
 
-    /// Returns what applying the change does. Unlike `cib-lint diff`, it leaves out an outage that the status of the new
-    /// export contradicts. `None` if the files are the same, or if there is no old configuration.
+    /// Returns what applying the change does. Unlike `cib-lint diff`, it corrects the outages with the status of the new
+    /// export, if that is newer. `None` if the files are the same, or if there is no old configuration.
     pub fn prediction(&self) -> Option<&DiffReport> {
         self.predictions.values().next()
     }

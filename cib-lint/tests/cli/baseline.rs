@@ -1,6 +1,8 @@
 //! Baselines belong to one cluster, compare values, and survive reworded messages.
 
+mod concerns;
 mod hand_written;
+mod machines;
 mod matching;
 mod omissions;
 mod outages;

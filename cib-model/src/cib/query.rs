@@ -20,6 +20,14 @@ impl<'a> Cib<'a> {
         self.configuration.iter()
     }
 
+    /// Returns `admin_epoch`, `epoch` and `num_updates`, by which Pacemaker decides which CIB is newer. Each defaults to 0.
+    pub fn version(&self) -> [u32; 3] {
+        [&self.admin_epoch, &self.epoch, &self.num_updates].map(|number| {
+            let number = number.as_ref().and_then(|it| it.as_str().parse().ok());
+            number.unwrap_or_default()
+        })
+    }
+
     /// Iterates over the top-level resources in document order.
     pub fn resources(&self) -> impl Iterator<Item = &Resource<'a>> {
         let sections = self.configuration().filter_map(|c| c.resources.as_ref());

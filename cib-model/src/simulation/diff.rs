@@ -11,11 +11,12 @@
 //! | `script` | does that for each step of a script |
 //! | `outages`, `interruptions`, `unmanaged` | find the services that no longer work afterwards or between two steps, or are no longer managed |
 //! | `manual_stops` | finds the commands of a script that stop a managed resource without the cluster |
-//! | `resilience` | finds the failures that have another outcome after the change |
+//! | `resilience`, `recovery` | find the failures that have another outcome after the change |
 //! | `new_nodes` | lets the nodes that a change adds join before these failures |
 //! | `normal_operation`, `phases` | repeat the comparison with the maintenance ended, and with all nodes back |
 //! | `traps` | finds changes that do more than they seem to |
-//! | `new_status`, `preconditions` | for a review: drop the outages that the new export contradicts; find the state that the others depend on |
+//! | `freshness`, `new_status` | for a review: correct the outages with the status of the new export, if that is newer |
+//! | `preconditions` | for a review: finds the state that an outage depends on |
 //!
 //! ```
 //! use cib_model::diff::{ActionKind, Diff, DiffOptions};
@@ -38,6 +39,7 @@ pub(crate) mod changes;
 mod checksum;
 mod effects;
 pub(crate) mod failover;
+mod freshness;
 pub(crate) mod interruptions;
 pub(crate) mod manual_stops;
 mod new_nodes;
@@ -47,6 +49,7 @@ pub(crate) mod objects;
 mod outages;
 pub(crate) mod phases;
 pub(crate) mod preconditions;
+mod recovery;
 pub(crate) mod resilience;
 mod retired;
 mod script;
@@ -85,6 +88,10 @@ use crate::simulation::drill::reconfigure::Reconfiguration;
 use crate::simulation::drill::reconfigure::checkpoint::Checkpoint;
 pub use crate::simulation::drill::steps::ActionKind;
 use crate::value::{DateTime, Version};
+
+/// The item of [`Diff::assumptions`] for a configuration whose rules have dates.
+pub(crate) const OTHER_TIMES: &str =
+    "what rules with dates do at other times is not checked; try those times with --now";
 
 /// The settings of a comparison.
 #[derive(Debug, Clone, Default)]
@@ -320,7 +327,7 @@ impl Diff {
                 .iter()
                 .any(|scoped| scoped.rule().date_expressions().next().is_some())
         {
-            self.assumptions.push("what rules with dates do at other times is not checked; try those times with --now");
+            self.assumptions.push(OTHER_TIMES);
         }
         if !self.changes.is_empty() && (assumption(old).is_some() || assumption(new).is_some()) {
             self.assumptions.push("assumed: there is no second set of options or parameters, which pcs would not print");

@@ -14,7 +14,7 @@ const UNITS: [&str; 22] = [
 ///
 /// A number without a unit means seconds. Units are matched by their first letters, so `5month` is five minutes. Days
 /// are valid only in ISO 8601 form, where a month has 30 days.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Duration(u64);
 
 impl Duration {

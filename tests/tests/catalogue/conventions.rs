@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use cib_rules::internal::CHANGE_CAUSES_OUTAGE;
+use cib_rules::internal::{CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE};
 use cib_rules::{ALL, Example, Rule, find};
 use cib_tests::cases;
 
@@ -55,8 +55,8 @@ fn every_case_file_belongs_to_a_rule() {
 fn rule_has_few_bad_examples_and_one_good() {
     for rule in ALL {
         let shown = (rule.bad.len(), rule.good.len());
-        // An example is one configuration, and this rule needs two.
-        let is_about_change = *rule == CHANGE_CAUSES_OUTAGE;
+        // An example is one configuration, and these rules need two.
+        let is_about_change = [CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE].contains(rule);
         assert_eq!(
             matches!(shown, (1 | 2, 1)),
             !is_about_change,

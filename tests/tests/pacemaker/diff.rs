@@ -9,6 +9,7 @@
     reason = "test helpers, which print the agreement"
 )]
 
+mod headlines;
 mod known;
 mod mutations;
 mod plans;

@@ -13,7 +13,6 @@ use super::InputFile;
 use crate::input::host;
 use crate::names;
 use crate::report::identity::Identity;
-use crate::report::identity::version;
 use crate::text::sanitize::plain;
 
 /// Files that are skipped as copies or other versions of a linted file.
@@ -117,7 +116,7 @@ impl<'f> Candidate<'f> {
     }
 
     fn version(&self) -> [u32; 3] {
-        self.cib().map(version).unwrap_or_default()
+        self.cib().map(Cib::version).unwrap_or_default()
     }
 
     fn is_copy_of(&self, original: &Self) -> bool {

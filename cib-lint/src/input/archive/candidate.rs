@@ -8,7 +8,6 @@ use super::DecodedFile;
 use super::member::{Role, folder};
 use super::texts::NodeMarkers;
 use crate::report::identity::Identity;
-use crate::report::identity::version;
 use crate::text::stable_hash;
 
 /// The source of a CIB, least reliable first.
@@ -136,7 +135,7 @@ impl CibSummary {
             .map(|it| it.to_xml("configuration"));
         Self {
             identity: Identity::from_cib(cib),
-            version: version(cib),
+            version: cib.version(),
             configuration: stable_hash::hash(xml.as_deref().into_iter()),
         }
     }

@@ -9,7 +9,7 @@ use cib_model::internal::StableSort as _;
 use cib_model::secrets::Secrets;
 use cib_model::text::quote_value;
 use cib_rules::finding::{Affected, Finding};
-use cib_rules::internal::{CHANGE_CAUSES_OUTAGE, ids};
+use cib_rules::internal::{CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE, ids};
 use cib_rules::{Rule, Severity, Subject, reading};
 use foldhash::HashMap;
 use index::{CommentSweep, SettingsIndex};
@@ -101,9 +101,10 @@ impl Linter {
         review
     }
 
-    /// Returns whether an allow of a rule is unused if it matches nothing. An outage is found only while its change is reviewed.
+    /// Returns whether an allow of a rule is unused if it matches nothing. Some rules report only while a change is reviewed.
     fn can_tell_unused(&self, rule: &Rule) -> bool {
-        self.reports_all_of(rule) && rule != CHANGE_CAUSES_OUTAGE
+        self.reports_all_of(rule)
+            && ![CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE].contains(&rule)
     }
 
     /// Applies the configured severity override to a finding.

@@ -2,8 +2,8 @@
 
 use cib_model::internal::Phase;
 use cib_model::text::quote_value;
-use cib_rules::internal::ids;
-use cib_rules::{Category, CoreCheck, Severity};
+use cib_rules::internal::{MACHINE_OF_ANOTHER_NODE, ids};
+use cib_rules::{Area, Category, CoreCheck, Severity};
 
 use super::Section;
 use crate::compare::DiffReport;
@@ -17,6 +17,7 @@ use crate::report::objects::quoted_names;
 use crate::report::outcome::Outcome;
 use crate::text::phrases::{count, first_clause};
 
+/// The maximum number of clusters, and of warnings about each, that a headline describes.
 const MAX_CLAUSES: usize = 3;
 
 /// The importance of what happens to a cluster, the highest first.
@@ -68,11 +69,7 @@ pub(super) fn headline(
     news.dedup();
 
     let is_harmless = news.iter().all(|(rank, _)| *rank == Rank::Harmless);
-    let mut clauses: Vec<_> = news.into_iter().filter_map(|(_, text)| text).collect();
-    if clauses.len() > MAX_CLAUSES {
-        let others = clauses.drain(MAX_CLAUSES..).count();
-        clauses.push(format!("and {others} more"));
-    }
+    let mut clauses = limited(news.into_iter().filter_map(|(_, text)| text).collect());
     if is_harmless {
         // Without its old files, a cluster may have changed although it has no section.
         let mut clusters = review
@@ -133,13 +130,21 @@ fn describe_problem(problem: &Problem<'_>) -> String {
     heading
 }
 
+fn limited(mut clauses: Vec<String>) -> Vec<String> {
+    if clauses.len() > MAX_CLAUSES {
+        let others = clauses.drain(MAX_CLAUSES..).count();
+        clauses.push(format!("and {others} more"));
+    }
+    clauses
+}
+
 impl Section<'_> {
     /// Returns the most important thing that the change does to the cluster. There is no text if it does nothing.
     pub(super) fn news(&self) -> (Rank, Option<String>) {
         let (rank, text) = self.main_news();
         // A warning must not read as if it were all that the change does.
         let hides_omission =
-            matches!(rank, Rank::Warning | Rank::Regression) && !self.omissions.is_empty();
+            matches!(rank, Rank::Warning | Rank::Regression) && self.has_omission();
         match text {
             Some(text) if hides_omission => {
                 (rank, Some(format!("{text}; other effects not predicted")))
@@ -158,10 +163,16 @@ impl Section<'_> {
         }
         if let Some((rank, problem)) = worst(&self.problems) {
             // Harm that the user has accepted is not the reason for the failure.
-            let harm = self
-                .harm(&name)
-                .filter(|_| self.entries.iter().all(|entry| entry.rule.is_none()));
-            let text = harm.unwrap_or_else(|| self.problem_and_effects(problem, &name));
+            let mut accepted = self.entries.iter().filter_map(|entry| entry.rule);
+            let has_accepted_harm = accepted.any(|rule| rule != MACHINE_OF_ANOTHER_NODE.id);
+            let text = match self.harm(&name) {
+                Some(harm) if !has_accepted_harm => harm,
+                _ => {
+                    let mut clauses = vec![self.problem_and_effects(problem, &name)];
+                    clauses.extend(self.outage(&name));
+                    clauses.join("; ")
+                }
+            };
             return (rank, Some(text));
         }
         if let Some(warning) = self.entries.first() {
@@ -175,7 +186,7 @@ impl Section<'_> {
         clauses.push(format!("effects not predicted for {name}"));
         let not_predicted = (Rank::NotPredicted, Some(clauses.join("; ")));
         let past = match &self.file_info().past {
-            Some(past) if !past.is_paired && !self.omissions.is_empty() => return not_predicted,
+            Some(past) if !past.is_paired && self.has_omission() => return not_predicted,
             // A script that changes a cluster does not list its nodes.
             Some(past) if !past.is_paired && self.file_info().verdicts.is_empty() => {
                 let text = format!("adds {name}, whose effects are not predicted");
@@ -188,10 +199,18 @@ impl Section<'_> {
             _ => return not_predicted,
         };
         if let Some(report) = self.prediction {
-            match (
-                report.main_effects(Detail::All),
-                report.is_fully_predicted(),
-            ) {
+            // The repair of a wrong target, and a failback, get no warning.
+            let mut effects = Vec::from_iter(report.machine_clause());
+            if !effects.is_empty() && past.solved > 0 {
+                effects.push(format!("solves {}", count(past.solved, "finding")));
+            }
+            effects.extend(report.main_effects(Detail::All));
+            if effects.is_empty() {
+                effects.extend(report.minor_consequences().into_iter().next());
+            }
+            let effects = (!effects.is_empty()).then(|| effects.join("; "));
+
+            match (effects, report.is_fully_predicted()) {
                 (Some(effects), true) => return in_cluster(Rank::Effect, effects),
                 (Some(effects), false) => {
                     return (
@@ -199,9 +218,12 @@ impl Section<'_> {
                         Some(format!("{effects} in {name} (other effects not predicted)")),
                     );
                 }
-                (None, false) => return not_predicted,
+                (None, false) => return self.partial_gap(&name).unwrap_or(not_predicted),
                 (None, true) => {}
             }
+        }
+        if let Some(risk) = self.risk_to_service() {
+            return (Rank::Effect, Some(format!("{risk} (in {name})")));
         }
         match past.solved {
             0 => (Rank::Harmless, None),
@@ -210,6 +232,23 @@ impl Section<'_> {
                 format!("solves {}", count(solved, "finding")),
             ),
         }
+    }
+
+    /// Returns whether a gap makes the outcome unknown.
+    fn has_omission(&self) -> bool {
+        self.omissions
+            .iter()
+            .any(|entry| entry.omission().is_some())
+    }
+
+    /// Names the gap if it is the only one, and leaves the actions known.
+    fn partial_gap(&self, cluster: &str) -> Option<(Rank, Option<String>)> {
+        let [gap] = self.omissions[..] else {
+            return None;
+        };
+        let text = format!("not checked in {cluster}: {}", gap.message);
+        (gap.omission() == Some(Omission::PartOfPrediction))
+            .then_some((Rank::NotPredicted, Some(text)))
     }
 
     /// Describes a new finding, followed by what the change loses and does.
@@ -226,9 +265,12 @@ impl Section<'_> {
             message = format!("{message}; {}", first_clause(&other.first.finding.message));
         }
 
-        let mut clauses = Vec::from_iter(self.loss());
+        let mut clauses = self.concern_clauses();
+        let has_loss = self
+            .prediction
+            .is_some_and(|report| !report.services.losses.is_empty());
         // The message of this rule has the lost failover already.
-        if rule.id == ids::LOCATION_LEFT_BY_MOVE && other.is_none() && !clauses.is_empty() {
+        if rule.id == ids::LOCATION_LEFT_BY_MOVE && other.is_none() && has_loss {
             clauses.extend(self.effects(Detail::All));
             return format!("{} in {cluster}", clauses.join("; "));
         }
@@ -242,17 +284,17 @@ impl Section<'_> {
 
     /// Describes the warnings about a change, followed by what it does. `first` is the first of them.
     fn warning_and_effects(&self, first: &NotChecked, cluster: &str) -> String {
-        let mut clauses = Vec::from_iter(self.loss());
-        // The effects include the warning about a new node.
-        let fenced = self.prediction.map(DiffReport::fenced_new_nodes);
-        let is_among_effects = fenced.unwrap_or_default().len() == self.entries.len();
-        if clauses.is_empty() && !is_among_effects {
+        let concerns = self.prediction.map_or(0, |report| report.concerns().len());
+        let mut clauses = Vec::new();
+        // The comparison of the verdicts adds its warnings before the concerns.
+        if self.entries.len() > concerns {
             clauses.extend(self.telling_info());
             clauses.push(match &first.nodes[..] {
                 [] => first_clause(&first.message).to_owned(),
                 nodes => format!("leaves the fencing of {} unknown", quoted_names(nodes)),
             });
         }
+        clauses.extend(self.concern_clauses());
         clauses.extend(self.effects(Detail::CertainDisruptions));
         format!("{} in {cluster}", clauses.join("; "))
     }
@@ -267,28 +309,67 @@ impl Section<'_> {
         Some(info?.message.clone())
     }
 
+    /// Returns the message of a new info which says that a service can fail or stay down.
+    fn risk_to_service(&self) -> Option<&str> {
+        let mut findings = self.problems.iter().map(|problem| problem.first.finding);
+        let info = findings.find(|finding| {
+            matches!(
+                finding.rule.category,
+                Category::Availability | Category::Safety
+            ) && !matches!(finding.rule.area, Area::Fencing | Area::FencingTopology)
+        });
+        Some(&info?.message)
+    }
+
     fn effects(&self, detail: Detail) -> Option<String> {
         self.prediction?.main_effects(detail)
     }
 
-    /// Describes an outage, or else the nodes or the check that the change breaks.
+    /// Returns the words for the retargeted fencing and the other concerns.
+    fn concern_clauses(&self) -> Vec<String> {
+        let Some(report) = self.prediction else {
+            return Vec::new();
+        };
+        let mut clauses = Vec::from_iter(report.machine_clause());
+        clauses.extend(
+            report
+                .concerns()
+                .into_iter()
+                .filter_map(|concern| concern.clause),
+        );
+        limited(clauses)
+    }
+
+    /// Describes the main harm, followed by the fencing that the change retargets.
     fn harm(&self, cluster: &str) -> Option<String> {
-        if let Some(DiffReport { services, .. }) = self.prediction
-            && let Some(outage) = services.main_outage()
-        {
-            let effect = services.describe_outages(outage, &services.outages);
-            let effect = format!("{effect} in {cluster}");
-            let Some(Caveat { clause, .. }) = &outage.caveat else {
-                return Some(outage.phase.qualify(&effect));
-            };
-            // Side by side, the time and the condition would read as one clause.
-            return Some(match outage.phase {
-                Phase::Now => format!("{effect} {clause}"),
-                Phase::AfterMaintenance => format!("after the maintenance, {effect} {clause}"),
-                Phase::WithAllNodes => format!("with all nodes back, {effect} {clause}"),
-            });
-        }
-        Some(format!("{} in {cluster}", self.core_harm()?))
+        let mut clauses = vec![self.main_harm(cluster)?];
+        let mut problems = self.problems.iter().map(|problem| problem.first.finding);
+        let swap = problems.find(|finding| finding.rule == MACHINE_OF_ANOTHER_NODE);
+        clauses.extend(swap.map(|finding| finding.message.clone()));
+        clauses.extend(self.prediction.and_then(DiffReport::machine_clause));
+        Some(clauses.join("; "))
+    }
+
+    /// Describes an outage, or else the nodes or the check that the change breaks.
+    fn main_harm(&self, cluster: &str) -> Option<String> {
+        self.outage(cluster)
+            .or_else(|| Some(format!("{} in {cluster}", self.core_harm()?)))
+    }
+
+    fn outage(&self, cluster: &str) -> Option<String> {
+        let services = &self.prediction?.services;
+        let outage = services.main_outage()?;
+        let effect = services.describe_outages(outage, &services.outages);
+        let effect = format!("{effect} in {cluster}");
+        let Some(Caveat { clause, .. }) = &outage.caveat else {
+            return Some(outage.phase.qualify(&effect));
+        };
+        // Side by side, the time and the condition would read as one clause.
+        Some(match outage.phase {
+            Phase::Now => format!("{effect} {clause}"),
+            Phase::AfterMaintenance => format!("after the maintenance, {effect} {clause}"),
+            Phase::WithAllNodes => format!("with all nodes back, {effect} {clause}"),
+        })
     }
 
     /// Describes the fencing or the quorum that the change breaks. For the other checks, the finding says more.
@@ -311,23 +392,5 @@ impl Section<'_> {
         }
         let (decline, nodes) = self.past()?.worse_nodes.first_key_value()?;
         Some(format!("{} {}", quoted_names(nodes), decline.predicate()))
-    }
-
-    /// Describes a service that is down in the new export, or else a lost failover, colocation or fencing level.
-    fn loss(&self) -> Option<String> {
-        let report = self.prediction?;
-        let services = &report.services;
-        if let Some(loss) = services
-            .describe_new_export()
-            .or_else(|| services.main_loss())
-        {
-            return Some(loss);
-        }
-        let nodes: Vec<_> = report
-            .lost_fallbacks()
-            .flat_map(|lost| lost.nodes.clone())
-            .collect();
-        (!nodes.is_empty())
-            .then(|| format!("removes a fencing fallback of {}", quoted_names(&nodes)))
     }
 }

@@ -199,6 +199,9 @@ fn open_question(review: &Review, rows: &[Row]) -> Option<String> {
             Omission::Prediction | Omission::LargePrediction => {
                 "the effect of the change was not predicted".to_owned()
             }
+            Omission::PartOfPrediction => {
+                "some effects of the change were not predicted".to_owned()
+            }
             Omission::EmptyFile => format!("{} is empty", entry.file),
             Omission::ChangedCopy | Omission::UnknownFile => format!("{} was skipped", entry.file),
         })

@@ -1,8 +1,8 @@
 //! Formats the record of what was not checked as a few lines for a terminal.
 
-#[cfg(feature = "cli")]
-use super::Cause;
 use super::NotChecked;
+#[cfg(feature = "cli")]
+use super::{Cause, Topic};
 use crate::text::phrases::count;
 
 /// The maximum number of unread parts that get their own line.
@@ -61,11 +61,17 @@ pub(crate) fn notes(entries: &[NotChecked]) -> Vec<Note<'_>> {
     for cause in causes {
         let mut notes: Vec<Note<'_>> = Vec::new();
         for entry in entries.iter().filter(|entry| {
-            entry.cause == cause && entry.position.is_none() && entry.omission().is_none()
+            entry.cause == cause
+                && entry.position.is_none()
+                && entry.omission().is_none()
+                && entry.topic != Topic::SavedBaseline
         }) {
             let similar = match cause {
                 Cause::Check => notes.get_mut(MAX_UNREAD_LINES - 1),
-                Cause::Rule => notes.iter_mut().find(|note| note.entry.help == entry.help),
+                Cause::Rule => notes.iter_mut().find(|note| {
+                    note.entry.help == entry.help
+                        && note.entry.is_about_prediction() == entry.is_about_prediction()
+                }),
                 _ => notes
                     .iter_mut()
                     .find(|note| note.entry.topic == entry.topic),

@@ -95,7 +95,8 @@ fn outage_after_a_maintenance_fails() {
     let old = shop() + "property maintenance-mode=true\n";
     assert_eq!(
         result(&change(&old, &stop(&old, &["shop"])), &[]),
-        (1, json!(["cache"]), 0)
+        // That nothing happens at once is a hidden side effect.
+        (1, json!(["cache"]), 1)
     );
 }
 

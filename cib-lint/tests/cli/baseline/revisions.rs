@@ -72,8 +72,13 @@ fn moves_and_renames_pass_both_gates() {
         ),
     ] {
         let [review, diff] = both_gates(&repository(change), "main...", paths);
-        assert!(
-            review.code == 0 && review.stdout.is_empty(),
+        // Renaming a resource, unlike a file, has a hidden side effect in each of the two clusters.
+        let warnings = if change.contains("nightly") { 2 } else { 0 };
+        let lines = review.stdout.lines().count();
+        let side_effects = review.stdout.matches("hidden side effect").count();
+        assert_eq!(
+            (review.code, lines, side_effects),
+            (0, warnings, warnings),
             "{change}: {review:?}"
         );
         assert_eq!(diff.code, 0, "{change}: {diff:?}");

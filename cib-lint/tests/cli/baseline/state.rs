@@ -1,4 +1,4 @@
-//! An outage names the state that it depends on, and the status of a new export can rule it out.
+//! An outage names the state that it depends on, and the status of a newer export corrects the prediction.
 
 use serde_json::json;
 
@@ -14,9 +14,13 @@ const OFFLINE: &str = r#"in_ccm="false" crmd="offline" join="down" expected="dow
 const RUNS: &str = r#"<lrm id="l"><lrm_resources><lrm_resource id="db" class="systemd" type="db">
 <lrm_rsc_op id="db_last_0" operation_key="db_start_0" operation="start" call-id="5" rc-code="0" op-status="0" interval="0" transition-key="1:1:0:x"/>
 </lrm_resource></lrm_resources></lrm>"#;
+const STOPPED: &str = r#"<lrm id="m"><lrm_resources><lrm_resource id="db" class="systemd" type="db">
+<lrm_rsc_op id="db_last_0" operation_key="db_stop_0" operation="stop" call-id="6" rc-code="0" op-status="0" interval="0" transition-key="2:1:0:x"/>
+</lrm_resource></lrm_resources></lrm>"#;
 const FAIL_COUNT: &str = r#"<transient_attributes id="t"><instance_attributes id="t-set">
 <nvpair id="t-count" name="fail-count-db#start_0" value="INFINITY"/></instance_attributes></transient_attributes>"#;
-const GRANTED: &str = r#"<tickets><ticket_state id="site" granted="true"/></tickets>"#;
+const GRANTED: &str =
+    r#"<tickets><ticket_state id="site" granted="true" last-granted="2000"/></tickets>"#;
 
 const NOT_ON_A: &str = r#"<rsc_location id="not-a" rsc="db" node="a" score="-INFINITY"/>"#;
 const NOT_ON_B: &str = r#"<rsc_location id="not-b" rsc="db" node="b" score="-INFINITY"/>"#;
@@ -54,11 +58,124 @@ fn exports(old: &str, new: &str) -> Sandbox {
     sandbox
 }
 
+/// Gives all operations of an export this time.
+fn at(time: u32, export: &str) -> String {
+    export.replace(
+        "<lrm_rsc_op ",
+        &format!(r#"<lrm_rsc_op last-rc-change="{time}" "#),
+    )
+}
+
+/// Like [`exports`], but the operations of the new export are later.
+fn later_export(old: &str, new: &str) -> Sandbox {
+    exports(&at(1000, old), &at(2000, new))
+}
+
+fn with_version(export: &str, epoch: u32, updates: u32) -> String {
+    export.replace(
+        r#" epoch="1" num_updates="0""#,
+        &format!(r#" epoch="{epoch}" num_updates="{updates}""#),
+    )
+}
+
+#[test]
+fn only_a_newer_status_rules_out_an_outage() {
+    let old = export("", RUNS, (OFFLINE, ""));
+    let new = export(NOT_ON_A, STOPPED, (ONLINE, RUNS));
+    let next_transition = new.replace(":1:0:x", ":2:0:x");
+    for (case, old, new, status) in [
+        ("later", at(1000, &old), at(2000, &new), 0),
+        ("earlier", at(2000, &old), at(1000, &new), 1),
+        ("same time", at(1000, &old), at(1000, &new), 1),
+        ("no times", old.clone(), new.clone(), 1),
+        (
+            "next transition",
+            at(1000, &old),
+            at(1000, &next_transition),
+            0,
+        ),
+        (
+            "other controller",
+            old.clone(),
+            next_transition.replace(":x", ":y"),
+            1,
+        ),
+        (
+            "earlier, with a higher epoch",
+            at(2000, &old),
+            with_version(&at(1000, &new), 9, 9),
+            1,
+        ),
+        (
+            "later, with a lower epoch",
+            with_version(&at(1000, &old), 9, 9),
+            at(2000, &new),
+            0,
+        ),
+    ] {
+        let sandbox = exports(&old, &new);
+        let summary = review(&sandbox, "markdown");
+        assert_eq!(summary.code, status, "{case}: {summary:?}");
+        assert_eq!(
+            summary.stdout.contains("do not show that it is newer"),
+            status == 1,
+            "{case}"
+        );
+    }
+}
+
+/// Fencing has erased the history of `b`, so its operations can be from before the old export, or from after it.
+#[test]
+fn history_of_a_fenced_node_needs_a_later_version() {
+    let on_a = at(1000, RUNS);
+    let old = with_version(&export("", &on_a, (OFFLINE, "")), 5, 40);
+    let new = export(NOT_ON_A, &on_a, (ONLINE, &at(2000, STOPPED)));
+    for (epoch, updates, status) in [(5, 60, 0), (5, 20, 1), (6, 0, 1)] {
+        let sandbox = exports(&old, &with_version(&new, epoch, updates));
+        assert_eq!(result(&sandbox, &[]).0, status, "{epoch}.{updates}");
+    }
+}
+
+#[test]
+fn newer_status_adds_an_outage() {
+    let old = export("", RUNS, (ONLINE, ""));
+    let sandbox = later_export(&old, &export(NOT_ON_A, RUNS, (OFFLINE, "")));
+    assert_eq!(
+        headline(&sandbox),
+        "failed: takes down `db` in `demo` while `b` is offline (as in the new export)"
+    );
+    let summary = review(&sandbox, "markdown").stdout;
+    assert!(
+        summary.contains("stop `db` on `a`") && !summary.contains("move `db`"),
+        "{summary}"
+    );
+    assert_eq!(accept_as_printed(&sandbox), 0);
+}
+
+#[test]
+fn newer_status_blames_the_change_only_for_its_own_outage() {
+    let old = export("", RUNS, (ONLINE, ""));
+    let failed_on_a = format!("{FAIL_COUNT}{STOPPED}");
+    let sandbox = later_export(&old, &export(NOT_ON_A, &failed_on_a, (OFFLINE, "")));
+    assert_eq!(result(&sandbox, &[]).0, 0);
+    assert!(headline(&sandbox).contains("warning: the new export has `db` down"));
+
+    let disabled = export("", RUNS, (OFFLINE, "")).replace(
+        r#"<primitive id="db" class="systemd" type="db"/>"#,
+        r#"<primitive id="db" class="systemd" type="db"><meta_attributes id="off">
+<nvpair id="off-role" name="target-role" value="Stopped"/></meta_attributes></primitive>"#,
+    );
+    assert_eq!(
+        result(&later_export(&old, &disabled), &[]),
+        (0, json!([]), 0)
+    );
+}
+
 #[test]
 fn new_export_rules_out_an_outage() {
     let moved = export(NOT_ON_A, "", (ONLINE, RUNS));
     for b in [(OFFLINE, ""), (ONLINE, FAIL_COUNT)] {
-        let sandbox = exports(&export("", RUNS, b), &moved);
+        let sandbox = later_export(&export("", RUNS, b), &moved);
         assert_eq!(result(&sandbox, &[]), (0, json!([]), 1));
         assert_eq!(
             headline(&sandbox),
@@ -73,7 +190,7 @@ fn granted_ticket_rules_out_an_outage() {
     for policy in ["stop", "fence"] {
         let constraint = NEEDS_TICKET.replace("/>", &format!(r#" loss-policy="{policy}"/>"#));
         let new = with_ticket(&export(&constraint, RUNS, (ONLINE, "")));
-        let summary = review(&exports(&old, &new), "markdown").stdout;
+        let summary = review(&exports(&at(1000, &old), &at(1000, &new)), "markdown").stdout;
         assert!(
             summary.contains("the new export rules out")
                 && !summary.contains("takes down")
@@ -108,7 +225,7 @@ fn outage_stays_unless_the_service_keeps_running() {
         ("in maintenance", option("maintenance-mode", "true")),
         ("without quorum", frozen),
     ] {
-        let (code, down, _) = result(&exports(&old, &new), &[]);
+        let (code, down, _) = result(&later_export(&old, &new), &[]);
         assert_eq!((code, down), (1, json!(["db"])), "{case}");
     }
 }
@@ -132,7 +249,7 @@ fn outage_with_all_nodes_needs_their_return() {
             &later,
             (OFFLINE, ""),
         ));
-        result(&exports(&old, &new), &[]).1
+        result(&later_export(&old, &new), &[]).1
     };
 
     let apart = r#"<rsc_colocation id="apart" rsc="db" with-rsc="tool" score="-INFINITY" node-attribute="rack"/>"#;
@@ -146,7 +263,7 @@ fn outage_with_all_nodes_needs_their_return() {
 }
 
 #[test]
-fn new_status_adds_no_outage() {
+fn status_of_unknown_age_adds_no_outage() {
     let old = export("", RUNS, (ONLINE, ""));
     let new = export(NOT_ON_A, RUNS, (OFFLINE, ""));
     let sandbox = exports(&old, &new);
@@ -182,7 +299,7 @@ fn outage_names_the_new_state_once_the_old_has_ended() {
         // Here, `db` is about to start, so only the old state explains the outage.
         ((ONLINE, ""), "`b` is offline (as in the old export)"),
     ] {
-        let sandbox = exports(&old, &export(NOT_ON_A, "", b));
+        let sandbox = later_export(&old, &export(NOT_ON_A, STOPPED, b));
         assert_eq!(
             headline(&sandbox),
             format!("failed: takes down `db` in `demo` while {state}")

@@ -181,8 +181,9 @@ fn summary_says_what_is_not_predicted() {
         "{ran:?}"
     );
     assert!(
-        ran.stdout
-            .contains("not predicted, because the baseline is a saved report"),
+        ran.stdout.contains(
+            "**Not checked:** the effect of a change, because the baseline is a saved report"
+        ),
         "{ran:?}"
     );
 }

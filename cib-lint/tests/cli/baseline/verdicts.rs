@@ -53,7 +53,7 @@ pub(super) fn review(sandbox: &Sandbox, format: &str) -> RunResult {
     sandbox.run(&[now, "--format", format, "--baseline", "old", "new"])
 }
 
-fn diff(sandbox: &Sandbox) -> RunResult {
+pub(super) fn diff(sandbox: &Sandbox) -> RunResult {
     let now = "--now=2027-01-05T12:00:00Z";
     sandbox.run(&["diff", now, "--fail-on", "regression", "old", "new"])
 }

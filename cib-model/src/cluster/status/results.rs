@@ -114,7 +114,7 @@ impl LrmOperation<'_> {
     }
 
     /// Returns the id of the controller and the number of the transition that started the operation.
-    pub(super) fn transition(&self) -> Option<(&str, u64)> {
+    pub(crate) fn transition(&self) -> Option<(&str, u64)> {
         let key = self.transition_key.as_ref()?.as_str();
         key.rsplit(':')
             .next()

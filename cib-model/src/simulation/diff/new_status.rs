@@ -1,16 +1,17 @@
-//! Checks a prediction against the status of the new export, and drops the outages that this contradicts.
+//! Corrects the outages of a prediction with the status of the new export.
 //!
 //! A prediction starts from the old status. If a node was offline then, a ban on the other node seems to stop a service that
-//! has long been running on the first.
+//! has long been running on the first. If the node has gone offline since, the same ban only seems to move the service.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::new_nodes::{absent_nodes, join};
 use super::normal_operation::{has_maintenance, lacks_nodes, without_maintenance, without_standby};
 use super::outages::{judge_copy, working_in_copy};
 use super::phases::{Phase, predictions};
 use super::{
-    Action, ActionKind, Diff, DiffOptions, Effects, EventChange, Harm, Outage, TrapKind, sections,
+    Action, ActionKind, Diff, DiffOptions, Effects, EventChange, Harm, Outage, TrapKind, freshness,
+    sections,
 };
 use crate::cib::Parsed;
 use crate::cluster::Cluster;
@@ -18,63 +19,85 @@ use crate::cluster::Cluster;
 /// The nodes on which each service runs, or is promoted.
 type Places = BTreeMap<String, Vec<String>>;
 
-/// Removes the outages of the services that run according to the status of `new`, and keep running. Returns these services.
-///
-/// The new status never adds an outage: it can be older than the configuration around it, or be edited.
-pub fn drop_contradicted_outages(
+/// What the status of the new export adds to a prediction.
+#[derive(Debug, Default)]
+pub struct NewStatus {
+    /// The services whose predicted outage it rules out.
+    pub running: Vec<String>,
+    /// The services that should work after the change, but do not with this status. The change need not be the reason, so these
+    /// are no outages.
+    pub down: Vec<String>,
+    /// Whether it differs from the old status, but is not known to be newer. It then corrects no outage.
+    pub may_be_older: bool,
+}
+
+/// If the status of `new` is newer, removes the outages of the services that run there and keep running. Adds those of the
+/// services that only the old configuration keeps running there.
+pub fn apply_new_status(
     diff: &mut Diff,
     old: &Cluster<'_>,
     new: &Cluster<'_>,
     options: &DiffOptions,
-) -> Vec<String> {
-    if !has_new_status(old, new) {
-        return Vec::new();
-    }
-    let running = contradicted_outages(diff, new, options);
-    if running.is_empty() {
-        return Vec::new();
+) -> NewStatus {
+    let has_other_status = !new.node_statuses().is_empty() && new.cib.status != old.cib.status;
+    if !has_other_status || diff.changes.is_empty() {
+        return NewStatus::default();
     }
 
-    for effects in diff.effects_mut() {
-        effects
-            .outages
-            .retain(|outage| !(is_unwanted(outage) && running.contains_key(&outage.resource)));
-        correct_actions(effects, &running);
+    let is_fresh = has_fresh_status(old, new);
+    let mut running = Places::new();
+    if is_fresh {
+        running = contradicted_outages(diff, new, options);
+        for effects in diff.effects_mut() {
+            effects
+                .outages
+                .retain(|outage| !(is_unwanted(outage) && running.contains_key(&outage.resource)));
+            correct_actions(effects, &running);
+        }
     }
-    if let Some(second) = from_new_status(old, new, options) {
+
+    let mut down = BTreeSet::new();
+    let is_edited = diff.changes.iter().any(|change| !change.is_state);
+    if is_edited {
+        down = down_with_new_status(old, new, options);
+    }
+    if is_fresh
+        && (is_edited || !running.is_empty())
+        && let Some(second) = from_new_status(old, new, options)
+    {
         add_missed_effects(diff, &second, &running);
+        if is_edited {
+            down = &down - &add_missed_outages(diff, &second);
+        }
     }
-    running.into_keys().collect()
+    NewStatus {
+        running: running.into_keys().collect(),
+        down: down.into_iter().collect(),
+        may_be_older: !is_fresh,
+    }
 }
 
-/// Returns the services that should work after the change, but do not with the status of `new`. The state of the cluster can be
-/// the reason as well as the change, so these are no outages.
-pub fn down_with_new_status(
-    diff: &Diff,
+/// Returns the services that work before and after the change with the old status, but not with the new one.
+fn down_with_new_status(
     old: &Cluster<'_>,
     new: &Cluster<'_>,
     options: &DiffOptions,
-) -> Vec<String> {
-    if !has_new_status(old, new) || diff.changes.iter().all(|change| change.is_state) {
-        return Vec::new();
-    }
-
+) -> BTreeSet<String> {
     let working = |parsed: &Parsed<'_>, cluster| {
         working_in_copy(&without_maintenance(parsed), cluster, options)
     };
     let before = working(old.parsed(), old);
     let predicted = working(&sections::apply(old.parsed(), new.parsed()), new);
     match (before, predicted, working(new.parsed(), new)) {
-        (Some(before), Some(predicted), Some(now)) => {
-            Vec::from_iter(&(&before & &predicted) - &now)
-        }
-        _ => Vec::new(),
+        (Some(before), Some(predicted), Some(now)) => &(&before & &predicted) - &now,
+        _ => BTreeSet::new(),
     }
 }
 
-/// Returns whether the new file is a fresh export, and not an edited copy of the old one.
-pub(super) fn has_new_status(old: &Cluster<'_>, new: &Cluster<'_>) -> bool {
-    !new.node_statuses().is_empty() && new.cib.status != old.cib.status
+/// Returns whether the new file is a later export than the old one. Any status is better than none.
+pub(super) fn has_fresh_status(old: &Cluster<'_>, new: &Cluster<'_>) -> bool {
+    !new.node_statuses().is_empty()
+        && (old.node_statuses().is_empty() || freshness::is_newer(new.cib, old.cib))
 }
 
 /// Returns whether a service stops or loses its promotion, although the change does not ask for that.
@@ -163,6 +186,47 @@ fn from_new_status(old: &Cluster<'_>, new: &Cluster<'_>, options: &DiffOptions) 
     cib.have_quorum.clone_from(&new.cib.have_quorum);
     cib.dc_uuid.clone_from(&new.cib.dc_uuid);
     Diff::new(&old.parsed().with_cib(cib), new.parsed(), options).ok()
+}
+
+/// Adds the outages that only the `second` prediction has, each with its actions. Returns their services.
+fn add_missed_outages(diff: &mut Diff, second: &Diff) -> BTreeSet<String> {
+    let effects = predictions(diff).flat_map(|prediction| prediction.effects);
+    let outages = effects.flat_map(|effects| &effects.outages);
+    let known: BTreeSet<_> = outages
+        .filter(|outage| !matches!(outage.harm, Harm::Separated(_)))
+        .map(|outage| outage.resource.clone())
+        .collect();
+
+    let mut added = BTreeSet::new();
+    for prediction in predictions(second) {
+        // With all nodes back, the new status makes no difference.
+        let (Ok(found), Phase::Now | Phase::AfterMaintenance) =
+            (prediction.effects, prediction.phase)
+        else {
+            continue;
+        };
+        let has_phase = diff.effects_in(prediction.phase).is_some();
+        let phase = if has_phase {
+            prediction.phase
+        } else {
+            Phase::Now
+        };
+        let Some(effects) = diff.effects_in(phase) else {
+            continue;
+        };
+
+        for outage in found.outages.iter().filter(|outage| is_unwanted(outage)) {
+            let id = &outage.resource;
+            if known.contains(id) || !added.insert(id.clone()) {
+                continue;
+            }
+            effects.outages.push(outage.clone());
+            effects.actions.retain(|action| action.resource != *id);
+            let actions = found.actions.iter().filter(|action| action.resource == *id);
+            effects.actions.extend(actions.cloned());
+        }
+    }
+    added
 }
 
 /// Adds what the first prediction could not see in a service that it took to be stopped: a restart, or a lost failover.

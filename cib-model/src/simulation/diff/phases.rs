@@ -7,7 +7,8 @@ use super::causes::relations::Relations;
 use super::normal_operation::{has_maintenance, lacks_nodes, with_all_nodes, without_maintenance};
 use super::resilience::Failures;
 use super::{
-    Change, Diff, DiffOptions, Effects, EventChange, NotPredicted, new_nodes, outages, script,
+    Change, Diff, DiffOptions, Effects, EventChange, NotPredicted, OTHER_TIMES, new_nodes, outages,
+    script,
 };
 use crate::cib::Parsed;
 use crate::cluster::Cluster;
@@ -73,6 +74,13 @@ pub fn predictions(diff: &Diff) -> impl Iterator<Item = Prediction<'_>> {
     std::iter::once(now).chain(later)
 }
 
+/// Returns the item of [`Diff::assumptions`] which says that only the present time was compared.
+pub fn unchecked_times(diff: &Diff) -> Option<&'static str> {
+    diff.assumptions
+        .contains(&OTHER_TIMES)
+        .then_some(OTHER_TIMES)
+}
+
 /// Returns the reason why some failures were not compared in a phase whose actions are known.
 pub fn unknown_failures(diff: &Diff) -> Option<&NotPredicted> {
     let later = diff
@@ -83,6 +91,15 @@ pub fn unknown_failures(diff: &Diff) -> Option<&NotPredicted> {
 }
 
 impl Diff {
+    /// Returns the effects of a phase, if it has a prediction.
+    pub(super) fn effects_in(&mut self, phase: Phase) -> Option<&mut Effects> {
+        if phase == Phase::Now {
+            return self.effects.as_mut().ok();
+        }
+        let later = self.later.iter_mut().find(|later| later.phase == phase)?;
+        later.effects.as_mut().ok()
+    }
+
     /// Returns the effects of each phase that has a prediction.
     pub(super) fn effects_mut(&mut self) -> impl Iterator<Item = &mut Effects> {
         let later = self.later.iter_mut().map(|later| &mut later.effects);

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use candidates::Candidate;
 
-use super::new_status::{has_new_status, is_unwanted};
+use super::new_status::{has_fresh_status, is_unwanted};
 use super::normal_operation::without_maintenance;
 use super::outages::working_in_copy;
 use super::phases::predictions;
@@ -77,7 +77,7 @@ pub fn outage_preconditions(
     let (mut found, _) = preconditions_in(&applied, &down, old, new, options);
 
     // The old state may have ended. If the service is down with the new status too, that has the reason.
-    if has_new_status(old, new) {
+    if has_fresh_status(old, new) {
         let (now, still_down) = preconditions_in(new.parsed(), &down, old, new, options);
         found.retain(|id, _| !still_down.contains(id));
         for (id, preconditions) in now {

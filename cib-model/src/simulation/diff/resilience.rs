@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::causes::relations::Relations;
-use super::{Change, ChangeKind, DiffOptions, NotPredicted};
+use super::{Change, ChangeKind, DiffOptions, NotPredicted, recovery};
 use crate::cluster::Cluster;
 use crate::simulation::drill::reconfigure::Reconfiguration;
 use crate::simulation::drill::{self, Drill, Event, HarmCause, HarmKind, InstanceRole, Placement};
@@ -33,6 +33,8 @@ pub enum Scenario {
     ResourceKeepsFailing(String),
     /// One start of this primitive fails.
     StartFailsOnce(String),
+    /// A stop of this primitive fails.
+    StopFails(String),
 }
 
 /// A bad outcome for one resource.
@@ -57,6 +59,8 @@ pub enum Harm {
     Fenced,
     /// It is a node that has failed with its hypervisor, and cannot be fenced.
     NotFenced,
+    /// Pacemaker leaves it as it is after its failure, because `on-fail` is `block` or `ignore`.
+    NotRecovered,
 }
 
 /// A bad outcome that only one of the two configurations has.
@@ -178,18 +182,24 @@ pub(super) fn compare<'v>(
         Scenario::ResourceKeepsFailing(id) => changes_threshold && is_reached(id),
         Scenario::StartFailsOnce(id) => changes_timeout && is_reached(id),
         Scenario::HypervisorFails(host) => hosts.contains(&host.as_str()),
-        Scenario::NodeReturns(_) | Scenario::ColdStart => true,
+        Scenario::NodeReturns(_) | Scenario::ColdStart | Scenario::StopFails(_) => true,
     });
+
+    let mut pairs = Vec::new();
+    for (scenario, old_event) in before.events() {
+        if let Some(new_event) = new_events.remove(&scenario) {
+            let events =
+                recovery::for_each_monitor([before.drill, after.drill], [old_event, new_event]);
+            pairs.extend(events.into_iter().map(|events| (scenario.clone(), events)));
+        }
+    }
 
     let mut found = Vec::new();
     let mut unknown = None;
-    for (scenario, old_event) in before.events() {
-        let Some(new_event) = new_events.get(&scenario) else {
-            continue;
-        };
+    for (scenario, [old_event, new_event]) in pairs {
         let (old_result, new_result) = match (
             before.result(&old_event, &expected),
-            after.result(new_event, &expected),
+            after.result(&new_event, &expected),
         ) {
             (Ok(old), Ok(new)) => (old, new),
             // A result without harm cannot be worse.
@@ -205,7 +215,7 @@ pub(super) fn compare<'v>(
 
         // The outcome can depend on the promotion scores that agents set. Report only what is true for all of them.
         let old_harms = before.possible_harms(&old_event, &expected);
-        let new_harms = after.possible_harms(new_event, &expected);
+        let new_harms = after.possible_harms(&new_event, &expected);
         for (is_worse, harms, other_harms, locations @ [.., other]) in [
             (true, &new_harms, &old_harms, [&is, &was, &old_result.0]),
             (false, &old_harms, &new_harms, [&was, &is, &new_result.0]),
@@ -232,10 +242,37 @@ pub(super) fn compare<'v>(
             }
         }
     }
+    if options.only_failover.is_none() {
+        found.extend(blocked_stops(&before, &after, &expected));
+    }
     Failures {
         changed: without_repetitions(found),
         unknown,
     }
+}
+
+/// Returns the services that only one side leaves as they are after a failed stop. The drill does not simulate that failure.
+fn blocked_stops<'v>(
+    before: &Side<'_, 'v, '_>,
+    after: &Side<'_, 'v, '_>,
+    expected: &Expected<'v>,
+) -> Vec<EventChange> {
+    let [old, new] = [before, after].map(|side| {
+        let blocked = recovery::blocked_by_failed_stop(side.drill.cluster);
+        blocked.map(|id| side.new_id(id)).collect::<BTreeSet<_>>()
+    });
+    let changed = old.symmetric_difference(&new);
+    changed
+        .filter(|id| expected.services.contains_key(*id))
+        .map(|id| EventChange {
+            is_worse: new.contains(id),
+            scenario: Scenario::StopFails((*id).to_owned()),
+            resource: (*id).to_owned(),
+            harm: Harm::NotRecovered,
+            otherwise: Vec::new(),
+            avoidance: Avoidance::Other,
+        })
+        .collect()
 }
 
 /// Returns the hypervisors whose failure both sides can simulate. The first device of a node reveals its hypervisor, but
@@ -256,7 +293,8 @@ fn comparable_hosts<'v>(old: &'v Cluster<'_>, new: &Drill<'_, '_>) -> Vec<&'v st
     names
 }
 
-/// Removes the outcomes of a failed remote connection or hypervisor that the failure of a node has too.
+/// Removes the outcomes of a failed remote connection or hypervisor that the failure of a node has too, and those that several
+/// monitors share.
 fn without_repetitions(mut found: Vec<EventChange>) -> Vec<EventChange> {
     let key = |node: &str, change: &EventChange| {
         (
@@ -267,6 +305,7 @@ fn without_repetitions(mut found: Vec<EventChange>) -> Vec<EventChange> {
     };
     let mut of_nodes = BTreeSet::new();
     let mut of_any_node = BTreeSet::new();
+    let mut of_monitors = BTreeSet::new();
     // The failures of nodes come first.
     found.retain(|change| match &change.scenario {
         Scenario::NodeFails(node) => {
@@ -278,7 +317,11 @@ fn without_repetitions(mut found: Vec<EventChange>) -> Vec<EventChange> {
             ));
             true
         }
-        Scenario::ResourceFails { resource, .. } => !of_nodes.contains(&key(resource, change)),
+        Scenario::ResourceFails { resource, .. } => {
+            let key = key(resource, change);
+            !of_nodes.contains(&key)
+                && of_monitors.insert((change.scenario.clone(), change.is_worse, key))
+        }
         Scenario::HypervisorFails(_) => !of_any_node.contains(&(
             change.is_worse,
             change.resource.clone(),
@@ -416,6 +459,14 @@ impl<'v> Side<'_, 'v, '_> {
         });
         let separations = (!is_return).then(|| expected.separations(locations));
         let mut harms: Harms<'v> = harms.chain(separations.unwrap_or_default()).collect();
+
+        if let Some((id, ..)) = event.failing_resource()
+            && self.drill.leaves_failed(event)
+            && expected.services.contains_key(self.new_id(id))
+        {
+            harms.remove(&(self.new_id(id), Harm::NeedsCleanup));
+            harms.insert((self.new_id(id), Harm::NotRecovered));
+        }
 
         match event {
             // The other harms are the price of a failover, or of a second attempt.

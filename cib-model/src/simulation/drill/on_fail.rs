@@ -5,7 +5,7 @@ use super::outcome::{Event, InstanceRole, NotKnown};
 use crate::cib::Operation;
 use crate::cluster::{Cluster, OnFail, ResolvedPrimitive};
 use crate::text::Span;
-use crate::value::{Role, Score};
+use crate::value::{Duration, Role, Score};
 
 /// The action that the cluster takes when a resource fails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,6 +32,8 @@ pub(super) struct Reaction {
     pub(super) span: Option<Span>,
     /// Whether the first failed monitor triggers the recovery, without an attempt to restart on the same node.
     pub(super) is_at_once: bool,
+    /// Whether the failure counts as a success, because of `on-fail=ignore`.
+    pub(super) is_ignored: bool,
     /// The fail count that the resource reaches on its node.
     fail_count: Score,
 }
@@ -48,6 +50,7 @@ impl Reaction {
             recovery: Recovery::Restart,
             span: None,
             is_at_once: false,
+            is_ignored: false,
             fail_count: Score::new(1),
         };
         let fail_count = match event {
@@ -82,7 +85,7 @@ impl Reaction {
                 first_failure
             }
             .bans(unit);
-            let monitor = default.after_monitor(cluster, primitive, role, is_banned)?;
+            let monitor = default.after_monitor(cluster, event, primitive, role, is_banned)?;
             let is_at_once = match monitor.recovery {
                 Recovery::Restart => first_failure.bans(unit),
                 Recovery::Stop | Recovery::Standby | Recovery::Fence => true,
@@ -121,20 +124,21 @@ impl Reaction {
     fn after_monitor<'v>(
         self,
         cluster: &'v Cluster<'_>,
+        event: &Event<'_>,
         primitive: &'v ResolvedPrimitive<'_>,
         role: InstanceRole,
         is_banned: bool,
     ) -> Result<Self, NotKnown<'v>> {
-        let operations = cluster.operations(primitive);
-        let mut monitors = operations.iter().copied().filter(|operation| {
-            let has_role = match operation.for_role() {
-                Some(Role::Promoted) => role == InstanceRole::Promoted,
-                Some(Role::Unpromoted) => role == InstanceRole::Unpromoted,
-                Some(Role::Stopped) => false,
-                Some(Role::Started) | None => true,
-            };
-            operation.action() == "monitor" && has_role && !operation.is_off()
-        });
+        let mut monitors = monitors(cluster, primitive, role);
+        if let Event::MonitorFails { interval, .. } = event
+            && let Some(&named) = monitors
+                .iter()
+                .find(|monitor| interval_of(monitor) == Some(*interval))
+        {
+            monitors = vec![named];
+        }
+
+        let mut monitors = monitors.into_iter();
         let may_demote = role == InstanceRole::Promoted && !is_banned;
         let first = self.after(cluster, primitive, monitors.next(), may_demote)?;
 
@@ -161,7 +165,9 @@ impl Reaction {
     ) -> Result<Self, NotKnown<'v>> {
         let task = operation.map_or("start", Operation::action);
         let on_fail = cluster.on_fail(Some(primitive), operation, task);
-        self.recovery = match on_fail.map_err(|span| depends_on_rule(Some(primitive), span))? {
+        let on_fail = on_fail.map_err(|span| depends_on_rule(Some(primitive), span))?;
+        self.is_ignored = on_fail == Some(OnFail::Ignore);
+        self.recovery = match on_fail {
             Some(OnFail::Ignore) => Recovery::Stay,
             // The instance is demoted and then promoted again.
             Some(OnFail::Demote) if may_demote => Recovery::Stay,
@@ -181,6 +187,29 @@ impl Reaction {
             .map(|it| it.span);
         Ok(self)
     }
+}
+
+/// Returns the enabled monitors of an instance that has this role.
+pub(super) fn monitors<'v>(
+    cluster: &'v Cluster<'_>,
+    primitive: &'v ResolvedPrimitive<'_>,
+    role: InstanceRole,
+) -> Vec<&'v Operation<'v>> {
+    let mut operations = cluster.operations(primitive);
+    operations.retain(|operation| {
+        let has_role = match operation.for_role() {
+            Some(Role::Promoted) => role == InstanceRole::Promoted,
+            Some(Role::Unpromoted) => role == InstanceRole::Unpromoted,
+            Some(Role::Stopped) => false,
+            Some(Role::Started) | None => true,
+        };
+        operation.action() == "monitor" && has_role && !operation.is_off()
+    });
+    operations
+}
+
+pub(super) fn interval_of(monitor: &Operation<'_>) -> Option<Duration> {
+    monitor.interval.as_ref()?.get().ok()
 }
 
 /// Returns the reason why the drill cannot follow the `on-fail` at `span`.

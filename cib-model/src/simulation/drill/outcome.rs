@@ -10,6 +10,7 @@ pub(super) use remarks::{parenthesized_names, remark};
 
 use super::assumptions::Assumptions;
 use crate::text::Span;
+use crate::value::Duration;
 
 /// An event to simulate, such as a node failure.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -54,6 +55,18 @@ pub enum Event<'v> {
         /// The node on which the resource fails.
         node: &'v str,
     },
+    /// Like [`ResourceFails`](Self::ResourceFails), but a certain monitor finds the failure. This matters if the monitors
+    /// differ in `on-fail`.
+    MonitorFails {
+        /// The id of the primitive.
+        resource: &'v str,
+        /// The instance number, for a globally unique clone, or the replica number in a bundle.
+        instance: Option<u32>,
+        /// The node on which the resource fails.
+        node: &'v str,
+        /// The interval of the monitor. If the resource has no such monitor, any of them can find the failure.
+        interval: Duration,
+    },
 }
 
 impl<'v> Event<'v> {
@@ -74,6 +87,12 @@ impl<'v> Event<'v> {
                 resource,
                 instance,
                 node,
+            }
+            | Self::MonitorFails {
+                resource,
+                instance,
+                node,
+                ..
             } => Some((resource, instance, node)),
             _ => None,
         }

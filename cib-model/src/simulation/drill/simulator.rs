@@ -3,6 +3,7 @@
 mod dependents;
 pub(super) mod events;
 pub(super) mod hypervisors;
+mod monitors;
 pub(super) mod placement;
 pub(crate) mod quorum;
 
@@ -27,7 +28,7 @@ use crate::value::DateTime;
 /// assumes quorum unless the status section or the votes show otherwise.
 #[derive(Debug)]
 pub struct Drill<'v, 'c> {
-    pub(super) cluster: &'v Cluster<'c>,
+    pub(in crate::simulation) cluster: &'v Cluster<'c>,
     pub(super) model: Result<Model<'v>, NotKnown<'v>>,
     pub(super) initial_state: OnceLock<Result<ClusterState, NotKnown<'v>>>,
     pub(super) agent_scores_cache: AgentScoresCache,

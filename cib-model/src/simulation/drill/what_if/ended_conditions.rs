@@ -82,6 +82,7 @@ impl<'v, 'c> Drill<'v, 'c> {
         let mut event: Event<'v> = event.clone();
         if let Event::ResourceFails { node, .. }
         | Event::ResourceKeepsFailing { node, .. }
+        | Event::MonitorFails { node, .. }
         | Event::StartFailsOnce { node, .. } = &mut event
         {
             *node = new_node;

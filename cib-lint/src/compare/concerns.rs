@@ -1,0 +1,213 @@
+//! The one list of what a review warns about. Its headline, its body and its JSON all read this list.
+
+use cib_model::text::quote_value;
+use cib_rules::internal::MACHINE_OF_ANOTHER_NODE;
+
+use super::machines::Retarget;
+use super::{Consequence, DiffReport, Listing, Weight};
+use crate::report::objects::quoted_names;
+use crate::text::phrases::{first_clause, line};
+
+/// The way to confirm a new machine, which no file can.
+pub(super) const PROBE_ADVICE: &str = "check that this is its machine, and after you apply the change, run `cib-lint fencing --live --probe`";
+
+/// A result of a change that fails no review, but must not go unnoticed.
+#[derive(Default)]
+pub(crate) struct Concern {
+    pub(crate) message: String,
+    pub(crate) help: Option<String>,
+    pub(crate) nodes: Vec<String>,
+    /// The rule that would report it, if it were not accepted or ignored.
+    pub(crate) rule: Option<&'static str>,
+    /// The words for a headline. `None` if those of another concern, the [effects](DiffReport::main_effects) or the
+    /// [machines](DiffReport::machine_clause) cover it.
+    pub(crate) clause: Option<String>,
+}
+
+impl Concern {
+    fn new(message: String) -> Self {
+        Self {
+            message,
+            ..Self::default()
+        }
+    }
+}
+
+/// Lets one clause stand for all concerns of a kind.
+fn with_clause(mut concerns: Vec<Concern>, clause: Option<String>) -> Vec<Concern> {
+    if let Some(first) = concerns.first_mut() {
+        first.clause = clause;
+    }
+    concerns
+}
+
+impl DiffReport {
+    /// Returns the concerns, the most serious first.
+    pub(crate) fn concerns(&self) -> Vec<Concern> {
+        let mut concerns = self.machine_concerns();
+        concerns.extend(self.services.describe_new_export().map(|clause| Concern {
+            help: Some(
+                "run `cib-lint status` on the new export to see whether this change is the cause".to_owned(),
+            ),
+            clause: Some(clause.clone()),
+            ..Concern::new(format!("{clause}, unlike the old one"))
+        }));
+        concerns.extend(self.losses());
+        concerns.extend(self.lost_fallbacks());
+        concerns.extend(self.side_effects());
+        concerns.extend(self.other_consequences());
+        for node in self.fenced_new_nodes() {
+            let message = format!(
+                "this change adds node {}, which Pacemaker fences unless it is started first",
+                quote_value(&node)
+            );
+            concerns.push(Concern {
+                nodes: vec![node],
+                ..Concern::new(message)
+            });
+        }
+        concerns
+    }
+
+    /// Returns a clause such as "`oak` is now fenced through another machine". It leaves out what an open finding reports.
+    pub(crate) fn machine_clause(&self) -> Option<String> {
+        let swap = self.swap.as_ref().filter(|swap| swap.excuse.is_some());
+        let mut nodes = swap.map_or_else(Vec::new, |swap| swap.nodes.clone());
+        let is_disk = nodes.is_empty() && self.other_retargets().all(|retarget| retarget.is_disk);
+        nodes.extend(self.other_retargets().map(|retarget| retarget.node.clone()));
+
+        let noun = if is_disk { "disk" } else { "machine" };
+        let names = quoted_names(&nodes);
+        match nodes.len() {
+            0 => None,
+            1 => Some(format!("{names} is now fenced through another {noun}")),
+            _ => Some(format!("{names} are now fenced through other {noun}s")),
+        }
+    }
+
+    /// Returns the retargeted nodes that do not get the machine of another.
+    pub(super) fn other_retargets(&self) -> impl Iterator<Item = &Retarget> {
+        let swapped = self.swap.as_ref().map_or(&[][..], |swap| &swap.nodes);
+        self.retargets
+            .iter()
+            .filter(|retarget| !swapped.contains(&retarget.node))
+    }
+
+    fn machine_concerns(&self) -> Vec<Concern> {
+        let mut concerns = Vec::new();
+        if let Some(swap) = &self.swap
+            && let Some(excuse) = &swap.excuse
+        {
+            let rule = MACHINE_OF_ANOTHER_NODE.id;
+            concerns.push(Concern {
+                nodes: swap.nodes.clone(),
+                rule: Some(rule),
+                ..Concern::new(format!("{}; {}", swap.message, excuse.describe(rule)))
+            });
+        }
+        for retarget in self
+            .other_retargets()
+            .filter(|retarget| !retarget.is_repair)
+        {
+            concerns.push(Concern {
+                nodes: vec![retarget.node.clone()],
+                help: Some(PROBE_ADVICE.to_owned()),
+                ..Concern::new(retarget.message.clone())
+            });
+        }
+        concerns
+    }
+
+    fn losses(&self) -> Vec<Concern> {
+        let losses = self.services.losses.iter();
+        let concerns = losses.map(|loss| Concern::new(self.services.explain_loss(loss)));
+        with_clause(concerns.collect(), self.services.main_loss())
+    }
+
+    /// Describes the nodes that lose a fencing level, a second device or SBD.
+    fn lost_fallbacks(&self) -> Vec<Concern> {
+        let lost = self.worse.iter().filter(|worse| worse.kind == "fallback");
+        let concerns: Vec<_> = lost.map(concern_of).collect();
+        let nodes: Vec<_> = concerns
+            .iter()
+            .flat_map(|lost| lost.nodes.clone())
+            .collect();
+        let clause = format!("removes a fencing fallback of {}", quoted_names(&nodes));
+        with_clause(concerns, Some(clause))
+    }
+
+    fn side_effects(&self) -> Vec<Concern> {
+        let new_nodes = self.fenced_new_nodes();
+        let mut concerns: Vec<Concern> = Vec::new();
+        for trap in &self.traps {
+            if trap
+                .node
+                .as_ref()
+                .is_some_and(|node| new_nodes.contains(node))
+            {
+                continue;
+            }
+            // The effects name a node that is fenced.
+            let needs_clause =
+                trap.node.is_none() && concerns.iter().all(|other| other.clause.is_none());
+            concerns.push(Concern {
+                help: Some(format!("safe way: {}", trap.help)),
+                nodes: Vec::from_iter(trap.node.clone()),
+                clause: needs_clause.then(|| first_clause(&trap.message).to_owned()),
+                ..Concern::new(format!("hidden side effect: {}", trap.message))
+            });
+        }
+        concerns
+    }
+
+    /// Describes whatever else is worse, so that a new kind of consequence cannot pass in silence.
+    fn other_consequences(&self) -> Vec<Concern> {
+        let new_nodes = self.fenced_new_nodes();
+        let has_concern = |node: &String| {
+            new_nodes.contains(node)
+                || self
+                    .traps
+                    .iter()
+                    .any(|trap| trap.node.as_ref() == Some(node))
+        };
+        let is_fenced = |node: &String| self.fenced_nodes().any(|fenced| fenced == node);
+        let loses_fencing = self.worse.iter().any(|worse| worse.kind == "fencing");
+
+        let mut concerns: Vec<Concern> = Vec::new();
+        for worse in &self.worse {
+            let is_covered = match worse.kind {
+                "fallback" => true,
+                "fenced-node" => worse.nodes.iter().all(has_concern),
+                // Without quorum, no node can be fenced, which a finding reports.
+                "quorum" => loses_fencing,
+                _ => worse.listing == Listing::Covered,
+            };
+            if worse.weight != Weight::Warning || is_covered {
+                continue;
+            }
+
+            let mut concern = concern_of(worse);
+            let is_effect = match worse.kind {
+                "unmanaged" => !self.services.unmanaged.is_empty(),
+                "fenced-node" => worse.nodes.iter().all(is_fenced),
+                _ => false,
+            };
+            if !is_effect && concerns.iter().all(|other| other.clause.is_none()) {
+                concern.clause = Some(concern.message.clone());
+            }
+            concerns.push(concern);
+        }
+        concerns
+    }
+}
+
+fn concern_of(consequence: &Consequence) -> Concern {
+    let message = match &consequence.listing {
+        Listing::ForGroup(sentence) => sentence,
+        _ => &consequence.message,
+    };
+    Concern {
+        nodes: consequence.nodes.clone(),
+        ..Concern::new(line(message))
+    }
+}
