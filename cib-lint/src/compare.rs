@@ -67,10 +67,6 @@ use crate::report::not_checked::NotChecked;
 /// [`json()`] writes the published format, `diff-v1.schema.json`. Serializing gives only the fields of this type.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
-#[expect(
-    clippy::struct_excessive_bools,
-    reason = "the properties are independent"
-)]
 pub struct DiffReport {
     /// The name of the old configuration.
     pub old: String,
@@ -137,6 +133,7 @@ pub struct DiffReport {
     /// The new warnings about a temporary state, such as a standby. They fail the lint, but no comparison.
     #[serde(skip)]
     state_warnings: Vec<Consequence>,
+    /// Empty in the review of [hazards](crate::hazards), where any restart thus counts as a disruption.
     #[serde(skip)]
     pub(crate) services: services::Services,
     /// Set if the configuration has changed, but its effect is not predicted.

@@ -13,7 +13,6 @@ use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
 
 use super::CompareError;
-use super::fencing::describe_unknown;
 use super::files::changed_files;
 use super::findings::raise_severities;
 use super::notes::Notes;
@@ -128,39 +127,22 @@ pub(crate) struct Comparison {
 
 impl Comparison {
     pub(crate) fn new(old: &Side<'_, '_>, new: &Side<'_, '_>, diff: Diff, linter: &Linter) -> Self {
+        let regressions = regressions::find(old, new, &diff, linter);
+        let files = changed_files(old, new);
+        let (old, new) = (old.project, new.project);
+        let warnings = damage::warnings(old, new);
+        let notes = Notes::new(new, &diff, &regressions, &files, &warnings);
         let Regressions {
             mut worse,
             mut better,
             mut state_warnings,
             unknown_nodes,
             fencing,
-            mut retargets,
+            retargets,
             quorum,
             advice_for_votes,
-        } = regressions::find(old, new, &diff, linter);
-        worse.splice(
-            ..0,
-            harms::stops_by_hand(old.project, new.project, &options(linter)),
-        );
-        let files = changed_files(old, new);
-        let (old, new) = (old.project, new.project);
-        let warnings = damage::warnings(old, new);
-
-        let mut notes = Notes::new(new.source.name(), &new.secrets);
-        if let Some(warning) = describe_unknown(&unknown_nodes) {
-            notes.list(&warning);
-        }
-        notes.add_prediction(&diff);
-        for retarget in &mut retargets {
-            retarget.redact(&new.secrets);
-            notes.list(&retarget.message);
-        }
-        if let Some(assumption @ QuorumChange::Unknown) = &quorum {
-            notes.remark(&assumption.to_string());
-        }
-        notes.add_files(&files);
-        notes.add_damage(&warnings);
-
+        } = regressions;
+        worse.splice(..0, harms::stops_by_hand(old, new, &options(linter)));
         let (changes, state) = diff
             .changes
             .split_at(diff.changes.partition_point(|it| !it.is_state));
@@ -198,13 +180,7 @@ impl Comparison {
                 .as_ref()
                 .err()
                 .map(|it| builder.redact_message(&it.reason)),
-            start: effects.map(|effects| {
-                if effects.is_from_status {
-                    "status"
-                } else {
-                    "cold-start"
-                }
-            }),
+            start: effects.map(starting_state),
             state: state.iter().map(|it| builder.change(it)).collect(),
             is_script: new.cluster.parsed().is_script,
             changes: changes
@@ -475,6 +451,14 @@ impl Builder<'_, '_, '_> {
                 .filter(|it| !it.is_none())
                 .map(|it| self.new.source.position(it.start()).line),
         }
+    }
+}
+
+fn starting_state(effects: &diff::Effects) -> &'static str {
+    if effects.is_from_status {
+        "status"
+    } else {
+        "cold-start"
     }
 }
 

@@ -4,7 +4,11 @@ use cib_model::diff::{ActionKind, Diff};
 use cib_model::internal::{Phase, predictions, unchecked_times, unknown_failures};
 use cib_model::secrets::Secrets;
 
+use super::fencing::describe_unknown;
+use super::quorum::QuorumChange;
+use super::regressions::Regressions;
 use super::{Change, DiffReport};
+use crate::linter::project::Project;
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 use crate::text::phrases::{count, line, short_list};
 
@@ -24,23 +28,43 @@ pub(super) struct Notes<'n, 's> {
 }
 
 impl<'n, 's> Notes<'n, 's> {
-    pub(super) fn new(file: &'n str, secrets: &'n Secrets<'s>) -> Self {
-        Self {
-            file,
-            secrets,
+    /// `files` are the related files that have changed, and `damage` has the warnings about damaged text.
+    pub(super) fn new(
+        new: &'n Project<'s>,
+        diff: &Diff,
+        regressions: &Regressions,
+        files: &[Change],
+        damage: &[String],
+    ) -> Self {
+        let mut notes = Self {
+            file: new.source.name(),
+            secrets: &new.secrets,
             all: Vec::new(),
             remarks: Vec::new(),
             not_checked: Vec::new(),
+        };
+        if let Some(warning) = describe_unknown(&regressions.unknown_nodes) {
+            notes.list(&warning);
         }
+        notes.add_prediction(diff);
+        for retarget in &regressions.retargets {
+            notes.list(&retarget.message);
+        }
+        if let Some(assumption @ QuorumChange::Unknown) = &regressions.quorum {
+            notes.remark(&assumption.to_string());
+        }
+        notes.add_files(files);
+        notes.add_damage(damage);
+        notes
     }
 
-    pub(super) fn remark(&mut self, text: &str) {
+    fn remark(&mut self, text: &str) {
         self.remarks.push(self.redact(text));
         self.list(text);
     }
 
     /// Adds a note that a review shows in another way.
-    pub(super) fn list(&mut self, text: &str) {
+    fn list(&mut self, text: &str) {
         self.all.push(self.redact(text));
     }
 
@@ -64,7 +88,7 @@ impl<'n, 's> Notes<'n, 's> {
         self.record(PARTIAL, subject, None);
     }
 
-    pub(super) fn add_prediction(&mut self, diff: &Diff) {
+    fn add_prediction(&mut self, diff: &Diff) {
         self.add_assumptions(diff);
         for prediction in predictions(diff) {
             if let (Phase::WithAllNodes, Err(reason), Ok(_)) =
@@ -131,7 +155,7 @@ impl<'n, 's> Notes<'n, 's> {
     }
 
     /// Adds the changed related files, such as `corosync.conf`.
-    pub(super) fn add_files(&mut self, files: &[Change]) {
+    fn add_files(&mut self, files: &[Change]) {
         if files.is_empty() {
             return;
         }
@@ -142,7 +166,7 @@ impl<'n, 's> Notes<'n, 's> {
     }
 
     /// Records the warnings about damaged text, which `diff` shows before the changes.
-    pub(super) fn add_damage(&mut self, warnings: &[String]) {
+    fn add_damage(&mut self, warnings: &[String]) {
         for warning in warnings {
             self.record(
                 PARTIAL,

@@ -283,6 +283,9 @@ pub(super) fn find(
     if let (Some(before), Some(after)) = (&old_state.fencing, &new_state.fencing) {
         worse.extend(lost_fallbacks(before, after));
         retargeted = retargets([before, after], clusters, &old_state.verdicts);
+        for retarget in &mut retargeted {
+            retarget.redact(&new.project.secrets);
+        }
     }
     let quorum = QuorumChange::between(&old.quorum(new), &new.quorum(old), old.project.cluster);
     if let Some(lost @ QuorumChange::Lost { .. }) = &quorum {

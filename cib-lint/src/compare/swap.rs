@@ -43,20 +43,13 @@ impl Swap {
 
         let mut message = first.to_string();
         new.secrets.hide_in_message(&mut message);
-        match &nodes[1..] {
-            [] => {}
-            others @ [_] => {
-                message = format!(
-                    "{message}; {} also gets another node's machine",
-                    quoted_names(others)
-                )
-            }
-            others => {
-                message = format!(
-                    "{message}; {} also get other nodes' machines",
-                    quoted_names(others)
-                )
-            }
+        let others = &nodes[1..];
+        if !others.is_empty() {
+            let predicate = match others {
+                [_] => "also gets another node's machine",
+                _ => "also get other nodes' machines",
+            };
+            message = format!("{message}; {} {predicate}", quoted_names(others));
         }
         let device = new.cluster.resource(first.device);
         let span = device.and_then(|device| new.written_span(device.span()));

@@ -143,10 +143,10 @@ fn check(old: &[SourceFile], new: &[SourceFile]) -> Option<(String, Vec<&'static
     ))
 }
 
-fn assert_consistent(pairs: Vec<Pair>) {
+fn assert_consistent(pairs: &[Pair]) {
     let mut wrong = Vec::new();
     let mut reviews = 0;
-    for (name, one, other) in &pairs {
+    for (name, one, other) in pairs {
         for (old, new) in [(one, other), (other, one)] {
             let Some((headline, claims)) = check(old, new) else {
                 continue;
@@ -174,18 +174,18 @@ fn recorded_changes_are_consistent() {
             ["old.xml", "new.xml"].map(|name| cib(fs::read_to_string(folder.join(name)).unwrap()));
         (folder.display().to_string(), old, new)
     });
-    assert_consistent(pairs.collect());
+    assert_consistent(&Vec::from_iter(pairs));
 }
 
 #[test]
 #[ignore = "slow: many combinations"]
 fn random_changes_are_consistent() {
-    let pairs = (0..sample_or_full(30, 500) as u64).filter_map(|seed| {
+    let pairs = (0..sample_or_full(30, 500)).filter_map(|seed| {
         let old = clusters::cluster(seed, &clusters::ALL);
         let (description, new) = mutations::mutate(&old, &mut Random::new(seed))?;
         Some((format!("cluster {seed}: {description}"), cib(old), cib(new)))
     });
-    assert_consistent(pairs.collect());
+    assert_consistent(&Vec::from_iter(pairs));
 }
 
 #[test]
@@ -210,5 +210,5 @@ fn examples_of_rules_are_consistent() {
             files(rule.bad.first()?),
         ))
     });
-    assert_consistent(pairs.collect());
+    assert_consistent(&Vec::from_iter(pairs));
 }
