@@ -40,7 +40,7 @@ pub(crate) mod report;
 mod run;
 pub mod ssh_options;
 #[cfg(feature = "cli")]
-mod verdicts;
+pub(crate) mod verdicts;
 
 pub use check::Check;
 pub use claims::Claims;

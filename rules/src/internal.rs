@@ -17,7 +17,10 @@ use crate::severity::Severity;
 pub use crate::shared::absent_nodes::{
     absent_node_advice, confirmation_advice, split_warning, wait_for_all_advice,
 };
-pub use crate::shared::failures::{PROBE_ADVICE, earlier_failure_advice, retest_advice};
+pub use crate::shared::failed_fencing::{
+    Retry, earlier_failure_advice, failed_fencing_advice, retest_advice, retry_advice,
+};
+pub use crate::shared::failures::PROBE_ADVICE;
 pub use crate::shared::quorum_advice::distribution_advice;
 pub use crate::traits::{Classification, CoreCheck, Fact, FencingEffect, Impact, Traits, Words};
 

@@ -11,6 +11,7 @@ pub(crate) mod dependencies;
 pub(crate) mod device_access;
 pub(crate) mod device_bans;
 pub(crate) mod drill;
+pub(crate) mod failed_fencing;
 pub(crate) mod failures;
 pub(crate) mod guests;
 pub(crate) mod host;

@@ -12,10 +12,13 @@ use cib_model::cluster::{
 };
 use cib_model::facts::Through;
 use cib_model::input::Companions;
-use cib_model::internal::{Quorum, QuorumAid, fencing_nodes, voting_members, with_priorities};
+use cib_model::internal::{
+    Quorum, QuorumAid, cannot_join, fencing_nodes, voting_members, with_priorities,
+};
 use cib_model::secrets::password_in_uri;
 use cib_model::value::Duration;
 use cib_model::{Cluster, SourceFile, Version};
+use cib_rules::internal::failed_fencing_advice;
 pub(crate) use truncate::ListDetail;
 use truncate::nodes_needing_full_lists;
 
@@ -107,7 +110,7 @@ impl FencingReport {
             let messages = findings.messages(&fencing);
             fencing.verdict = in_terms_of_model(verdict);
             let mut node = fenced_node(&fencing, cluster, &messages, &hypervisors, lists);
-            let reason = reason_for(verdict).or_else(|| lingering_ban(&fencing, findings));
+            let reason = reason_for(verdict, cluster).or_else(|| lingering_ban(&fencing, findings));
             node.weaknesses.splice(..0, reason);
             node
         };
@@ -171,7 +174,7 @@ fn in_terms_of_model(node: &NodeVerdict) -> FencingVerdict {
 }
 
 /// Explains a verdict that the devices in the report do not show.
-fn reason_for(node: &NodeVerdict) -> Option<Weakness> {
+fn reason_for(node: &NodeVerdict, cluster: &Cluster<'_>) -> Option<Weakness> {
     let rules = list_rules(&node.rules).replace('`', "");
     let see_rules = if node.rules.is_empty() {
         String::new()
@@ -195,6 +198,13 @@ fn reason_for(node: &NodeVerdict) -> Option<Weakness> {
         }
         _ if !node.has_hidden_fault() => return None,
         _ if node.rules.is_empty() => "the probe has failed".to_owned(),
+        // After a probe, its report has the remaining steps.
+        _ if node.needs_retry() && !node.has_passed_probe && !cannot_join(cluster, &node.node) => {
+            format!(
+                "because of {rules}; {}",
+                failed_fencing_advice(cluster, &node.node)
+            )
+        }
         _ => format!("because of {rules}"),
     };
     Some(Weakness::new(VERDICT, text))

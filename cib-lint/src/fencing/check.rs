@@ -249,7 +249,7 @@ impl FencingCheck {
     /// Returns the reason for the outcome, unless the verdicts or the failures show it.
     fn hidden_reason(&self) -> Option<&'static str> {
         let probe = self.probe.as_ref();
-        if probe.is_some_and(ProbeReport::has_failure) {
+        if probe.is_some_and(|probe| probe.failed_devices() > 0) {
             return Some("a device fails the probe");
         }
         if probe.is_some_and(has_unprobed_node) {
@@ -258,6 +258,10 @@ impl FencingCheck {
         let has_failed = |node: &NodeVerdict| node.rules.contains(&ids::NODE_UNCLEAN);
         if probe.is_none() && self.nodes.iter().any(has_failed) {
             return Some("the last fencing has failed (`--live --probe` tests the devices)");
+        }
+        let is_repaired = |node: &NodeVerdict| node.needs_retry() && node.has_passed_probe;
+        if self.nodes.iter().any(is_repaired) {
+            return Some("the last fencing has failed, although the devices answer now");
         }
         if self.nodes.iter().any(|node| node.has_failed_earlier) {
             return Some("an earlier fencing has failed");

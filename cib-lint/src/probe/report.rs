@@ -66,6 +66,10 @@ impl Outcome {
 }
 
 impl ProbedNode {
+    fn all_devices_answer(&self) -> bool {
+        !self.devices.is_empty() && self.devices_with(Outcome::Passed).count() == self.devices.len()
+    }
+
     fn devices_with(&self, result: Outcome) -> impl Iterator<Item = &ProbedDevice> {
         self.devices
             .iter()
@@ -107,7 +111,11 @@ impl ProbeReport {
         for node in nodes {
             let target = quote_value(&node.name);
             let mut failed = node.devices_with(Outcome::Failed).peekable();
-            if node.result == Outcome::Failed && failed.peek().is_none() {
+            if node.result == Outcome::Failed && node.all_devices_answer() {
+                sentences.push(format!(
+                    "the devices for {target} answer, but its fencing is broken"
+                ));
+            } else if node.result == Outcome::Failed && failed.peek().is_none() {
                 sentences.push(format!("{from} has no device that can fence {target}"));
             }
 

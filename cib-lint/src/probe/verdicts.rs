@@ -4,6 +4,7 @@ use cib_model::Cluster;
 use cib_model::cluster::FencingVerdict;
 use cib_model::internal::is_filtered;
 use cib_model::text::quote_value;
+use cib_rules::internal::retry_advice;
 use foldhash::HashMap;
 
 use super::report::{Outcome, ProbeReport};
@@ -40,8 +41,12 @@ pub(super) fn reconcile(
 
         node.has_passed_probe = true;
         let (result, problem) = match node.verdict {
-            // The devices are what the probe tests, but only a new fencing ends the dispute.
+            // The devices are what the probe tests, but only a new fencing changes these two verdicts.
             Fenceability::Disputed if node.has_failed_earlier => continue,
+            Fenceability::Broken if node.needs_retry() => {
+                report.notes.push(retry_note(cluster, &probed.name));
+                continue;
+            }
             // ACLs may hide another device, or an option.
             Fenceability::Unknown if is_filtered(cluster) => continue,
             Fenceability::Broken => (Outcome::Failed, "is broken"),
@@ -58,4 +63,15 @@ pub(super) fn reconcile(
             list_rules(&node.rules)
         ));
     }
+}
+
+/// Returns the next steps for a node whose devices pass the probe, and that still waits after a failed attempt.
+pub(crate) fn retry_note(cluster: &Cluster<'_>, node: &str) -> String {
+    let mut text = format!(
+        "the devices for {} answer now, but it is not fenced yet: {}",
+        quote_value(node),
+        retry_advice(cluster, node)
+    );
+    cluster.secrets().hide_in_message(&mut text);
+    text
 }

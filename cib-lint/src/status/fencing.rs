@@ -1,13 +1,16 @@
 //! Joins the verdict on the fencing of a node with the recorded state of its devices, and with the fencing history.
 
+use cib_model::cib::LrmOperation;
 use cib_model::cluster::{
     ClusterNode, FencingAttempt, FencingVerdict, NodeCondition, NodeKind, StepDevice,
 };
-use cib_model::internal::relevant_failures;
-use cib_model::text::quote_value;
+use cib_model::internal::{BY_HAND, fencing_results, nodes_awaiting_fencing, relevant_failures};
+use cib_model::text::{prose_list, quote_value};
+use cib_rules::internal::failed_fencing_advice;
 
 use super::snapshot::Snapshot;
 use super::wording::{self, names};
+use crate::linter::core_checks::verdict::NodeVerdict;
 
 /// The known reasons why the fencing of a node cannot be expected to succeed.
 pub(super) struct Outlook<'s> {
@@ -66,6 +69,20 @@ impl<'s> Outlook<'s> {
         })
     }
 
+    /// Returns the next steps if an attempt has failed.
+    pub(super) fn advice(&self, verdict: &NodeVerdict) -> Option<String> {
+        if self.failed.is_empty() {
+            return None;
+        }
+        let cluster = self.snapshot.cluster;
+        let mut waiting = nodes_awaiting_fencing(cluster).into_iter();
+        if !waiting.any(|node| node.is_named(self.node)) {
+            return Some(verdict.advice_after_failure());
+        }
+        // After a probe, its report has the remaining steps.
+        (!verdict.has_passed_probe).then(|| failed_fencing_advice(cluster, self.node))
+    }
+
     /// Returns all obstacles, with the time and reason of the last failed attempt.
     pub(super) fn details(&self) -> Option<String> {
         let attempts = describe_attempts(self.snapshot, "fence", self.node, &self.failed);
@@ -81,6 +98,36 @@ pub(super) fn failed_unfencing(snapshot: &Snapshot<'_>, node: &str) -> Option<St
     let mut attempts = snapshot.fencing_history.as_ref()?.open_attempts(node, true);
     attempts.retain(|it| !it.is_pending);
     describe_attempts(snapshot, "unfence", node, &attempts)
+}
+
+/// Names those of the offline nodes that a device has fenced, and that have not rejoined.
+pub(super) fn describe_fenced(snapshot: &Snapshot<'_>, offline: &[&str]) -> Option<String> {
+    let mut fenced = Vec::new();
+    for node in offline {
+        if let Some(time) = absent_since_fencing(snapshot, node) {
+            let time = wording::time(time);
+            fenced.push(format!("{} was fenced at {time}", quote_value(node)));
+        }
+    }
+    let verb = match fenced.len() {
+        0 => return None,
+        1 => "has",
+        _ => "they have",
+    };
+    let fenced = prose_list(fenced, "and");
+    Some(format!("{fenced}, and {verb} not rejoined"))
+}
+
+/// Returns the time at which a device has fenced an offline node, unless the node has been back since.
+fn absent_since_fencing(snapshot: &Snapshot<'_>, node: &str) -> Option<i64> {
+    let last = fencing_results(snapshot.fencing_history?)
+        .find(|result| result.has_succeeded && result.target.eq_ignore_ascii_case(node))?;
+    // A node that rejoins probes the resources, and these records stay when it is shut down.
+    let has_rejoined = snapshot.cluster.histories().iter().any(|history| {
+        let time = history.last_action().and_then(LrmOperation::time);
+        history.node.name.eq_ignore_ascii_case(node) && time > Some(last.time)
+    });
+    (!has_rejoined && last.executor.as_deref() != Some(BY_HAND)).then_some(last.time)
 }
 
 fn count_attempts(verb: &str, node: &str, failed: &[&FencingAttempt]) -> Option<String> {

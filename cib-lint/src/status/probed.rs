@@ -13,7 +13,10 @@ impl super::StatusReport {
         let cluster = project.cluster;
         let mut verdicts =
             crate::linter::core_checks::verdict::FencingFindings::of_project(project).verdicts;
-        let probe = crate::probe::cluster::probe(cluster, &mut verdicts, run)?;
+        let mut probe = crate::probe::cluster::probe(cluster, &mut verdicts, run)?;
+        if let Some(history) = &options.fencing_history {
+            probe.notes.extend(retry_notes(cluster, history, &verdicts));
+        }
 
         let report = Self::with_verdicts(cluster, |_| verdicts, project.config, options);
         let mut report = report.map_err(|error| error.to_string())?;
@@ -36,6 +39,28 @@ impl super::StatusReport {
         }
         self.probe = Some(probe);
     }
+}
+
+/// Says how to go on for each node that waits after a failed attempt, and whose devices answer. The verdicts of this report
+/// do not know the history.
+#[cfg(feature = "cli")]
+fn retry_notes(
+    cluster: &cib_model::Cluster<'_>,
+    history: &cib_model::cluster::FencingHistory,
+    verdicts: &[crate::linter::core_checks::verdict::NodeVerdict],
+) -> Vec<String> {
+    use cib_model::internal::{nodes_awaiting_fencing, relevant_failures};
+
+    let mut notes = Vec::new();
+    for node in nodes_awaiting_fencing(cluster) {
+        let is_repaired = verdicts.iter().any(|verdict| {
+            node.is_named(&verdict.node) && verdict.has_passed_probe && verdict.rules.is_empty()
+        });
+        if is_repaired && !relevant_failures(cluster, history, &node.name).is_empty() {
+            notes.push(crate::probe::verdicts::retry_note(cluster, &node.name));
+        }
+    }
+    notes
 }
 
 /// Returns the most serious failure of the probe, which no other alarm may hide.

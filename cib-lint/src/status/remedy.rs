@@ -7,9 +7,12 @@ use cib_model::cib::{Attr, ElementSpans, Location, Setting};
 use cib_model::cluster::{FailureBan, MissingTicket, NodeKind, SlowOperation};
 use cib_model::internal::{cannot_join, is_drbd_constraint, is_in_membership};
 use cib_model::text::{Edit, Language, quote_value, shell_word};
-use cib_rules::internal::{PROBE_ADVICE, absent_node_advice, confirmation_advice, split_warning};
+use cib_rules::internal::{
+    PROBE_ADVICE, Retry, absent_node_advice, confirmation_advice, failed_fencing_advice,
+    split_warning,
+};
 
-use super::fencing::{DeviceFault, Outlook};
+use super::fencing::{DeviceFault, Outlook, describe_fenced};
 use super::snapshot::{Service, Snapshot};
 use super::wording::names;
 use crate::conditions::is_manual;
@@ -223,7 +226,7 @@ impl<'v> Remedies<'_, 'v> {
     /// Starts the cluster on nodes that are offline.
     pub(super) fn start_nodes(&self, nodes: &[&str]) -> Remedy {
         let warning = split_warning(self.snapshot.cluster, nodes);
-        let advice = match (warning, self.commands.language()) {
+        let mut advice = match (&warning, self.commands.language()) {
             (None, Language::Pcs) => "to start the cluster there, run".to_owned(),
             (None, _) => format!("on {}, run", names(nodes)),
             (Some(warning), Language::Pcs) => {
@@ -236,6 +239,14 @@ impl<'v> Remedies<'_, 'v> {
                 )
             }
         };
+        // After a split, the fenced node boots and runs the cluster, but cannot reach this side.
+        if warning.is_none()
+            && let Some(fenced) = describe_fenced(self.snapshot, nodes)
+        {
+            advice = format!(
+                "{fenced}: if the cluster already runs there, check the network; otherwise, {advice}"
+            );
+        }
         let effect = "Pacemaker then starts what can run".to_owned();
         Remedy::with_effect(advice, self.commands.start_cluster(nodes), effect)
     }
@@ -269,7 +280,7 @@ impl<'v> Remedies<'_, 'v> {
 
         let quoted = quote_value(name);
         let executor = outlook.failed.first().and_then(|it| it.executor.as_deref());
-        let advice = match (&outlook.fault, executor) {
+        let repair = match (&outlook.fault, executor) {
             _ if cluster.lacks_fencing() => {
                 let advice = format!("add a fence device; Pacemaker then fences {quoted}");
                 return Some(Remedy::advice(advice));
@@ -286,27 +297,28 @@ impl<'v> Remedies<'_, 'v> {
                 }));
             }
             (_, Some(node)) => format!(
-                "on {}, {PROBE_ADVICE} or read the messages of `pacemaker-fenced` in the system log; fix the cause, then run",
+                "on {}, {PROBE_ADVICE} or read the messages of `pacemaker-fenced` in the system log; fix the cause",
                 quote_value(node)
             ),
             (Some(DeviceFault::Failed(_)), _) => {
-                format!("{PROBE_ADVICE}, repair the fence device, then run")
+                format!("{PROBE_ADVICE}, repair the fence device")
             }
             _ if !outlook.failed.is_empty() => {
-                format!("{PROBE_ADVICE}, fix the cause, then run")
+                format!("{PROBE_ADVICE}, fix the cause")
             }
             _ if outlook.is_pending => {
-                "wait; if the attempt does not finish, check the fence device, then run".to_owned()
+                "wait; if the attempt does not finish, check the fence device".to_owned()
             }
             _ => format!(
-                "wait until {quoted} is fenced; if fencing stalls, check `stonith_admin --history {} --verbose`, fix the cause, then run",
+                "wait until {quoted} is fenced; if fencing stalls, check `stonith_admin --history {} --verbose`, fix the cause",
                 shell_word(name)
             ),
         };
-        let effect = format!(
-            "this reboots {quoted}; if that is impossible, {}",
-            confirmation_advice(cluster, name)
-        );
+        let Some(retry) = Retry::new(cluster, name) else {
+            return Some(Remedy::advice(failed_fencing_advice(cluster, name)));
+        };
+        let advice = format!("{repair}, then {}run", retry.preparation);
+        let effect = format!("this reboots {quoted}; {}", retry.fallback);
         let fence = self.commands.action(Action::Fence, name);
         Some(Remedy::with_effect(advice, fence, effect))
     }

@@ -273,11 +273,10 @@ impl Risks {
                 }
                 _ if outlook.fault == Some(DeviceFault::Missing) => uncovered.push(node),
                 Some(details) => {
-                    if !outlook.failed.is_empty()
-                        && let Some(verdict) = verdicts.iter().find(|verdict| verdict.node == node)
+                    if let Some(verdict) = verdicts.iter().find(|verdict| verdict.node == node)
+                        && let Some(advice) = outlook.advice(verdict)
                     {
-                        self.advice
-                            .push((self.messages.len(), verdict.advice_after_failure()));
+                        self.advice.push((self.messages.len(), advice));
                     }
                     self.messages.push(format!("{details}, {CONSEQUENCE}"));
                 }

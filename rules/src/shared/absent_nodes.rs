@@ -104,7 +104,7 @@ pub fn wait_for_all_advice(cluster: &Cluster<'_>) -> Option<String> {
         .into_iter()
         .partition(|node| is_in_membership(cluster, &node.name));
     let here = quote_value(&online.first()?.name);
-    let names = prose_list(missing.iter().map(|node| quote_value(&node.name)), "and");
+    let names = list_members(&missing);
     if missing.is_empty() {
         return None;
     }
@@ -118,26 +118,40 @@ pub fn wait_for_all_advice(cluster: &Cluster<'_>) -> Option<String> {
     };
     let lacks_fencing =
         |node: &ClusterNode<'_>| cluster.fencing_of(node).verdict.can_be_fenced() == Some(false);
+    let unclean = missing.iter().copied().filter(|node| is_unclean(node));
+    let (unfenceable, fenced): (Vec<_>, Vec<_>) = unclean.partition(|node| lacks_fencing(node));
     // Watchdog fencing only assumes that a node without quorum has reset itself.
-    let is_fenced = |node: &&ClusterNode<'_>| is_unclean(node) && !lacks_fencing(node);
-    if missing.iter().all(is_fenced) && !relies_on_watchdog(cluster) {
-        return Some(format!("{cancel}: Pacemaker then fences {names}"));
-    }
+    let mut steps = vec![
+        if fenced.len() == missing.len() && !relies_on_watchdog(cluster) {
+            format!("{cancel}: Pacemaker then fences {names}")
+        } else {
+            format!("{cancel} (otherwise resources can run twice, which can corrupt data)")
+        },
+    ];
 
-    let advice = format!("{cancel} (otherwise resources can run twice, which can corrupt data)");
     // No service starts while Pacemaker waits for a fencing that cannot succeed.
-    let confirmations: Vec<_> = missing
-        .iter()
-        .filter(|node| is_unclean(node) && lacks_fencing(node))
-        .map(|node| format!("`stonith_admin --confirm {}`", shell_word(&node.name)))
-        .collect();
-    if confirmations.is_empty() || cluster.fencing_enabled() == Some(false) {
-        return Some(advice);
+    if !unfenceable.is_empty() && cluster.fencing_enabled() != Some(false) {
+        steps.push(format!("then run {}", list_confirmations(&unfenceable)));
     }
-    Some(format!(
-        "{advice}; then run {}",
-        prose_list(confirmations, "and")
-    ))
+    // The reboot may start the node after all, so the user has to look again.
+    if !fenced.is_empty() {
+        steps.push(format!(
+            "only if you find {} off after a failed attempt (a reboot fails if the node cannot start), run {}",
+            list_members(&fenced),
+            list_confirmations(&fenced)
+        ));
+    }
+    Some(steps.join("; "))
+}
+
+fn list_members(nodes: &[&ClusterNode<'_>]) -> String {
+    prose_list(nodes.iter().map(|node| quote_value(&node.name)), "and")
+}
+
+fn list_confirmations(nodes: &[&ClusterNode<'_>]) -> String {
+    let command =
+        |node: &&ClusterNode<'_>| format!("`stonith_admin --confirm {}`", shell_word(&node.name));
+    prose_list(nodes.iter().map(command), "and")
 }
 
 /// Returns the advice for a node that is not online, and that `corosync.conf` lacks.

@@ -179,10 +179,16 @@ pub(super) fn follow_on(cluster: &Containers, here: &str, help: &str, gone: Opti
             checked = quoted_after(step, "");
             has_acted = true;
         }
-        if quoted_after(step, "only if you find ")
-            .is_some_and(|node| cluster.life(node).unwrap().is_some())
-        {
-            continue;
+        if let Some(node) = quoted_after(step, "only if you find ") {
+            let is_on = || cluster.life(node).unwrap().is_some();
+            if step.contains("after a failed attempt") {
+                wait_for(cluster, "the node is on, or its fencing has failed", |_| {
+                    is_on() || cluster.status(here).unwrap().contains("Failed Fencing")
+                });
+            }
+            if is_on() {
+                continue;
+            }
         }
         let is_stopped = |node: &&str| {
             step == "if the cluster is stopped there, start it"

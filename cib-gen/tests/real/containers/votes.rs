@@ -10,7 +10,7 @@ use super::advice::{
     run_on, start, start_qdevice, start_qnetd, wait_for_service, with_quorum, without_node,
 };
 use super::refusals::{SPEC, apply, spec_with};
-use super::user::{require_cib_lint, shell, wait_for, wait_for_all};
+use super::user::{fence, require_cib_lint, shell, wait_for, wait_for_all};
 use crate::common::CIB_GEN;
 
 /// The rules about the test site itself: plain TCP, one hypervisor, and a service without a monitor.
@@ -291,7 +291,7 @@ fn lone_node_cancels_the_wait_and_fences_its_peer() {
         .find(|[rule, _]| rule == "quorum-lost")
         .unwrap();
     assert!(
-        help.ends_with("on `a` only: Pacemaker then fences `b`"),
+        help.contains("on `a` only: Pacemaker then fences `b`"),
         "{help}"
     );
     follow(&lab.cluster, help, Some("b"));
@@ -300,6 +300,48 @@ fn lone_node_cancels_the_wait_and_fences_its_peer() {
         lab.cluster.life("b").unwrap().is_some(),
         "`b` was not rebooted"
     );
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn lone_node_confirms_a_peer_that_cannot_start() {
+    let Some(lab) = Lab::pair("two_node: 1") else {
+        return;
+    };
+    let cluster = &lab.cluster;
+    restart_software(cluster, &["b", "a"], &["a"]);
+    break_domain(cluster, "b");
+
+    let alarms = lab.alarms();
+    let [_, help] = alarms
+        .iter()
+        .find(|[rule, _]| rule == "quorum-lost")
+        .unwrap();
+    follow(cluster, help, Some("b"));
+    wait_for_service(cluster, "a");
+    assert_eq!(cluster.life("b").unwrap(), None);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn power_off_succeeds_for_a_guest_that_cannot_start() {
+    let spec = format!("{SPEC}\nparameters = {{ pcmk_reboot_action = 'off' }}");
+    let Some(lab) = Lab::start(&["a", "b"], "two_node: 1", &spec) else {
+        return;
+    };
+    shell(&lab.cluster, "b", "pkill -KILL 'corosync|pacemaker'", "");
+    break_domain(&lab.cluster, "b");
+    wait_for_service(&lab.cluster, "a");
+}
+
+/// Switches a node off, and connects its domain to a bridge that does not exist, so that it cannot start.
+fn break_domain(cluster: &Containers, node: &str) {
+    let script = format!(
+        "virsh -c lxc:/// dumpxml --inactive {node} | sed s/br0/missing/ | virsh -c lxc:/// define /dev/stdin"
+    );
+    let ran = cluster.on_hypervisor("sh").args(["-c", &script]).run();
+    assert_eq!(ran.unwrap().code, 0);
+    cluster.virsh("destroy", node).unwrap();
 }
 
 #[test]
@@ -439,6 +481,21 @@ fn failed_test_is_disputed_until_it_is_cleared() {
 
     run_on(cluster, "b", "stonith_admin --history b --cleanup", "");
     wait_for(cluster, "the report passes", |_| outcome("") == "passed");
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn retry_after_a_standby_brings_the_node_back() {
+    let Some(lab) = Lab::pair("two_node: 1") else {
+        return;
+    };
+    let page = include_str!("../../../../docs/troubleshooting.md");
+    let mut commands = page.split('`');
+    let standby = commands.find(|part| part.starts_with("crm_standby "));
+    run(&lab.cluster, &standby.unwrap().replace("NODE", "b"));
+    wait_for_service(&lab.cluster, "a");
+    fence(&lab.cluster, "a", "b", 2);
+    wait_for_service(&lab.cluster, "b");
 }
 
 #[test]

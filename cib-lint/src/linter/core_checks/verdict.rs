@@ -17,7 +17,7 @@ mod scopes;
 use cib_model::cluster::{FencingVerdict, NodeFencing, NodeKind};
 use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, truncated_list};
-use cib_rules::internal::{earlier_failure_advice, retest_advice};
+use cib_rules::internal::{earlier_failure_advice, ids, retest_advice};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use findings::FencingFindings;
@@ -153,6 +153,11 @@ impl NodeVerdict {
         } else {
             earlier_failure_advice(&self.node)
         }
+    }
+
+    /// Returns whether the node is broken only because attempts to fence it have failed since it was lost.
+    pub(crate) fn needs_retry(&self) -> bool {
+        self.verdict == Fenceability::Broken && self.rules == [ids::NODE_UNCLEAN]
     }
 
     /// Returns whether the node is broken although Pacemaker has a way to fence it.

@@ -35,6 +35,20 @@ fn lost() -> String {
     )
 }
 
+fn failed_stop() -> String {
+    online().replace(
+        r#"vip_start_0" operation="start" call-id="2" rc-code="0""#,
+        r#"vip_stop_0" operation="stop" call-id="2" rc-code="1""#,
+    )
+}
+
+fn offline(resources: &str) -> String {
+    running("primitive vip Dummy\n", &[("n1", "vip"), ("n2", resources)]).replace(
+        ONLINE,
+        r#"uname="n2" in_ccm="false" crmd="offline" join="down" expected="down""#,
+    )
+}
+
 /// Returns a node whose fencer has these attempts to fence `n2`.
 fn cluster(cib: &str, attempts: &[&str]) -> Sandbox {
     let event = |attempt| format!(r#"<fence_event action="reboot" target="n2" {attempt}/>"#);
@@ -58,10 +72,7 @@ fn failure_counts_according_to_its_time() {
         ONLINE,
         r#"uname="n2" in_ccm="false" crmd="offline" join="down" expected="down""#,
     );
-    let failed_stop = online.replace(
-        r#"vip_start_0" operation="start" call-id="2" rc-code="0""#,
-        r#"vip_stop_0" operation="stop" call-id="2" rc-code="1""#,
-    );
+    let failed_stop = failed_stop();
     // The node has started a service one day after the failed attempt.
     let lost_again = lost.replace("1780300800", "1780394400");
     let without_quorum = lost.replace(r#"have-quorum="1""#, r#"have-quorum="0""#);
@@ -174,5 +185,64 @@ fn unreadable_history_doubts_only_a_waiting_node() {
             "{lint:#}"
         );
         assert_eq!(run_live(&sandbox, &["fencing"], &[]).code, 0);
+    }
+}
+
+#[test]
+fn all_commands_advise_probe_retry_and_confirmation() {
+    for (cib, is_online) in [(lost(), false), (failed_stop(), true)] {
+        let sandbox = cluster(&cib, &[FAILED]);
+        for command in ["check", "fencing", "status"] {
+            let report = json(&sandbox, command).to_string();
+            for step in [
+                ADVICE[0],
+                ADVICE[1],
+                "make sure that `n2` is off, and only then run `stonith_admin --confirm n2`",
+            ] {
+                assert!(report.contains(step), "{command}: {step}: {report}");
+            }
+            let standby = "put `n2` in standby (it is online, and a retry restarts it)";
+            assert_eq!(report.contains(standby), is_online, "{command}: {report}");
+        }
+    }
+}
+
+#[test]
+fn node_without_quorum_is_not_told_to_retry() {
+    let cib = lost().replace(r#"have-quorum="1""#, r#"have-quorum="0""#);
+    let sandbox = cluster(&cib, &[FAILED]);
+    for command in ["check", "fencing", "status"] {
+        let report = json(&sandbox, command).to_string();
+        assert!(
+            report.contains("`n2` may still be running the services")
+                && !report.contains("--reboot"),
+            "{command}: {report}"
+        );
+    }
+}
+
+#[test]
+fn fenced_node_that_stays_away_may_be_cut_off() {
+    const DOUBT: &str = "`n2` was fenced at 2026-06-01 10:00:20 UTC, and has not rejoined: if the cluster already runs there, check the network";
+    let pinned = |cib: String| {
+        let pin = r#"<constraints><rsc_location id="pin" rsc="sbd" node="n1" score="-INFINITY"/>"#;
+        cib.replace("<constraints>", pin)
+    };
+    // The node was shut down one day after its fencing.
+    let stopped_later = offline("sbd")
+        .replace(
+            r#"sbd_start_0" operation="start""#,
+            r#"sbd_stop_0" operation="stop""#,
+        )
+        .replace("1780300800", "1780394400");
+    for (cib, attempts, is_doubted) in [
+        (offline(""), &[SUCCEEDED][..], true),
+        (offline(""), &[CONFIRMED], false),
+        (offline(""), &[], false),
+        (stopped_later, &[SUCCEEDED], false),
+    ] {
+        let report = json(&cluster(&pinned(cib), attempts), "status").to_string();
+        assert!(report.contains("systemctl start pacemaker"), "{report}");
+        assert_eq!(report.contains(DOUBT), is_doubted, "{report}");
     }
 }

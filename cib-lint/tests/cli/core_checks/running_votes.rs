@@ -250,6 +250,10 @@ fn lone_node_is_told_about_wait_for_all() {
                 "{report}"
             );
             assert!(
+                !is_fenced || report.contains("cannot start), run `stonith_admin --confirm n2`"),
+                "{report}"
+            );
+            assert!(
                 !report.contains("\"corosync-cmapctl"),
                 "it is a command: {report}"
             );

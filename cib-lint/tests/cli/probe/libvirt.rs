@@ -344,3 +344,55 @@ fn passing_probe_does_not_resolve_an_earlier_failure() {
         );
     }
 }
+
+/// Returns a node whose attempt to fence the lost `node2` has failed.
+fn after_failed_fencing(virsh: &str, have_quorum: &str) -> Node {
+    let node = Node::new(&external("f", "node2")).answers("virsh", virsh);
+    let edit = |file: &str, old: &str, new: &str| {
+        let text = fs::read_to_string(node.0.path(file)).unwrap();
+        node.0.write(file, text.replace(old, new));
+    };
+    let failure = r#"<fence_event action="reboot" target="node2" status="failed" client="pacemaker-controld.7" completed="2026-06-01 10:00:10Z"/>"#;
+    edit("bin/stonith_admin", "<fence_history/>", failure);
+    edit(
+        "cib.xml",
+        r#""node2" in_ccm="true" crmd="online" join="member""#,
+        r#""node2" in_ccm="false" crmd="offline" join="down""#,
+    );
+    edit(
+        "cib.xml",
+        r#"have-quorum="1""#,
+        &format!(r#"have-quorum="{have_quorum}""#),
+    );
+    node
+}
+
+#[test]
+fn probe_passes_while_the_node_still_waits() {
+    const ANSWER: &str = "the devices for `node2` answer now, but it is not fenced yet: ";
+    for (have_quorum, advice) in [
+        ("1", "retry with `stonith_admin --reboot node2`"),
+        ("0", "`node2` may still be running the services"),
+    ] {
+        let node = after_failed_fencing(VIRSH, have_quorum);
+        let (code, probed) = node.probe();
+        assert_eq!((code, &probed["result"]), (1, &json!("passed")));
+        for command in ["fencing", "status"] {
+            let report = node
+                .run(&[command, "--live", "--probe", "--format=json"])
+                .stdout;
+            assert!(report.contains(&format!("{ANSWER}{advice}")), "{report}");
+            assert_eq!(report.contains("--reboot"), have_quorum == "1", "{report}");
+        }
+        let text = node.run(&["fencing", "--live", "--probe"]).stdout;
+        assert!(!text.contains("fails the probe"), "{text}");
+    }
+}
+
+#[test]
+fn probe_fails_until_the_cause_is_fixed() {
+    let node = after_failed_fencing("exit 1", "1");
+    assert_eq!(node.probe().1["result"], "failed");
+    let text = node.run(&["fencing", "--live", "--probe"]).stdout;
+    assert!(!text.contains("answer now"), "{text}");
+}

@@ -62,8 +62,8 @@ fn failed_attempt_is_a_risk_with_masked_reason() {
     let report = validated(&run_with("healthy", &history(&[FAILED])));
     let risk = "an attempt to fence `pg2` has failed at 2026-12-26 23:10:05 UTC: \"timed out with ****\", \
                 so if that node fails, its resources may not fail over; run `cib-lint fencing --live --probe` on the \
-                other nodes, and fix the cause; then, while all nodes are online, reboot it with `stonith_admin --reboot \
-                pg2` as a new test, or clear the failure with `stonith_admin --history pg2 --cleanup`";
+                other nodes, and fix the cause; then, while all nodes are online, put it in standby and retry with \
+                `stonith_admin --reboot pg2`, which restarts it, or clear the failure with `stonith_admin --history pg2 --cleanup`";
     assert_eq!(report["risks"], json!([risk]));
     let unfencing = history(&[FAILED]).replace("reboot", "on");
     let risks = &validated(&run_with("healthy", &unfencing))["risks"];

@@ -5,8 +5,8 @@ use cib_model::cluster::{ClusterNode, Membership, UncleanReason};
 use cib_model::internal::{cannot_join, failed_fencings};
 
 use crate::prelude::*;
-use crate::shared::absent_nodes::{absent_node_advice, after_split_warning, confirmation_advice};
-use crate::shared::failures::PROBE_ADVICE;
+use crate::shared::absent_nodes::absent_node_advice;
+use crate::shared::failed_fencing::failed_fencing_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-unclean",
@@ -19,10 +19,10 @@ pub(crate) const RULE: Rule = Rule {
           that may still run there do not start on other nodes. If this lasts, fencing fails, or \
           the cluster has no quorum for it. With `--live`, a node counts as one that cannot be fenced \
           if an attempt has failed since its loss, even during a retry.",
-    remedy: "Find out why the node was not fenced: `cib-lint status --live` shows the failed \
-             attempts, and `cib-lint fencing --live --probe` tests its devices. Without quorum, first check its \
-             console and the network: it may still be running the services. Run `stonith_admin \
-             --confirm NODE` only if you are sure that the node is off.",
+    remedy: "Without quorum, first check its console and the network: it may still be running the \
+             services. Otherwise, find the cause with `cib-lint fencing --live --probe`, fix it, and \
+             retry with `stonith_admin --reboot NODE`. That restarts an online node, so put it in standby \
+             first. Run `stonith_admin --confirm NODE` only if you have found the node off.",
     references: &[references::FENCING, references::NODES],
     bad: &[Example::new(
         "A node that never joined",
@@ -99,10 +99,7 @@ fn report_failure(cx: &mut Context<'_>, node: &ClusterNode<'_>, attempts: usize)
     let help = if cannot_join(cluster, &node.name) {
         absent_node_advice(cluster, &node.name)
     } else {
-        let confirmation = confirmation_advice(cluster, &node.name);
-        let advice =
-            format!("{PROBE_ADVICE}, and fix the cause; if that is impossible, {confirmation}");
-        after_split_warning(cluster, &node.name, advice)
+        failed_fencing_advice(cluster, &node.name)
     };
     cx.report(Finding::new(Subject::new("node", &*node.name), node.span, message).help(help));
 }
