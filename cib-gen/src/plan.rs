@@ -183,6 +183,7 @@ fn note_risks(
 ) {
     devices::virsh::note_ssh_options(devices, membership.cluster, notes);
     notes.extend(devices::ban::note_only_node(membership, devices));
+    notes.extend(note_new_nodes(spec, membership));
     notes.extend(existing::foreign::note_uncovered_nodes(
         membership, devices, topology,
     ));
@@ -198,6 +199,26 @@ fn note_risks(
     if !migrating.is_empty() {
         notes.push(Note::StaysOff { nodes: migrating });
     }
+}
+
+/// Returns a note for each guest that has not joined yet.
+///
+/// A controller that starts copies the nodes of corosync into the CIB (`do_ha_control`), where such a guest is then unseen.
+fn note_new_nodes(spec: &Spec, membership: &Membership<'_, '_>) -> Vec<Note> {
+    let Some(cluster) = membership.cluster else {
+        return Vec::new();
+    };
+    let may_be_fenced = cluster.fences_unseen()
+        || cluster
+            .option("startup-fencing")
+            .is_some_and(|setting| setting.conditional);
+    spec.distinct_guests()
+        .filter_map(|guest| membership.new_node(&guest.node))
+        .map(|new| Note::NotJoined {
+            node: new.name,
+            may_be_fenced,
+        })
+        .collect()
 }
 
 /// Adds notes about how the plan affects the base: overruled constraints, removed delays, foreign and stale devices.

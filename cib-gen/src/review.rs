@@ -6,6 +6,7 @@ pub(crate) mod findings;
 mod force;
 mod help;
 mod host_risks;
+mod new_nodes;
 mod output;
 mod warnings;
 
@@ -216,8 +217,15 @@ fn review(
         _ => (Vec::new(), None),
     };
 
-    let findings =
-        findings::relevant_findings(&generated, &related, comparison.as_ref(), &hazards, now)?;
+    let result = new_nodes::result_once_joined(&generated, context)?;
+    let findings = findings::relevant_findings(
+        &result,
+        &generated.plan,
+        &related,
+        comparison.as_ref(),
+        &hazards,
+        now,
+    )?;
     let harms: Vec<_> = hazards
         .iter()
         .filter(|hazard| is_refused(hazard, spec))
@@ -225,7 +233,7 @@ fn review(
         .collect();
     let overridden = (!harms.is_empty()).then_some(Problem::Harmful(harms));
 
-    let fencing = fencing::fencing_report(&generated, &related, now);
+    let fencing = fencing::fencing_report(&result, &generated.plan, &related, now);
     let broken = fencing
         .as_ref()
         .map(|(report, verdicts)| fencing::note_broken_guests(report, verdicts, spec))
@@ -237,6 +245,7 @@ fn review(
     }
 
     let safety = if generated.plan.pending_action().is_some()
+        || new_nodes::may_fence_new_node(&generated.plan)
         || !broken.is_empty()
         || hazards
             .iter()

@@ -30,6 +30,13 @@ pub(crate) fn read_corosync(source: &SourceFile) -> Result<CorosyncConf<'_>, Err
     }
 }
 
+/// A node of `corosync.conf` that has never joined.
+pub(crate) struct NewNode {
+    pub(crate) name: String,
+    /// Its `nodeid`, which becomes its id in the CIB.
+    pub(crate) id: Option<u64>,
+}
+
 /// The cluster's nodes, as far as the base and `corosync.conf` list them.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Membership<'k, 'c> {
@@ -106,8 +113,34 @@ impl<'k, 'c> Membership<'k, 'c> {
         }
     }
 
+    /// Looks up a node that `corosync.conf` has, and that the base does not list yet.
+    pub(crate) fn new_node(&self, name: &str) -> Option<NewNode> {
+        let cluster = self.cluster?;
+        let nodes = cluster.nodes()?;
+        if cluster.node(name).is_some() {
+            return None;
+        }
+
+        let new = self.corosync?.members().iter().find_map(|member| {
+            let own = member.name()?.value;
+            own.eq_ignore_ascii_case(name).then(|| NewNode {
+                name: own.to_owned(),
+                id: member.id(),
+            })
+        })?;
+        // With the host name or the id of a listed node, it is that machine under another name.
+        let mut ids = cluster.cib.nodes().filter_map(|node| node.id.as_ref());
+        let is_listed = nodes.iter().any(|node| node.is_namesake(name))
+            || (new.id.is_some() && ids.any(|id| id.as_str().parse().ok() == new.id));
+        (!is_listed).then_some(new)
+    }
+
     /// Returns the guest's node name as the cluster spells it. Fails for an unknown node or a Pacemaker guest node.
     pub(crate) fn resolve_node_name(&self, guest: &Guest) -> Result<String, Error> {
+        if let Some(new) = self.new_node(&guest.node) {
+            return Ok(new.name);
+        }
+
         // Remote nodes are defined by resources, so they are known even if the members are not.
         let known = self.cluster.and_then(|cluster| cluster.node(&guest.node));
         let problem = match (

@@ -413,6 +413,22 @@ pub enum Note {
         /// The id of the resource.
         resource: String,
     },
+    /// A guest is in `corosync.conf`, but not in the base yet.
+    #[non_exhaustive]
+    NotJoined {
+        /// The node name of the guest.
+        node: String,
+        /// Whether `startup-fencing` lets Pacemaker fence the node before it joins.
+        may_be_fenced: bool,
+    },
+    /// A device that cib-gen did not create uses another agent, and planned devices fence all its targets.
+    #[non_exhaustive]
+    Replaced {
+        /// The id of the fence device.
+        device: String,
+        /// The commands that remove it. Empty if more than location constraints depend on it.
+        commands: Vec<String>,
+    },
 }
 
 impl Note {
@@ -451,6 +467,10 @@ impl Note {
             Self::OwnHostOnly { .. } => "gen/own-hypervisor-only",
             Self::Uncovered { .. } | Self::OnlyNode { .. } => ids::NODE_WITHOUT_FENCING,
             Self::FencedAtOnce { .. } => "gen/lost-node-fenced",
+            Self::NotJoined {
+                may_be_fenced: true,
+                ..
+            } => "gen/new-node-fenced",
             Self::DelayNotCertain { .. } | Self::LeftToChance { .. } => "gen/random-survivor",
             Self::DelayNotRead { .. } => "gen/delay-not-supported",
             Self::NoPriorities => "gen/no-priorities",
@@ -581,6 +601,9 @@ impl Note {
             Self::UnlistedDeviceStays { device } => format!("`{device}` has no host list, so Pacemaker may use it for any guest, with its own domain and delay: give it a `pcmk_host_map`, and run cib-gen again"),
             Self::FencingBroken { node, reason, .. } => format!("`{node}` cannot be fenced, {reason}"),
             Self::ActionPending { action, resource } => pending_action_message(action, resource),
+            Self::NotJoined { node, may_be_fenced: true } => format!("`{node}` has not joined yet: if Pacemaker restarts on another node before it does, the cluster fences it as an unseen node"),
+            Self::NotJoined { node, .. } => format!("`{node}` has not joined yet: run cib-gen again when it has"),
+            Self::Replaced { device, .. } => format!("`{device}` is no longer needed, because the specification has another agent for its targets, but cib-gen does not remove your own devices"),
             Self::NothingToChange => "nothing to change: the configuration already has this fencing, so there is no need to load it".to_owned(),
         }
     }

@@ -6,13 +6,16 @@ use cib_model::cluster::{FenceDevice, NodeKind};
 use cib_model::text::quote_value;
 
 use super::{Obstacle, Verdict};
+use crate::base::membership::node_or_assumed_member;
 use crate::diagnostic::text::quoted_list;
+use crate::plan::existing::ownership::is_generated;
 use crate::plan::{Device, Plan};
 use crate::spec::Spec;
 
 /// The start of the problem of a guest whose planned device works, but is not the one in the cluster.
 pub(crate) const DIFFERS: &str = "differs from the specification: ";
 const HELP: &str = "the specified device works, so you can apply the specification; this probe fails until then, unless you add `--allow-differences`; `cib-lint fencing --live --probe` tests the devices as the cluster has them";
+const LEFTOVER_HELP: &str = "Pacemaker may use that device, and applying the specification does not change it: correct or remove it";
 
 /// The fencing that a cluster has, and the fencing that it would have with the specification.
 pub(crate) struct Installed<'i, 'c> {
@@ -30,12 +33,13 @@ impl<'c> Installed<'_, 'c> {
     ///
     /// A guest without a device is no problem, because a probe comes before the first merge.
     pub(crate) fn compare(&self, verdict: &mut Verdict) {
-        let devices = self.libvirt_devices(&verdict.node);
+        let mut devices = self.libvirt_devices(&verdict.node);
         if devices.is_empty() {
             add_note(verdict, "the cluster does not have this device yet");
             return;
         }
 
+        let leftovers = self.take_leftovers(&mut devices, &verdict.node);
         let tested = self.tested.iter().find(|check| {
             check.device == verdict.device && check.node.eq_ignore_ascii_case(&verdict.node)
         });
@@ -54,11 +58,18 @@ impl<'c> Installed<'_, 'c> {
 
         let difference = differences
             .next()
-            .or_else(|| self.second_level_difference(&verdict.node));
-        if let Some(mut says) = difference {
+            .or_else(|| self.second_level_difference(&verdict.node))
+            .map(|says| (says, HELP))
+            .or_else(|| {
+                let says = leftovers
+                    .iter()
+                    .find_map(|device| self.other_domain(device, &verdict.node))?;
+                Some((says, LEFTOVER_HELP))
+            });
+        if let Some((mut says, help)) = difference {
             self.cluster.secrets().hide_in_message(&mut says);
             if !self.allows_differences {
-                verdict.problem = Some(Obstacle::new(format!("{DIFFERS}{says}"), HELP));
+                verdict.problem = Some(Obstacle::new(format!("{DIFFERS}{says}"), help));
                 return;
             }
             add_note(verdict, &says);
@@ -71,14 +82,59 @@ impl<'c> Installed<'_, 'c> {
         {
             add_note(verdict, &note);
         }
+        for device in leftovers {
+            let [id, agent] = [device.id(), device.agent()].map(quote_value);
+            let mut note = format!("{id} ({agent}) can also fence it, and was not tested");
+            self.cluster.secrets().hide_in_message(&mut note);
+            add_note(verdict, &note);
+        }
+    }
+
+    /// Splits off the user's devices of other agents, if the node also has one of the specified agent. A merge keeps them,
+    /// so they are no difference.
+    fn take_leftovers<'d>(
+        &self,
+        devices: &mut Vec<&'d FenceDevice<'c>>,
+        node: &str,
+    ) -> Vec<&'d FenceDevice<'c>> {
+        let has_tested_agent = |device: &FenceDevice<'c>| {
+            self.checks_of(node)
+                .any(|check| check.agent == device.agent())
+        };
+        if !devices.iter().any(|device| has_tested_agent(device)) {
+            return Vec::new();
+        }
+        devices
+            .extract_if(.., |device| {
+                !has_tested_agent(device) && !is_generated(device, self.cluster)
+            })
+            .collect()
+    }
+
+    fn checks_of(&self, node: &str) -> impl Iterator<Item = &Check> {
+        let checks = self.tested.iter();
+        checks.filter(move |check| check.node.eq_ignore_ascii_case(node))
+    }
+
+    /// Describes a device that stops another domain than the specification has for the node.
+    fn other_domain(&self, device: &FenceDevice<'c>, node: &str) -> Option<String> {
+        let own = Check::new(self.cluster, device, node);
+        if self
+            .checks_of(node)
+            .any(|check| check.machine == own.machine)
+        {
+            return None;
+        }
+        let [id, domain] = [device.id(), &own.machine].map(quote_value);
+        Some(format!(
+            "the cluster's device {id} names another domain, {domain}"
+        ))
     }
 
     /// Returns the cluster's libvirt devices that may be used against a node.
     fn libvirt_devices(&self, name: &str) -> Vec<&FenceDevice<'c>> {
-        let steps = self
-            .cluster
-            .node(name)
-            .and_then(|node| self.cluster.fencing_steps(node));
+        let node = node_or_assumed_member(self.cluster, name);
+        let steps = self.cluster.fencing_steps(&node);
         let entries = steps.iter().flatten().flat_map(|step| &step.devices);
         let devices = entries.filter_map(|entry| entry.device);
         devices
@@ -90,9 +146,7 @@ impl<'c> Installed<'_, 'c> {
         let own = Check::new(self.cluster, device, node);
         let id = quote_value(device.id());
         let mut tested: Vec<_> = self
-            .tested
-            .iter()
-            .filter(|it| it.node.eq_ignore_ascii_case(node))
+            .checks_of(node)
             .filter(|it| it.agent == own.agent)
             .collect();
         if tested.is_empty() {
@@ -102,13 +156,10 @@ impl<'c> Installed<'_, 'c> {
             ));
         }
 
-        tested.retain(|it| it.machine == own.machine);
-        if tested.is_empty() {
-            let domain = quote_value(&own.machine);
-            return Some(format!(
-                "the cluster's device {id} names another domain, {domain}"
-            ));
+        if let Some(difference) = self.other_domain(device, node) {
+            return Some(difference);
         }
+        tested.retain(|it| it.machine == own.machine);
 
         let mut merged = self.merge.iter().flat_map(|plan| &plan.devices);
         if let Some(planned) = merged.find(|planned| planned.exists && planned.id == device.id()) {

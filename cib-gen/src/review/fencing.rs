@@ -4,12 +4,11 @@ use cib_lint::NodeVerdict;
 use cib_lint::fencing::FencingReport;
 use cib_model::input::{Companions, HostFiles};
 use cib_model::internal::with_votes;
-use cib_model::text::apply_edits;
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile, parse};
 
+use super::new_nodes::with_nodes;
 use crate::diagnostic::note::Note;
-use crate::generate::output::Generated;
 use crate::plan::Plan;
 use crate::spec::Spec;
 
@@ -53,7 +52,8 @@ pub(super) fn note_only_guest(report: &FencingReport, plan: &Plan) -> Option<Not
 
 /// Returns what `cib-lint fencing` shows for the result once its nodes have joined.
 pub(super) fn fencing_report(
-    generated: &Generated,
+    result: &SourceFile,
+    plan: &Plan,
     related: &[SourceFile],
     now: Option<DateTime>,
 ) -> Option<(FencingReport, Vec<NodeVerdict>)> {
@@ -62,29 +62,14 @@ pub(super) fn fencing_report(
     let report = |cluster: Cluster<'_>| {
         FencingReport::with_verdicts(&cluster.with_hosts(&hosts), &companions)
     };
-    let source = SourceFile::new("the result", generated.document.as_str());
-    let parsed = parse(&source).ok()?;
-    let cluster = Cluster::new(&parsed, Some(generated.plan.version)).at(now);
+    let parsed = parse(result).ok()?;
+    let cluster = Cluster::new(&parsed, Some(plan.version)).at(now);
     let cluster = with_votes(cluster, &companions);
     if cluster.nodes().is_some() {
         return report(cluster);
     }
-    let source = source.with_text(with_guests_as_nodes(&cluster, &generated.plan)?);
+    let source = with_nodes(result, (0..).zip(plan.nodes()))?;
     let parsed = parse(&source).ok()?;
-    let cluster = Cluster::new(&parsed, Some(generated.plan.version)).at(now);
+    let cluster = Cluster::new(&parsed, Some(plan.version)).at(now);
     report(with_votes(cluster, &companions))
-}
-
-/// Returns the text of a cluster that lists no nodes, with the guests as its nodes.
-fn with_guests_as_nodes(cluster: &Cluster<'_>, plan: &Plan) -> Option<String> {
-    let section = cluster.cib.configuration.as_ref()?.nodes.as_ref()?;
-    let mut edits = cluster.edits();
-    for (id, name) in plan.nodes().iter().enumerate() {
-        // The specification allows only names that need no escaping.
-        edits.append(
-            section.place,
-            format!(r#"<node id="{id}" uname="{name}"/>"#),
-        );
-    }
-    Some(apply_edits(cluster.parsed().source.text(), &edits.finish()))
 }

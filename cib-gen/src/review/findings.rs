@@ -14,8 +14,8 @@ use super::help::{help_of, is_race, quorum_help};
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
 use crate::generate::output::Generated;
-use crate::plan::Device;
 use crate::plan::topology::target_nodes;
+use crate::plan::{Device, Plan};
 
 /// A cib-lint finding, formatted for display.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
@@ -49,18 +49,15 @@ pub(super) fn is_about_fencing(rule: &Rule) -> bool {
 /// Lints the result. Returns the errors and warnings that are new, fail a core check, or concern planned devices, conflicting settings,
 /// a fence race or quorum, and all findings about the nodes in `corosync.conf`. Fails if a planned device has an error.
 pub(super) fn relevant_findings(
-    generated: &Generated,
+    result: &SourceFile,
+    plan: &Plan,
     related: &[SourceFile],
     comparison: Option<&DiffReport>,
     hazards: &[Hazard],
     now: Option<DateTime>,
 ) -> Result<Vec<LintMessage>, Error> {
-    let result = SourceFile::new("the result", generated.document.as_str());
-    let sources: Vec<_> = [result]
-        .into_iter()
-        .chain(related.iter().cloned())
-        .collect();
-    let linter = linter(Some(generated.plan.version), now);
+    let sources: Vec<_> = [result].into_iter().chain(related).cloned().collect();
+    let linter = linter(Some(plan.version), now);
     let review = linter.review(&sources);
     let mut checks = review.core_checks();
     checks.retain(|check| check.outcome.status == CoreStatus::Failed);
@@ -69,7 +66,7 @@ pub(super) fn relevant_findings(
             .iter()
             .any(|check| review.contributes_to(check, finding))
     };
-    let devices = &generated.plan.devices;
+    let devices = &plan.devices;
     let is_ours = |finding: &ReportedFinding| {
         devices
             .iter()
@@ -106,7 +103,7 @@ pub(super) fn relevant_findings(
                 ids::RULE_EXPIRED | ids::FENCE_SHARED_HYPERVISOR
             )
             || ((is_new || is_ours(finding) || fails_check(finding))
-                && !repeats_note(finding, &generated.plan.notes))
+                && !repeats_note(finding, &plan.notes))
     };
 
     let has_both_nodes = target_nodes(devices).len() > 1;

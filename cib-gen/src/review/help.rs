@@ -53,3 +53,14 @@ pub(super) fn quorum_help(finding: &ReportedFinding, sources: &[SourceFile]) -> 
     };
     Project::load(sources, &Config::default(), help).ok()?
 }
+
+/// Returns the help for a device that the planned ones replace. Until those work, it may be all that fences its targets.
+pub(super) fn removal_help(commands: &[String]) -> String {
+    const CONDITION: &str =
+        "once the specification is applied and `cib-gen probe` passes on each node";
+    if commands.is_empty() {
+        return format!("{CONDITION}, remove the device and all references to it");
+    }
+    let commands = commands.join("`, then `");
+    format!("{CONDITION}, run `{commands}`")
+}

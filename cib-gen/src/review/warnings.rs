@@ -7,6 +7,7 @@ use cib_model::internal::StableSort as _;
 use cib_model::secrets::Secrets;
 use cib_rules::internal::ids;
 
+use super::help::removal_help;
 use super::host_risks::host_risks;
 use super::{LintMessage, Reviewed};
 use crate::diagnostic::error::{Problem, safe_way};
@@ -179,6 +180,18 @@ impl Reviewed {
                     resource: resource.clone(),
                 };
                 Some(Message::of_note(note, problem.help().as_deref()))
+            }
+            Note::NotJoined {
+                node,
+                may_be_fenced: true,
+            } => {
+                let help = format!(
+                    "apply this, start the cluster on `{node}` as soon as corosync has loaded its entry, and then run cib-gen again"
+                );
+                Some(Message::of_note(note, Some(&help)))
+            }
+            Note::Replaced { commands, .. } => {
+                Some(Message::of_note(note, Some(&removal_help(commands))))
             }
             _ => Some(Message::of_note(note, None)),
         }

@@ -187,3 +187,22 @@ fn second_level_must_not_be_off_under_an_online_node() {
     let ran = probe(spec, &applied(spec), &[("fence_ipmilan", "exit 2")]);
     assert_result(&ran, 1, "the second level FAILS: the node is online");
 }
+
+#[test]
+fn device_of_the_old_agent_fails_only_for_another_domain() {
+    let spec = format!("{WITH_VIRSH}{SPEC}");
+    let with_old_device = |hostlist: &str| {
+        let uri = ("hypervisor_uri", "qemu+ssh://root@192.0.2.1/system");
+        let old = crate::bases::device("st-b", &[("hostlist", hostlist), uri], "");
+        applied(&spec).replace("<resources>", &format!("<resources>{old}"))
+    };
+    assert_result(
+        &probe(&spec, &with_old_device("b"), &[]),
+        0,
+        "fence-b  can be fenced (running); `st-b` (`external/libvirt`) can also fence it, and was not tested",
+    );
+
+    let wrong = probe(&spec, &with_old_device("b:other"), &[]);
+    assert_result(&wrong, 1, "`st-b` names another domain, `other`");
+    assert_result(&wrong, 1, "correct or remove it");
+}

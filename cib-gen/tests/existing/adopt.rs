@@ -269,9 +269,9 @@ fn keeps_and_notes_device_of_other_agent() {
     let other = r#"<primitive id="st-a" class="stonith" type="fence_virsh"><instance_attributes id="i"><nvpair id="i1" name="ip" value="h"/><nvpair id="i2" name="pcmk_host_map" value="a:vm-a"/></instance_attributes></primitive>"#;
     let generated = merged(&cib([ON, "", other, ""]), &["a:vm-a"]);
     assert!(generated.document.contains(other));
-    let note = Note::AlsoFencedBy {
-        node: "a".to_owned(),
-        device: "st-a".to_owned(),
-    };
-    assert_eq!(generated.plan.notes, [note]);
+    let notes = &generated.plan.notes[..];
+    assert!(
+        matches!(notes, [Note::Replaced { device, .. }] if device == "st-a"),
+        "{notes:?}"
+    );
 }

@@ -52,7 +52,7 @@ fn help_with_names(problem: &Problem) -> Option<String> {
         Problem::NoSuchNode { name, known } => unknown_node_help(
             name,
             known,
-            "let it join the cluster, and run cib-gen again",
+            "add it to `nodelist` in corosync.conf, which cib-gen reads with `--live` or `--corosync FILE`",
         ),
         Problem::NotInNodelist { name, known } => {
             unknown_node_help(name, known, "add it to `nodelist`")
