@@ -16,6 +16,7 @@ mod history;
 mod moves;
 mod page;
 mod plans;
+mod recipes;
 mod refusals;
 mod repair;
 mod states;

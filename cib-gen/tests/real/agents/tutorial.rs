@@ -21,16 +21,6 @@ const USER_FILES: &str = "mkdir -p /var/log/crmsh; crm_resource --wait
     install -D corosync.conf ../sosreport/etc/corosync/corosync.conf
     tar -cJf sosreport.tar.xz -C .. sosreport";
 
-/// Returns a page with the names and paths of the test site.
-fn adapted_page(path: &str, site: &TestSite) -> String {
-    fs::read_to_string(format!("{}/../{path}", env!("CARGO_MANIFEST_DIR")))
-        .unwrap()
-        .replace("192.168.122.1", HOST)
-        .replace("/root/", &format!("{}/home/", site.folder()))
-        .replace("qemu+ssh", "lxc+ssh")
-        .replace("vm-node", "node")
-}
-
 fn code_blocks<'p>(page: &'p str, kind: &str) -> Vec<&'p str> {
     let blocks = page.split("```").skip(1).step_by(2);
     let start = format!("{kind}\n");
@@ -41,7 +31,7 @@ fn code_blocks<'p>(page: &'p str, kind: &str) -> Vec<&'p str> {
 
 /// Returns the commands for a running cluster, to which the other pages link: the probe with the preview, and the rest.
 fn applying_steps(site: &TestSite) -> (String, String) {
-    let page = adapted_page("docs/cib-gen/applying.md", site);
+    let page = site.adapted_page("docs/cib-gen/applying.md");
     let commands: Vec<_> = code_blocks(&page, "sh")[0].lines().collect();
     let (preview, apply) = commands.split_at(2);
     (preview.join("\n"), apply.join("\n"))
@@ -74,7 +64,7 @@ fn kvm_tutorial_ends_with_working_probe() {
     };
     let folder = site.folder();
     let run = |node: &str, commands: &str| run_on(&site, &cib_lint, node, commands);
-    let page = adapted_page("docs/cib-gen/kvm.md", &site);
+    let page = site.adapted_page("docs/cib-gen/kvm.md");
     let [keygen, login, probe, monitor] = code_blocks(&page, "sh").try_into().unwrap();
     let (preview, apply) = applying_steps(&site);
     let spec = code_blocks(&page, "toml")[0];
@@ -117,7 +107,7 @@ fn lxc_tutorial_ends_with_real_fencing() {
         return;
     };
     let run = |commands: &str| run_on(&site, &cib_lint, NODES[0], commands);
-    let page = adapted_page("docs/cib-gen/tutorial.md", &site);
+    let page = site.adapted_page("docs/cib-gen/tutorial.md");
     let [_, _, access, fence] = code_blocks(&page, "sh").try_into().unwrap();
     let (_, apply) = applying_steps(&site);
     fs::write(
@@ -162,13 +152,13 @@ fn readme_commands_run_on_a_node() {
         return;
     };
     let run = |commands: &str| run_on(&site, &cib_lint, NODES[0], commands);
-    let page = adapted_page("README.md", &site);
+    let page = site.adapted_page("README.md");
     // The first two blocks build and install the programs.
     let [_, _, lint] = code_blocks(&page, "sh").try_into().unwrap();
     let (preview, apply) = applying_steps(&site);
     fs::write(
         format!("{}/cluster.toml", site.folder()),
-        adapted_page("docs/examples/lab/cluster.toml", &site),
+        site.adapted_page("docs/examples/lab/cluster.toml"),
     )
     .unwrap();
     site.on_hypervisor(&format!(
