@@ -136,6 +136,11 @@ fn misspelt_name_finding(
     );
     // With `type="stonith:fence_xvm"`, the full name is what the user has written.
     let shown = if attr.as_str() == meant { to } else { meant };
+    // `primitive lsyncd ocf:heartbeat:lsyncd` has the name twice, so it may be the user's own agent, and not `rsyncd`.
+    if primitive.id() == attr.as_str() {
+        let reason = "the name is misspelt, or the agent is your own";
+        return Some(finding(primitive, attr, &[shown], reason).uncertain());
+    }
     Some(finding(primitive, attr, &[shown], "the name is probably misspelt").fix(fix))
 }
 
