@@ -2,9 +2,11 @@
 //!
 //! Without this, repairing the device would bring new findings, and look like a regression.
 
-use cib_model::Span;
+use cib_model::change::{Change, ChangeTarget};
 use cib_model::input::FileId;
-use cib_model::text::Edit;
+use cib_model::text::{Edit, quote_value};
+use cib_model::{Cluster, Span};
+use cib_rules::finding::Finding;
 use cib_rules::internal::{FencingEffect, traits};
 
 use super::Diagnostics;
@@ -37,6 +39,9 @@ impl Original<'_, '_> {
         let edits = disjoint(&edits);
         let revealed = self.try_edits(&edits, |trial| Some(trial.findings(&rules)));
         let mut revealed = revealed.unwrap_or_default();
+        for new in &mut revealed {
+            mention_disabled_device(self.cluster, &mut new.finding);
+        }
         for (rule, own) in enabled.iter().zip(found) {
             let new: Vec<_> = revealed
                 .extract_if(.., |new| new.rule().id == rule.id)
@@ -46,6 +51,24 @@ impl Original<'_, '_> {
                 *own = new.into_iter().map(|new| moved_back(new, &edits)).collect();
             }
         }
+    }
+}
+
+/// Adds a condition to a help that edits a device which only the copy has enabled. It may be disabled on purpose.
+fn mention_disabled_device(cluster: &Cluster<'_>, finding: &mut Finding) {
+    let disabled = finding.changes.iter().find_map(|change| {
+        let Change::Value {
+            among: ChangeTarget::Parameters(id),
+            ..
+        } = change
+        else {
+            return None;
+        };
+        cluster.is_stopped(&cluster.fence_device(id)?.resource)?;
+        Some(quote_value(id))
+    });
+    if let (Some(device), Some(help)) = (disabled, &mut finding.help) {
+        *help = format!("if you enable {device}, {help}");
     }
 }
 

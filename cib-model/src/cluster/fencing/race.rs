@@ -171,7 +171,12 @@ fn attempt<'v, 'c>(
         let is_exempt = step_device.device.is_some_and(|device| {
             device.known.is_some_and(|agent| agent.storage) || cluster.has_unread_delay(device)
         });
-        if least != most || is_exempt || step_device.is_watchdog {
+        // A `fence_watchdog` device powers nothing off, even if Pacemaker refuses it.
+        let is_watchdog = step_device.is_watchdog
+            || step_device
+                .device
+                .is_some_and(|device| device.agent() == "fence_watchdog");
+        if least != most || is_exempt || is_watchdog {
             return None;
         }
         delay = delay.plus(least);
