@@ -11,6 +11,7 @@
 //! | `trial` | applies edits to a copy, and defines what counts as harm |
 //! | `causes`, `revealed` | the findings that follow from others, and those that a broken device hides |
 //! | `core_checks` | gives each node its verdict, and answers the four core checks |
+//! | `fencing_first` | puts working fencing before a help that needs it |
 //! | `review` | the result, and whether it passes |
 //! | `pairing`, `known` | find the earlier state of each cluster, and the findings that it had |
 //! | `preview` | judges each suggestion |
@@ -31,6 +32,7 @@ mod continuation;
 pub(crate) mod core_checks;
 pub(crate) mod diagnostic;
 mod document;
+mod fencing_first;
 pub(crate) mod known;
 mod loading;
 pub(crate) mod pairing;

@@ -7,6 +7,7 @@ pub use cib_model::text::quote_value as shown;
 
 use crate::catalogue::find;
 use crate::context::Context;
+use crate::finding::disturbance::Disturbance;
 use crate::finding::{self, Label, Subject};
 #[doc(hidden)]
 pub use crate::finding::{Finding as AdvisedFinding, shown_uri};
@@ -109,6 +110,8 @@ impl From<Finding> for finding::Finding {
             edited_settings: None,
             may_concern_one_node: false,
             has_first_step: false,
+            needs_fencing: false,
+            disturbance: Disturbance::default(),
             faults: finding::faults::Faults::default(),
             plural: None,
             message: finding.message,

@@ -21,6 +21,7 @@ use cib_model::value::DateTime;
 
 use crate::context::cache::QueryCache;
 use crate::finding::Finding;
+use crate::finding::disturbance::unfencing_devices;
 use crate::overrides::ProfileOverride;
 
 /// The reason why a rule has given up, although the configuration may have its problem.
@@ -169,9 +170,15 @@ impl<'c> Context<'c> {
             primary.file != FileId::Cib || !text.get(primary.span.range()).is_some_and(is_hidden)
         });
 
+        if self.findings.is_empty() {
+            return Vec::new();
+        }
+
         let commands = Commands::new(self.cluster, Language::Xml);
+        let unfencing = unfencing_devices(self.cluster);
         for finding in &mut self.findings {
             finding.derive_fix(&commands);
+            finding.derive_disturbance(self.cluster, &commands, &unfencing);
             finding.name_fixed_resource(self.cluster);
             finding.add_activation(self.cluster, self.companions, self.hosts);
         }

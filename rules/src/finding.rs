@@ -11,12 +11,13 @@
 
 mod activation;
 mod affected;
+pub(crate) mod disturbance;
 pub(crate) mod faults;
 mod remedy;
 
-pub(crate) use activation::with_activation;
+pub(crate) use activation::{with_activation, with_next_step};
 pub use affected::Affected;
-pub(crate) use remedy::{describe_replacement, describe_setting};
+pub(crate) use remedy::{describe_option_removal, describe_replacement, describe_setting};
 
 use std::borrow::Cow;
 use std::fmt;
@@ -80,6 +81,9 @@ pub struct Finding {
     pub(crate) may_concern_one_node: bool,
     /// Whether the help asks for another change first, which a command would skip.
     pub(crate) has_first_step: bool,
+    /// Whether the help lets both sides of a split continue, so that only fencing can decide between them.
+    pub(crate) needs_fencing: bool,
+    pub(crate) disturbance: disturbance::Disturbance,
     pub(crate) faults: faults::Faults,
 }
 
@@ -128,6 +132,8 @@ impl Finding {
             edited_settings: None,
             may_concern_one_node: false,
             has_first_step: false,
+            needs_fencing: false,
+            disturbance: disturbance::Disturbance::default(),
             faults: faults::Faults::default(),
         }
     }

@@ -8,6 +8,8 @@ pub use crate::assumptions::{lower_if_filtered, lower_in_guide};
 pub use crate::catalogue::{CHANGE_CAUSES_OUTAGE, declared_traits, ids};
 use crate::context::Context;
 pub use crate::context::Skip;
+use crate::finding::disturbance::Disturbance;
+pub use crate::finding::disturbance::risk_of_enabling_fencing;
 pub use crate::finding::faults::{Faults, take_faults};
 pub use crate::host_lists::doubt::{Doubt, DoubtKind, TargetEvidence};
 pub use crate::host_lists::intent::{node_of_copy, node_of_domain, unlisted_nodes};
@@ -37,6 +39,19 @@ pub fn severities(rule: &Rule) -> Vec<Severity> {
 /// Returns whether the help of a finding asks for a change that its fix and its commands would skip.
 pub fn has_first_step(finding: &crate::finding::Finding) -> bool {
     finding.has_first_step
+}
+
+/// Returns whether the help of a finding lets both sides of a split continue, which is safe only with working fencing.
+pub fn needs_fencing(finding: &crate::finding::Finding) -> bool {
+    finding.needs_fencing
+}
+
+/// Returns a clause that describes what the help of a finding does to a running cluster, if that needs no simulation.
+pub fn disturbance(finding: &crate::finding::Finding) -> Option<&str> {
+    match &finding.disturbance {
+        Disturbance::Known(effect) => Some(effect),
+        Disturbance::Implied | Disturbance::None => None,
+    }
 }
 
 /// Returns the share of the report's budget that the rules have used.

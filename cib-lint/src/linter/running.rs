@@ -14,7 +14,8 @@ use cib_rules::{Category, Context, Rule, Severity, reading};
 use super::causes::link_causes;
 use super::core_checks::NodeSummary;
 use super::diagnostic::{Diagnostic, add_owners, add_values};
-use super::preview::{Previews, add_proposals};
+use super::fencing_first::put_fencing_first;
+use super::preview::{Previews, add_disturbance, add_proposals};
 use super::read_errors::malformed_libvirt_xml_finding;
 use super::related::RelatedFiles;
 use super::run_options::RunOptions;
@@ -125,11 +126,6 @@ impl Linter {
         info.work += rule_work + budget.take_spent();
         info.add_skips(file, skipped_periods.as_slice());
 
-        // Keep the suggested changes for the previews.
-        if self.previews != Previews::None && !options.omits_commands {
-            add_proposals(&mut by_rule, options.document);
-        }
-
         let mut found = Found {
             by_rule,
             ..Found::default()
@@ -138,6 +134,7 @@ impl Linter {
             found.ignored = ignored;
             self.answer_core_checks(&cluster, related, &mut found, &skips, info);
         }
+        self.complete_helps(original, options, &mut found);
         self.hide_unselected(&mut found);
 
         found.other = self.malformed_related_files(related);
@@ -154,6 +151,18 @@ impl Linter {
             add_owners(&cluster, found.iter_mut());
         }
         found
+    }
+
+    /// Adds the first step and the known effect to each help, and keeps the suggested changes for the previews.
+    fn complete_helps(&self, original: Original<'_, '_>, options: RunOptions, found: &mut Found) {
+        put_fencing_first(original, found);
+        // A preview may replace the known effect, so its advice must not have that yet.
+        if self.previews != Previews::None && !options.omits_commands {
+            add_proposals(&mut found.by_rule, options.document);
+        }
+        for Diagnostic { finding, .. } in found.iter_mut() {
+            add_disturbance(finding);
+        }
     }
 
     fn run_selected_rules(

@@ -3,10 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use cib_model::cluster::NoQuorumPolicy;
 use cib_model::input::{Companions, Translation};
 use cib_model::internal::{StableSort as _, has_maintenance, with_files_of, without_maintenance};
 use cib_model::text::{Edit, apply_edits, quote_value};
 use cib_model::{Cluster, SourceFile};
+use cib_rules::internal::ids;
 use cib_rules::{Area, Category, Rule, Severity};
 
 use super::diagnostic::Diagnostic;
@@ -75,8 +77,9 @@ pub(crate) struct Trial<'t, 'c, 'e> {
 
 /// The reason why edits must be neither suggested nor applied.
 pub(crate) enum Objection {
-    /// They enable fencing, which this rule finds broken. A device could switch off the wrong machine.
-    BrokenFencing(&'static Rule),
+    /// They rely on fencing, which this rule finds broken, with this message. The report may lack the finding, because
+    /// many rules are silent while fencing is disabled.
+    BrokenFencing(&'static Rule, String),
     /// A phrase such as "would leave `db` running nowhere".
     Outage(String),
     /// The rule with this id has more findings afterwards.
@@ -173,8 +176,11 @@ impl Trial<'_, '_, '_> {
 
     /// Like [`harm`](Self::harm), but ignores new findings.
     pub(crate) fn immediate_harm(&self, effect: Option<&Effect>) -> Option<Objection> {
-        if let Some(rule) = self.enables_broken_fencing() {
-            return Some(Objection::BrokenFencing(rule));
+        if let Some(found) = self.broken_fencing() {
+            return Some(Objection::BrokenFencing(
+                found.rule(),
+                found.finding.message,
+            ));
         }
         effect?.unintended_outage.clone().map(Objection::Outage)
     }
@@ -191,15 +197,22 @@ impl Trial<'_, '_, '_> {
         after > 0 && after > self.original.findings(&rules).len()
     }
 
-    fn enables_broken_fencing(&self) -> Option<&'static Rule> {
-        let cluster = self.original.cluster;
-        if cluster.fencing_enabled() != Some(false) || self.copy.fencing_enabled() == Some(false) {
+    /// Returns a finding that breaks the fencing of the copy, if the edits rely on that fencing.
+    fn broken_fencing(&self) -> Option<Diagnostic> {
+        let (old, new) = (self.original.cluster, self.copy);
+        // A device could then switch off the wrong machine.
+        let enables_fencing =
+            old.fencing_enabled() == Some(false) && new.fencing_enabled() != Some(false);
+        // Both sides of a split then continue.
+        let starts_ignoring = !ignores_quorum(old) && ignores_quorum(new);
+        if !enables_fencing && !starts_ignoring {
             return None;
         }
-        let mut findings = self.findings(cib_rules::ALL).into_iter();
-        findings
-            .find(|found| found.record.breaks_fencing())
-            .map(|found| found.rule())
+
+        self.findings(cib_rules::ALL).into_iter().find(|found| {
+            let is_disabled = found.rule().id == ids::FENCING_DISABLED;
+            found.record.breaks_fencing() || (starts_ignoring && is_disabled)
+        })
     }
 
     /// Returns a new finding of a rule that has more afterwards, among those that `counts` selects.
@@ -256,12 +269,23 @@ impl Trial<'_, '_, '_> {
     }
 }
 
+fn ignores_quorum(cluster: &Cluster<'_>) -> bool {
+    matches!(
+        cluster.no_quorum_policy(),
+        Some((NoQuorumPolicy::Ignore, _))
+    )
+}
+
 impl fmt::Display for Objection {
     /// Writes a phrase that can follow "this".
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::BrokenFencing(rule) => {
-                write!(f, "is not safe before {} is fixed", quote_value(rule.id))
+            Self::BrokenFencing(rule, message) => {
+                write!(
+                    f,
+                    "is not safe before {} is fixed ({message})",
+                    quote_value(rule.id)
+                )
             }
             Self::Outage(phrase) => f.write_str(phrase),
             Self::Findings(id) => {

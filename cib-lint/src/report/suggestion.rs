@@ -37,6 +37,8 @@ pub(crate) struct Proposal {
     /// The position of the finding among those of its rule, and the position of the rule.
     pub(crate) turn: (usize, usize),
     pub(crate) advice: Option<String>,
+    /// What the rule knows about the effect of the advice. The simulated effect of a command replaces it.
+    pub(crate) disturbance: Option<String>,
     pub(crate) changes: Vec<Change>,
     pub(crate) fix: Option<Fix>,
     /// Whether Pacemaker rejects the document. No cluster has it then, and crm and pcs cannot load it.

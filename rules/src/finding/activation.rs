@@ -28,14 +28,19 @@ pub(crate) fn with_activation(advice: &str, cluster: &Cluster<'_>, settings: &[&
         Some(false) => RELOAD,
         None => RELOAD_WITHOUT_SBD,
     };
+    let step = format!("copy corosync.conf to all nodes, and {step}");
+    with_device_step(with_next_step(advice, &step), settings)
+}
+
+/// Appends a step to advice, which may be a question.
+pub(crate) fn with_next_step(advice: &str, step: &str) -> String {
     // "did you mean `two_node`?"
     let joint = if advice.ends_with('?') {
         " Afterwards,"
     } else {
         "; then"
     };
-    let text = format!("{advice}{joint} copy corosync.conf to all nodes, and {step}");
-    with_device_step(text, settings)
+    format!("{advice}{joint} {step}")
 }
 
 fn with_device_step(text: String, settings: &[&str]) -> String {

@@ -1,13 +1,13 @@
 //! Attaches the remedy of a finding, which a rule states once: as changes, or as edits of the XML.
 
-use std::iter::successors;
+use std::iter::{once, successors};
 
 use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget, Commands};
 use cib_model::cib::{Attr, NvPair, Setting};
 use cib_model::input::FileId;
 use cib_model::internal::fix_edits;
-use cib_model::text::{Edit, quote_value, truncated_list};
+use cib_model::text::{Edit, prose_list, quote_value, truncated_list};
 
 use super::{Finding, quote_masked};
 use crate::fix::{Fix, Safety};
@@ -75,6 +75,13 @@ impl Finding {
         self
     }
 
+    /// Declares whether the help lets both sides of a split continue. The linter then puts working fencing first.
+    #[must_use]
+    pub(crate) fn needs_fencing_if(mut self, lets_both_sides_continue: bool) -> Self {
+        self.needs_fencing = lets_both_sides_continue;
+        self
+    }
+
     /// Attaches a fix that removes the `nvpair`, unless another element refers to it.
     #[must_use]
     pub(crate) fn fix_by_removing(
@@ -95,6 +102,28 @@ impl Finding {
             format!("remove {}", quote_value(name)),
             edits,
         ))
+    }
+
+    /// Attaches an unsafe fix that removes a cluster option under all its names, unless an element refers to one.
+    #[must_use]
+    pub(crate) fn fix_by_removing_option<'c>(
+        self,
+        cluster: &Cluster<'c>,
+        setting: &Setting<'c>,
+    ) -> Self {
+        let mut edits = cluster.edits();
+        for Setting { pair, .. } in with_old_name(cluster, setting) {
+            if pair
+                .id
+                .as_ref()
+                .is_some_and(|id| cluster.refers_to(id.as_str()))
+            {
+                return self;
+            }
+            edits.remove(pair.place);
+        }
+        let title = describe_option_removal(cluster, setting);
+        self.fix(Fix::new(Safety::Unsafe, title, edits))
     }
 
     /// Attaches a fix that removes the XML attribute.
@@ -194,6 +223,22 @@ fn describe(change: &Change) -> String {
         }
         _ => "change the configuration".to_owned(),
     }
+}
+
+/// Returns the setting of a cluster option, and the one with its old name, which would take effect without it.
+fn with_old_name<'c>(cluster: &Cluster<'c>, setting: &Setting<'c>) -> Vec<Setting<'c>> {
+    let old = cluster
+        .option_settings()
+        .into_iter()
+        .find(|other| other.option.renamed_to == Some(setting.name));
+    once(*setting).chain(old.map(|old| old.setting)).collect()
+}
+
+/// Returns the advice to remove a cluster option under all its names.
+pub(crate) fn describe_option_removal<'c>(cluster: &Cluster<'c>, setting: &Setting<'c>) -> String {
+    let settings = with_old_name(cluster, setting);
+    let names = settings.iter().map(|setting| quote_value(setting.name));
+    format!("remove {}", prose_list(names, "and"))
 }
 
 /// Returns the title of a fix that sets a value.

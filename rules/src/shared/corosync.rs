@@ -1,8 +1,8 @@
 //! Helpers for the rules about `corosync.conf`.
 
 use cib_model::cluster::{Endpoint, NoQuorumPolicy};
-use cib_model::corosync::{CorosyncConf, Entry, Generation, Member};
-use cib_model::facts::{CorosyncValue, FenceAgent};
+use cib_model::corosync::{CorosyncConf, Entry, Generation, Member, Transport};
+use cib_model::facts::{self, CorosyncValue, FenceAgent};
 use cib_model::input::{FileId, InFile};
 use cib_model::internal::{
     FenceRace, Quorum, has_diskless_sbd, heuristics_commands, heuristics_mode, link_address,
@@ -15,6 +15,9 @@ use crate::context::Context;
 use crate::finding::{Finding, Subject};
 use crate::severity::Severity;
 use crate::traits::FencingEffect;
+
+/// The setting that stands for any address of a node. The same steps load them all.
+pub(crate) const NODE_ADDRESS: &str = "nodelist.node.ring0_addr";
 
 /// Returns the help for a setting whose value is not a valid host.
 pub(crate) fn host_help(key: &str) -> String {
@@ -158,6 +161,12 @@ impl Finding {
         Self::for_corosync_setting(conf.file, entry_path(conf, entry), entry.key_span, message)
     }
 
+    /// Declares that the help corrects the address of a node in `corosync.conf`.
+    #[must_use]
+    pub(crate) fn edits_node_address(self) -> Self {
+        self.edits_settings(&[NODE_ADDRESS]).may_concern_one_node()
+    }
+
     /// Creates a finding about a node in corosync's `nodelist`.
     pub(crate) fn for_corosync_node(
         conf: &ConfFile<'_>,
@@ -174,6 +183,28 @@ pub(crate) fn entry_path(conf: &ConfFile<'_>, entry: &Entry<'_>) -> String {
     match conf.section_of(entry) {
         Some(section) if !section.path.is_empty() => format!("{}.{}", section.path, entry.key),
         _ => entry.key.to_owned(),
+    }
+}
+
+/// Returns whether a setting such as `totem.transport` certainly has this value already, written or by default.
+pub(crate) fn has_effective_value(conf: &CorosyncConf<'_>, name: &str, value: &str) -> bool {
+    // A deeper section, such as `nodelist.node`, can be repeated.
+    let Some((section, key)) = name.split_once('.').filter(|(_, key)| !key.contains('.')) else {
+        return false;
+    };
+    if let Some(entry) = conf.value(name) {
+        return entry.value == value && !entry.is_hidden();
+    }
+
+    match name {
+        "totem.transport" => value == "knet" && conf.transport() == Transport::Knet,
+        // These defaults depend on each other, and on the release.
+        "totem.secauth" | "totem.crypto_cipher" | "totem.crypto_hash" => false,
+        "quorum.wait_for_all" => value == if conf.waits_for_all() { "1" } else { "0" },
+        _ => {
+            let known = facts::corosync_section(section).and_then(|section| section.key(key));
+            known.is_some_and(|known| known.default == Some(value))
+        }
     }
 }
 

@@ -4,6 +4,7 @@ use cib_model::Cluster;
 use cib_model::text::{prose_list, quote_value};
 
 use crate::context::Context;
+use crate::finding::Finding;
 use crate::shared::corosync::{ConfFile, relies_on_watchdog};
 use crate::shared::watchdog::{DEFAULT_SYNC_TIMEOUT, WATCHDOG_VARIABLE, WatchdogTimes};
 
@@ -29,6 +30,15 @@ pub(crate) fn two_node_setting(cluster: &Cluster<'_>) -> &'static str {
         "quorum.device"
     } else {
         "quorum.two_node"
+    }
+}
+
+impl Finding {
+    /// Declares that the help has the [`two_node_advice`], and also changes these `other_settings`.
+    #[must_use]
+    pub(crate) fn advises_two_node(self, cluster: &Cluster<'_>, other_settings: &[&str]) -> Self {
+        self.edits_settings(&[other_settings, &[two_node_setting(cluster)]].concat())
+            .needs_fencing_if(!relies_on_watchdog(cluster))
     }
 }
 

@@ -9,7 +9,7 @@ use cib_model::text::{Edit, Language};
 use cib_rules::{Safety, Severity};
 use foldhash::{HashMap, HashSet};
 
-use super::Preview;
+use super::{Preview, with_disturbance};
 use crate::linter::Linter;
 use crate::linter::related::RelatedFiles;
 use crate::linter::trial::{Original, Trial};
@@ -84,7 +84,16 @@ impl<'p, 'c> Previewer<'p, 'c> {
             }
         }
         command.take_if(|_| effect.as_ref().is_some_and(|it| it.is_withheld));
-        let advice = proposal.advice.clone();
+        // The preview of a command says the same, and more exactly.
+        let is_previewed = is_runnable
+            && effect
+                .as_ref()
+                .is_some_and(|it| it.is_disruptive && !it.is_withheld);
+        let disturbance = proposal.disturbance.as_deref().filter(|_| !is_previewed);
+        let advice = proposal
+            .advice
+            .clone()
+            .map(|advice| with_disturbance(advice, disturbance));
         Preview {
             suggestion: advice.map(|advice| Suggestion::new(advice, command, language, effect)),
             is_unsafe,

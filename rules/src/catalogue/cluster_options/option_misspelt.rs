@@ -96,6 +96,8 @@ fn check(cx: &mut Context<'_>) {
             } else {
                 Safety::Unsafe
             };
+            finding =
+                finding.needs_fencing_if(meant.name == "no-quorum-policy" && value == "ignore");
             let mut edits = cluster.edits();
             edits.set(name, meant.name);
             let title = describe_replacement(name.as_str(), meant.name);

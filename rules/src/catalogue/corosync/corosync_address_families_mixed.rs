@@ -106,7 +106,8 @@ fn check(cx: &mut Context<'_>) {
                 cx.report(
                     Finding::for_corosync_node(conf, member, address.value_span, message)
                         .related(first.value_span, "the first address of this link")
-                        .help("use only IPv4 or only IPv6 addresses on this link"),
+                        .help("use only IPv4 or only IPv6 addresses on this link")
+                        .edits_node_address(),
                 );
             }
         }

@@ -87,7 +87,8 @@ fn check(cx: &mut Context<'_>) {
                     cx.report(
                         Finding::for_corosync_node(conf, member, address.value_span, message)
                             .related(first.address.value_span, "also used here")
-                            .help("give every node a different address for every link"),
+                            .help("give every node a different address for every link")
+                            .edits_node_address(),
                     );
                 } else if !address.value.is_empty() && !address.is_hidden() {
                     known.push((member, link));

@@ -7,7 +7,9 @@ use cib_model::corosync::{CorosyncConf, Entry, Member};
 use foldhash::HashSet;
 
 use crate::prelude::*;
-use crate::shared::corosync::{ConfFile, corosync_confs, entry_path};
+use crate::shared::corosync::{
+    ConfFile, NODE_ADDRESS, corosync_confs, entry_path, has_effective_value,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-files-differ",
@@ -86,10 +88,15 @@ fn check(cx: &mut Context<'_>) {
         let expected = shared_settings(first);
         if let Some(finding) = first_difference(first, &expected, conf) {
             let found = shared_settings(conf);
-            let mut settings = Vec::new();
+            let mut settings = changed_node_settings(first, conf);
             for key @ (name, _) in expected.keys().chain(found.keys()) {
                 let [one, other] = [&expected, &found].map(|all| all.get(key).map(|it| it.value));
-                if one == other {
+                let is_same = match (one, other) {
+                    (Some(value), None) => has_effective_value(conf, name, value),
+                    (None, Some(value)) => has_effective_value(first, name, value),
+                    _ => one == other,
+                };
+                if is_same {
                     continue;
                 }
                 // An added or removed node also shifts the entries of the others.
@@ -99,9 +106,41 @@ fn check(cx: &mut Context<'_>) {
                     name
                 });
             }
+            let finding = finding.needs_fencing_if(first.is_two_node() != conf.is_two_node());
             cx.report(finding.edits_settings(&settings).may_concern_one_node());
         }
     }
+}
+
+/// Returns the settings in which a node differs that both files have. A further node or link is no such difference.
+fn changed_node_settings<'s>(one: &ConfFile<'_>, other: &ConfFile<'_>) -> Vec<&'s str> {
+    let mut settings = Vec::new();
+    let others = other.members();
+    for member in one.members() {
+        let by_id = others
+            .iter()
+            .find(|other| member.id().is_some() && other.id() == member.id());
+        let by_name = || others.iter().find(|other| other.label() == member.label());
+        let Some(same) = by_id.or_else(by_name) else {
+            continue;
+        };
+
+        if same.id() != member.id() {
+            settings.push("nodelist.node.nodeid");
+        }
+        if same.name().map(|name| name.value) != member.name().map(|name| name.value) {
+            settings.push("nodelist.node.name");
+        }
+        let links = same.links();
+        for link in member.links() {
+            if links.iter().any(|other| {
+                other.number == link.number && other.address.value != link.address.value
+            }) {
+                settings.push(NODE_ADDRESS);
+            }
+        }
+    }
+    settings
 }
 
 /// Returns false for files with different names whose nodes share no address: they are variants, not copies.

@@ -2,7 +2,7 @@
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
-use crate::shared::quorum_advice::{two_node_setting, two_node_suffix};
+use crate::shared::quorum_advice::two_node_suffix;
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-node-not-in-cib",
@@ -114,12 +114,11 @@ fn check(cx: &mut Context<'_>) {
                 finding = finding.help(format!(
                     "start the cluster on that node; if the CIB has another name for it, use that name in corosync.conf and restart the whole cluster; if the node was removed, remove its entry{two_node}"
                 ));
-                let setting = if two_node.is_empty() {
-                    "nodelist"
+                finding = if two_node.is_empty() {
+                    finding.edits_settings(&["nodelist"])
                 } else {
-                    two_node_setting(cluster)
+                    finding.advises_two_node(cluster, &[])
                 };
-                finding = finding.edits_settings(&[setting]);
             }
             cx.report(finding);
         }

@@ -82,6 +82,7 @@ fn check(cx: &mut Context<'_>) {
                 cx.report(
                     Finding::for_corosync_value(conf, link.address, message)
                         .severity(Severity::Error)
+                        .edits_node_address()
                         .help(format!(
                             "set `{}` to the address of the node",
                             link.address.key
@@ -99,7 +100,8 @@ fn check(cx: &mut Context<'_>) {
             );
             cx.report(
                 Finding::for_corosync_node(conf, &member, member.span(), message)
-                    .help("set `ring0_addr` to the address of the node"),
+                    .help("set `ring0_addr` to the address of the node")
+                    .edits_node_address(),
             );
         }
     }

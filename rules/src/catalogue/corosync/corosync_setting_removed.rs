@@ -109,7 +109,10 @@ fn check(cx: &mut Context<'_>) {
             };
 
             let name = entry_path(conf, entry);
-            let help = key.instead;
+            let is_replaced = entry.key == "crypto_type"
+                && conf.value("totem.crypto_cipher").is_some()
+                && conf.value("totem.crypto_hash").is_some();
+            let help = key.instead.filter(|_| !is_replaced);
             let is_removed = is_removed(until);
             let Some((mut message, help)) = describe(&quote_value(&name), until, is_removed, help)
             else {
@@ -129,7 +132,7 @@ fn check(cx: &mut Context<'_>) {
                 .severity(severity)
                 .help(help);
             cx.report(match entry.key {
-                "crypto_type" => finding.edits_settings(&["totem.crypto_cipher"]),
+                "crypto_type" if !is_replaced => finding.edits_settings(&["totem.crypto_cipher"]),
                 "rrp_mode" if conf.transport() != Transport::Knet => {
                     finding.edits_settings(&["totem.transport"])
                 }

@@ -5,7 +5,7 @@ use cib_model::facts;
 use cib_model::text::{quote_value, suggest};
 
 use crate::prelude::*;
-use crate::shared::corosync::{ConfFile, confs_and_excerpts};
+use crate::shared::corosync::{ConfFile, confs_and_excerpts, has_effective_value};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-setting-unknown",
@@ -177,9 +177,13 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
         "corosync ignores the unknown key {} {place}",
         quote_value(entry.key)
     );
+    let changed = meant
+        .as_deref()
+        .filter(|name| !has_effective_value(conf, name, entry.value));
     let finding = Finding::for_corosync_key(conf, entry, message)
         .help(help)
-        .edits_settings(meant.as_deref().as_slice())
+        .edits_settings(changed.as_slice())
+        .needs_fencing_if(changed == Some("quorum.two_node") && entry.value != "0")
         .severity(severity);
     let is_needed =
         meant.is_some_and(|name| name == "quorum.provider" && conf.value(&name).is_none());

@@ -66,6 +66,7 @@ fn check(cx: &mut Context<'_>) {
         let message =
             "`on-fail=fence` has no effect because fencing is disabled: Pacemaker uses `stop`";
         let finding = Finding::new(subject, value.span, message)
+            .enables_fencing(cx.cluster)
             .help("enable fencing with a device for every node, or choose another `on-fail`");
         match option {
             Some(option) => finding.related(option.value.span(), "fencing is disabled"),

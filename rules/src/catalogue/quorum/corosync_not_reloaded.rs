@@ -100,11 +100,17 @@ fn check(cx: &mut Context<'_>) {
         let entry = conf.value(setting(first));
         let span = entry.map_or(quorum.span, |entry| entry.value_span);
 
+        let loads_two_node = conf.is_two_node()
+            && differences
+                .iter()
+                .any(|found| setting(found) == "quorum.two_node");
+
         cx.report(
             Finding::for_corosync_setting(conf.file, "quorum", span, message)
                 .consists_of(differences.iter().map(name))
                 .related_in(running.file, running.span, "the votes in use")
-                .help(help(cx, conf, running, &differences)),
+                .help(help(cx, conf, running, &differences))
+                .needs_fencing_if(loads_two_node),
         );
     }
 }

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
-use crate::shared::quorum_advice::{two_node_setting, two_node_suffix};
+use crate::shared::quorum_advice::two_node_suffix;
 
 pub(crate) const RULE: Rule = Rule {
     id: "expected-votes-differ",
@@ -119,7 +119,7 @@ fn check(cx: &mut Context<'_>) {
         } else {
             finding
                 .help(format!("remove `expected_votes`{two_node}"))
-                .edits_settings(&[two_node_setting(cx.cluster)])
+                .advises_two_node(cx.cluster, &[])
         };
         if let Some(list) = conf.section("nodelist") {
             finding = finding.related(list.span, "the nodes that corosync counts");

@@ -67,6 +67,7 @@ fn check(cx: &mut Context<'_>) {
         quote_value(setting.value.as_str())
     );
     let mut finding = Finding::for_option(&setting, message)
+        .enables_fencing(cx.cluster)
         .help("enable fencing, or set `no-quorum-policy=stop`");
     if let Some(fencing) = cluster.option("fencing-enabled") {
         finding = finding.related(fencing.value.span(), "fencing is disabled");

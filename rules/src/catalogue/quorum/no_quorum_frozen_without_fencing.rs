@@ -48,6 +48,7 @@ fn check(cx: &mut Context<'_>) {
     };
     let message = "`no-quorum-policy` is `freeze`, but fencing is disabled: after a network split, both sides will run the same resources";
     let mut finding = Finding::for_option(&setting, message)
+        .enables_fencing(cx.cluster)
         .help("enable fencing with a device for every node, or set `no-quorum-policy=stop`");
     if let Some(fencing) = cluster.option("fencing-enabled") {
         finding = finding.related(fencing.value.span(), "fencing is disabled");

@@ -101,6 +101,7 @@ fn check(cx: &mut Context<'_>) {
             // The policy changes last, once corosync has loaded the new votes.
             let steps = with_activation(first, cx.cluster, &[two_node_setting(cx.cluster)]);
             finding.help(format!("{condition}first {steps}; then {advice}{scope}{hint}"))
+                .needs_fencing_if(!relies_on_watchdog(cx.cluster))
         }
     });
 }

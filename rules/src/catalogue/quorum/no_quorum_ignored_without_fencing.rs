@@ -62,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
     let has_aid =
         Quorum::new(cluster, cx.companions).aid().is_some() && !corosync_confs(cx).is_empty();
     let enable = "enable fencing with a device for every node";
-    let finding = Finding::for_option(&setting, message);
+    let finding = Finding::for_option(&setting, message).enables_fencing(cluster);
     let mut finding = if cluster.is_before_corosync_2() && !is_larger {
         finding.help(enable)
     } else if is_larger || has_aid {

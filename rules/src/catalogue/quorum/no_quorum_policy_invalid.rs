@@ -100,7 +100,9 @@ fn check(cx: &mut Context<'_>) {
         Some(meant) => format!("did you mean `no-quorum-policy={meant}`?"),
         None => replace_ignore(cluster).0.to_owned(),
     };
-    let mut finding = Finding::for_option(&setting, message).help(help);
+    let mut finding = Finding::for_option(&setting, message)
+        .help(help)
+        .needs_fencing_if(meant == Some("ignore"));
     if let Some(meant) = meant.filter(|meant| matches!(*meant, "stop" | "freeze" | "demote")) {
         let mut edits = cluster.edits();
         edits.set(setting.value, meant);

@@ -71,6 +71,11 @@ fn check(cx: &mut Context<'_>) {
             };
             let two_node = two_node_suffix(cx, conf, conf.members().len());
             let remove = format!("remove the `device` section{two_node}");
+            let finding = if two_node.is_empty() {
+                finding
+            } else {
+                finding.advises_two_node(cx.cluster, &["quorum.device.model"])
+            };
             // Without a host, the model alone gives no vote.
             cx.report(finding.help(match conf.value("quorum.device.net.host") {
                 Some(_) => format!("{keep}; or {remove}"),

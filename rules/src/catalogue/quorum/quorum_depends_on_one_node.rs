@@ -5,7 +5,7 @@ use cib_model::corosync::Member;
 
 use crate::prelude::*;
 use crate::shared::corosync::{ConfFile, corosync_confs};
-use crate::shared::quorum_advice::{two_node_advice, two_node_setting};
+use crate::shared::quorum_advice::two_node_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-depends-on-one-node",
@@ -126,7 +126,7 @@ fn check_node_votes(
                 "remove `quorum_votes`, and {}",
                 two_node_advice(cx.cluster)
             ))
-            .edits_settings(&[two_node_setting(cx.cluster)])
+            .advises_two_node(cx.cluster, &[])
     } else {
         finding
             .help("remove `quorum_votes` so that every node has one vote")
@@ -157,5 +157,5 @@ fn check_auto_tie_breaker(
         two_node_advice(cx.cluster)
     );
     let finding = Finding::for_corosync_value(conf, entry, message).help(help);
-    Some(finding.edits_settings(&["quorum.auto_tie_breaker", two_node_setting(cx.cluster)]))
+    Some(finding.advises_two_node(cx.cluster, &["quorum.auto_tie_breaker"]))
 }

@@ -84,6 +84,7 @@ fn check_two_node(cx: &Context<'_>, conf: &ConfFile<'_>) -> Option<Finding> {
             finding
                 .help("remove `auto_tie_breaker`")
                 .edits_settings(&["quorum.auto_tie_breaker"])
+                .needs_fencing_if(true)
         } else {
             finding.help("remove `two_node`")
         },

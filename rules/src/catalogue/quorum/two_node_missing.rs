@@ -6,7 +6,7 @@ use cib_model::internal::running_votes;
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
-use crate::shared::quorum_advice::{two_node_advice, two_node_setting};
+use crate::shared::quorum_advice::two_node_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "two-node-missing",
@@ -19,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           with the default `no-quorum-policy`, stops all resources: the cluster is less available \
           than a single node. With `two_node: 1` one vote is enough, and fencing decides which \
           node continues.",
-    remedy: "Set `two_node: 1` in the section `quorum` on all nodes, with fencing that works, and run \
+    remedy: "First make fencing work. Then set `two_node: 1` in the section `quorum` on all nodes, and run \
           `corosync-cfgtool -R`. A quorum device is even better. If sbd runs without a disk, you need \
           the device, and must restart the whole cluster instead of reloading. The old openais stack has neither, and needs \
           `no-quorum-policy=ignore`.",
@@ -149,9 +149,7 @@ fn advise(cx: &Context<'_>, finding: Finding) -> Finding {
     {
         help = format!("unless you are adding a third node to `nodelist`, {help}");
     }
-    finding
-        .help(help)
-        .edits_settings(&[two_node_setting(cx.cluster)])
+    finding.help(help).advises_two_node(cx.cluster, &[])
 }
 
 /// Returns a finding for a running pair whose file is unknown. `corosync-not-reloaded` compares it with a known one.
@@ -189,6 +187,7 @@ fn on_openais(cx: &Context<'_>) -> Option<Finding> {
     let message = "openais does not support `two_node`, and quorum loss is not ignored: if either node fails, the other will not take over its resources";
     Some(
         Finding::for_option(&stack, message)
-            .help("check that fencing works; then set `no-quorum-policy=ignore`"),
+            .help("set `no-quorum-policy=ignore`")
+            .needs_fencing_if(true),
     )
 }

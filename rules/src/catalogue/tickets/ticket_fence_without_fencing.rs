@@ -77,6 +77,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::new(Subject::new("rsc_ticket", id), policy.span(), message)
                 .related(off, "fencing is disabled")
+                .enables_fencing(cx.cluster)
                 .help("enable fencing, or set `loss-policy=\"stop\"`"),
         );
     }

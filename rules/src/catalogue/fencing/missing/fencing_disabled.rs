@@ -97,7 +97,7 @@ fn check(cx: &mut Context<'_>) {
         preparation =
             format!("set `pcmk_delay_base` for one node to avoid a fence race, {preparation}");
     }
-    let finding = finding.help(format!(
+    let finding = finding.enables_fencing(cx.cluster).help(format!(
         "{preparation}, and set `{}` to `true`",
         setting.name
     ));

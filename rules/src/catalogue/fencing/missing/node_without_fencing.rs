@@ -14,6 +14,7 @@ use cib_model::internal::{
 };
 use cib_model::value::{Id, Score};
 
+use crate::finding::disturbance::risk_of_editing;
 use crate::host_lists::intent::{copy_help, node_of_copy, unlisted_nodes};
 use crate::prelude::*;
 use crate::shared::absent_nodes::leftover_node_advice;
@@ -254,6 +255,12 @@ fn finding<'c>(
         finding = finding.related(device.span, "fails for this node");
     }
 
+    if matches!(obstacle, Obstacle::NoDevice)
+        && !cannot_join(cx.cluster, &node.name)
+        && let Some(model) = model_device(cx.cluster)
+    {
+        finding = finding.disturbs(risk_of_editing(cx.cluster, model));
+    }
     if let Obstacle::OnlyByItself(Some(ban)) = obstacle {
         finding = finding.related(ban.span(), "bans the device from another node");
     }
@@ -267,15 +274,19 @@ fn finding<'c>(
     finding
 }
 
-/// Advises to fence a node as the others are fenced: through their shared device, or with one of its own.
-fn missing_device_help(cluster: &Cluster<'_>, node: &str) -> String {
-    let name = quote_value(node);
-    let stops_nodes = |device: &&FenceDevice<'_>| {
+/// Returns the device that shows how the other nodes are fenced.
+fn model_device<'v, 'c>(cluster: &'v Cluster<'c>) -> Option<&'v FenceDevice<'c>> {
+    cluster.fence_devices().iter().find(|device| {
         device
             .known
             .is_none_or(|agent| !agent.heuristic && !agent.testing)
-    };
-    let Some(model) = cluster.fence_devices().iter().find(stops_nodes) else {
+    })
+}
+
+/// Advises to fence a node as the others are fenced: through their shared device, or with one of its own.
+fn missing_device_help(cluster: &Cluster<'_>, node: &str) -> String {
+    let name = quote_value(node);
+    let Some(model) = model_device(cluster) else {
         return format!("add a fence device for {name}");
     };
 

@@ -80,6 +80,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let subject = Subject::new("primitive", primitive.id());
         let mut finding = Finding::new(subject, setting.value.span(), message)
+            .enables_fencing(cx.cluster)
             .help("enable fencing with a device for every node, or set `requires=quorum`");
         if let Some(fencing) = cluster.option("fencing-enabled") {
             finding = finding.related(fencing.value.span(), "fencing is disabled");

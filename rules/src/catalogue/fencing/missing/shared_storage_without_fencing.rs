@@ -104,6 +104,7 @@ fn check(cx: &mut Context<'_>) {
         let place = place.map_or(primitive.primitive.place.tag, Attr::span);
         let mut finding = Finding::new(Subject::new("primitive", primitive.id()), place, message)
             .involves(starts_without_fencing(cluster, primitive).then_some("starts"))
+            .enables_fencing(cx.cluster)
             .help("configure a fence device for every node, test it, and enable fencing");
         if let Some(fencing) = cluster.option("fencing-enabled") {
             finding = finding.related(fencing.value.span(), "fencing is disabled");

@@ -1,5 +1,6 @@
 //! `fence-provides-unknown`: a fence device has an invalid `provides` value
 
+use crate::finding::disturbance::NEW_UNFENCING;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -67,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
             format!("{id} sets `provides` to {value}, but the only valid value is `unfencing`");
         cx.report(
             Finding::for_device(device, provides.value.span(), message)
+                .disturbs(Some(NEW_UNFENCING.to_owned()))
                 .help("set `provides=unfencing`, or remove `provides`"),
         );
     }

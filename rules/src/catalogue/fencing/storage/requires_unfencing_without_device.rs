@@ -4,6 +4,7 @@ use cib_model::cluster::FenceDevice;
 use cib_model::facts::Agent;
 use cib_model::value::{Requires, Scalar as _};
 
+use crate::finding::disturbance::NEW_UNFENCING;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -78,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(primitive.id())
         );
         let subject = Subject::new("primitive", primitive.id());
-        cx.report(Finding::new(subject, setting.value.span(), message).help(
+        cx.report(Finding::new(subject, setting.value.span(), message).disturbs(Some(NEW_UNFENCING.to_owned())).help(
             "use `requires=fencing`, or set `provides=unfencing` on the device that unfences nodes",
         ));
     }

@@ -105,6 +105,7 @@ fn check(cx: &mut Context<'_>) {
             Finding::for_device(device, device.span(), message).involves([mount.id()])
                 .severity(Severity::Warning)
                 .related(mount.span(), "the file system")
+                .disturbs(None)
                 .help("use a fence device that stops the node, or have a watchdog reset any node that loses its reservation key"),
         );
     }

@@ -91,8 +91,12 @@ fn check(cx: &mut Context<'_>) {
         let span = device
             .target(&node.name)
             .map_or(device.span(), |target| target.span);
-        cx.report(Finding::for_device(device, span, message).help(format!(
-            "change the location constraints so that {id} can run on every node it fences"
-        )));
+        cx.report(
+            Finding::for_device(device, span, message)
+                .disturbs(None)
+                .help(format!(
+                    "change the location constraints so that {id} can run on every node it fences"
+                )),
+        );
     }
 }

@@ -1,0 +1,105 @@
+//! Puts working fencing before each help that lets both sides of a split continue, such as "set `two_node: 1`".
+//!
+//! A rule cannot do that itself: only the verdicts show whether the devices work.
+
+use cib_model::Cluster;
+use cib_model::internal::{cannot_join, fencing_nodes};
+use cib_model::text::{prose_list, quote_value, truncated_list};
+use cib_rules::internal::{CoreCheck, needs_fencing, risk_of_enabling_fencing, traits};
+
+use super::core_checks::verdict::{Fenceability, Judge, NodeVerdict};
+use super::diagnostic::Diagnostic;
+use super::running::Found;
+use super::trial::Original;
+
+/// The maximum number of nodes that the step names.
+const MAX_NAMED: usize = 3;
+/// The maximum number of nodes that are judged: each can have all devices, which would take quadratic time.
+const MAX_JUDGED: usize = 32;
+
+/// Adds the first step to each help that needs one.
+pub(super) fn put_fencing_first(original: Original<'_, '_>, found: &mut Found) {
+    if !found.iter_mut().any(|found| needs_fencing(&found.finding)) {
+        return;
+    }
+    let verdicts = verdicts(original, found);
+    let Some(step) = first_step(original.cluster, &verdicts) else {
+        return;
+    };
+
+    let waiting = found
+        .iter_mut()
+        .filter(|found| needs_fencing(&found.finding));
+    for help in waiting.filter_map(|found| found.finding.help.as_mut()) {
+        // "did you mean `two_node`?"
+        *help = if help.contains('?') {
+            format!("first {step}; {help}")
+        } else {
+            let rest = help.strip_prefix("first ").unwrap_or(help);
+            format!("first {step}; then {rest}")
+        };
+    }
+}
+
+/// Returns the verdicts on the first nodes. Not every run answers the core checks, which have them all.
+fn verdicts(original: Original<'_, '_>, found: &mut Found) -> Vec<NodeVerdict> {
+    let cluster = original.cluster;
+    let companions = &original.related.companions;
+    let mut judge = Judge::new(cluster, companions, &original.linter.config);
+    for Diagnostic { finding, record } in found.iter_mut() {
+        judge.add(record.rule, finding, record.classification);
+    }
+
+    let nodes = fencing_nodes(cluster).unwrap_or_default().iter();
+    nodes
+        .take(MAX_JUDGED)
+        .map(|node| judge.verdict(&cluster.fencing_with(node, companions)))
+        .collect()
+}
+
+/// Returns the step after which fencing decides a split, or `None` if it already would.
+fn first_step(cluster: &Cluster<'_>, verdicts: &[NodeVerdict]) -> Option<String> {
+    if cluster.fencing_enabled() == Some(false) {
+        let step = "enable fencing with a working device for every node";
+        return Some(match risk_of_enabling_fencing(cluster) {
+            Some(risk) => format!("{step} ({risk})"),
+            None => step.to_owned(),
+        });
+    }
+
+    let mut broken = Vec::new();
+    let mut is_in_doubt =
+        !(1..MAX_JUDGED).contains(&verdicts.len()) || cluster.fencing_enabled().is_none();
+    for node in verdicts {
+        if !has_device_problem(node) || cannot_join(cluster, &node.node) {
+            continue;
+        }
+        // If the model is undecided, the verdict can be `Broken` because of the votes.
+        if node.verdict == Fenceability::Broken && !node.is_decided_by_quorum {
+            broken.push(quote_value(&node.node));
+        } else {
+            is_in_doubt = true;
+        }
+    }
+
+    let names = match broken.len() {
+        0 => return is_in_doubt.then(|| "make sure that fencing works".to_owned()),
+        1..=MAX_NAMED => prose_list(broken, "and"),
+        _ => truncated_list(broken.into_iter(), MAX_NAMED),
+    };
+    Some(format!("make fencing work for {names}"))
+}
+
+/// Returns whether the devices of a node fail or may fail, whatever the votes are.
+fn has_device_problem(node: &NodeVerdict) -> bool {
+    if matches!(node.verdict, Fenceability::Fenceable | Fenceability::Unused) {
+        return false;
+    }
+    if node.model.can_be_fenced() != Some(true) {
+        return true;
+    }
+    // A corosync that does not start also breaks every node.
+    let mut rules = node.rules.iter().filter_map(|id| cib_rules::find(id));
+    !node.is_decided_by_quorum
+        && rules.any(|rule| traits(rule).core_check != Some(CoreCheck::Quorum))
+}

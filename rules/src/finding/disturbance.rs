@@ -1,0 +1,150 @@
+//! Says what a help does to a running cluster, where the facts and the status show that without a simulation.
+
+use cib_model::change::{Change, ChangeTarget, Commands, Impact};
+use cib_model::cluster::FenceDevice;
+use cib_model::input::FileId;
+use cib_model::internal::uses_reservations;
+use cib_model::text::{prose_list, quote_value};
+use cib_model::value::DateTime;
+use cib_model::{Cluster, Span};
+
+use super::Finding;
+
+/// The effect of a device that starts to unfence: no node has been unfenced by it.
+pub(crate) const NEW_UNFENCING: &str = "a device that starts to unfence restarts all services";
+
+/// The effect of a help on a running cluster.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) enum Disturbance {
+    /// The changes of the finding decide, or else the fence device that it points at.
+    #[default]
+    Implied,
+    /// The help disturbs nothing that is known.
+    None,
+    /// A clause that describes the effect.
+    Known(String),
+}
+
+impl Finding {
+    /// Declares the effect of the help, if neither its changes nor the device that it points at imply that.
+    #[must_use]
+    pub(crate) fn disturbs(mut self, effect: Option<String>) -> Self {
+        self.disturbance = effect.map_or(Disturbance::None, Disturbance::Known);
+        self
+    }
+
+    /// Declares that the help enables fencing.
+    #[must_use]
+    pub(crate) fn enables_fencing(self, cluster: &Cluster<'_>) -> Self {
+        self.disturbs(risk_of_enabling_fencing(cluster))
+    }
+
+    /// Records the restart that follows if the help edits a device that unfences.
+    pub(crate) fn derive_disturbance<'c>(
+        &mut self,
+        cluster: &Cluster<'c>,
+        commands: &Commands<'_, 'c>,
+        unfencing: &[&FenceDevice<'c>],
+    ) {
+        if self.disturbance != Disturbance::Implied || self.primary.file != FileId::Cib {
+            return;
+        }
+
+        let span = self.primary.span;
+        let device = unfencing
+            .iter()
+            .find(|device| device.resource.primitive.place.whole.contains(span));
+        let restarts = |change: &Change| commands.impact(change) == Some(Impact::Unfencing);
+        let effect = match (self.changes.iter().find(|change| restarts(change)), device) {
+            _ if cluster.fencing_enabled() == Some(false) => None,
+            (
+                Some(Change::Value {
+                    among: ChangeTarget::MetaAttributes(_),
+                    ..
+                }),
+                _,
+            ) => Some(NEW_UNFENCING.to_owned()),
+            (Some(_), Some(device)) => Some(describe_edit(cluster, device, span)),
+            (Some(_), None) => {
+                Some("editing a device that unfences restarts all services".to_owned())
+            }
+            (None, Some(device)) if self.changes.is_empty() && is_in_definition(device, span) => {
+                Some(describe_edit(cluster, device, span))
+            }
+            (None, _) => None,
+        };
+        self.disturbance = effect.map_or(Disturbance::None, Disturbance::Known);
+    }
+}
+
+/// Returns the devices that unfence the nodes. After a change to their agent, parameters or monitor, Pacemaker unfences
+/// again, and restarts all services for that (`pe__compare_fencing_digest` in `lib/pengine/pe_digest.c`).
+pub(crate) fn unfencing_devices<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<&'v FenceDevice<'c>> {
+    let devices = cluster.fence_devices().iter();
+    devices.filter(|device| unfences(cluster, device)).collect()
+}
+
+fn unfences<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
+    let provides = cluster.meta(&device.resource, "provides");
+    provides.is_some_and(|provides| provides.value.as_str() == "unfencing")
+}
+
+/// Returns the effect of a change to the parameters of a device, if it has one.
+pub(crate) fn risk_of_editing<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+) -> Option<String> {
+    unfences(cluster, device).then(|| describe_edit(cluster, device, Span::NONE))
+}
+
+/// Returns whether a span inside a device is outside its meta-attributes.
+fn is_in_definition(device: &FenceDevice<'_>, span: Span) -> bool {
+    let sets = &device.resource.primitive.meta_attributes;
+    !sets.iter().any(|set| set.place.whole.contains(span))
+}
+
+fn describe_edit<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, span: Span) -> String {
+    let id = quote_value(device.id());
+    let effect = format!("editing {id} restarts all services, because it unfences the nodes");
+    let disks = cluster.device_parameter(device, "devices");
+    if uses_reservations(device) && disks.is_some_and(|disks| disks.value.span().contains(span)) {
+        return format!(
+            "{effect}; `pcs stonith update-scsi-devices` changes its disks without a restart"
+        );
+    }
+    effect
+}
+
+/// Describes the fencing that follows at once if fencing is enabled, because of a failure in the status section.
+pub fn risk_of_enabling_fencing(cluster: &Cluster<'_>) -> Option<String> {
+    // Without a time, no failure has expired.
+    let now = cluster.now().unwrap_or(DateTime::from_epoch_seconds(0));
+    let mut failures = cluster.recorded_failures(now);
+    // With fencing, `on-fail` of a stop is `fence` by default.
+    failures.retain(|failure| {
+        !failure.is_expired
+            && match failure.on_fail {
+                Some(on_fail) => on_fail.eq_ignore_ascii_case("fence"),
+                None => failure.failure.operation.task() == "stop",
+            }
+    });
+    let first = failures.first()?;
+
+    let mut nodes: Vec<_> = failures
+        .iter()
+        .map(|failure| quote_value(failure.node))
+        .collect();
+    nodes.dedup();
+    let cause = match failures.len() {
+        1 => format!(
+            "the failed {} of {}",
+            first.failure.operation.task(),
+            quote_value(first.resource)
+        ),
+        _ => "the failures there".to_owned(),
+    };
+    Some(format!(
+        "enabling fencing fences {} at once, unless you first repair and clean up {cause}",
+        prose_list(nodes, "and")
+    ))
+}
