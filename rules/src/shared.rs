@@ -17,6 +17,7 @@ pub(crate) mod host;
 pub(crate) mod hypervisor_uris;
 pub(crate) mod infrastructure;
 pub(crate) mod joint_devices;
+pub(crate) mod libvirtd;
 pub(crate) mod migration;
 pub(crate) mod monitors;
 pub(crate) mod move_meta;

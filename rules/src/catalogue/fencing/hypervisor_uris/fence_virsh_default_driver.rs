@@ -1,5 +1,7 @@
 //! `fence-virsh-default-driver`: `fence_virsh` may use the wrong libvirt driver
 
+use cib_model::cluster::FenceDevice;
+
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -13,9 +15,9 @@ pub(crate) const RULE: Rule = Rule {
           reads no profile. `virsh` then uses the first driver that it finds: qemu, if this is installed, \
           which does not know containers. Fencing fails, although the monitor succeeds. `uri_default` on the \
           hypervisor changes the driver, and so does `LIBVIRT_DEFAULT_URI` in `ssh_options`.",
-    remedy: "Write `uri_default = \"lxc:///system\"` into `/etc/libvirt/libvirt.conf` on the hypervisor. Or let \
-          `cib-gen` write the device: it sets `ssh_options`. Or use `external/libvirt`, whose `hypervisor_uri` \
-          names the driver.",
+    remedy: "Let `cib-gen` write the device: it sets `ssh_options`. Or use `external/libvirt`, whose `hypervisor_uri` \
+          names the driver. Write `uri_default = \"lxc:///system\"` into `/etc/libvirt/libvirt.conf` on the \
+          hypervisor only if that has no domains of another driver.",
     references: &[references::LIBVIRT_URI, references::VIRSH],
     bad: &[Example::with_files(
         "A container",
@@ -85,9 +87,29 @@ fn check(cx: &mut Context<'_>) {
         );
         let finding = Finding::for_device(machine.device, machine.span, message)
             .related_in(file, kind.span, "not a qemu domain")
-            .help(format!(
-                "set `uri_default = \"{driver}:///system\"` in the hypervisor's `/etc/libvirt/libvirt.conf`"
-            ));
+            .help(help(cx, machine.device, driver));
         cx.report(finding);
     }
+}
+
+/// Advises a driver for one device. `uri_default` would hide the domains of other drivers from their devices.
+fn help<'c>(cx: &Context<'c>, device: &FenceDevice<'c>, driver: &str) -> String {
+    // sudo clears the variable.
+    if cx
+        .cluster
+        .agent_flag(device, &["use_sudo", "sudo"])
+        .is_some()
+    {
+        return format!(
+            "if the hypervisor has only `{driver}` domains, set `uri_default = \"{driver}:///system\"` in its `/etc/libvirt/libvirt.conf`; otherwise use `external/libvirt`"
+        );
+    }
+    let id = quote_value(device.id());
+    let advice = format!(
+        "pass `LIBVIRT_DEFAULT_URI={driver}:///system` in `ssh_options` of {id}, as `cib-gen` does"
+    );
+    if device.only_target().is_some() {
+        return advice;
+    }
+    format!("first move any domain of another driver to a device of its own; then {advice}")
 }

@@ -2,6 +2,7 @@
 
 use cib_model::cluster::HypervisorUri;
 use cib_model::input::FileId;
+use cib_model::libvirt::LibvirtdConf;
 
 use crate::prelude::*;
 
@@ -79,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
             let mismatched = uris.at_odds(asked);
             let setting = daemon.get(auth).or_else(|| daemon.get(listen));
             if let (Some(uri), Some(setting)) = (mismatched.first(), setting) {
-                let finding = finding(uri, auth, how, setting.span)
+                let finding = finding(daemon, uri, auth, how, setting.span)
                     .in_file(daemon.file)
                     .affects_all("primitive", mismatched.iter().map(|uri| uri.device.id()));
                 let words = "cannot answer a prompt";
@@ -89,7 +90,13 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn finding(uri: &HypervisorUri<'_, '_>, auth: &str, how: &str, place: cib_model::Span) -> Finding {
+fn finding(
+    conf: &LibvirtdConf<'_>,
+    uri: &HypervisorUri<'_, '_>,
+    auth: &str,
+    how: &str,
+    place: cib_model::Span,
+) -> Finding {
     let id = quote_value(uri.device.id());
     let subject = Subject::new("setting", auth);
     if how == "polkit" {
@@ -99,8 +106,9 @@ fn finding(uri: &HypervisorUri<'_, '_>, auth: &str, how: &str, place: cib_model:
         return Finding::new(subject, place, message)
             .severity(Severity::Warning)
             .help(format!(
-                "set `{auth} = \"sasl\"`, or use `+ssh` in `hypervisor_uri`"
-            ));
+                "use `+ssh` in `hypervisor_uri`, or set `{auth} = \"sasl\"`"
+            ))
+            .edits_daemon_conf(conf);
     }
     let message = format!(
         "`{auth}` is `{how}`, so fence device {id} can log in only from nodes that store the credentials"

@@ -63,7 +63,8 @@ fn check(cx: &mut Context<'_>) {
             let subject = Subject::new("setting", name);
             let finding = Finding::new(subject, problem.span, message)
                 .in_file(conf.file)
-                .help(help(problem.kind, name));
+                .help(help(problem.kind, name))
+                .edits_daemon_conf(conf);
             cx.report(finding);
         }
     }

@@ -1,9 +1,10 @@
 //! `libvirtd-listen-ignored`: a libvirt daemon may ignore its network settings
 
-use cib_model::facts;
 use cib_model::libvirt::{LibvirtdConf, WrittenSetting};
+use cib_model::{Cluster, facts};
 
 use crate::prelude::*;
+use crate::shared::libvirtd::{closing_advice, has_tcp_login, is_tcp_used, opening_steps};
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-listen-ignored",
@@ -19,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
           `virtproxyd` does this for them.",
     remedy: "Enable the socket: `systemctl enable --now virtproxyd-tls.socket`, or \
           `libvirtd-tls.socket` if the host still runs libvirtd. Change the address and port in \
-          the socket.",
+          the socket. Open the TCP socket only if a fence device uses it, and only with a login.",
     references: &[references::LIBVIRT_DAEMONS],
     bad: &[
         Example::with_files(
@@ -53,7 +54,7 @@ fn check(cx: &mut Context<'_>) {
     for daemon in &cx.companions.daemons {
         let finding = match daemon.daemon {
             Some(driver) if !driver.network => check_driver_daemon(daemon, driver.name),
-            _ => check_listen_flags(daemon),
+            _ => check_listen_flags(cx.cluster, daemon),
         };
         if let Some(finding) = finding {
             cx.report(finding.in_file(daemon.file));
@@ -73,23 +74,31 @@ fn check_driver_daemon(conf: &LibvirtdConf<'_>, daemon: &str) -> Option<Finding>
     let subject = Subject::new("setting", setting.name);
     let finding = Finding::new(subject, setting.name_span, message).severity(Severity::Warning);
     Some(finding.help(format!(
-        "move {} to `virtproxyd.conf`",
+        "move {} to `virtproxyd.conf`; then restart `virtproxyd`",
         quote_value(setting.name)
     )))
 }
 
-fn check_listen_flags(conf: &LibvirtdConf<'_>) -> Option<Finding> {
+fn check_listen_flags(cluster: &Cluster<'_>, conf: &LibvirtdConf<'_>) -> Option<Finding> {
     let asked = ["listen_tcp", "listen_tls"].into_iter().find_map(|flag| {
         let setting = conf.get(flag)?;
         (conf.flag(flag) == Some(true)).then_some((setting, &flag["listen_".len()..]))
     });
     let (setting, transport) = asked?;
-    let sockets = conf.sockets(transport).join("` or `");
     let message = format!(
         "{} has no effect unless the libvirt daemon is started with `--listen`, which systemd does not do",
         quote_value(setting.name)
     );
     let subject = Subject::new("setting", setting.name);
     let finding = Finding::new(subject, setting.span, message);
-    Some(finding.help(format!("enable `{sockets}` if systemd starts the daemon")))
+    let steps = opening_steps(conf, transport);
+    let help = match is_tcp_used(cluster, conf) {
+        _ if transport == "tls" => format!("if systemd starts the daemon, {steps}"),
+        Some(true) if has_tcp_login(conf) => format!("if systemd starts the daemon, {steps}"),
+        None if has_tcp_login(conf) => {
+            format!("only if a fence device uses `+tcp` and systemd starts the daemon, {steps}")
+        }
+        _ => closing_advice(cluster, conf),
+    };
+    Some(finding.help(help))
 }

@@ -113,7 +113,11 @@ fn check(cx: &mut Context<'_>) {
             .iter()
             .fold(finding, related)
             .affects_all("primitive", mismatched.iter().map(|uri| uri.device.id()));
-        cx.report(finding.help("set `listen_addr` to the address used in `hypervisor_uri`"));
+        cx.report(
+            finding
+                .help("set `listen_addr` to the address used in `hypervisor_uri`")
+                .edits_daemon_conf(daemon),
+        );
     }
 }
 

@@ -5,6 +5,7 @@ use cib_model::input::{FileId, InFile};
 use cib_model::libvirt::LibvirtdConf;
 
 use crate::prelude::*;
+use crate::shared::libvirtd::{has_tcp_login, opening_steps};
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-not-listening",
@@ -18,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           instead, as usual since libvirt 5.6, only its sockets matter. Otherwise, the connection \
           is refused: the device does not start and cannot fence.",
     remedy: "Enable the socket (`libvirtd-tcp.socket`, `virtproxyd-tls.socket`, ...), or use \
-          `+ssh`, which needs no port of libvirt.",
+          `+ssh`, which needs no port of libvirt. Never open the TCP socket without a login.",
     references: &[references::LIBVIRT_DAEMONS, references::LIBVIRT_REMOTE],
     bad: &[Example::with_files(
         "TCP is disabled",
@@ -88,8 +89,15 @@ fn finding(
 ) -> Option<Finding> {
     let first = uris.first()?;
     let protocol = transport.to_uppercase();
-    let sockets = daemon.sockets(transport).join("` or `");
-    let help = format!("enable `{sockets}`, or use `+ssh` in `hypervisor_uri`");
+    let help = if transport == "tcp" && !has_tcp_login(daemon) {
+        "use `+ssh` in `hypervisor_uri`, and keep the TCP port closed: it has no working login"
+            .to_owned()
+    } else {
+        format!(
+            "use `+ssh` in `hypervisor_uri`; or {}",
+            opening_steps(daemon, transport)
+        )
+    };
     let device = quote_value(first.device.id());
     let Some(setting) = daemon.get(flag) else {
         let message = format!(

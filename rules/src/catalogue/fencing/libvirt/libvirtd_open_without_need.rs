@@ -3,6 +3,7 @@
 use cib_model::input::FileId;
 
 use crate::prelude::*;
+use crate::shared::libvirtd::closing_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-open-without-need",
@@ -14,7 +15,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Anyone on the network can read the traffic on this port, including passwords, and a \
           client that logs in is root on the hypervisor. Fencing does not need the port: all \
           devices use another transport.",
-    remedy: "Close the port with `listen_tcp = 0`, unless other programs need it.",
+    remedy: "Unless other programs need the port, set `listen_tcp = 0`, disable and stop the daemon's TCP socket \
+          unit, and restart the daemon.",
     references: &[references::LIBVIRT_REMOTE],
     bad: &[Example::with_files(
         "The devices use SSH",
@@ -64,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
                 first.transport_span(),
                 "uses another transport",
             )
-            .help("set `listen_tcp = 0` unless other programs need the port");
+            .help(closing_advice(cluster, daemon));
         cx.report(finding);
     }
 }

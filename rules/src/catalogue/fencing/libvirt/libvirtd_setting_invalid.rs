@@ -68,7 +68,8 @@ fn check(cx: &mut Context<'_>) {
             let finding = Finding::new(subject, written.span, message)
                 .in_file(conf.file)
                 .severity(severity)
-                .help(help(setting, written));
+                .help(help(setting, written))
+                .edits_daemon_conf(conf);
             cx.report(finding);
         }
     }
@@ -148,6 +149,8 @@ fn help(setting: &DaemonSetting, written: &WrittenSetting<'_>) -> String {
             let port = port.or(setting.default).unwrap_or("PORT");
             format!("set `{name} = \"{port}\"`")
         }
+        // `none` would give root access to anyone, and `polkit` never works over the network.
+        _ if name == "auth_tcp" => "set `auth_tcp = \"sasl\"`".to_owned(),
         DaemonSettingKind::Flag => format!("set `{name} = 1` or `{name} = 0`"),
         DaemonSettingKind::List if !setting.values.is_empty() => {
             format!(

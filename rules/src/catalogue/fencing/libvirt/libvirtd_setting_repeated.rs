@@ -49,7 +49,8 @@ fn check(cx: &mut Context<'_>) {
             let finding = Finding::new(subject, setting.name_span, message)
                 .in_file(conf.file)
                 .related(first.name_span, "libvirt uses this value")
-                .help(format!("keep only one {name} line"));
+                .help(format!("keep only one {name} line"))
+                .edits_daemon_conf(conf);
             cx.report(finding);
         }
     }

@@ -4,6 +4,7 @@ use cib_model::facts;
 use cib_model::text::{quote_value, suggest};
 
 use crate::prelude::*;
+use crate::shared::libvirtd::has_tcp_login;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-setting-unknown",
@@ -62,10 +63,21 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(setting.name)
             );
             let subject = Subject::new("setting", setting.name);
-            let finding = Finding::new(subject, setting.name_span, message)
-                .in_file(conf.file)
-                .help(format!("did you mean `{meant}`?"));
-            cx.report(finding);
+            let finding = Finding::new(subject, setting.name_span, message).in_file(conf.file);
+            let allows_anyone = match meant {
+                "auth_tcp" => setting.value.text() == Some("none"),
+                "listen_tcp" => setting.value.number() == Some("1") && !has_tcp_login(conf),
+                _ => false,
+            };
+            cx.report(if allows_anyone {
+                finding.help(format!(
+                    "remove the line: as `{meant}`, it would allow TCP connections without a login"
+                ))
+            } else {
+                finding
+                    .help(format!("did you mean `{meant}`?"))
+                    .edits_daemon_conf(conf)
+            });
         }
     }
 }

@@ -5,6 +5,7 @@ use cib_model::input::FileId;
 use cib_model::libvirt::{LibvirtdConf, is_loopback};
 
 use crate::prelude::*;
+use crate::shared::libvirtd::closing_advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-tcp-without-authentication",
@@ -18,7 +19,8 @@ pub(crate) const RULE: Rule = Rule {
           port, including every guest on the same bridge, is root and can fence every node. This \
           also applies if systemd listens instead of the daemon.",
     remedy: "Use `+ssh` with a dedicated key, or `+tls` with client certificates, and remove \
-          `auth_tcp`.",
+          `auth_tcp`. Then close the port: set `listen_tcp = 0`, disable and stop the daemon's TCP socket unit, and \
+          restart the daemon.",
     references: &[references::LIBVIRT_REMOTE, references::LIBVIRT_AUTH],
     bad: &[Example::with_files(
         "The port is open",
@@ -73,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::new(subject, setting.span, message)
             .in_file(daemon.file)
             .severity(severity)
-            .help("use `+ssh` or `+tls` in `hypervisor_uri`; then close the TCP port and remove `auth_tcp`");
+            .help(closing_advice(cluster, daemon));
         if let Some(uri) = used {
             finding = finding.related_in(FileId::Cib, uri.transport_span(), "needs the open port");
         }

@@ -4,6 +4,7 @@ use cib_model::cluster::UrisTo;
 use cib_model::input::FileId;
 
 use crate::prelude::*;
+use crate::shared::libvirtd::is_tls_open_to_all;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-tls-without-verification",
@@ -63,8 +64,7 @@ const CIB_WITH_DEVICE: &str = r#"<resources>
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for daemon in &cx.companions.daemons {
-        let is_open = daemon.flag("tls_no_verify_certificate") == Some(true)
-            && daemon.text("auth_tls") == Some("none");
+        let is_open = is_tls_open_to_all(daemon);
         let setting = daemon.get("tls_no_verify_certificate");
         let Some(setting) = setting.filter(|_| is_open && daemon.may_listen()) else {
             continue;
@@ -85,7 +85,8 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::new(subject, setting.span, message)
             .in_file(daemon.file)
             .severity(severity)
-            .help("remove `tls_no_verify_certificate` and give each node a client certificate");
+            .help("remove `tls_no_verify_certificate` and give each node a client certificate")
+            .edits_daemon_conf(daemon);
         if let Some(uri) = used {
             let words = "needs the open port";
             finding = finding.related_in(FileId::Cib, uri.transport_span(), words);
