@@ -38,6 +38,8 @@ mod replication;
 mod requirements;
 #[path = "build/rules.rs"]
 mod rules;
+#[path = "build/sbd.rs"]
+mod sbd;
 #[path = "build/status.rs"]
 mod status;
 #[path = "build/synonyms.rs"]
@@ -303,6 +305,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     write_replacements(&mut code)?;
     write_libvirt(&mut code)?;
     libvirtd::write(&mut code)?;
+    sbd::write(&mut code)?;
     connections::write(&mut code)?;
     write_fence_agents(&mut code)?;
     fence_values::write(&mut code)?;

@@ -26,6 +26,7 @@ mod platforms;
 mod profiles;
 pub(crate) mod replication;
 mod requirements;
+pub(crate) mod sbd;
 mod secrets;
 pub(crate) mod synonyms;
 mod timeouts;

@@ -99,9 +99,11 @@ pub use crate::facts::fence_parameters::{
 pub use crate::facts::fence_values::{ValueCheck, has_machine_list};
 pub use crate::facts::pacemaker::NEWEST_TESTED_RELEASE;
 pub use crate::facts::replication::is_drbd_constraint;
+pub use crate::facts::sbd::{sbd_needs_restart, sbd_needs_same_value};
 pub use crate::facts::synonyms::parameter_synonyms;
 pub use crate::host::disk_name::DiskName;
 pub use crate::host::sbd::environment_file;
+pub use crate::host::sbd::sbd_variable_at;
 pub use crate::input::companions::GENERATED_COROSYNC;
 pub use crate::input::decode::encoding_name_range;
 pub use crate::input::host_files::{host_folder, running_votes};

@@ -29,6 +29,7 @@ pub(crate) mod plug_conflicts;
 pub(crate) mod profiles;
 pub(crate) mod quorum_advice;
 mod retired;
+pub(crate) mod sbd_advice;
 pub(crate) mod schema;
 pub(crate) mod sibling_agents;
 pub(crate) mod single_node;

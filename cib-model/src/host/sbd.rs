@@ -40,6 +40,8 @@ pub struct SbdConfig<'c> {
     options: Vec<(char, Word<'c>)>,
     /// The lines that systemd reads differently than a shell.
     misread: Vec<SyntaxError>,
+    /// The assignments after `export`, which have no effect.
+    exported: Vec<Assignment<'c>>,
 }
 
 /// The time that sbd waits at boot before the cluster starts.
@@ -65,8 +67,10 @@ impl<'c> SbdConfig<'c> {
     pub fn parse(source: &'c SourceFile) -> Self {
         let mut settings = Vec::new();
         let mut misread = Vec::new();
+        let mut exported = Vec::new();
         for line in word::content_lines(source) {
             if line.text.starts_with("export SBD_") {
+                exported.extend(Assignment::parse(line.part(&line.text["export ".len()..])));
                 misread.push(line.error(
                     "systemd ignores a line with `export`: sbd uses the default",
                     "remove `export`",
@@ -101,6 +105,7 @@ impl<'c> SbdConfig<'c> {
             settings,
             options: Vec::new(),
             misread,
+            exported,
         };
         config.options = config
             .value("SBD_OPTS")
@@ -338,11 +343,30 @@ fn invalid_option(letter: char, word: Word<'_>) -> Option<SyntaxError> {
     (!word.is_unknown()).then(|| word.error(format!("the option {option} {problem}"), help))
 }
 
+/// Returns the variable that changes if the mistake at a span is corrected. `None` if sbd has no such variable.
+pub fn sbd_variable_at(config: &SbdConfig<'_>, span: Span) -> Option<&'static str> {
+    let assignments = config.settings.iter().chain(&config.exported);
+    let assignment = assignments
+        .filter(|assignment| assignment.value.span.end() >= span.start())
+        .min_by_key(|assignment| assignment.key.span.start())?;
+    meant_variable(assignment.key.text.trim_start_matches("export "))
+}
+
+/// Returns the variable with this name, or with a similar one.
+fn meant_variable(name: &str) -> Option<&'static str> {
+    // `suggest` expects candidates in lower case.
+    let candidates = VARIABLES.map(str::to_lowercase);
+    let meant = suggest(name, candidates.iter().map(String::as_str))?;
+    VARIABLES
+        .into_iter()
+        .find(|known| known.eq_ignore_ascii_case(meant))
+}
+
 fn unknown_variable(key: Word<'_>) -> Option<SyntaxError> {
     if !key.text.starts_with("SBD_") || VARIABLES.contains(&key.text) {
         return None;
     }
-    let help = match suggest(key.text, VARIABLES.into_iter()) {
+    let help = match meant_variable(key.text) {
         Some(known) => format!("rename it to `{known}`"),
         None => "remove the variable".to_owned(),
     };

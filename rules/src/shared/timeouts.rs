@@ -15,7 +15,9 @@ use cib_model::value::{Duration, Scalar as _, Timeout};
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::shared::profiles::Recommendations;
-use crate::shared::watchdog::{WATCHDOG_VARIABLE, WatchdogTimes, watchdog_option};
+use crate::shared::watchdog::{
+    RESTART_EACH_NODE, WATCHDOG_VARIABLE, WatchdogTimes, watchdog_option,
+};
 
 /// The time that Pacemaker gives a fence agent by default.
 pub(crate) const USUAL_FENCING_TIME: Duration = Duration::from_seconds(60);
@@ -79,17 +81,15 @@ impl<'c> TimeoutAdvice<'c> {
             names.fold(least, |least, it| self.value(&it.name, least))
         };
         let usual = WatchdogTimes::outlasting(sync_timeout);
+        // The chain raises only an option that is set, and another node may have a longer timeout.
+        let longest = self.chain.longest(Timer::Watchdog);
+        let wait = longest.map_or(usual.wait, |it| usual.wait.max(it.value.plus(it.value)));
         let times = WatchdogTimes {
             watchdog: usual.watchdog,
-            wait: raised(Timer::WatchdogWait, usual.wait),
-            limit: raised(Timer::ClusterFencing, usual.limit),
+            wait: raised(Timer::WatchdogWait, wait),
+            limit: raised(Timer::ClusterFencing, usual.limit.max(wait)),
         };
-        let watchdogs = self
-            .chain
-            .values
-            .iter()
-            .filter(|it| it.timer == Timer::Watchdog);
-        let setting = match watchdogs.min_by_key(|it| it.value) {
+        let setting = match self.shortest_watchdog() {
             // Only the options are too short, which needs no restart.
             Some(shortest) if shortest.value > sync_timeout => {
                 return format!(
@@ -111,9 +111,14 @@ impl<'c> TimeoutAdvice<'c> {
                 .map(|it| format!("{} to {}", it.name, it.value));
             plan = format!("{plan}, and raise {} there", prose_list(settings, "and"));
         }
-        format!(
-            "{plan}; finally, restart the cluster software on each node, which interrupts the services there"
-        )
+        format!("{plan}; finally, {RESTART_EACH_NODE}")
+    }
+
+    /// Returns the shortest watchdog timeout of the nodes without an SBD disk.
+    pub(crate) fn shortest_watchdog(&self) -> Option<&TimerValue<'c>> {
+        let values = self.chain.values.iter();
+        let watchdogs = values.filter(|it| it.timer == Timer::Watchdog);
+        watchdogs.min_by_key(|it| it.value)
     }
 
     /// Puts the settings that must be raised first before the advice for a timeout.

@@ -8,6 +8,7 @@ use cib_model::input::{FileId, HostFiles};
 
 use crate::prelude::*;
 use crate::shared::host::CLUSTER_UNITS;
+use crate::shared::sbd_advice::header_steps;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-files-differ",
@@ -60,6 +61,8 @@ pub(crate) const TRAITS: Traits = Traits {
     has_uncertain_warnings: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails)
 };
+
+const HELP: &str = "set the same value everywhere";
 
 /// The DRBD options that the peers must agree on, with their defaults.
 const DRBD_OPTIONS: [(&str, &str); 10] = [
@@ -133,7 +136,15 @@ fn check(cx: &mut Context<'_>) {
     }
 
     for finding in differences(of_reset) {
-        cx.report(finding);
+        let mut headers = hosts.sbd_headers.iter();
+        cx.report(
+            if headers.any(|header| header.file == finding.primary.file) {
+                finding.help(format!("{HELP}: {}", header_steps(None, None)))
+            } else {
+                let variable = finding.subject.id.clone();
+                finding.edits_sbd(cluster, &variable)
+            },
+        );
     }
     for finding in differences(copies) {
         cx.report(finding.not_core());
@@ -156,7 +167,7 @@ fn differences(copies: Copies) -> Vec<Finding> {
             findings.push(
                 finding
                     .related_in(*file, *span, "the other value")
-                    .help("set the same value everywhere"),
+                    .help(HELP),
             );
         }
     }

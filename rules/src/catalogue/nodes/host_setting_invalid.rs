@@ -2,6 +2,7 @@
 
 use cib_model::host::{LvmSetting, UnitSetting};
 use cib_model::input::FileId;
+use cib_model::internal::sbd_variable_at;
 use foldhash::HashMap;
 
 use crate::prelude::*;
@@ -84,7 +85,11 @@ fn check(cx: &mut Context<'_>) {
     if cluster.uses_sbd(hosts) {
         for config in &hosts.sbd {
             for error in config.invalid_settings() {
-                found.push(Finding::for_host_error(config.file, &error));
+                let finding = Finding::for_host_error(config.file, &error);
+                found.push(match sbd_variable_at(config, error.span) {
+                    Some(variable) => finding.edits_sbd(cluster, variable),
+                    None => finding,
+                });
             }
         }
     }

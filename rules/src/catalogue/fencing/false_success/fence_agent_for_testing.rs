@@ -3,6 +3,7 @@
 use cib_model::cib::Attr;
 
 use crate::prelude::*;
+use crate::shared::sbd_advice::sbd_method;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-agent-for-testing",
@@ -62,8 +63,10 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "{id} uses {agent}, which is meant only for testing and cannot reliably fence a node"
         );
-        let finding = Finding::for_device(device, span, message)
-            .help("fence through the hypervisor, a BMC, a power supply, or SBD");
+        let finding = Finding::for_device(device, span, message).help(format!(
+            "fence through the hypervisor, a BMC, a power supply, or {}",
+            sbd_method(cx)
+        ));
 
         // After a success, the fencer tries no real device.
         let mode = cluster.first_parameter(device, &["mode", "type"]);

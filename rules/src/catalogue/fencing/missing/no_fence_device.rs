@@ -4,8 +4,9 @@ use cib_model::change::Change;
 use cib_model::internal::{effective_option_name, repeated_watchdog_timeout, voting_members};
 
 use crate::prelude::*;
+use crate::shared::sbd_advice::enabling_advice;
 use crate::shared::single_node::is_single_node;
-use crate::shared::watchdog::{enabling_advice, watchdog_option};
+use crate::shared::watchdog::watchdog_option;
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-fence-device",
@@ -105,10 +106,7 @@ fn help(cx: &Context<'_>) -> String {
             watchdog_option(cluster)
         )
     } else if cluster.has_watchdog() {
-        format!(
-            "if SBD has a disk, add an SBD fence device; otherwise, {}",
-            enabling_advice(cluster)
-        )
+        sbd_help(cx)
     } else if is_single_node(cx) {
         format!(
             "add a fence device, or set `{}` to `false` until a second node joins",
@@ -116,5 +114,24 @@ fn help(cx: &Context<'_>) -> String {
         )
     } else {
         "add a fence device (a `stonith` primitive) for every node".to_owned()
+    }
+}
+
+/// Returns the help for a cluster in which sbd runs, but does not fence.
+fn sbd_help(cx: &Context<'_>) -> String {
+    let configs = &cx.hosts.sbd;
+    let with_disk = configs
+        .iter()
+        .filter(|config| !config.devices().is_empty())
+        .count();
+    match with_disk {
+        0 if !configs.is_empty() => enabling_advice(cx),
+        1.. if with_disk == configs.len() => {
+            "add a `fence_sbd` device for the disks in `SBD_DEVICE`".to_owned()
+        }
+        _ => format!(
+            "if SBD has a disk, add an SBD fence device; otherwise, {}",
+            enabling_advice(cx)
+        ),
     }
 }

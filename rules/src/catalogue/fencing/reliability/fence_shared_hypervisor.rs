@@ -1,13 +1,17 @@
 //! `fence-shared-hypervisor`: a node can be fenced only through its own hypervisor
 
+use std::iter::once;
+
 use cib_model::Cluster;
 use cib_model::cluster::{Hypervisor, NoQuorumPolicy};
 use cib_model::corosync::EvenSplit;
 use cib_model::facts::Through;
+use cib_model::text::{prose_list, truncated_list};
 use foldhash::{HashMap, HashSet};
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
+use crate::shared::sbd_advice::sbd_method;
 use crate::shared::single_node::has_one_vote;
 
 pub(crate) const RULE: Rule = Rule {
@@ -21,7 +25,7 @@ pub(crate) const RULE: Rule = Rule {
           confirm that the nodes are off, so it does not recover their resources. This is a warning if the \
           other nodes keep quorum and could take over. Otherwise it is advice: the cluster stops anyway.",
     remedy: "Add a second fencing level that works without the hypervisor: its BMC or power outlet, \
-          or SBD. Distribute the nodes so that no hypervisor has half of them or more, or add a quorum device.",
+          or SBD, which needs a shared disk if the cluster has `two_node`. Distribute the nodes so that no hypervisor has half of them or more, or add a quorum device.",
     references: &[references::FENCING],
     bad: &[Example::new(
         "One node on each hypervisor, and no second level",
@@ -128,7 +132,7 @@ fn check(cx: &mut Context<'_>) {
     }
 
     let host = hosts.remove(blocking.unwrap_or(0));
-    let mut finding = finding(cluster, &host, &hosts).affects(affected);
+    let mut finding = finding(cx, &host, &hosts).affects(affected);
     finding.severity = blocking.map(|_| Severity::Warning);
     // A warning fails the run, and not every cluster can have a second level.
     if blocking.is_some()
@@ -140,7 +144,8 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Creates one finding for all hosts that nodes depend on.
-fn finding(cluster: &Cluster<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_>]) -> Finding {
+fn finding(cx: &Context<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_>]) -> Finding {
+    let cluster = cx.cluster;
     let name = quote_value(host.host);
     let has_all = cluster
         .nodes()
@@ -152,15 +157,11 @@ fn finding(cluster: &Cluster<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_
             );
             (message, "spread the nodes across several hosts, and add")
         } else {
-            let node = host
-                .unfenceable_guests()
-                .next()
-                .unwrap_or(&host.dependents[0]);
-            (describe(&node.name, host), "add")
+            (describe_all(host, others), "add")
         };
 
     let mut finding = Finding::new(Subject::new("cluster", ""), host.span, message).help(format!(
-        "{advice} a second fencing level that works when the hypervisor is down (its BMC or power outlet, or SBD)"
+        "{advice} a second fencing level that works when the hypervisor is down (its BMC or power outlet, or {})", sbd_method(cx)
     ));
     for other in others.iter().take(3) {
         let node = quote_value(&other.dependents[0].name);
@@ -170,6 +171,36 @@ fn finding(cluster: &Cluster<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_
         );
     }
     finding
+}
+
+/// Describes the risk for the nodes on all these hosts.
+fn describe_all(host: &Hypervisor<'_>, others: &[Hypervisor<'_>]) -> String {
+    const MAX_NAMED: usize = 4;
+    let first = host
+        .unfenceable_guests()
+        .next()
+        .unwrap_or(&host.dependents[0]);
+    let mut seen = HashSet::default();
+    let names: Vec<_> = once(first)
+        .chain(
+            once(host)
+                .chain(others)
+                .flat_map(Hypervisor::unfenceable_guests),
+        )
+        .filter(|node| seen.insert(&*node.name))
+        .map(|node| quote_value(&node.name))
+        .collect();
+    let names = match names.len() {
+        1 => return describe(&first.name, host),
+        2..=MAX_NAMED => prose_list(names, "and"),
+        _ => truncated_list(names.into_iter(), MAX_NAMED - 1),
+    };
+    let failure = if others.is_empty() {
+        format!("hypervisor {} fails", quote_value(host.host))
+    } else {
+        "hypervisors fail".to_owned()
+    };
+    format!("{names} cannot be fenced if their {failure}: their resources will not fail over")
 }
 
 fn describe(node: &str, host: &Hypervisor<'_>) -> String {

@@ -4,6 +4,7 @@ use cib_model::facts::FenceAgent;
 use cib_model::text::{prose_list, truncated_list};
 
 use crate::prelude::*;
+use crate::shared::sbd_advice::sbd_needs_disk;
 use crate::shared::single_node::is_single_node;
 
 pub(crate) const RULE: Rule = Rule {
@@ -86,9 +87,14 @@ fn check(cx: &mut Context<'_>) {
     let message = describe(&names, onboard.len());
     let subject = Subject::new("node", node.name.as_ref());
 
-    let mut finding = Finding::new(subject, board.span(), message).help(
-        "add a second fencing level: a power distribution unit (PDU), or SBD with a watchdog",
-    );
+    let disk = if sbd_needs_disk(cx) {
+        " and a shared disk"
+    } else {
+        ""
+    };
+    let mut finding = Finding::new(subject, board.span(), message).help(format!(
+        "add a second fencing level: a power distribution unit (PDU), or SBD with a watchdog{disk}"
+    ));
     for (node, board) in others.iter().take(3) {
         let words = format!("the only way to fence {}", quote_value(&node.name));
         finding = finding.related(board.span(), words);

@@ -8,7 +8,8 @@ use cib_model::host::SbdConfig;
 use cib_model::input::{FileId, OnHost};
 
 use crate::prelude::*;
-use crate::shared::watchdog::{enabling_advice, watchdog_option};
+use crate::shared::sbd_advice::enabling_advice;
+use crate::shared::watchdog::watchdog_option;
 
 pub(crate) const RULE: Rule = Rule {
     id: "sbd-differs-from-cib",
@@ -80,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
             && cluster.knows_options()
             && cluster.sbd_fence_devices().next().is_none()
         {
-            found.extend(without_fence_device(cluster, config));
+            found.extend(without_fence_device(cx, config));
         }
     }
     cx.report_distinct(found);
@@ -102,7 +103,8 @@ fn other_disks<'c>(
         return Some(
             finding
                 .related_in(FileId::Cib, device.span(), "needs a disk")
-                .help("list the fence device's disks in `SBD_DEVICE`"),
+                .help("list the fence device's disks in `SBD_DEVICE`")
+                .edits_sbd(cluster, "SBD_DEVICE"),
         );
     }
 
@@ -137,10 +139,14 @@ fn other_disks<'c>(
             Severity::Warning
         })
         .related_in(config.file, disks.first()?.span, "SBD watches these disks");
-    Some(finding.help(format!(
-        "use the same disk paths in `SBD_DEVICE` and in the device's `{}`",
-        parameter.name
-    )))
+    Some(
+        finding
+            .help(format!(
+                "use the same disk paths in `SBD_DEVICE` and in the device's `{}`",
+                parameter.name
+            ))
+            .edits_sbd(cluster, "SBD_DEVICE"),
+    )
 }
 
 /// Returns the folder of each path, and for `/dev/disk/by-id` also the kind of id.
@@ -158,7 +164,8 @@ fn naming_schemes<'p>(paths: &BTreeSet<&'p str>) -> BTreeSet<(&'p str, &'p str)>
     paths.iter().map(scheme).collect()
 }
 
-fn without_fence_device(cluster: &Cluster<'_>, config: &Config<'_>) -> Option<Finding> {
+fn without_fence_device(cx: &Context<'_>, config: &Config<'_>) -> Option<Finding> {
+    let cluster = cx.cluster;
     let has_others = !cluster.fence_devices().is_empty();
     let name = watchdog_option(cluster);
     let (span, message, help) = match (config.devices().first(), cluster.sets_watchdog_timeout()) {
@@ -175,7 +182,7 @@ fn without_fence_device(cluster: &Cluster<'_>, config: &Config<'_>) -> Option<Fi
         (None, false) if !has_others => (
             config.start,
             format!("sbd has no disk, and {name} is not set: the cluster never considers a lost node fenced"),
-            enabling_advice(cluster),
+            enabling_advice(cx),
         ),
         (None, _) => return None,
     };

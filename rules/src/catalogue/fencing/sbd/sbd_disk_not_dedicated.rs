@@ -97,7 +97,8 @@ fn check(cx: &mut Context<'_>) {
             findings.push(
                 Finding::for_disk(disk, message)
                     .provided_by(need)
-                    .help(HELP),
+                    .help(HELP)
+                    .edits_sbd(cx.cluster, "SBD_DEVICE"),
             );
         } else if let Some(name) = DiskName::parse(disk.path)
             && let Some(other) = used.iter().find(|other| other.name.overlaps(&name))
@@ -107,7 +108,8 @@ fn check(cx: &mut Context<'_>) {
             findings.push(
                 Finding::for_disk(disk, message)
                     .related_in(file, span, "the same disk")
-                    .help(HELP),
+                    .help(HELP)
+                    .edits_sbd(cx.cluster, "SBD_DEVICE"),
             );
         }
     }

@@ -1,5 +1,6 @@
 //! `sbd-setting-risky`: a setting makes SBD unreliable
 
+use cib_model::Cluster;
 use cib_model::host::{SbdConfig, UnitTimeout, Word};
 use cib_model::input::{HostFiles, OnHost};
 use cib_model::internal::{DiskName, sbd_disks};
@@ -63,7 +64,12 @@ pub(crate) const TRAITS: Traits = Traits {
 fn check(cx: &mut Context<'_>) {
     let mut found = Vec::new();
     if !cx.hosts.sbd.is_empty() && cx.cluster.uses_sbd(cx.hosts) {
-        found.extend(cx.hosts.sbd.iter().flat_map(findings));
+        found.extend(
+            cx.hosts
+                .sbd
+                .iter()
+                .flat_map(|config| findings(cx.cluster, config)),
+        );
         found.extend(watchdog_rivals(cx.hosts));
     }
     for disk in sbd_disks(cx.cluster, cx.hosts) {
@@ -71,23 +77,27 @@ fn check(cx: &mut Context<'_>) {
             let message =
                 "the SBD disk is on DRBD: fencing messages will not reach a disconnected node";
             found.push(
-                Finding::for_disk(&disk, message).help("move SBD to a disk that all nodes share"),
+                Finding::for_disk(&disk, message)
+                    .help("move SBD to a disk that all nodes share")
+                    .edits_sbd(cx.cluster, "SBD_DEVICE"),
             );
         }
     }
     cx.report_distinct(found);
 }
 
-fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
+fn findings(cluster: &Cluster<'_>, config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
     let devices = config.devices();
-    let at = |name, word: Word<'_>, message: &str, help| {
-        Finding::on_host(name, (config.file, word.span), message).help(help)
+    let at = |(name, variable), word: Word<'_>, message: &str, help| {
+        Finding::on_host(name, (config.file, word.span), message)
+            .help(help)
+            .edits_sbd(cluster, variable)
     };
     let watchdog = config.watchdog_off().map(|word| {
         let message =
             "sbd runs without a watchdog: a hung node is considered fenced, but may resume running";
         at(
-            "watchdog",
+            ("watchdog", "SBD_WATCHDOG_DEV"),
             word,
             message,
             "set `SBD_WATCHDOG_DEV=/dev/watchdog`, and remove `SBD_WATCHDOG` and any `-W` options",
@@ -105,7 +115,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
             message.push_str(", and sbd 1.5.2 and later usually refuse to start");
         }
         let finding = at(
-            "pacemaker",
+            ("pacemaker", "SBD_PACEMAKER"),
             word,
             &message,
             "set `SBD_PACEMAKER=yes`, and remove any `-P` options",
@@ -119,7 +129,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
     let corosync = config.corosync_off().map(|word| {
         let message = "sbd does not watch corosync: if corosync hangs, the node keeps running";
         at(
-            "corosync",
+            ("corosync", "SBD_OPTS"),
             word,
             message,
             "remove every `-c` from sbd's options",
@@ -127,7 +137,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
     });
     let debug = config.debug_mode().map(|word| {
         at(
-            "debug",
+            ("debug", "SBD_OPTS"),
             word,
             "sbd runs in debug mode, so it may fail to stop the node",
             "remove `-Z` from sbd's options",
@@ -142,7 +152,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
                 quote_value(word.text)
             );
             at(
-                "device",
+                ("device", "SBD_DEVICE"),
                 *word,
                 &message,
                 "use the disk's stable path under `/dev/disk/by-id`",
@@ -155,7 +165,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
         .map(|word| {
             let message = "a fenced node will not rejoin until you clear its SBD slot";
             at(
-                "start-mode",
+                ("start-mode", "SBD_STARTMODE"),
                 word,
                 message,
                 "set `SBD_STARTMODE=always` if nodes should rejoin automatically",

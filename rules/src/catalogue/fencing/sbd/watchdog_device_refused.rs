@@ -1,7 +1,8 @@
 //! `watchdog-device-refused`: a watchdog fence device, or its reserved id, is misused
 
 use crate::prelude::*;
-use crate::shared::watchdog::{enabling_advice, watchdog_option};
+use crate::shared::sbd_advice::enabling_advice;
+use crate::shared::watchdog::watchdog_option;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-device-refused",
@@ -77,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
             ),
             (true, true) if cluster.knows_options() && !cluster.sets_watchdog_timeout() => (
                 format!("{} is not set", watchdog_option(cluster)),
-                format!("{}, or remove the device", enabling_advice(cluster)),
+                format!("{}; or remove the device", enabling_advice(cx)),
             ),
             _ => continue,
         };

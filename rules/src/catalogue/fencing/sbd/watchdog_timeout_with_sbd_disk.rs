@@ -3,6 +3,7 @@
 use cib_model::cluster::FenceDevice;
 use cib_model::facts::FenceAgent;
 
+use crate::finding::describe_option_removal;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -89,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
     cx.report(
         Finding::for_option(&setting, message)
             .related(device.span(), "uses SBD with a disk")
-            .help(format!("remove `{}`", setting.name))
-            .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
+            .help(describe_option_removal(cluster, &setting))
+            .fix_by_removing_option(cluster, &setting),
     );
 }

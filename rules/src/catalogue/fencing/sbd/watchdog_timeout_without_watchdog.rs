@@ -3,7 +3,9 @@
 use cib_model::cluster::WatchdogTimeout;
 use cib_model::value::{Boolean, Scalar as _};
 
+use crate::finding::describe_option_removal;
 use crate::prelude::*;
+use crate::shared::sbd_advice::sbd_needs_disk;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-timeout-without-watchdog",
@@ -72,13 +74,18 @@ fn check(cx: &mut Context<'_>) {
         "`{}` is set, but SBD is not running: Pacemaker shuts down on every node that reads this option",
         setting.name
     );
+    let later = if sbd_needs_disk(cx) {
+        "two nodes without a quorum device can use SBD only with a shared disk"
+    } else {
+        "to use SBD, set the option again only after sbd runs on every node"
+    };
     cx.report(
         Finding::for_option(&setting, message)
             .related(watchdog.value.span(), "SBD is not running")
             .help(format!(
-                "remove `{}`; to use SBD, set the option again only after sbd runs on every node",
-                setting.name
+                "{}; {later}",
+                describe_option_removal(cluster, &setting)
             ))
-            .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
+            .fix_by_removing_option(cluster, &setting),
     );
 }

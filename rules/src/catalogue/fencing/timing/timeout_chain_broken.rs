@@ -9,6 +9,7 @@ use foldhash::HashSet;
 
 use crate::prelude::*;
 use crate::shared::corosync::effect_of_early_watchdog;
+use crate::shared::sbd_advice::header_steps;
 use crate::shared::timeouts::{TimeoutAdvice, in_own_unit};
 
 pub(crate) const RULE: Rule = Rule {
@@ -86,11 +87,21 @@ fn check(cx: &mut Context<'_>) {
             && reported.insert((link.longer.timer, link.longer.location.or(Some(location))))
         {
             let name = &link.longer.name;
-            let value = in_own_unit(link.longer.timer, advice.value(name, link.needed));
+            let needed = advice.value(name, link.needed);
+            let own = format!(
+                "set {name} to at least {}",
+                in_own_unit(link.longer.timer, needed)
+            );
             let help = match link.longer.timer {
                 // Only the quorum device makes the watchdog too short.
                 Timer::Watchdog => advice.watchdog_plan(link.needed),
-                _ => advice.help(name, format!("set {name} to at least {value}")),
+                Timer::MessageWait => {
+                    // Without `-1`, the command would reset the watchdog timeout to its default.
+                    let watchdog = advice.chain.longest(Timer::DiskWatchdog).map(|it| it.value);
+                    let steps = header_steps(watchdog, Some(needed));
+                    advice.help(name, format!("{own}: {steps}"))
+                }
+                _ => advice.help(name, own),
             };
             let finding = finding(cx, link, location).severity(severity).help(help);
             // The edits of a fix belong to the file of its finding.
