@@ -376,7 +376,10 @@ fn diskless_sbd_without_cib_gets_no_two_node() {
     let linter = Linter::new(Config::default());
     for (sbd, advice) in [
         ("SBD_WATCHDOG_DEV=/dev/watchdog\n", "add a quorum device"),
-        ("SBD_DEVICE=/dev/disk/by-id/sbd\n", "set `two_node: 1`"),
+        (
+            "SBD_DEVICE=/dev/disk/by-id/sbd\n",
+            "first make sure that fencing works; then set `two_node: 1`",
+        ),
     ] {
         let report = linter.lint_cluster(&[
             SourceFile::new("corosync.conf", COROSYNC.replace("two_node: 1", "")),

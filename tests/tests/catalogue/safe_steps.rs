@@ -9,7 +9,7 @@ const ONE_NODE: &str = "restart the cluster software only there";
 const CLUSTER: &str = "node 1: a\nnode 2: b
 property cib-bootstrap-options: dc-version=2.1.5-a3f44794f94 cluster-name=lab";
 
-fn corosync_conf(totem: &str, rest: &str) -> String {
+pub(crate) fn corosync_conf(totem: &str, rest: &str) -> String {
     format!(
         "totem {{\nversion: 2\ncluster_name: lab\n{totem}\n}}
 nodelist {{\nnode {{\nname: a\nnodeid: 1\nring0_addr: 192.0.2.11\n}}\nnode {{\nname: b\nnodeid: 2\nring0_addr: 192.0.2.12\n}}\n}}
@@ -19,7 +19,7 @@ quorum {{\nprovider: corosync_votequorum\n{rest}\n}}\n"
 
 /// Returns the helps of one rule, for the cluster with further options and files.
 #[track_caller]
-fn helps(rule: &str, options: &str, files: &[(&str, &str)]) -> Vec<String> {
+pub(crate) fn helps(rule: &str, options: &str, files: &[(&str, &str)]) -> Vec<String> {
     let mut cluster = CLUSTER.to_owned();
     if !options.contains("have-watchdog") {
         cluster += " have-watchdog=true";
@@ -229,4 +229,67 @@ fn rename_has_no_command_with_a_value_that_must_be_raised() {
             "{help}"
         );
     }
+}
+
+#[test]
+fn edit_that_keeps_the_value_needs_no_stop() {
+    let crypto = "crypto_cipher: aes256\ncrypto_hash: sha256";
+    for (rule, totem, needs_stop) in [
+        ("corosync-setting-unknown", "transprot: knet", false),
+        ("corosync-setting-unknown", "transprot: udpu", true),
+        (
+            "corosync-setting-unknown",
+            "transport: udpu\ntransprot: knet",
+            true,
+        ),
+        (
+            "corosync-setting-unknown",
+            "secauth: on\ncrypto_ciper: none",
+            true,
+        ),
+        (
+            "corosync-setting-removed",
+            &format!("transport: knet\n{crypto}\ncrypto_type: nss"),
+            false,
+        ),
+        (
+            "corosync-setting-removed",
+            "transport: knet\ncrypto_type: nss",
+            true,
+        ),
+    ] {
+        let help = help_for_totem(rule, totem);
+        assert_eq!(help.contains(STOP), needs_stop, "{totem}: {help}");
+    }
+}
+
+#[test]
+fn changed_node_is_no_reload() {
+    let conf = corosync_conf("", "two_node: 1");
+    let help_for_copy = |copy: &str| {
+        let files = [("a/corosync.conf", &*conf), ("b/corosync.conf", copy)];
+        helps("corosync-files-differ", "", &files).remove(0)
+    };
+    let help_for_address = |rule, address| {
+        let conf = conf.replace("192.0.2.12", address);
+        helps(rule, "", &[("corosync.conf", &conf)]).remove(0)
+    };
+    for help in [
+        help_for_copy(&conf.replace("192.0.2.12", "192.0.2.13")),
+        help_for_copy(&conf.replace("nodeid: 2", "nodeid: 3")),
+        help_for_copy(&conf.replace("name: b", "name: c")),
+        help_for_address("corosync-address-repeated", "192.0.2.11"),
+        help_for_address("corosync-address-families-mixed", "2001:db8::2"),
+    ] {
+        assert!(
+            help.contains(ONE_NODE) && !help.contains("cfgtool"),
+            "{help}"
+        );
+    }
+
+    let further_node = "nodelist {\nnode {\nname: c\nnodeid: 3\nring0_addr: 192.0.2.13\n}";
+    let help = help_for_copy(&conf.replace("nodelist {", further_node));
+    assert!(help.contains("cfgtool") && !help.contains(STOP), "{help}");
+    let help = help_for_copy(&corosync_conf("transport: knet", "two_node: 1"));
+    assert!(!help.contains(STOP), "{help}");
 }

@@ -1,0 +1,181 @@
+//! A help that lets both sides of a split continue begins with working fencing.
+
+#![expect(
+    clippy::unwrap_used,
+    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
+)]
+
+use std::collections::BTreeSet;
+
+use cib_lint::{Config, Linter, Safety};
+use cib_model::SourceFile;
+use cib_rules::{ALL, Area, Example};
+use cib_tests::cases::{self, unmark, whole_document};
+
+use crate::examples::config;
+use crate::safe_steps::corosync_conf;
+
+const ENABLE: &str = "first enable fencing with a working device for every node";
+const NODES: &str = "node 1: a\nnode 2: b\nproperty cib-bootstrap-options: dc-version=2.1.5";
+
+fn device(node: &str, uri: &str) -> String {
+    format!(
+        "\nprimitive fence-{node} stonith:external/libvirt params hostlist={node} hypervisor_uri=\"{uri}\"
+location ban-{node} fence-{node} -inf: {node}"
+    )
+}
+
+/// Returns a pair in which `a` has a working device, and `b` one with this URI.
+fn pair(uri: &str) -> String {
+    format!(
+        "{NODES}{}{}",
+        device("a", "qemu+ssh://kvm1/system"),
+        device("b", uri)
+    )
+}
+
+fn help(rule: &str, crm: Option<&str>, conf: &str) -> String {
+    let mut sources = Vec::from_iter(crm.map(|crm| SourceFile::new("cib.crm", crm)));
+    sources.push(SourceFile::new("corosync.conf", conf));
+    let report = Linter::new(Config::default()).lint_cluster(&sources);
+    let finding = report.findings().find(|finding| finding.rule.id == rule);
+    finding.unwrap().help.clone().unwrap()
+}
+
+#[test]
+fn two_node_comes_after_working_fencing() {
+    let for_b = "first make fencing work for `b`; then set `two_node: 1`";
+    for (crm, start) in [
+        (format!("{NODES} stonith-enabled=false"), ENABLE),
+        (
+            format!("{NODES}{}", device("a", "qemu+ssh://kvm1/system")),
+            for_b,
+        ),
+        // Only a rule knows that this device asks the guest itself.
+        (pair("qemu:///system"), for_b),
+    ] {
+        let help = help("two-node-missing", Some(&crm), &corosync_conf("", ""));
+        assert!(help.starts_with(start), "{help}");
+    }
+}
+
+#[test]
+fn missing_quorum_alone_needs_no_first_step() {
+    let crm = pair("qemu+ssh://kvm2/system");
+    let conf = corosync_conf("", "");
+    let without_provider = conf.replace("provider: corosync_votequorum", "");
+    for conf in [conf, without_provider] {
+        let help = help("two-node-missing", Some(&crm), &conf);
+        assert!(help.starts_with("set `two_node: 1`"), "{help}");
+    }
+}
+
+#[test]
+fn corosync_conf_alone_gets_a_short_condition() {
+    let help = help("two-node-missing", None, &corosync_conf("", ""));
+    let start = "first make sure that fencing works; then set `two_node: 1`";
+    assert!(help.starts_with(start), "{help}");
+}
+
+#[test]
+fn indirect_ways_to_two_node_come_after_fencing() {
+    let crm = format!("{NODES} stonith-enabled=false");
+    for (rule, quorum, needs_fencing) in [
+        ("corosync-setting-unknown", "two_nod: 1", true),
+        ("corosync-setting-unknown", "two_nod: 0", false),
+        ("corosync-value-refused", "two_node: yes", true),
+        (
+            "quorum-setting-ignored",
+            "two_node: 1\nauto_tie_breaker: 1",
+            true,
+        ),
+        ("wait-for-all-off", "two_node: 1\nwait_for_all: 0", false),
+    ] {
+        let help = help(rule, Some(&crm), &corosync_conf("", quorum));
+        assert_eq!(help.starts_with(ENABLE), needs_fencing, "{help}");
+    }
+}
+
+/// Returns the files of an example with fencing disabled, or `None` if it decides about fencing itself.
+fn without_fencing(example: &Example) -> Option<Vec<SourceFile>> {
+    const SET: &str = r#"<crm_config><cluster_property_set id="disabled" score="INFINITY">
+<nvpair id="disabled-fencing" name="stonith-enabled" value="false"/></cluster_property_set>"#;
+    let xml = match unmark(example.xml).0 {
+        xml if xml.is_empty() => "<crm_config/>".to_owned(),
+        xml if xml.starts_with('<') => xml,
+        _ => return None,
+    };
+    let xml = whole_document(&xml)
+        .0
+        .replace("<crm_config/>", "<crm_config></crm_config>")
+        .replace(r#"-enabled" value="true""#, r#"-enabled" value="false""#)
+        .replace("<crm_config>", SET);
+
+    let mut sources = vec![SourceFile::new("cib.xml", xml)];
+    let files = example.texts().filter(|(_, text)| *text != example.xml);
+    sources.extend(files.map(|(name, text)| SourceFile::new(name, unmark(text).0)));
+    Some(sources)
+}
+
+#[test]
+fn no_example_gets_quorum_before_fencing() {
+    const RISKY: [&str; 3] = [
+        "`two_node: 1`",
+        "set `no-quorum-policy=ignore`",
+        "mean `no-quorum-policy=ignore`",
+    ];
+    let mut advising = BTreeSet::new();
+    for rule in ALL {
+        let is_selected = matches!(rule.area, Area::Quorum | Area::Corosync)
+            || ["sbd", "watchdog", "libvirt", "timeout-chain"]
+                .iter()
+                .any(|word| rule.id.contains(word));
+        for example in cases::all(rule).filter(|_| is_selected) {
+            let Some(sources) = without_fencing(example) else {
+                continue;
+            };
+            let report = Linter::new(config(ALL, example)).lint_cluster(&sources);
+            for finding in report.findings() {
+                let help = finding.help.as_deref().unwrap_or_default();
+                if RISKY.iter().any(|advice| help.contains(advice)) {
+                    let first_step = help.trim_start_matches("first ");
+                    assert!(
+                        first_step.starts_with("enable fencing"),
+                        "{}: {help}",
+                        finding.rule.id
+                    );
+                    advising.insert(finding.rule.id);
+                }
+            }
+        }
+    }
+    assert!(advising.len() >= 5, "{advising:?}");
+}
+
+#[test]
+fn quorum_is_ignored_only_with_working_fencing() {
+    let options = "cluster-infrastructure=cman no-quorum-polcy=ignore";
+    let device = "primitive f stonith:fence_xvm params pcmk_delay_max=15s pcmk_host_map";
+    for (map, has_command) in [("a:vm1;b:vm2", true), ("a:vm1", false)] {
+        let crm = format!("{NODES} {options}\n{device}=\"{map}\"\n");
+        let help = help(
+            "option-misspelt",
+            Some(&crm),
+            &corosync_conf("", "two_node: 1"),
+        );
+        assert_eq!(
+            help.contains("no-quorum-policy=ignore"),
+            has_command,
+            "{help}"
+        );
+        assert_eq!(
+            help.starts_with("first make fencing work for `b`"),
+            !has_command,
+            "{help}"
+        );
+
+        let source = SourceFile::new("cib.crm", crm);
+        let fixed = Linter::new(Config::default()).fix(&source, Safety::Unsafe);
+        assert!(has_command || !fixed.source.text().contains("no-quorum-policy"));
+    }
+}
