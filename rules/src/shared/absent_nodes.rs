@@ -3,12 +3,13 @@
 use cib_model::cluster::{ClusterNode, NodeKind};
 use cib_model::input::Companions;
 use cib_model::internal::{
-    Quorum, QuorumAid, cannot_join, is_blocked_by_wait_for_all, is_in_membership, lacks_quorum,
-    voting_members,
+    Quorum, QuorumAid, cannot_join, corosync_nodes, is_blocked_by_wait_for_all, is_in_membership,
+    lacks_quorum, voting_members,
 };
 use cib_model::text::{prose_list, quote_value, shell_word};
 use cib_model::{Cluster, Version};
 
+use crate::context::Context;
 use crate::finding::with_activation;
 use crate::shared::corosync::relies_on_watchdog;
 use crate::shared::quorum_advice::{two_node_advice, two_node_setting};
@@ -49,7 +50,7 @@ pub fn absent_node_advice(cluster: &Cluster<'_>, node: &str) -> String {
     };
     format!(
         "{start}; {otherwise} {}; finally, {}",
-        removal_from_corosync(cluster),
+        removal_from_corosync(cluster, node),
         removal_from_pacemaker(cluster, node)
     )
 }
@@ -214,8 +215,36 @@ pub fn confirmation_advice(cluster: &Cluster<'_>, node: &str) -> String {
     )
 }
 
+/// Returns whether Pacemaker has no device for a node, and no watchdog instead.
+pub(crate) fn lacks_device(cluster: &Cluster<'_>, node: &str) -> bool {
+    cluster.has_device_for(node) == Some(false) && !cluster.has_watchdog()
+}
+
+/// Returns whether fencing is disabled, or a cluster node other than this one has no device. The verdicts are not known here.
+fn lacks_fencing_without(cluster: &Cluster<'_>, node: &str) -> bool {
+    let members = voting_members(cluster).unwrap_or_default();
+    cluster.fencing_enabled() == Some(false)
+        || members
+            .iter()
+            .any(|other| !other.is_named(node) && lacks_device(cluster, &other.name))
+}
+
+/// Returns the advice for a name that the CIB refers to, if `corosync.conf` has it for a node that has not joined yet.
+pub(crate) fn new_node_advice(cx: &Context<'_>, name: &str) -> Option<String> {
+    let mut listed = corosync_nodes(cx.companions).into_iter();
+    let mut nodes = cx.cluster.nodes()?.iter();
+    let is_new = listed.any(|(_, entry)| entry.value.eq_ignore_ascii_case(name))
+        && !nodes.any(|node| node.is_namesake(name));
+    is_new.then(|| {
+        format!(
+            "keep this if you are adding {}, which is in corosync.conf but has not joined; if that node was removed, remove it from both files",
+            quote_value(name)
+        )
+    })
+}
+
 /// Returns the advice to remove one voter from `corosync.conf`, with the votes that the other nodes then need.
-fn removal_from_corosync(cluster: &Cluster<'_>) -> String {
+fn removal_from_corosync(cluster: &Cluster<'_>, node: &str) -> String {
     let quorum = Quorum::new(cluster, &Companions::default());
     let for_two_nodes = two_node_advice(cluster);
     let mut steps = vec!["remove it from `nodelist`"];
@@ -232,6 +261,9 @@ fn removal_from_corosync(cluster: &Cluster<'_>) -> String {
             if aid.is_some() {
                 steps.push("remove `auto_tie_breaker`");
                 settings.push("quorum.auto_tie_breaker");
+            }
+            if !relies_on_watchdog(cluster) && lacks_fencing_without(cluster, node) {
+                steps.insert(0, "first make fencing work for the other two nodes");
             }
             steps.push(&for_two_nodes);
             settings.push(two_node_setting(cluster));

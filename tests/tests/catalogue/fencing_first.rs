@@ -179,3 +179,65 @@ fn quorum_is_ignored_only_with_working_fencing() {
         assert!(has_command || !fixed.source.text().contains("no-quorum-policy"));
     }
 }
+
+/// Returns the file of a pair, with a third node `c`.
+fn with_third_node() -> String {
+    let third = "nodelist {\nnode {\nname: c\nnodeid: 3\nring0_addr: 192.0.2.13\n}";
+    corosync_conf("", "").replace("nodelist {", third)
+}
+
+#[test]
+fn new_node_gets_its_device_first_and_keeps_it() {
+    let before = pair("qemu+ssh://kvm2/system");
+    let prepared = before.clone() + &device("c", "qemu+ssh://kvm3/system");
+    let conf = with_third_node();
+    for (crm, start) in [
+        (&before, "add a fence device"),
+        (&prepared, "start the cluster"),
+    ] {
+        let help = help("corosync-node-not-in-cib", Some(crm), &conf);
+        assert!(help.starts_with(start), "{help}");
+    }
+
+    for rule in ["fence-target-unknown", "location-node-unknown"] {
+        for (conf, is_new) in [(&conf, true), (&corosync_conf("", "two_node: 1"), false)] {
+            let help = help(rule, Some(&prepared), conf);
+            assert_eq!(
+                help.starts_with("keep this if you are adding `c`"),
+                is_new,
+                "{help}"
+            );
+        }
+    }
+}
+
+#[test]
+fn removing_a_third_node_needs_fencing_for_the_pair() {
+    let unseen = |targets: &str| {
+        let online = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
+        let cib = format!(
+            r#"<cib have-quorum="1"><configuration><crm_config/><constraints/>
+<nodes><node id="1" uname="a"/><node id="2" uname="b"/><node id="3" uname="c"/></nodes>
+<resources><primitive id="xvm" class="stonith" type="fence_xvm"><instance_attributes id="set">
+<nvpair id="list" name="pcmk_host_list" value="{targets}"/></instance_attributes></primitive></resources></configuration>
+<status><node_state id="1" uname="a" {online}/><node_state id="2" uname="b" {online}/></status></cib>"#
+        );
+        let sources = [
+            SourceFile::new("cib.xml", cib),
+            SourceFile::new("corosync.conf", with_third_node()),
+        ];
+        let mut config = Config::default();
+        config.rules = vec![cib_rules::find("node-unclean").unwrap()];
+        let report = Linter::new(config).review(&sources).report;
+        report.findings().next().unwrap().help.clone().unwrap()
+    };
+    for (targets, needs_step) in [("a c", true), ("a b", false)] {
+        let help = unseen(targets);
+        assert!(help.contains("two_node"), "{help}");
+        assert_eq!(
+            help.contains("first make fencing work"),
+            needs_step,
+            "{help}"
+        );
+    }
+}

@@ -72,7 +72,9 @@ fn value_command(
     value: Option<&str>,
 ) -> Option<CommandLine> {
     let arguments = match (among, name, value) {
-        (ChangeTarget::ClusterOptions, _, None) if is_set_by_cluster(name) => {
+        (ChangeTarget::ClusterOptions, _, None)
+            if is_set_by_cluster(name) || is_needed_by_sbd(commands, name) =>
+        {
             return pacemaker::value_command(among, name, None).map(CommandLine::from);
         }
         (ChangeTarget::ClusterOptions, _, None) => {
@@ -121,6 +123,14 @@ fn value_command(
 /// Returns whether the cluster sets this option itself, in which case pcs refuses to change it.
 fn is_set_by_cluster(name: &str) -> bool {
     facts::cluster_option(name).is_some_and(|option| option.by_cluster)
+}
+
+/// Returns whether pcs may refuse to unset this option, as it does while sbd runs without a disk.
+fn is_needed_by_sbd(commands: &Commands<'_, '_>, name: &str) -> bool {
+    matches!(
+        name,
+        "stonith-watchdog-timeout" | "fencing-watchdog-timeout"
+    ) && commands.cluster.has_watchdog()
 }
 
 pub(super) fn noun(commands: &Commands<'_, '_>, id: &str) -> Noun {

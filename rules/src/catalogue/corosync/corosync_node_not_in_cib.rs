@@ -1,6 +1,7 @@
 //! `corosync-node-not-in-cib`: a node in corosync.conf is missing from the CIB
 
 use crate::prelude::*;
+use crate::shared::absent_nodes::lacks_device;
 use crate::shared::corosync::corosync_confs;
 use crate::shared::quorum_advice::two_node_suffix;
 
@@ -111,8 +112,15 @@ fn check(cx: &mut Context<'_>) {
                     Some(_) => String::new(),
                     None => two_node_suffix(cx, conf, nodes.len()),
                 };
+                let needs_device =
+                    cluster.fencing_enabled() == Some(true) && lacks_device(cluster, name.value);
+                let first = if needs_device {
+                    "add a fence device for it, and only then "
+                } else {
+                    ""
+                };
                 finding = finding.help(format!(
-                    "start the cluster on that node; if the CIB has another name for it, use that name in corosync.conf and restart the whole cluster; if the node was removed, remove its entry{two_node}"
+                    "{first}start the cluster on that node; if the CIB has another name for it, use that name in corosync.conf and restart the whole cluster; if the node was removed, remove its entry{two_node}"
                 ));
                 finding = if two_node.is_empty() {
                     finding.edits_settings(&["nodelist"])

@@ -8,6 +8,7 @@ use cib_model::internal::suggest_name;
 use crate::assumptions::lower_in_guide;
 use crate::node_names::same_host;
 use crate::prelude::*;
+use crate::shared::absent_nodes::new_node_advice;
 use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {
@@ -105,6 +106,11 @@ fn check(cx: &mut Context<'_>) {
             let finding = Finding::new(subject, name.span(), message).plural(format!(
                 "location constraints refer to unknown node {unknown}"
             ));
+            if let Some(advice) = new_node_advice(cx, name.as_str()) {
+                cx.report(finding.help(advice));
+                continue;
+            }
+
             let mut finding = match meant {
                 Some((meant, _)) => finding.did_you_mean(meant),
                 // A guide can ask its reader to put in a name.

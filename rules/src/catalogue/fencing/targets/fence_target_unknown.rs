@@ -14,6 +14,7 @@ use crate::host_lists::syntax::{Mistake, Syntax};
 use crate::host_lists::syntax_of;
 use crate::node_names::same_host;
 use crate::prelude::*;
+use crate::shared::absent_nodes::new_node_advice;
 use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {
@@ -105,6 +106,11 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(device.id()),
                 quote_value(target.name)
             );
+            if let Some(advice) = new_node_advice(cx, target.name) {
+                cx.report(Finding::for_device(device, target.span, message).help(advice));
+                continue;
+            }
+
             let is_leftover = unknown.len() == device.known_targets().len();
             if meant.is_none()
                 && let Some(finding) = suggestions
