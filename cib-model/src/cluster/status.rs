@@ -212,10 +212,24 @@ impl<'c> Cluster<'c> {
     /// Returns a cluster node's membership state as the scheduler determines it (`determine_online_status` in
     /// `lib/pengine/unpack.c`; tested with `crm_simulate`).
     pub fn membership(&self, of: &NodeStatus<'c>) -> Membership {
-        let Some(is_fenced) = self.fencing_enabled().filter(|_| of.is_member()) else {
-            return Membership::Unknown;
-        };
+        match self.fencing_enabled() {
+            Some(is_fenced) if of.is_member() => self.membership_with(of, is_fenced),
+            _ => Membership::Unknown,
+        }
+    }
 
+    /// Returns the cluster nodes that are lost, and that Pacemaker fences if fencing is enabled.
+    pub fn lost_members(&self) -> Vec<&'c str> {
+        let mut statuses = self.node_statuses();
+        statuses.retain(|status| {
+            status.is_member()
+                && matches!(self.membership_with(status, true), Membership::Unclean(_))
+        });
+        statuses.iter().map(|status| status.name).collect()
+    }
+
+    /// `is_fenced` tells whether fencing is enabled.
+    fn membership_with(&self, of: &NodeStatus<'c>, is_fenced: bool) -> Membership {
         let state = of.state;
         let in_cluster = state.is_in_cluster();
         let is_there = in_cluster == Some(true);

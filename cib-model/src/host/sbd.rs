@@ -242,7 +242,7 @@ impl<'c> SbdConfig<'c> {
         let unknown = self
             .settings
             .iter()
-            .filter_map(|it| unknown_variable(it.key));
+            .filter_map(|it| unknown_variable(self, it.key));
         let values = VARIABLES
             .iter()
             .filter_map(|key| invalid_value(key, self.value(key)?));
@@ -349,24 +349,25 @@ pub fn sbd_variable_at(config: &SbdConfig<'_>, span: Span) -> Option<&'static st
     let assignment = assignments
         .filter(|assignment| assignment.value.span.end() >= span.start())
         .min_by_key(|assignment| assignment.key.span.start())?;
-    meant_variable(assignment.key.text.trim_start_matches("export "))
+    meant_variable(config, assignment.key.text.trim_start_matches("export "))
 }
 
-/// Returns the variable with this name, or with a similar one.
-fn meant_variable(name: &str) -> Option<&'static str> {
+/// Returns the variable with this name, or else a similar one that is not set. Renaming a leftover would override a working value.
+fn meant_variable(config: &SbdConfig<'_>, name: &str) -> Option<&'static str> {
     // `suggest` expects candidates in lower case.
     let candidates = VARIABLES.map(str::to_lowercase);
     let meant = suggest(name, candidates.iter().map(String::as_str))?;
     VARIABLES
         .into_iter()
         .find(|known| known.eq_ignore_ascii_case(meant))
+        .filter(|known| *known == name || config.value(known).is_none())
 }
 
-fn unknown_variable(key: Word<'_>) -> Option<SyntaxError> {
+fn unknown_variable(config: &SbdConfig<'_>, key: Word<'_>) -> Option<SyntaxError> {
     if !key.text.starts_with("SBD_") || VARIABLES.contains(&key.text) {
         return None;
     }
-    let help = match meant_variable(key.text) {
+    let help = match meant_variable(config, key.text) {
         Some(known) => format!("rename it to `{known}`"),
         None => "remove the variable".to_owned(),
     };

@@ -4,11 +4,14 @@ use cib_model::change::{Change, ChangeTarget, Commands, Impact};
 use cib_model::cluster::FenceDevice;
 use cib_model::input::FileId;
 use cib_model::internal::uses_reservations;
-use cib_model::text::{prose_list, quote_value};
+use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Span};
 
 use super::Finding;
+
+/// The maximum number of nodes that an effect names.
+const MAX_NAMES: usize = 3;
 
 /// The effect of a device that starts to unfence: no node has been unfenced by it.
 pub(crate) const NEW_UNFENCING: &str = "a device that starts to unfence restarts all services";
@@ -115,8 +118,30 @@ fn describe_edit<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, span: Span
     effect
 }
 
-/// Describes the fencing that follows at once if fencing is enabled, because of a failure in the status section.
+/// Describes the fencing and the restarts that follow at once if fencing is enabled.
 pub fn risk_of_enabling_fencing(cluster: &Cluster<'_>) -> Option<String> {
+    let mut effects = Vec::from_iter(fencing_for_failures(cluster));
+
+    let mut absent = cluster.lost_members();
+    if cluster.fences_unseen() {
+        absent.extend(cluster.unseen_members().iter().map(|node| &*node.name));
+    }
+    if !absent.is_empty() {
+        let names = truncated_list(absent.into_iter().map(quote_value), MAX_NAMES);
+        effects.push(format!("fences the missing {names} at once"));
+    }
+
+    if let Some(device) = unfencing_devices(cluster).first() {
+        let id = quote_value(device.id());
+        effects.push(format!(
+            "restarts all services, because {id} unfences the nodes"
+        ));
+    }
+    (!effects.is_empty()).then(|| format!("enabling fencing {}", effects.join("; it also ")))
+}
+
+/// Describes the fencing that a failure in the status section asks for.
+fn fencing_for_failures(cluster: &Cluster<'_>) -> Option<String> {
     // Without a time, no failure has expired.
     let now = cluster.now().unwrap_or(DateTime::from_epoch_seconds(0));
     let mut failures = cluster.recorded_failures(now);
@@ -144,7 +169,7 @@ pub fn risk_of_enabling_fencing(cluster: &Cluster<'_>) -> Option<String> {
         _ => "the failures there".to_owned(),
     };
     Some(format!(
-        "enabling fencing fences {} at once, unless you first repair and clean up {cause}",
+        "fences {} at once, unless you first repair and clean up {cause}",
         prose_list(nodes, "and")
     ))
 }

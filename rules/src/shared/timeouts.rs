@@ -8,15 +8,16 @@ use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Setting;
 use cib_model::cluster::{FenceDevice, delay_uses_up_timeout};
 use cib_model::facts::{self, Timer, Topic};
-use cib_model::internal::{TimeoutRepair, effective_option_name};
+use cib_model::internal::{TimeoutRepair, effective_option_name, has_diskless_sbd};
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::{Duration, Scalar as _, Timeout};
 
 use crate::context::Context;
 use crate::finding::Finding;
+use crate::shared::corosync::corosync_confs;
 use crate::shared::profiles::Recommendations;
 use crate::shared::watchdog::{
-    RESTART_EACH_NODE, WATCHDOG_VARIABLE, WatchdogTimes, watchdog_option,
+    DEFAULT_SYNC_TIMEOUT, RESTART_EACH_NODE, WATCHDOG_VARIABLE, WatchdogTimes, watchdog_option,
 };
 
 /// The time that Pacemaker gives a fence agent by default.
@@ -39,7 +40,7 @@ impl<'c> TimeoutAdvice<'c> {
         let chain = analysis::timeout_chain(cx.cluster, cx.companions, cx.hosts);
         let minimums = recommended_timeouts(cx);
         let mut least = minimums.clone();
-        for (name, value) in minimums_for_quorum_device(&chain) {
+        for (name, value) in minimums_for_quorum_device(cx, &chain) {
             let known = least.entry(name).or_insert(value);
             *known = value.max(*known);
         }
@@ -141,15 +142,15 @@ impl<'c> TimeoutAdvice<'c> {
         // Unless it is set, `consensus` follows `token`.
         let dependents =
             dependents.filter(|it| it.timer != Timer::Consensus || it.origin == TimerOrigin::Set);
-        let mut first: Vec<_> = self.dependents_in_missing_files(name);
+        let mut first: Vec<_> = self.missing_dependents(name);
         first.extend(
             dependents.map(|it| format!("{} to {}", it.name, in_own_unit(it.timer, it.value))),
         );
         first
     }
 
-    /// Describes the settings that depend on a timeout of SBD, but are in a file that was not passed.
-    fn dependents_in_missing_files(&self, name: &str) -> Vec<String> {
+    /// Describes the settings that depend on a timeout of SBD, but that the chain lacks, such as those in a file that was not passed.
+    fn missing_dependents(&self, name: &str) -> Vec<String> {
         let Some(raised) = self.repair.setting(name) else {
             return Vec::new();
         };
@@ -160,13 +161,17 @@ impl<'c> TimeoutAdvice<'c> {
             let percent = inequality.map_or(100, |it| it.percent);
             Duration::from_seconds((raised.value.milliseconds() * percent).div_ceil(100_000))
         };
-        let lacks_cib = !self.cluster.knows_options();
+        let cluster = self.cluster;
+        let limit = needed(Timer::DeviceFencing, Timer::Delivery);
+        // The chain has no fence devices while fencing is disabled.
+        let lacks_limit = !cluster.knows_options()
+            || (cluster.fencing_enabled() == Some(false)
+                && cluster.fencing_timeout() < Some(limit));
         let mut found = Vec::new();
-        if raised.timer == Timer::MessageWait && lacks_cib {
+        if raised.timer == Timer::MessageWait && lacks_limit {
             found.push(format!(
-                "{} to {}",
-                quote_value(limit_name(self.cluster, None)),
-                needed(Timer::DeviceFencing, Timer::Delivery)
+                "{} to {limit}",
+                quote_value(limit_name(cluster, None))
             ));
         }
         if raised.timer == Timer::MessageWait && self.chain.missing.contains(&"/etc/sysconfig/sbd")
@@ -264,18 +269,28 @@ fn is_own_limit(limit: Option<Setting<'_>>) -> bool {
 }
 
 /// Returns the values of the [`WatchdogTimes`] by their names in the chain, if the watchdog does not outlast the quorum device.
-fn minimums_for_quorum_device(chain: &TimeoutChain<'_>) -> Vec<(String, Duration)> {
-    let Some(sync) = chain.longest(Timer::QuorumDevice) else {
-        return Vec::new();
+fn minimums_for_quorum_device(
+    cx: &Context<'_>,
+    chain: &TimeoutChain<'_>,
+) -> Vec<(String, Duration)> {
+    // Another help gives a pair with diskless sbd a quorum device. A lower value would undo its plan.
+    let gets_device = has_diskless_sbd(cx.cluster) == Some(true)
+        && corosync_confs(cx)
+            .iter()
+            .any(|conf| conf.members().len() == 2);
+    let sync = match chain.longest(Timer::QuorumDevice) {
+        Some(sync) => sync.value,
+        None if gets_device => DEFAULT_SYNC_TIMEOUT,
+        None => return Vec::new(),
     };
     let is_too_short = |it: &TimerValue<'_>| {
-        matches!(it.timer, Timer::Watchdog | Timer::WatchdogWait) && it.value <= sync.value
+        matches!(it.timer, Timer::Watchdog | Timer::WatchdogWait) && it.value <= sync
     };
     if !chain.values.iter().any(is_too_short) {
         return Vec::new();
     }
 
-    let times = WatchdogTimes::outlasting(sync.value);
+    let times = WatchdogTimes::outlasting(sync);
     let minimum = |it: &TimerValue<'_>| {
         let value = match it.timer {
             Timer::Watchdog => times.watchdog,

@@ -212,3 +212,42 @@ fn option_is_removed_under_both_names() {
         }
     }
 }
+
+#[test]
+fn enabling_fencing_names_a_lost_node() {
+    for (expected, is_fenced) in [("member", true), ("down", false)] {
+        let xml = format!(
+            r#"<cib have-quorum="1"><configuration><resources/><constraints/>
+<crm_config><cluster_property_set id="o"><nvpair id="e" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+<nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes></configuration><status>
+<node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member"/>
+<node_state id="2" uname="b" in_ccm="false" crmd="offline" join="down" expected="{expected}"/></status></cib>"#
+        );
+        let help = finding("fencing-disabled", "cib.xml", &xml)
+            .unwrap()
+            .help
+            .unwrap();
+        assert_eq!(
+            help.contains("enabling fencing fences the missing `b`"),
+            is_fenced,
+            "{help}"
+        );
+    }
+}
+
+#[test]
+fn enabling_fencing_names_a_device_that_unfences() {
+    let provides = r#"<meta_attributes id="m"><nvpair id="p" name="provides" value="unfencing"/></meta_attributes>"#;
+    for (agent, meta, restarts) in [("fence_scsi", provides, true), ("fence_xvm", "", false)] {
+        let xml = format!(
+            r#"<configuration><resources><primitive id="f" class="stonith" type="{agent}">{meta}</primitive></resources>
+<crm_config><cluster_property_set id="o"><nvpair id="e" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+</configuration>"#
+        );
+        let help = finding("fencing-disabled", "cib.xml", &xml)
+            .unwrap()
+            .help
+            .unwrap();
+        assert_eq!(help.contains(RESTARTS), restarts, "{help}");
+    }
+}

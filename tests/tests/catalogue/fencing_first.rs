@@ -241,3 +241,13 @@ fn removing_a_third_node_needs_fencing_for_the_pair() {
         );
     }
 }
+
+#[test]
+fn provider_that_starts_two_node_comes_after_fencing() {
+    let crm = format!("{NODES} stonith-enabled=false");
+    for (votes, needs_step) in [("two_node: 1", true), ("", false)] {
+        let conf = corosync_conf("", votes).replace("provider: corosync_votequorum", "");
+        let help = help("quorum-provider-missing", Some(&crm), &conf);
+        assert_eq!(help.starts_with(ENABLE), needs_step, "{help}");
+    }
+}

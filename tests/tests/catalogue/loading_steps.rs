@@ -238,3 +238,45 @@ fn driver_is_chosen_for_one_device() {
         assert!(help.contains(advice), "{help}");
     }
 }
+
+#[test]
+fn misspelt_leftover_never_overrides_a_variable() {
+    let files = [("sbd", "SBD_WATCHDOG_TIMEOUT=35\nSBD_WATCHDOG_TIMOUT=5\n")];
+    assert_eq!(
+        help(
+            "host-setting-invalid",
+            "stonith-watchdog-timeout=70",
+            &files
+        ),
+        "remove the variable"
+    );
+}
+
+#[test]
+fn short_wait_follows_the_plan_for_a_quorum_device() {
+    let pair = corosync_conf("", "two_node: 1");
+    let third = "nodelist {\nnode {\nname: c\nnodeid: 3\nring0_addr: 192.0.2.13\n}";
+    let three = pair.replace("two_node: 1", "").replace("nodelist {", third);
+    for (conf, wait) in [(&pair, "at least 70s"), (&three, "at least 20s")] {
+        let files = [
+            ("sbd", "SBD_WATCHDOG_TIMEOUT=10\n"),
+            ("corosync.conf", conf),
+        ];
+        let help = help("timeout-chain-broken", "stonith-watchdog-timeout=5", &files);
+        assert!(help.contains(wait), "{help}");
+    }
+}
+
+#[test]
+fn longer_msgwait_raises_the_limit_while_fencing_is_disabled() {
+    let dump = "==Dumping header on disk /dev/mapper/sbd\nTimeout (watchdog) : 60\nTimeout (msgwait)  : 60\n";
+    for (limit, is_raised) in [(60, true), (200, false)] {
+        let options = format!("stonith-enabled=false stonith-timeout={limit}");
+        let help = help("timeout-chain-broken", &options, &[("sbd-dump.txt", dump)]);
+        assert_eq!(
+            help.contains("`stonith-timeout` to 144s"),
+            is_raised,
+            "{help}"
+        );
+    }
+}

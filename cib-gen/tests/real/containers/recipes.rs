@@ -120,7 +120,7 @@ fn recover_from_failed_fencing(lab: &Lab) {
     wait_for(cluster, "the fencing has failed", |_| help().is_some());
     let help = help().unwrap();
     let is_command = |part: &&str| part.contains(" --");
-    let commands = Vec::from_iter(help.split('`').filter(is_command));
+    let commands: Vec<_> = help.split('`').filter(is_command).collect();
     let [probe, retry, confirm] = commands[..] else {
         panic!("{help}");
     };

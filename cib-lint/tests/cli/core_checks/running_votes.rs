@@ -93,6 +93,21 @@ fn file_decides_if_it_is_worse() {
 }
 
 #[test]
+fn third_node_is_not_loaded_with_two_node() {
+    let third = "nodelist {\nnode {\nring0_addr: 192.0.2.3\nname: n3\nnodeid: 3\n}";
+    for (quorum, must_wait) in [(TWO_NODE, true), ("", false)] {
+        let sandbox = node(quorum, &votes(2, "2Node Quorate WaitForAll", PAIR));
+        sandbox.write(
+            "corosync.conf",
+            corosync_conf(quorum).replace("nodelist {", third),
+        );
+        let report = run_live(&sandbox, &["--format", "json"], &[]).stdout;
+        assert!(report.contains("corosync-not-reloaded"), "{report}");
+        assert_eq!(report.contains("before loading it"), must_wait, "{report}");
+    }
+}
+
+#[test]
 fn device_counts_only_where_it_votes() {
     let members = "1 1 A,V,NMW n1 (local)\n2 1 NR n2\n0 1 Qdevice";
     let tools = votes(3, "Quorate Qdevice", members);

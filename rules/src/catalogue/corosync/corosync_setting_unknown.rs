@@ -180,10 +180,15 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
     let changed = meant
         .as_deref()
         .filter(|name| !has_effective_value(conf, name, entry.value));
+    let starts_two_node = match changed {
+        Some("quorum.two_node") => entry.value != "0",
+        Some("quorum.provider") => conf.is_two_node(),
+        _ => false,
+    };
     let finding = Finding::for_corosync_key(conf, entry, message)
         .help(help)
         .edits_settings(changed.as_slice())
-        .needs_fencing_if(changed == Some("quorum.two_node") && entry.value != "0")
+        .needs_fencing_if(starts_two_node)
         .severity(severity);
     let is_needed =
         meant.is_some_and(|name| name == "quorum.provider" && conf.value(&name).is_none());

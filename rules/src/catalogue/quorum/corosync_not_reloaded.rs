@@ -184,6 +184,10 @@ fn help(
         return "correct the votes in corosync.conf before loading it, or a single node failure can leave the cluster without quorum".to_owned();
     }
 
+    if conf.is_two_node() && conf.members().len() > 2 {
+        return "correct the votes in corosync.conf before loading it, or `two_node` lets a single node keep quorum".to_owned();
+    }
+
     let mut removed = Vec::new();
     for difference in differences {
         if let Unloaded::Node(node) = difference {

@@ -103,7 +103,8 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             finding
                 .severity(severity)
-                .help("set `provider: corosync_votequorum` in the `quorum` section"),
+                .help("set `provider: corosync_votequorum` in the `quorum` section")
+                .needs_fencing_if(conf.is_two_node()),
         );
     }
 }

@@ -174,7 +174,7 @@ fn recorded_changes_are_consistent() {
             ["old.xml", "new.xml"].map(|name| cib(fs::read_to_string(folder.join(name)).unwrap()));
         (folder.display().to_string(), old, new)
     });
-    assert_consistent(&Vec::from_iter(pairs));
+    assert_consistent(&pairs.collect::<Vec<_>>());
 }
 
 #[test]
@@ -185,7 +185,7 @@ fn random_changes_are_consistent() {
         let (description, new) = mutations::mutate(&old, &mut Random::new(seed))?;
         Some((format!("cluster {seed}: {description}"), cib(old), cib(new)))
     });
-    assert_consistent(&Vec::from_iter(pairs));
+    assert_consistent(&pairs.collect::<Vec<_>>());
 }
 
 #[test]
@@ -210,5 +210,5 @@ fn examples_of_rules_are_consistent() {
             files(rule.bad.first()?),
         ))
     });
-    assert_consistent(&Vec::from_iter(pairs));
+    assert_consistent(&pairs.collect::<Vec<_>>());
 }
