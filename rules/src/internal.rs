@@ -9,7 +9,7 @@ pub use crate::catalogue::{CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE, declar
 use crate::context::Context;
 pub use crate::context::Skip;
 use crate::finding::disturbance::Disturbance;
-pub use crate::finding::disturbance::risk_of_enabling_fencing;
+pub use crate::finding::disturbance::{missing_members, risk_of_enabling_fencing};
 pub use crate::finding::faults::{Faults, take_faults};
 pub use crate::host_lists::doubt::{Doubt, DoubtKind, TargetEvidence};
 pub use crate::host_lists::intent::{node_of_copy, node_of_domain, unlisted_nodes};

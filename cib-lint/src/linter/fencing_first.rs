@@ -5,7 +5,9 @@
 use cib_model::Cluster;
 use cib_model::internal::{cannot_join, fencing_nodes};
 use cib_model::text::{prose_list, quote_value, truncated_list};
-use cib_rules::internal::{CoreCheck, needs_fencing, risk_of_enabling_fencing, traits};
+use cib_rules::internal::{
+    CoreCheck, missing_members, needs_fencing, risk_of_enabling_fencing, split_warning, traits,
+};
 
 use super::core_checks::verdict::{Fenceability, Judge, NodeVerdict};
 use super::diagnostic::Diagnostic;
@@ -23,20 +25,29 @@ pub(super) fn put_fencing_first(original: Original<'_, '_>, found: &mut Found) {
         return;
     }
     let verdicts = verdicts(original, found);
-    let Some(step) = first_step(original.cluster, &verdicts) else {
+    let cluster = original.cluster;
+    let mut steps = Vec::new();
+    // With its new quorum, this side fences the nodes that it cannot see.
+    steps.extend(split_warning(cluster, &missing_members(cluster)));
+    if let Some(step) = first_step(cluster, &verdicts) {
+        let order = if steps.is_empty() { "first" } else { "next," };
+        steps.push(format!("{order} {step}"));
+    }
+    if steps.is_empty() {
         return;
-    };
+    }
 
+    let steps = steps.join("; ");
     let waiting = found
         .iter_mut()
         .filter(|found| needs_fencing(&found.finding));
     for help in waiting.filter_map(|found| found.finding.help.as_mut()) {
         // "did you mean `two_node`?"
         *help = if help.contains('?') {
-            format!("first {step}; {help}")
+            format!("{steps}; {help}")
         } else {
             let rest = help.strip_prefix("first ").unwrap_or(help);
-            format!("first {step}; then {rest}")
+            format!("{steps}; then {rest}")
         };
     }
 }

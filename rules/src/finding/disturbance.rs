@@ -3,7 +3,7 @@
 use cib_model::change::{Change, ChangeTarget, Commands, Impact};
 use cib_model::cluster::FenceDevice;
 use cib_model::input::FileId;
-use cib_model::internal::uses_reservations;
+use cib_model::internal::{lacks_quorum, uses_reservations};
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Span};
@@ -122,13 +122,15 @@ fn describe_edit<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, span: Span
 pub fn risk_of_enabling_fencing(cluster: &Cluster<'_>) -> Option<String> {
     let mut effects = Vec::from_iter(fencing_for_failures(cluster));
 
-    let mut absent = cluster.lost_members();
-    if cluster.fences_unseen() {
-        absent.extend(cluster.unseen_members().iter().map(|node| &*node.name));
-    }
+    let absent = missing_members(cluster);
     if !absent.is_empty() {
         let names = truncated_list(absent.into_iter().map(quote_value), MAX_NAMES);
-        effects.push(format!("fences the missing {names} at once"));
+        let time = if lacks_quorum(cluster) {
+            "as soon as this side has quorum"
+        } else {
+            "at once"
+        };
+        effects.push(format!("fences the missing {names} {time}"));
     }
 
     if let Some(device) = unfencing_devices(cluster).first() {
@@ -138,6 +140,15 @@ pub fn risk_of_enabling_fencing(cluster: &Cluster<'_>) -> Option<String> {
         ));
     }
     (!effects.is_empty()).then(|| format!("enabling fencing {}", effects.join("; it also ")))
+}
+
+/// Returns the lost and the unseen cluster nodes, which a partition with quorum and working fencing would fence.
+pub fn missing_members<'v>(cluster: &'v Cluster<'_>) -> Vec<&'v str> {
+    let mut missing = cluster.lost_members();
+    if cluster.fences_unseen() {
+        missing.extend(cluster.unseen_members().iter().map(|node| &*node.name));
+    }
+    missing
 }
 
 /// Describes the fencing that a failure in the status section asks for.

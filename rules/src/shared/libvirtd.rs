@@ -49,7 +49,7 @@ pub(crate) fn opening_steps(conf: &LibvirtdConf<'_>, transport: &str) -> String 
 
 /// Returns the advice to close the TCP port, after moving the devices that use it to another transport.
 pub(crate) fn closing_advice(cluster: &Cluster<'_>, conf: &LibvirtdConf<'_>) -> String {
-    let switch = "use `+ssh` or `+tls` in `hypervisor_uri`; then";
+    let switch = "use `+ssh` in `hypervisor_uri`, and check that `cib-lint fencing --live --probe` passes; only then";
     let first = match is_tcp_used(cluster, conf) {
         Some(true) => switch,
         // Other programs must not use a port without a login either.

@@ -251,3 +251,38 @@ fn provider_that_starts_two_node_comes_after_fencing() {
         assert_eq!(help.starts_with(ENABLE), needs_step, "{help}");
     }
 }
+
+#[test]
+fn node_without_quorum_first_looks_at_its_lost_peer() {
+    for (is_enabled, expected, start) in [
+        (false, "member", "`b` may still be running the services"),
+        (true, "member", "`b` may still be running the services"),
+        // A node that was shut down is not fenced.
+        (true, "down", "set `two_node: 1`"),
+    ] {
+        let cib = format!(
+            r#"<cib have-quorum="0"><configuration><constraints/>
+<crm_config><cluster_property_set id="o"><nvpair id="e" name="stonith-enabled" value="{is_enabled}"/></cluster_property_set></crm_config>
+<nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes>
+<resources><primitive id="xvm" class="stonith" type="fence_xvm"><instance_attributes id="set">
+<nvpair id="list" name="pcmk_host_list" value="a b"/></instance_attributes></primitive></resources></configuration>
+<status><node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member"/>
+<node_state id="2" uname="b" in_ccm="false" crmd="offline" join="down" expected="{expected}"/></status></cib>"#
+        );
+        let help = help("two-node-missing", Some(&cib), &corosync_conf("", ""));
+        assert!(
+            help.starts_with(start) && !help.contains("at once"),
+            "{help}"
+        );
+    }
+}
+
+#[test]
+fn delay_of_zero_is_no_delay() {
+    for (delay, is_advised) in [("0", true), ("10s", false)] {
+        let delayed = format!("hostlist=a pcmk_delay_base={delay}");
+        let crm = pair("qemu+ssh://kvm2/system").replace("hostlist=a", &delayed);
+        let help = help("two-node-missing", Some(&crm), &corosync_conf("", ""));
+        assert_eq!(help.contains("add a fencing delay"), is_advised, "{help}");
+    }
+}
