@@ -10,7 +10,6 @@ use std::str::FromStr;
 use cib_model::internal::{
     Element, ElementPair, Inexpressible, crm_script, known_release, pcs_script, render_patch,
 };
-use cib_model::secrets::Secrets;
 use cib_model::{Parsed, SourceFile};
 
 use crate::agent::UnknownName;
@@ -84,26 +83,6 @@ impl FromStr for Format {
     }
 }
 
-/// Renders a result without its review. The caller must pass the base, and write a whole CIB in the encoding that it declares.
-#[doc(hidden)]
-#[deprecated(note = "use `Reviewed::emit`, which knows the base, the format and the warnings")]
-pub fn emit(
-    generated: &Generated,
-    base: Option<&SourceFile>,
-    format: Format,
-) -> Result<String, Error> {
-    render(generated, base, format, || {
-        let document = SourceFile::new("", generated.document.as_str());
-        let secrets = Secrets::of(base.into_iter().chain([&document]));
-        let notes = generated.plan.notes.iter().map(|note| {
-            let mut message = Message::of_note(note, None);
-            secrets.hide_in_message(&mut message.text);
-            message
-        });
-        (None, notes.collect())
-    })
-}
-
 /// Renders a result. Only JSON asks for the `review`: the safety, and the messages without secrets.
 pub(crate) fn render(
     generated: &Generated,
@@ -113,14 +92,6 @@ pub(crate) fn render(
 ) -> Result<String, Error> {
     if format == Format::Xml {
         return Ok(generated.document.clone());
-    }
-
-    // Without its base, such a change would create every node and resource again.
-    if base.is_none()
-        && !generated.edits.is_empty()
-        && matches!(format, Format::Patch | Format::Crmsh | Format::Pcs)
-    {
-        return Err(Problem::BaseMissing.in_spec(None));
     }
 
     let nothing = SourceFile::new("nothing", EMPTY);

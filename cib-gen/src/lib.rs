@@ -36,7 +36,6 @@ mod base;
 mod checklist;
 #[cfg(feature = "cli")]
 mod cli;
-mod compat;
 mod diagnostic;
 mod emit;
 mod generate;
@@ -54,11 +53,10 @@ pub use checklist::{
 };
 #[cfg(feature = "cli")]
 pub use cli::main;
-pub use compat::*;
 pub use diagnostic::error::{Error, Input, InventoryProblem, Place, Problem};
 pub use diagnostic::message::Message;
 pub use diagnostic::note::Note;
-pub use diagnostic::safety::{Safety, Safety as MergeSafety};
+pub use diagnostic::safety::Safety;
 pub use emit::Format;
 pub use generate::output::Generated;
 pub use generate::plan;
@@ -71,5 +69,3 @@ pub use spec::{
     DELAY, Encryption, Guest, GuestBuilder, Hypervisor, Monitor, Sbd, SecondLevel, Spec,
     SpecBuilder,
 };
-#[expect(deprecated, reason = "earlier versions exported them")]
-pub use {emit::emit, review::generate};

@@ -9,8 +9,9 @@ use crate::base::context::ClusterContext;
 use crate::base::membership::Membership;
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
+use crate::emit::Format;
 use crate::plan::existing::targets::{libvirt_devices, targets_of};
-use crate::review::generate_without_warnings;
+use crate::review::{ReviewOptions, generate_reviewed};
 use crate::spec::{Encryption, Hypervisor, Spec};
 
 /// A specification derived from an existing configuration.
@@ -41,7 +42,7 @@ pub struct Recovered {
 /// # Errors
 ///
 /// [`Problem::NoDevices`] or [`Problem::NotSaid`] if no device can be expressed, and the errors of
-/// [`generate_reviewed`](crate::generate_reviewed) for an unusable base.
+/// [`generate_reviewed`] for an unusable base.
 pub fn recover(source: &SourceFile, pacemaker: Option<Version>) -> Result<Recovered, Error> {
     let context = ClusterContext {
         pacemaker,
@@ -63,7 +64,13 @@ pub fn recover(source: &SourceFile, pacemaker: Option<Version>) -> Result<Recove
 
 /// Returns a note unless merging a specification back into its configuration changes nothing.
 pub(crate) fn note_on_merge(spec: &Spec, context: &ClusterContext<'_>) -> Option<Note> {
-    match generate_without_warnings(spec, context) {
+    // The note is saved, so it must not depend on the time, or on an action in progress, which refuses a replacement.
+    let options = ReviewOptions {
+        now: None,
+        format: Format::Patch,
+        ..ReviewOptions::default()
+    };
+    match generate_reviewed(spec, context, options).map(|reviewed| reviewed.generated) {
         Ok(again) if again.edits.is_empty() => None,
         Ok(again) => Some(Note::WouldChange {
             places: again.edits.len(),

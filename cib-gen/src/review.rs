@@ -84,31 +84,6 @@ pub struct Reviewed {
     inputs: Inputs,
 }
 
-/// Returns only the configuration, and knows no time. An action in progress only gives [`Note::ActionPending`].
-#[doc(hidden)]
-#[deprecated(note = "use `generate_reviewed`, which also has the warnings of the command")]
-pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
-    generate_without_warnings(spec, context)
-}
-
-/// Generates or merges a configuration. Unless the base has the status of a running cluster, the review is limited to
-/// existing devices that would fake success.
-pub(crate) fn generate_without_warnings(
-    spec: &Spec,
-    context: &ClusterContext<'_>,
-) -> Result<Generated, Error> {
-    let is_running = context
-        .read(|base, _| Ok(base.is_some_and(|base| !base.cluster.node_statuses().is_empty())))?;
-    let generated = draft(spec, context, None, OptionSets::Any)?;
-    if is_running {
-        let reviewed = review(generated, spec, context, None, None, Format::Xml)?;
-        return Ok(refuse_harm(reviewed, ForcedIds::default())?.generated);
-    }
-
-    findings::check_no_false_success(&generated)?;
-    Ok(generated)
-}
-
 /// Generates a new configuration from a specification, or merges it into the base, and reviews the result, exactly as the command does.
 ///
 /// # Errors

@@ -15,7 +15,7 @@
 //! let report = DrillReport::new(&Cluster::new(&parsed, None)).ok_or("no nodes")?;
 //! assert_ne!(report.outcome(DrillGate::default()), Outcome::Failed);
 //! let mut out = Vec::new();
-//! drill::json_with_record(&report, &[], &mut out)?;
+//! drill::json(&report, &[], &mut out)?;
 //! assert!(out.starts_with(b"{\n  \"schema\": 1,"));
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
@@ -41,7 +41,6 @@ mod tests;
 
 #[cfg(feature = "cli")]
 pub(crate) use build::Placements;
-pub use build::of_files;
 pub use build::scores::{NodeScores, Scores};
 use cib_model::Span;
 use cib_model::drill::HarmKind;
@@ -51,11 +50,9 @@ pub use gate::DrillGate;
 pub use html::html;
 #[cfg(feature = "html")]
 pub(crate) use html::{outage_causes, predicts_outage, verdict_and_table};
-#[expect(deprecated, reason = "earlier versions exported it")]
 pub use json::json;
 #[cfg(feature = "cli")]
 pub(crate) use json::json_with_outcome;
-pub use json::json_with_record;
 pub use query::unknown::UnknownEvent;
 use serde::Serialize;
 pub use table::scores::scores_table;

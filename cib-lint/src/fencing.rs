@@ -38,22 +38,14 @@ use std::borrow::Cow;
 use serde::Serialize;
 
 pub(crate) use build::ListDetail;
-pub use build::of_files;
 pub use check::{FencingCheck, FencingError};
 pub use dot::dot;
 #[cfg(feature = "html")]
 pub(crate) use html::verdict_and_picture;
-pub use json::json_with_timeouts;
 pub(crate) use labels::summary;
 pub use mermaid::mermaid;
 pub use svg::svg;
-pub use table::table_with_timeouts;
 pub use timeouts::{Failover, Requirement, Timeout, Timeouts};
-#[expect(deprecated, reason = "earlier versions exported them")]
-pub use {
-    json::{json, json_with_record},
-    table::table,
-};
 
 /// A report on how each node of a cluster is fenced.
 ///
@@ -384,6 +376,3 @@ impl FencingReport {
         self.nodes.iter().filter(|node| node.coverage.is_gap())
     }
 }
-
-/// The result of a split. The same type as [`Outcome`], under a name that differs from [`crate::Outcome`].
-pub type SplitResult = Outcome;

@@ -133,13 +133,6 @@ impl Linter {
         Ok(self.fix_beside(source, &related_files(source, files), least))
     }
 
-    /// Fixes a file without its related files. One that cannot be edited is returned unchanged.
-    #[doc(hidden)]
-    #[deprecated(note = "use `fix_in_cluster`, which also judges a fix by `corosync.conf`")]
-    pub fn fix(&self, source: &SourceFile, least: Safety) -> Fixed {
-        self.fix_beside(source, &[], least)
-    }
-
     fn fix_beside(&self, source: &SourceFile, related: &[SourceFile], least: Safety) -> Fixed {
         let rounds = Rounds::new(self, source, related, least);
         let Outcome {

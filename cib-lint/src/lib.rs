@@ -48,7 +48,6 @@ mod change;
 #[cfg(feature = "cli")]
 pub mod cli;
 pub mod compare;
-mod compat;
 mod conditions;
 pub mod drill;
 pub mod explain;
@@ -83,8 +82,7 @@ pub mod system;
 mod text;
 
 pub use cib_model::SourceFile;
-pub use cib_rules::{Area, CoreCheck, Rule, Safety, Safety as FixSafety, Severity};
-pub use compat::*;
+pub use cib_rules::{Area, CoreCheck, Rule, Safety, Severity};
 pub use fix::{Attempt, FixEffect, FixError, FixRejection, Fixed};
 pub use linter::allow::Allow;
 pub use linter::core_checks::CoreResult;

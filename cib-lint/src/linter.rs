@@ -153,24 +153,6 @@ impl Linter {
         &self.config
     }
 
-    /// Returns only the open findings of one source.
-    #[doc(hidden)]
-    #[deprecated(
-        note = "use `review`, which also verifies the fixes and tells whether the lint has passed"
-    )]
-    pub fn lint(&self, source: &SourceFile) -> Report {
-        self.report_only(std::slice::from_ref(source))
-    }
-
-    /// Returns only the open findings of one cluster.
-    #[doc(hidden)]
-    #[deprecated(
-        note = "use `review`, which also verifies the fixes and tells whether the lint has passed"
-    )]
-    pub fn lint_cluster(&self, sources: &[SourceFile]) -> Report {
-        self.report_only(sources)
-    }
-
     /// Returns the open findings with their suggestions, and saves the search for their causes.
     #[doc(hidden)]
     pub fn report_only(&self, sources: &[SourceFile]) -> Report {

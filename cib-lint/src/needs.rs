@@ -18,11 +18,9 @@ mod table;
 
 use cib_model::Cluster;
 use cib_model::analysis::{self, NeedOrder, NeedPlace};
-pub use json::json_with_record;
+pub use json::json;
 use serde::Serialize;
-pub use table::table_with_width;
-#[expect(deprecated, reason = "earlier versions exported them")]
-pub use {json::json, table::table};
+pub use table::table;
 
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::outcome::Outcome;

@@ -20,8 +20,6 @@ mod checkstyle;
 #[cfg(feature = "cli")]
 mod closing;
 mod common;
-#[cfg(feature = "html")]
-mod compat;
 mod concise;
 #[cfg(feature = "miette")]
 mod diagnostics;
@@ -50,14 +48,9 @@ pub(crate) use closing::{log_ending, not_checked_lines};
 pub(crate) use common::result_line::result_line;
 #[cfg(feature = "cli")]
 pub(crate) use common::summary::solved_note;
-#[cfg(feature = "html")]
-pub use compat::*;
 pub use concise::concise_review;
 #[cfg(feature = "miette")]
 pub use diagnostics::diagnostics;
-#[cfg(feature = "cli")]
-#[doc(hidden)]
-pub use fancy::TerminalOptions as Look;
 #[cfg(feature = "cli")]
 pub(crate) use fancy::TerminalView;
 #[cfg(feature = "cli")]
@@ -79,15 +72,3 @@ pub use markdown::markdown_review;
 pub use sarif::sarif_review;
 #[cfg(feature = "cli")]
 pub(crate) use statistics::{statistics, statistics_review};
-#[cfg(feature = "cli")]
-#[expect(deprecated, reason = "earlier versions exported them")]
-pub use {checkstyle::checkstyle, fancy::fancy, junit::junit};
-#[expect(deprecated, reason = "earlier versions exported them")]
-pub use {
-    concise::concise,
-    github::github,
-    gitlab::gitlab,
-    json::json,
-    markdown::markdown,
-    sarif::{sarif, sarif_with_sources},
-};

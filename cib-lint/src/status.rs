@@ -68,7 +68,6 @@ mod wording;
 
 #[cfg(feature = "cli")]
 pub(crate) use build::find_resource;
-pub use build::of_files;
 use cib_model::cluster::FencingHistory;
 use cib_model::text::Language;
 use cib_model::value::DateTime;

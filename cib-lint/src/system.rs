@@ -4,7 +4,7 @@
 //! module exists for cib-gen.
 
 pub(crate) mod agent_name;
-#[cfg(feature = "write")]
+#[cfg(feature = "cli")]
 pub mod atomic_write;
 #[cfg(feature = "cli")]
 pub mod backups;
@@ -20,7 +20,7 @@ pub mod crash;
 pub mod crm_resource;
 #[cfg(feature = "cli")]
 pub mod debug_log;
-#[cfg(feature = "text-diff")]
+#[cfg(feature = "cli")]
 pub mod diff;
 #[cfg(feature = "cli")]
 pub(crate) mod fencer;
@@ -28,7 +28,7 @@ pub(crate) mod fencer;
 pub(crate) mod git;
 #[cfg(feature = "live")]
 pub mod identity;
-#[cfg(feature = "manual")]
+#[cfg(feature = "cli")]
 pub mod manual;
 #[cfg(feature = "cli")]
 pub mod pipe_reader;
@@ -36,7 +36,7 @@ pub mod pipe_reader;
 pub mod privacy;
 #[cfg(feature = "live")]
 pub mod process;
-#[cfg(all(feature = "live", feature = "write"))]
+#[cfg(feature = "cli")]
 pub mod signals;
 #[cfg(feature = "cli")]
 pub mod terminal;

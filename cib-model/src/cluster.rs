@@ -133,9 +133,6 @@ pub use status::{
 pub(crate) use status::{Migration, Replay};
 pub(crate) use status::{durations, recorded_failures, tickets};
 
-#[doc(hidden)]
-pub use crate::compat::analysis::types::*;
-
 use crate::cib::gap::Gap;
 use crate::cib::query::scopes;
 use crate::cib::{

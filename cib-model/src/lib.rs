@@ -88,7 +88,6 @@
 pub mod analysis;
 pub mod cib;
 pub mod cluster;
-mod compat;
 pub mod connection;
 pub mod corosync;
 pub mod facts;
@@ -110,7 +109,6 @@ pub mod xml;
 
 pub use cib::{Cib, Parsed, parse};
 pub use cluster::Cluster;
-pub use compat::*;
 #[cfg(feature = "simulation")]
 pub use simulation::{change, diff, drill, plan};
 pub use text::{SourceFile, Span};

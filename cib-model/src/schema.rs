@@ -26,8 +26,6 @@ mod versions;
 mod violation;
 
 pub use datatype::Datatype;
-#[doc(hidden)]
-pub use judgement::ValidationReport as Judgement;
 pub use judgement::ValidationReport;
 pub use violation::{Owner, Problem, Related, RelatedRole, SchemaRange, Violation};
 

@@ -3,8 +3,10 @@
 use std::io;
 
 use cib_lint::compare::{self, DiffReport};
-use cib_lint::status::{self, StatusOptions};
-use cib_lint::{Area, Config, Linter, drill, fencing, input, render};
+use cib_lint::drill::{self, DrillReport};
+use cib_lint::fencing::{FencingReport, Timeouts};
+use cib_lint::status::{StatusOptions, StatusReport};
+use cib_lint::{Area, Config, Linter, input, render};
 use cib_lint::{Project, show::Overview};
 use cib_model::SourceFile;
 use cib_model::value::DateTime;
@@ -73,18 +75,18 @@ pub(crate) fn about(files: Vec<(String, Vec<u8>)>, now: DateTime) -> (Vec<Source
         ..
     } = input::read(files);
     let report = (!sources.is_empty()).then(|| {
-        let mut config = Config::default();
+        let mut config = saved_cib_config();
         config.now = Some(now);
-        // Skip the status rules, as the command does without `--live`: a saved status is out of date.
-        config.rules.retain(|rule| rule.area != Area::Status);
         let mut review = Linter::new(config.clone()).review(&sources);
         review.not_checked.splice(..0, not_checked);
-        let fencing = fencing::of_files(&sources, None);
-        let statuses = status::of_files(&sources, None, &StatusOptions::at(now));
+        let fencing = Project::load_each(&sources, &config, FencingReport::of_project);
+        let statuses = Project::load_each(&sources, &Config::default(), |project| {
+            StatusReport::of_project(project, &StatusOptions::at(now)).ok()
+        });
         let overviews =
             Project::load_each(&sources, &config, |project| Some(Overview::of(project)));
         let timeouts = Project::load_each(&sources, &config, |it| {
-            Some(fencing::Timeouts::new(it.cluster, it.companions, it.hosts))
+            Some(Timeouts::new(it.cluster, it.companions, it.hosts))
         });
         let mut options = render::HtmlOptions::default();
         options.overviews = &overviews;
@@ -103,9 +105,17 @@ pub(crate) fn about(files: Vec<(String, Vec<u8>)>, now: DateTime) -> (Vec<Source
 
 /// Simulates failures, and returns a JSON array with an HTML report or `null` for each file.
 pub(crate) fn drills(sources: &[SourceFile]) -> Vec<u8> {
-    let drills = drill::of_files(sources, None).into_iter();
+    let drills =
+        Project::load_each(sources, &saved_cib_config(), DrillReport::of_project).into_iter();
     let drills = drills.map(|it| it.map(|report| text(|out| drill::html(&report, out))));
     json(&drills.collect::<Vec<_>>())
+}
+
+/// Returns the default settings without the status rules, as the command has them without `--live`: a saved status is out of date.
+fn saved_cib_config() -> Config {
+    let mut config = Config::default();
+    config.rules.retain(|rule| rule.area != Area::Status);
+    config
 }
 
 /// Serializes a response. This cannot fail for strings and lists of strings.

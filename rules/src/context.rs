@@ -56,11 +56,6 @@ pub struct Context<'c> {
     pub overrides: &'c [ProfileOverride],
     /// Whether rules simulate failures even in large clusters.
     pub drills_all: bool,
-    // Rules ignore these two fields, which remain so that code for earlier versions compiles.
-    #[doc(hidden)]
-    pub advises: bool,
-    #[doc(hidden)]
-    pub shows_commands: bool,
     findings: Vec<Finding>,
     pub(crate) skips: Vec<Skip>,
     /// Cached results of queries that several rules make.
@@ -84,8 +79,6 @@ impl<'c> Context<'c> {
             profiles: &[],
             overrides: &[],
             drills_all: false,
-            advises: true,
-            shows_commands: true,
             findings: Vec::new(),
             skips: Vec::new(),
             cache: Arc::default(),

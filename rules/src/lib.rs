@@ -54,7 +54,6 @@
 
 mod assumptions;
 mod catalogue;
-mod compat;
 mod context;
 pub mod finding;
 mod fix;
@@ -71,7 +70,6 @@ mod shared;
 mod traits;
 
 pub use catalogue::{ALL, find};
-pub use compat::*;
 pub use context::Context;
 pub use finding::{Label, Subject};
 pub use fix::{Fix, Safety};

@@ -111,7 +111,7 @@ fn measure_rules(parsed: &Parsed<'_>, parse_time: Duration) {
         let time = best_time(|| {
             let mut context = context.fork();
             (rule.check)(&mut context);
-            black_box(context.into_findings().len());
+            black_box(context.take_findings().len());
         });
         (rule.id, time)
     };

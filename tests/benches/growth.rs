@@ -3,10 +3,6 @@
 //! `cargo bench -p cib-tests --bench growth` prints how much longer four times as many copies take, worst first. About
 //! 4 is linear, and 16 is quadratic. Add each case that you fix to `cib-lint/tests/cli/growth.rs`.
 
-#![allow(
-    deprecated,
-    reason = "the older calls must keep working, and skip work that is not needed here"
-)]
 #![expect(
     clippy::print_stdout,
     reason = "what a benchmark prints is what it is for"
@@ -71,7 +67,7 @@ fn time(linter: &Linter, text: String) -> Duration {
     let source = SourceFile::new("repeated", text);
     let times = (0..RUNS).map(|_| {
         let start = Instant::now();
-        black_box(linter.lint(&source));
+        black_box(linter.report_only(std::slice::from_ref(&source)));
         start.elapsed()
     });
     times.min().unwrap_or_default()

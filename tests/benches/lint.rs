@@ -2,11 +2,6 @@
 //!
 //! Run `cargo bench -p cib-tests`. Needs the optional corpus, and reports if it is missing.
 
-#![allow(
-    deprecated,
-    reason = "the older calls must keep working, and skip work that is not needed here"
-)]
-
 use std::path::PathBuf;
 
 use cib_lint::{Config, Linter};
@@ -94,7 +89,7 @@ mod large {
         let linter = Linter::new(Config::default());
         bencher
             .counter(BytesCount::of_str(source.text()))
-            .bench(|| linter.lint(&source).counts());
+            .bench(|| linter.report_only(std::slice::from_ref(&source)).counts());
     }
 
     #[divan::bench(args = largest_file_names(), sample_count = 5, sample_size = 1)]
@@ -133,7 +128,12 @@ mod corpus_of_all {
     #[divan::bench]
     fn lint(bencher: Bencher<'_, '_>) {
         let linter = Linter::new(Config::default());
-        bench_each_file(bencher, |source| linter.lint(source).counts().errors);
+        bench_each_file(bencher, |source| {
+            linter
+                .report_only(std::slice::from_ref(source))
+                .counts()
+                .errors
+        });
     }
 
     /// Measures the slowest file. The goal is well under 100 ms for every file.
@@ -143,11 +143,11 @@ mod corpus_of_all {
         let files = files();
         let slowest = files.iter().max_by_key(|(_, source)| {
             let start = std::time::Instant::now();
-            linter.lint(source);
+            linter.report_only(std::slice::from_ref(source));
             start.elapsed()
         });
         let Some((_, source)) = slowest else { return };
-        bencher.bench(|| linter.lint(source).counts());
+        bencher.bench(|| linter.report_only(std::slice::from_ref(source)).counts());
     }
 }
 
@@ -202,7 +202,7 @@ mod grown {
                     let mut context = Context::new(&cluster, &validation, &companions);
                     context.now = Some(DateTime::utc(2026, 7, 1));
                     (rule.check)(&mut context);
-                    context.into_findings().len()
+                    context.take_findings().len()
                 });
                 found.sum::<usize>()
             });

@@ -11,7 +11,6 @@ use crate::diagnostic::error::Error;
 
 /// Optional information about the existing cluster. Use [`ClusterContext::default`] to generate a new configuration.
 #[derive(Debug, Clone, Copy, Default)]
-#[doc(alias = "Surroundings")]
 pub struct ClusterContext<'s> {
     /// The configuration to merge into.
     pub base: Option<&'s SourceFile>,

@@ -22,7 +22,6 @@ pub struct Item {
 
 /// A command and its expected result.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[doc(alias = "Proof")]
 pub struct Verification {
     /// The shell command, ready to paste.
     pub command: String,

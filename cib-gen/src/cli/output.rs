@@ -13,7 +13,7 @@ use crate::emit::Format;
 #[derive(Debug, Args)]
 pub(super) struct OutputArguments {
     /// The output format. For a busy cluster, use patch
-    #[arg(long, alias = "commands", value_name = "FORMAT", default_value = "xml", value_parser = format_value_parser(), conflicts_with = "diff")]
+    #[arg(long, value_name = "FORMAT", default_value = "xml", value_parser = format_value_parser(), conflicts_with = "diff")]
     pub(super) format: Format,
     /// Write to this file instead of stdout
     #[arg(short, long, value_name = "FILE", conflicts_with = "diff")]

@@ -25,7 +25,6 @@ pub struct Inventory {
 
 /// A hypervisor and its domains.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[doc(alias = "Found")]
 pub struct HypervisorDomains {
     /// The hypervisor.
     pub hypervisor: Hypervisor,

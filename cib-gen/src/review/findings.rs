@@ -8,12 +8,11 @@ use cib_lint::hazards::{Hazard, HazardKind};
 use cib_lint::{Area, Config, CoreStatus, FileReport, Linter, ReportedFinding, Rule, Severity};
 use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
-use cib_rules::internal::{FencingEffect, ids, traits};
+use cib_rules::internal::{ids, traits};
 
 use super::help::{help_of, is_race, quorum_help};
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
-use crate::generate::output::Generated;
 use crate::plan::topology::target_nodes;
 use crate::plan::{Device, Plan};
 
@@ -139,38 +138,6 @@ pub(super) fn relevant_findings(
         }
     }
     Ok(messages)
-}
-
-/// Fails if a device that the merge keeps has an error that lets it report success while its target runs.
-pub(super) fn check_no_false_success(generated: &Generated) -> Result<(), Error> {
-    let kept: Vec<_> = generated
-        .plan
-        .devices
-        .iter()
-        .filter(|device| device.exists)
-        .collect();
-    if kept.is_empty() {
-        return Ok(());
-    }
-
-    let mut config = Config::default();
-    config.pacemaker = Some(generated.plan.version);
-    config
-        .rules
-        .retain(|rule| traits(rule).effect == FencingEffect::FalseSuccess);
-    let report = Linter::new(config)
-        .report_only(&[SourceFile::new("the result", generated.document.as_str())]);
-
-    let mut errors = report
-        .findings()
-        .filter(|finding| finding.severity == Severity::Error);
-    match errors.find(|finding| {
-        kept.iter()
-            .any(|device| finding_concerns_device(finding, device))
-    }) {
-        Some(finding) => Err(to_error(finding)),
-        None => Ok(()),
-    }
 }
 
 fn to_error(finding: &ReportedFinding) -> Error {

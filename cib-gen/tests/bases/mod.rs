@@ -11,7 +11,7 @@
 )]
 
 use cib_gen::{
-    ClusterContext, Encryption, Generated, Problem, ReviewOptions, Reviewed, Spec, generate,
+    ClusterContext, Encryption, Error, Format, Generated, Problem, ReviewOptions, Reviewed, Spec,
     generate_reviewed,
 };
 use cib_lint::{Config, Linter, Severity};
@@ -34,6 +34,32 @@ second-level = { agent = "fence_apc", plug = "7", parameters = { ip = "pdu", use
 
 pub(crate) fn spec(guests: &[&str]) -> Spec {
     Spec::new(URI, guests.iter().copied(), Encryption::Required).unwrap()
+}
+
+/// Generates and reviews like the command with this `--format`.
+pub(crate) fn reviewed_for(
+    format: Format,
+    spec: &Spec,
+    context: &ClusterContext<'_>,
+) -> Result<Reviewed, Error> {
+    let mut options = ReviewOptions::default();
+    options.format = format;
+    generate_reviewed(spec, context, options)
+}
+
+/// Returns the configuration that the command makes without options.
+pub(crate) fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
+    Ok(generate_reviewed(spec, context, ReviewOptions::default())?.generated)
+}
+
+/// Returns what the command prints with this `--format`.
+pub(crate) fn output(
+    format: Format,
+    spec: &Spec,
+    context: &ClusterContext<'_>,
+) -> Result<String, Error> {
+    let bytes = reviewed_for(format, spec, context)?.emit()?;
+    Ok(String::from_utf8(bytes).unwrap())
 }
 
 #[track_caller]
@@ -122,7 +148,9 @@ pub(crate) fn with_status(base: &str, states: &str) -> String {
 
 /// Returns cib-lint's errors and warnings for a document.
 pub(crate) fn findings(document: &str) -> Vec<String> {
-    let report = Linter::new(Config::default()).lint(&SourceFile::new("t", document));
+    let report = Linter::new(Config::default())
+        .review(&[SourceFile::new("t", document)])
+        .report;
     let worse = report
         .findings()
         .filter(|finding| finding.severity > Severity::Info)
@@ -158,7 +186,7 @@ pub(crate) fn parsed_spec(text: &str) -> Spec {
 }
 
 /// Merges a specification into a base.
-pub(crate) fn merge_into(spec: &Spec, base: &str) -> Result<Generated, cib_gen::Error> {
+pub(crate) fn merge_into(spec: &Spec, base: &str) -> Result<Generated, Error> {
     generate(spec, &ClusterContext::of(&SourceFile::new("base", base)))
 }
 
@@ -188,7 +216,7 @@ pub(crate) fn note_text(generated: &Generated) -> String {
 }
 
 /// Merges a specification into a base, as the command does.
-pub(crate) fn reviewed(spec: &Spec, base: &str) -> Result<Reviewed, cib_gen::Error> {
+pub(crate) fn reviewed(spec: &Spec, base: &str) -> Result<Reviewed, Error> {
     generate_reviewed(
         spec,
         &ClusterContext::of(&SourceFile::new("base", base)),
@@ -197,7 +225,7 @@ pub(crate) fn reviewed(spec: &Spec, base: &str) -> Result<Reviewed, cib_gen::Err
 }
 
 /// Like [`reviewed`], with `--force`.
-pub(crate) fn forced(spec: &Spec, base: &str) -> Result<Reviewed, cib_gen::Error> {
+pub(crate) fn forced(spec: &Spec, base: &str) -> Result<Reviewed, Error> {
     let mut options = ReviewOptions::default();
     options.force = true;
     generate_reviewed(

@@ -5,7 +5,7 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{ClusterContext, Encryption, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Spec};
 use cib_model::{SourceFile, Version, facts, parse, schema};
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::{Invocation, RunOutput};
@@ -16,7 +16,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 
-use crate::bases::{ON, cib, nodes};
+use crate::bases::{ON, cib, generate, nodes};
 use crate::common::{CIB_GEN, URI, cib_gen, refused};
 
 const SPEC: &str = "delay = \"5s\"\nno-quorum-policy = \"freeze\"\n[[hypervisor]]\nuri = \"lxc+ssh://root@h1/\"\nguests = [\"a\", { node = \"b\", domain = \"vm-b\", monitor-timeout = \"90s\" }]\n";

@@ -1,6 +1,6 @@
 //! The result of a review names what changes, has each risk once, and writes the bytes that were reviewed.
 
-use cib_gen::{Agent, ClusterContext, Format, Problem, ReviewOptions, emit, generate_reviewed};
+use cib_gen::{Agent, ClusterContext, Format, ReviewOptions, generate_reviewed};
 use cib_model::SourceFile;
 use cib_tests::run::Invocation;
 
@@ -113,12 +113,6 @@ fn only_bytes_for_a_file_have_the_encoding_of_the_base() {
     assert!(result.emit_for_file().unwrap().starts_with(start));
     let utf8 = "<?xml version=\"1.0\" encoding=\"UTF-8\"?><!-- b\u{fc}ro -->";
     assert!(result.emit().unwrap().starts_with(utf8.as_bytes()));
-    assert_eq!(
-        emit(&result.generated, None, Format::Patch)
-            .unwrap_err()
-            .problem,
-        Problem::BaseMissing
-    );
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use cib_gen::{ClusterContext, Encryption, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Spec};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
 use cib_tests::run::RunOutput;
@@ -11,6 +11,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 
+use crate::bases::generate;
 use crate::common::{URI, cib_gen, refused};
 
 /// Builds a two-node base with cib-gen's device for `b`, plus the given additions.
@@ -237,7 +238,7 @@ proptest! {
         prop_assert_eq!(ran.code, 0);
         let spec = Spec::new(URI, ["a", "b"], Encryption::Required).unwrap();
         let plan = generate(&spec, &ClusterContext::of(&SourceFile::new("t", base))).unwrap().plan;
-        let report = Linter::new(Config::default()).lint(&SourceFile::new("t", ran.stdout));
+        let report = Linter::new(Config::default()).review(&[SourceFile::new("t", ran.stdout)]).report;
         for finding in report.findings().filter(|finding| finding.severity > Severity::Info) {
             let planned = plan.devices.iter().any(|device| device.id == finding.subject.id);
             let told = format!("warning: {} ({})\n", finding.message, finding.rule.id);

@@ -1,10 +1,5 @@
 //! End-to-end tests of the `cib-gen` command.
 
-#![allow(
-    deprecated,
-    reason = "the older calls must keep working, and skip work that is not needed here"
-)]
-
 mod advice;
 mod backups;
 mod bad_input;

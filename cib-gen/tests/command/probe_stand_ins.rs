@@ -8,10 +8,11 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 
-use cib_gen::{ClusterContext, Encryption, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Spec};
 use cib_model::SourceFile;
 use cib_tests::run::{Invocation, RunOutput, as_root};
 
+use crate::bases::generate;
 use crate::common::CIB_GEN;
 
 const SPEC: &str =

@@ -5,16 +5,14 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{
-    ClusterContext, Encryption, Error, Generated, Layout, Note, Problem, Spec, generate,
-};
+use cib_gen::{ClusterContext, Encryption, Error, Generated, Layout, Note, Problem, Spec};
 use cib_model::SourceFile;
 use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use crate::bases::{
-    MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs, refused, spec,
+    MONITOR, ON, URI, ban, cib, device, edits, generate, merged, nodes, pairs, refused, spec,
 };
 
 /// A hand-written setup from the article that inspired the project, as crmsh stores it.

@@ -1,12 +1,12 @@
 //! Merges into a corpus of real configurations, if one is available.
 
-use cib_gen::{ClusterContext, Encryption, Problem, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Problem, Spec};
 use cib_model::cluster::NodeKind;
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::corpus;
 use cib_tests::sample_size::sweep;
 
-use crate::bases::forced;
+use crate::bases::{forced, generate};
 
 #[test]
 #[ignore = "corpus: needs the corpus"]

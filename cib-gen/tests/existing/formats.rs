@@ -14,42 +14,44 @@ mod plan;
 mod summary;
 mod versions;
 
-use cib_gen::{ClusterContext, Encryption, Format, Generated, Problem, Spec, emit, generate};
-use cib_model::SourceFile;
+use cib_gen::{ClusterContext, Encryption, Format, Problem, Spec};
+use cib_model::internal::{
+    Element, ElementPair, crm_script, known_release, pcs_script, render_patch,
+};
+use cib_model::{SourceFile, parse};
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 use summary::{normalized, patch_operations};
 
-use crate::bases::{MONITOR, ON, ban, cib, device, nodes, option, spec};
+use crate::bases::{
+    MONITOR, ON, ban, cib, device, generate, nodes, option, output, reviewed_for, spec,
+};
 use crate::restrictive::{kdump_by_pattern, opt_in, with_default};
 
-/// Builds a `Generated` whose result is the given configuration.
-pub(crate) fn generated_with(after: &str) -> Generated {
-    let fresh = generate(&spec(&["a"]), &ClusterContext::default()).unwrap();
-    Generated {
-        document: after.to_owned(),
-        configuration: after.to_owned(),
-        edits: Vec::new(),
-        plan: fresh.plan,
-    }
+/// Returns the output of a merge for the installed Pacemaker. The bases name 2.1.5, whose form of patch 3.0.2 rejects.
+fn output_for_installed(format: Format, spec: &Spec, base: &SourceFile) -> String {
+    let mut reviewed = reviewed_for(format, spec, &ClusterContext::of(base)).unwrap();
+    reviewed.generated.plan.version = cib_tests::pacemaker_release();
+    String::from_utf8(reviewed.emit().unwrap()).unwrap()
 }
 
-/// Renders a result for the installed Pacemaker. The bases name 2.1.5, whose form of patch 3.0.2 rejects.
-fn emit_for_installed(
-    generated: &Generated,
-    base: &SourceFile,
-    format: Format,
-) -> Result<String, Problem> {
-    let mut generated = generated.clone();
-    generated.plan.version = cib_tests::pacemaker_release();
-    emit(&generated, Some(base), format).map_err(|error| error.problem)
-}
-
-pub(crate) fn emit_change(before: &str, after: &str, format: Format) -> Result<String, Problem> {
-    let base = SourceFile::new("base", before);
-    emit_for_installed(&generated_with(after), &base, format)
+/// Writes any change with the code behind a format. The error is the part of the change that the format cannot express.
+pub(crate) fn emit_change(before: &str, after: &str, format: Format) -> Result<String, String> {
+    let sources = [before, after].map(|text| SourceFile::new("cib.xml", text));
+    let [before, after] = sources.each_ref().map(|source| parse(source).unwrap());
+    let [old, new] = [&before, &after].map(|parsed| parsed.raw_configuration().unwrap_or_default());
+    let root = ElementPair::new(Element::root(&old), Element::root(&new));
+    let written = match format {
+        Format::Crmsh => crm_script(root),
+        Format::Pcs => pcs_script(root),
+        _ => {
+            let release = known_release(&before.cib, None).map(|_| cib_tests::pacemaker_release());
+            render_patch(&before.cib, root, release)
+        }
+    };
+    written.map_err(|error| error.what)
 }
 
 pub(crate) fn apply_patch(file: &CibFile, patch: &str) -> RunOutput {
@@ -143,7 +145,7 @@ fn all_formats_give_same_configuration() {
     for (base, spec) in merge_cases(CibFile::empty().unwrap().text().unwrap()) {
         let source = SourceFile::new("base", base.as_str());
         let generated = generate(&spec, &ClusterContext::of(&source)).unwrap();
-        let text = |format| emit_for_installed(&generated, &source, format).unwrap();
+        let text = |format| output_for_installed(format, &spec, &source);
         let file = || CibFile::with(base.as_bytes()).unwrap();
 
         let replaced = file();
@@ -204,7 +206,8 @@ fn assert_pruning_applies(base: &str) {
     let source = SourceFile::new("base", base);
     let three = generate(&spec(&["a", "b", "c"]), &ClusterContext::of(&source)).unwrap();
     let source = SourceFile::new("base", three.configuration.as_str());
-    let two = generate(&spec(&["a", "b"]).pruning(), &ClusterContext::of(&source)).unwrap();
+    let pruning = spec(&["a", "b"]).pruning();
+    let two = generate(&pruning, &ClusterContext::of(&source)).unwrap();
     let expected = normalized(&two.document);
     assert!(!two.document.contains("fence-c"), "{}", two.document);
     for (format, run) in [
@@ -214,13 +217,13 @@ fn assert_pruning_applies(base: &str) {
         ),
         (Format::Pcs, apply_pcs),
     ] {
-        let text = emit_for_installed(&two, &source, format).unwrap();
+        let text = output_for_installed(format, &pruning, &source);
         let file = CibFile::with(source.text().as_bytes()).unwrap();
         let ran = run(&file, &text);
         assert_eq!(ran.code, 0, "{text}\n{ran:?}");
         assert_eq!(normalized(&file.text().unwrap()), expected, "{text}");
     }
-    let problem = emit(&two, Some(&source), Format::Crmsh)
+    let problem = output(Format::Crmsh, &pruning, &ClusterContext::of(&source))
         .unwrap_err()
         .problem;
     assert!(matches!(problem, Problem::NoWords { .. }), "{problem:?}");

@@ -1,10 +1,5 @@
 //! Tests of merging into existing configurations.
 
-#![allow(
-    deprecated,
-    reason = "the older calls must keep working, and skip work that is not needed here"
-)]
-
 mod adopt;
 mod afterwards;
 #[path = "../bases/mod.rs"]

@@ -1,9 +1,9 @@
 //! Tests what a merge changes and what it preserves.
 
-use cib_gen::{ClusterContext, Encryption, Note, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Note, Spec};
 use cib_model::{Cluster, SourceFile, parse};
 
-use crate::bases::{MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs};
+use crate::bases::{MONITOR, ON, URI, ban, cib, device, edits, generate, merged, nodes, pairs};
 
 #[test]
 fn merge_follows_indentation_and_line_endings() {

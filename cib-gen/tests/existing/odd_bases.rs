@@ -7,13 +7,13 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{ClusterContext, Generated, Note, Problem, generate};
+use cib_gen::{ClusterContext, Generated, Note, Problem};
 use cib_model::{Cluster, SourceFile, Version, facts, parse, schema};
 use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-use crate::bases::{ON, cib, merged, nodes, refused, spec};
+use crate::bases::{ON, cib, generate, merged, nodes, refused, spec};
 
 const SECTIONS: &str =
     "<configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/>";

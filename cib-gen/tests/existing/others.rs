@@ -1,9 +1,9 @@
 //! Tests how a merge treats the user's devices, constraints and nodes.
 
-use cib_gen::{ClusterContext, Encryption, Note, Problem, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Note, Problem, Spec};
 use cib_model::SourceFile;
 
-use crate::bases::{MONITOR, ON, URI, ban, cib, device, merged, nodes, option, refused};
+use crate::bases::{MONITOR, ON, URI, ban, cib, device, generate, merged, nodes, option, refused};
 
 #[test]
 fn rejects_conflicting_foreign_devices() {

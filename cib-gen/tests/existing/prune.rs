@@ -5,14 +5,14 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{ClusterContext, Encryption, Error, Generated, Note, Problem, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Error, Generated, Note, Problem, Spec};
 use cib_model::SourceFile;
 use cib_model::text::apply_edits;
 use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-use crate::bases::{ON, cib, merged, nodes, spec};
+use crate::bases::{ON, cib, generate, merged, nodes, spec};
 
 fn merge(spec: &Spec, base: &str) -> Result<Generated, Error> {
     let source = SourceFile::new("base", base);

@@ -8,8 +8,7 @@
 use std::fmt::Write as _;
 
 use cib_gen::{
-    Agent, ClusterContext, Encryption, Error, Layout, Note, Problem, Recovered, Spec, generate,
-    recover,
+    Agent, ClusterContext, Encryption, Error, Layout, Note, Problem, Recovered, Spec, recover,
 };
 use cib_model::SourceFile;
 use cib_tests::sample_size::{sample_or_full, sweep_size};
@@ -18,7 +17,7 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use crate::bases::{MONITOR, ON, ban, cib, device, nodes, option};
+use crate::bases::{MONITOR, ON, ban, cib, device, generate, nodes, option};
 
 fn recovered(base: &str) -> Result<Recovered, Error> {
     recover(&SourceFile::new("base", base), None)

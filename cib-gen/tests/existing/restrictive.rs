@@ -7,8 +7,7 @@
 )]
 
 use cib_gen::{
-    ClusterContext, Generated, Note, Problem, ReviewOptions, Spec, generate, generate_reviewed,
-    recover,
+    ClusterContext, Generated, Note, Problem, ReviewOptions, Spec, generate_reviewed, recover,
 };
 use cib_model::cib::Attr;
 use cib_model::value::DateTime;
@@ -17,8 +16,8 @@ use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 use crate::bases::{
-    KDUMP, KDUMP_LEVEL, MONITOR, ON, URI, ban, cib, device, findings, merged, meta, nodes, option,
-    refused, spec, with_section, with_status,
+    KDUMP, KDUMP_LEVEL, MONITOR, ON, URI, ban, cib, device, findings, generate, merged, meta,
+    nodes, option, refused, spec, with_section, with_status,
 };
 
 const ABC: [&str; 3] = ["a", "b", "c"];

@@ -1,9 +1,11 @@
 //! Tests that library errors and results do not quote secrets of the configuration.
 
 use cib_gen::{
-    ClusterContext, Encryption, Parameter, ReviewOptions, Spec, generate, generate_reviewed, plan,
+    ClusterContext, Encryption, Parameter, ReviewOptions, Spec, generate_reviewed, plan,
 };
 use cib_model::SourceFile;
+
+use crate::bases::generate;
 
 /// If a damaged tag may contain parts of an `nvpair`, any of its values may be a password.
 #[test]

@@ -6,10 +6,10 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{ClusterContext, Encryption, Error, Generated, Note, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Error, Generated, Note, Spec};
 use cib_model::SourceFile;
 
-use crate::bases::{ON, cib, findings, nodes};
+use crate::bases::{ON, cib, findings, generate, nodes};
 
 const VIRSH: &str = r#"
 [[hypervisor]]

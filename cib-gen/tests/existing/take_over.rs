@@ -361,10 +361,8 @@ fn saved_start_failure_changes_no_verdict() {
     assert!(document.contains("last_failure"), "{document}");
 
     let sources = [SourceFile::new("cib.xml", document)];
-    let saved = cib_lint::fencing::of_files(&sources, None)
-        .remove(0)
-        .unwrap();
-    assert_eq!(saved.nodes[0].coverage, Coverage::Covered);
+    let saved = FencingCheck::new(&sources, &cib_lint::Config::standard()).unwrap();
+    assert_eq!(saved.report.nodes[0].coverage, Coverage::Covered);
     let live = FencingCheck::new(&sources, &cib_lint::Config::live()).unwrap();
     assert_eq!(live.report.nodes[0].coverage, Coverage::Undecided);
 }

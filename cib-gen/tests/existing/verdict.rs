@@ -7,14 +7,16 @@
 
 use std::fmt::Write as _;
 
-use cib_gen::{ClusterContext, Encryption, Spec, generate};
-use cib_lint::fencing::{self, FencingReport};
+use cib_gen::{ClusterContext, Encryption, Spec};
+use cib_lint::fencing::{FencingCheck, FencingReport};
 use cib_lint::{Config, Linter, ReportedFinding, Severity};
 use cib_model::SourceFile;
 use cib_tests::sample_size::{sample_or_full, sweep_size};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
+
+use crate::bases::generate;
 
 const NODES: [&str; 4] = ["a", "b", "c", "d"];
 
@@ -148,13 +150,15 @@ prop_compose! {
 /// Returns the errors of the lint and the fencing report.
 fn check(xml: &str) -> (Vec<ReportedFinding>, FencingReport) {
     let source = [SourceFile::new("cib.xml", xml)];
-    let report = Linter::new(Config::default()).lint_cluster(&source);
+    let report = Linter::new(Config::default()).review(&source).report;
     let errors = report
         .files
         .into_iter()
         .flat_map(|file| file.findings)
         .filter(|it| it.severity == Severity::Error);
-    let fencing = fencing::of_files(&source, None).remove(0).unwrap();
+    let fencing = FencingCheck::new(&source, &Config::standard())
+        .unwrap()
+        .report;
     (errors.collect(), fencing)
 }
 

@@ -7,11 +7,11 @@
 
 use cib_gen::{
     ClusterContext, Encryption, Error, Generated, Note, Problem, Recovered, Spec, checklist,
-    generate, recover,
+    recover,
 };
 use cib_model::SourceFile;
 
-use crate::bases::{ON, cib, device, nodes};
+use crate::bases::{ON, cib, device, generate, nodes};
 
 const QEMU: &str = "qemu+ssh://root@h/system";
 const LXC: &str = "lxc+ssh://root@h/";

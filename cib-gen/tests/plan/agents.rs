@@ -5,12 +5,12 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{Agent, ClusterContext, Encryption, Note, Spec, generate};
+use cib_gen::{Agent, ClusterContext, Encryption, Note, Spec};
 use cib_model::SourceFile;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-use crate::bases::{ON, cib, findings};
+use crate::bases::{ON, cib, findings, generate};
 
 const PAGE: &str = include_str!("../../../docs/cib-gen/agents.md");
 

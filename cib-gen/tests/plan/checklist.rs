@@ -9,14 +9,14 @@
 use std::fs;
 use std::path::Path;
 
-use cib_gen::{
-    ClusterContext, Encryption, Problem, Spec, checklist, container_xml, corosync_conf, generate,
-};
+use cib_gen::{ClusterContext, Encryption, Problem, Spec, checklist, container_xml, corosync_conf};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
 use cib_tests::run::Invocation;
 use cib_tests::skip::{require, skip_unless_required};
 use cib_tests::tools::{self, Tool};
+
+use crate::bases::generate;
 
 /// Named specifications that together cover all variants of the checklist.
 const SPECS: [(&str, &str); 14] = [
@@ -283,7 +283,7 @@ fn sample_corosync_conf_is_valid() {
             SourceFile::new("cib.xml", cib),
             SourceFile::new("corosync.conf", conf.as_str()),
         ];
-        let report = Linter::new(Config::default()).lint_cluster(&sources);
+        let report = Linter::new(Config::default()).review(&sources).report;
         let findings: Vec<_> = report
             .findings()
             .filter(|finding| finding.severity > Severity::Info)

@@ -1,10 +1,11 @@
 //! Tests which device gets a fencing delay, and the notes about it.
 
-use cib_gen::{ClusterContext, Encryption, Note, Problem, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Note, Problem, Spec};
 use cib_model::{Cluster, SourceFile, parse};
 
 use crate::bases::{
-    MONITOR, ON, URI, ban, cib, device, edits, merge_into, merged, nodes, pairs, parsed_spec, spec,
+    MONITOR, ON, URI, ban, cib, device, edits, generate, merge_into, merged, nodes, pairs,
+    parsed_spec, spec,
 };
 
 #[test]

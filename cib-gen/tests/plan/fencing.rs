@@ -5,10 +5,10 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{ClusterContext, Generated, Note, Problem, generate};
+use cib_gen::{ClusterContext, Generated, Note, Problem};
 use cib_model::{Cluster, SourceFile, parse};
 
-use crate::bases::{ON, cib, edits, merged, nodes, option, refused, spec, with_status};
+use crate::bases::{ON, cib, edits, generate, merged, nodes, option, refused, spec, with_status};
 
 /// Merges into the base, and asserts that fencing is enabled afterwards.
 #[track_caller]

@@ -5,10 +5,10 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{ClusterContext, Device, Encryption, Generated, Note, Spec, generate};
+use cib_gen::{ClusterContext, Device, Encryption, Generated, Note, Spec};
 use cib_model::SourceFile;
 
-use crate::bases::{ON, cib};
+use crate::bases::{ON, cib, generate};
 
 fn generated(spec: &str, base: Option<&str>) -> Generated {
     let spec = Spec::from_toml(spec, Encryption::Required).unwrap();

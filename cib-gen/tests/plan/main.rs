@@ -1,10 +1,5 @@
 //! Tests of the plan for a specification.
 
-#![allow(
-    deprecated,
-    reason = "the older calls must keep working, and skip work that is not needed here"
-)]
-
 mod agents;
 #[path = "../bases/mod.rs"]
 mod bases;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use cib_gen::{ClusterContext, Encryption, Generated, Note, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Generated, Note, Spec};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::cib::Attr;
 use cib_model::cluster::FenceDevice;
@@ -14,6 +14,8 @@ use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
+
+use crate::bases::generate;
 
 const OWN: &str = "external/libvirt";
 
@@ -262,7 +264,7 @@ proptest! {
         let document = generate(&spec, &ClusterContext { pacemaker: release, ..ClusterContext::default() }).unwrap().document;
         let mut config = Config::default();
         config.pacemaker = release;
-        let report = Linter::new(config).lint(&SourceFile::new("t", document));
+        let report = Linter::new(config).review(&[SourceFile::new("t", document)]).report;
         // These warn about the specification itself: it has no second level, and its domains have random names.
         let expected = ["fence-shared-hypervisor", "fence-domain-of-another-node"];
         let worse = report.findings().filter(|finding| finding.severity > Severity::Info);

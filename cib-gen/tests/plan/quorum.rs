@@ -5,13 +5,13 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{ClusterContext, Encryption, Error, Generated, Input, Note, Problem, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Error, Generated, Input, Note, Problem, Spec};
 use cib_model::{SourceFile, Version};
 use cib_tests::run::Invocation;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-use crate::bases::{self, ON, cib, edits, nodes, option, pairs, spec};
+use crate::bases::{self, ON, cib, edits, generate, nodes, option, pairs, spec};
 
 const PROVIDER: &str = "quorum {\n  provider: corosync_votequorum\n}\n";
 const TWO_NODE: &str = "quorum {\n  provider: corosync_votequorum\n  two_node: 1\n}\n";

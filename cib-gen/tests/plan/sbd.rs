@@ -5,10 +5,10 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{ClusterContext, Encryption, Error, Generated, Note, Problem, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Error, Generated, Note, Problem, Spec};
 use cib_model::{SourceFile, Version};
 
-use crate::bases::{ON, cib, findings, nodes, option};
+use crate::bases::{ON, cib, findings, generate, nodes, option};
 
 const GUESTS: &str = r#"
 [[hypervisor]]

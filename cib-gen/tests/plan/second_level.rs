@@ -9,14 +9,14 @@
 
 use std::time::{Duration, Instant};
 
-use cib_gen::{ClusterContext, Encryption, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Spec};
 use cib_tests::cib_file::CibFile;
 use cib_tests::cluster::OneNodeCluster;
 use cib_tests::run::RunOutput;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
-use crate::bases::TWO_HOSTS;
+use crate::bases::{TWO_HOSTS, generate};
 
 /// Two unreachable hosts with RFC 5737 addresses: the first fails at once, the second hangs. Their second level only
 /// writes a file.

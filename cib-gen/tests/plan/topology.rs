@@ -5,11 +5,11 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{ClusterContext, Encryption, Error, Generated, Level, Note, Problem, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Error, Generated, Level, Note, Problem, Spec};
 use cib_model::cluster::SplitOutcome;
 use cib_model::{Cluster, SourceFile, parse};
 
-use crate::bases::{MONITOR, ON, TWO_HOSTS, cib, device, findings, nodes, pairs};
+use crate::bases::{MONITOR, ON, TWO_HOSTS, cib, device, findings, generate, nodes, pairs};
 
 /// The hosts of [`TWO_HOSTS`] with one guest each.
 const ONE_EACH: &str = r#"

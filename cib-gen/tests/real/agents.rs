@@ -12,13 +12,14 @@ mod breaks;
 pub(crate) mod site;
 mod tutorial;
 
-use cib_gen::{ClusterContext, Encryption, Generated, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Generated, Spec};
 use cib_model::SourceFile;
 use cib_tests::cluster::{Containers, NODES};
 use cib_tests::run::RunOutput;
 use cib_tests::tools::Tool;
 use site::{HOST, TestSite};
 
+use crate::bases::generate;
 use crate::containers::user::{LIMIT, apply_spec, assert_lint_passes, crash};
 
 const FENCE_VIRT: [Tool; 2] = [Tool::FenceXvm, Tool::FenceVirtd];

@@ -1,11 +1,8 @@
 //! Tests cib-gen's output with the real tools and on live clusters.
 
-#![allow(
-    deprecated,
-    reason = "the older calls must keep working, and skip work that is not needed here"
-)]
-
 mod agents;
+#[path = "../bases/mod.rs"]
+mod bases;
 #[path = "../common/mod.rs"]
 mod common;
 mod containers;

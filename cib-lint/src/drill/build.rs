@@ -7,6 +7,7 @@ mod separations;
 mod stage;
 mod unaffected;
 
+use cib_model::Cluster;
 use cib_model::analysis;
 use cib_model::cluster::{ClusterResource, NodeKind, ResourceElement};
 use cib_model::drill::{Drill, Event, NotKnown};
@@ -17,7 +18,6 @@ use cib_model::internal::{
 use cib_model::secrets::Secrets;
 use cib_model::value::DateTime;
 use cib_model::value::{Boolean, Scalar as _};
-use cib_model::{Cluster, SourceFile, Version};
 use foldhash::{HashMap, HashSet};
 use stage::{EventSimulator, new_event, placement};
 use unaffected::ServiceIndex;
@@ -49,17 +49,6 @@ pub(crate) enum Placements {
     Affected,
 }
 
-/// Returns the drill report for each file, in order. An entry is `None` if the file is not a CIB, cannot be parsed, or
-/// lacks nodes, resources or constraints. For other settings, use [`Project::load_each`].
-pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Option<DrillReport>> {
-    Project::load_each(sources, &Config::for_saved_cib(pacemaker), |project| {
-        Some(
-            DrillReport::with_placements(project.cluster, Placements::Complete, None)?
-                .with_lines(project),
-        )
-    })
-}
-
 /// Without a time, what depends on a date rule is not known.
 fn drill_at<'v, 'c>(cluster: &'v Cluster<'c>, now: Option<DateTime>) -> Drill<'v, 'c> {
     match now {
@@ -71,9 +60,15 @@ fn drill_at<'v, 'c>(cluster: &'v Cluster<'c>, now: Option<DateTime>) -> Drill<'v
 impl DrillReport {
     /// Simulates every event. Returns `None` if the document lacks the nodes, resources or constraints.
     ///
-    /// The fencing is judged by the CIB alone. [`with_lines`](Self::with_lines) adds what the related files show.
+    /// The fencing is judged by the CIB alone. [`of_project`](Self::of_project) also uses the related files.
     pub fn new(cluster: &Cluster<'_>) -> Option<Self> {
         Some(Self::with_placements(cluster, Placements::Complete, None)?.with_verdicts_of(cluster))
+    }
+
+    /// Like [`new`](Self::new), with the lines of the causes, and with what the related files show about the fencing.
+    pub fn of_project(project: &Project<'_>) -> Option<Self> {
+        let report = Self::with_placements(project.cluster, Placements::Complete, None)?;
+        Some(report.with_lines(project))
     }
 
     /// Like [`new`](Self::new), but leaves the verdicts to [`with_lines`](Self::with_lines), and can leave out what only the JSON

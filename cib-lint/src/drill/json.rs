@@ -57,16 +57,9 @@ struct Choice<'r> {
     started: &'r [String],
 }
 
-/// Writes the report as JSON.
-#[doc(hidden)]
-#[deprecated(note = "use `json_with_record`, which also tells what was not checked")]
-pub fn json(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
-    json_with_record(report, &[], out)
-}
-
 /// Writes the report as JSON, with the parts of the input that were not checked. Its `outcome` is that of the default
 /// [`DrillGate`].
-pub fn json_with_record(
+pub fn json(
     report: &DrillReport,
     not_checked: &[NotChecked],
     out: &mut dyn Write,

@@ -6,6 +6,7 @@ mod truncate;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cib_model::Cluster;
 use cib_model::cluster::{
     ClusterNode, Connection, FenceDevice, FencingStep, FencingVerdict, NodeFencing, NodeKind,
     Partition, SplitOutcome, StepDevice, TargetCondition, Targets, Weakness as ModelWeakness,
@@ -17,7 +18,6 @@ use cib_model::internal::{
 };
 use cib_model::secrets::password_in_uri;
 use cib_model::value::Duration;
-use cib_model::{Cluster, SourceFile, Version};
 use cib_rules::internal::failed_fencing_advice;
 pub(crate) use truncate::ListDetail;
 use truncate::nodes_needing_full_lists;
@@ -29,17 +29,8 @@ use super::{
     Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
     Outcome, Split, Tie, Way, Weakness,
 };
-use crate::linter::Config;
 use crate::linter::core_checks::verdict::{Fenceability, FencingFindings, NodeVerdict, list_rules};
 use crate::linter::project::Project;
-
-/// Returns the fencing report for each file of a cluster, in order. An entry is `None` if the file is not a CIB, cannot
-/// be parsed, or neither lists nor names its nodes. For other settings, use [`Project::load_each`].
-pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Option<FencingReport>> {
-    Project::load_each(sources, &Config::for_saved_cib(pacemaker), |project| {
-        FencingReport::of_project(project)
-    })
-}
 
 impl FencingReport {
     /// Reports how each node of the cluster is fenced. Returns `None` if the document does not list the nodes.
@@ -56,13 +47,8 @@ impl FencingReport {
         )
     }
 
-    /// Builds the report for a table or picture. It shortens the lists of nodes that can run a device, which are
-    /// quadratic in the size of the cluster.
-    pub fn for_display(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
-        Some(Self::with_verdicts(cluster, companions)?.0)
-    }
-
-    /// Like [`FencingReport::for_display`], and also returns the verdict on each of its nodes.
+    /// Builds the report for a table or picture, and returns it with the verdict on each node. It shortens the lists of nodes
+    /// that can run a device, which are quadratic in the size of the cluster.
     #[doc(hidden)]
     pub fn with_verdicts(
         cluster: &Cluster<'_>,
@@ -76,7 +62,7 @@ impl FencingReport {
 
     /// Like [`FencingReport::new`], but also uses the files of the nodes, and without a list, the nodes that the
     /// document names.
-    pub(crate) fn of_project(project: &Project<'_>) -> Option<Self> {
+    pub fn of_project(project: &Project<'_>) -> Option<Self> {
         Self::build(
             project.cluster,
             project.companions,
@@ -85,7 +71,7 @@ impl FencingReport {
         )
     }
 
-    /// Like [`FencingReport::for_display`], but also uses the files of the nodes.
+    /// Like [`FencingReport::of_project`], with the short lists of a table or picture.
     pub(crate) fn of_project_for_display(project: &Project<'_>) -> Option<Self> {
         let findings = FencingFindings::of_project(project);
         Self::build(

@@ -280,17 +280,6 @@ impl FencingCheck {
                 _ => None,
             })
     }
-
-    /// Writes the report of the command as JSON.
-    pub fn write_json(&self, out: &mut dyn Write) -> io::Result<()> {
-        super::json::write(
-            &self.report,
-            Some(&self.timeouts),
-            Some(self),
-            &self.not_checked,
-            out,
-        )
-    }
 }
 
 fn outcome(nodes: &[NodeVerdict], probe: Option<&ProbeReport>) -> Outcome {

@@ -1,7 +1,5 @@
 //! The fencing report as a terminal table, with a block for each node and a summary below.
 
-use std::io::{self, Write};
-
 mod layout;
 
 use layout::{Block, Cell, Widths, add_lines};
@@ -30,37 +28,6 @@ const MAX_WIDTH: usize = 160;
 const MAX_FINDINGS: usize = 8;
 /// The index of the `LEVEL` column.
 const LEVEL: usize = 1;
-
-/// Writes the report as a table for a terminal with `width` columns.
-///
-/// Colours only repeat information that is in the text.
-#[doc(hidden)]
-#[deprecated(note = "use `FencingCheck::write_text`, which ends with the outcome")]
-pub fn table(
-    report: &FencingReport,
-    color: bool,
-    width: usize,
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    table_with_timeouts(report, None, color, width, out)
-}
-
-/// Writes a report as a table for `width` columns, without the outcome that
-/// [`FencingCheck::write_text`](super::FencingCheck::write_text) has.
-pub fn table_with_timeouts(
-    report: &FencingReport,
-    timeouts: Option<&Timeouts>,
-    color: bool,
-    width: usize,
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    let mut page = details(report, timeouts, color, width);
-    page.paragraph(
-        &labels::verdict(report, timeouts),
-        verdict_style(report, timeouts),
-    );
-    page.write(out)
-}
 
 /// Returns all that comes before the verdict.
 pub(super) fn details(

@@ -75,7 +75,6 @@ impl From<FixRejection> for Rejection {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
-#[doc(alias = "Refusal")]
 pub enum FixRejection {
     /// The edits of the fix overlap, or lie outside the text.
     Misplaced,

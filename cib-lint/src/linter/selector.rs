@@ -13,7 +13,6 @@ use cib_rules::{Area, Category, Rule};
 
 /// A single rule, or all rules of a core check, category or area.
 #[derive(Debug, Clone, Copy)]
-#[doc(alias = "Choice")]
 pub enum RuleSelector {
     /// A rule by its current or former id, such as `fence-race`. For the name of a core check, such as `quorum`, the rule is a
     /// stand-in with that id: use [`covers`](Self::covers).

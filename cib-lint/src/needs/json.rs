@@ -32,15 +32,8 @@ struct Summary {
     ensured: usize,
 }
 
-/// Writes the report as JSON.
-#[doc(hidden)]
-#[deprecated(note = "use `json_with_record`, which also tells what was not checked")]
-pub fn json(report: &NeedsReport, out: &mut dyn Write) -> io::Result<()> {
-    json_with_record(report, &[], out)
-}
-
 /// Writes the report as JSON, with the parts of the input that were not checked.
-pub fn json_with_record(
+pub fn json(
     report: &NeedsReport,
     not_checked: &[NotChecked],
     out: &mut dyn Write,

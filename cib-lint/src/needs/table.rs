@@ -9,15 +9,8 @@ use crate::text::terminal::{Page, Style};
 /// The width of the first column, including the space after it.
 const STATUS_WIDTH: usize = 14;
 
-/// Writes the report as a table for 80 columns. Colours only repeat information that is in the text.
-#[doc(hidden)]
-#[deprecated(note = "use `table_with_width`")]
-pub fn table(report: &NeedsReport, color: bool, out: &mut dyn Write) -> io::Result<()> {
-    table_with_width(report, color, 80, out)
-}
-
 /// Writes the report as a table for `width` columns, the gaps first. A name that is longer than a line is not broken.
-pub fn table_with_width(
+pub fn table(
     report: &NeedsReport,
     color: bool,
     width: usize,

@@ -10,13 +10,6 @@ use crate::report::Report;
 use crate::report::not_checked::NotChecked;
 use crate::text::xml;
 
-/// Writes the report as Checkstyle XML.
-#[doc(hidden)]
-#[deprecated(note = "use `checkstyle_review`, which also tells what was not checked")]
-pub fn checkstyle(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    write(report, &[], out)
-}
-
 /// Writes the open findings as Checkstyle XML, and an item for each part that was not checked.
 pub fn checkstyle_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(

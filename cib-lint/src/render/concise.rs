@@ -10,13 +10,6 @@ use crate::report::Report;
 use crate::report::record::State;
 use crate::text::sanitize::plain;
 
-/// Writes `path:line:column: severity[rule] message` for every finding, and nothing else.
-#[doc(hidden)]
-#[deprecated(note = "use `concise_review`, which also shows causes and regressions")]
-pub fn concise(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    concise_with_causes(report, &[], out)
-}
-
 /// Writes `path:line:column: severity[rule] message` for every finding, with `(follows from RULE)` for a consequence.
 /// A cause has the severity of its worst consequence.
 /// Each of the [`Review::regressions`] follows as `warning[regression]`.

@@ -15,7 +15,7 @@ use super::common::fix_line::fix_line;
 use super::common::fleet;
 use super::common::problems::{MAX_LISTED, Problem, by_urgency, entries, merge_similar, problems};
 use super::common::result_line::result_line;
-use super::common::summary::{Totals, profile_notes, suppressed_note};
+use super::common::summary::{profile_notes, suppressed_note};
 use crate::linter::review::{FileInfo, Review};
 use crate::report::Report;
 use crate::report::hints::{DIFF, UNSAFE_FIXES};
@@ -29,29 +29,11 @@ const MIN_WIDTH: usize = 40;
 
 /// The capabilities of the terminal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(alias = "Look")]
 pub struct TerminalOptions {
     /// Whether to use colours.
     pub color: bool,
     /// The line width in columns.
     pub width: usize,
-}
-
-/// Writes the findings, the worst first, and a summary. `sources` must be in the order of the report's files.
-#[doc(hidden)]
-#[deprecated(note = "use `fancy_review`, which also tells what was not checked")]
-pub fn fancy(
-    report: &Report,
-    sources: &[SourceFile],
-    look: TerminalOptions,
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    let view = TerminalView::new(report, &[], look, false);
-    view.write_findings(sources, out)?;
-    if report.files.is_empty() {
-        return Ok(());
-    }
-    view.write_result(&Totals::of(&view.problems).in_report(report), out)
 }
 
 /// Writes the report for a terminal, the worst first: each cause with its consequences, the number of accepted findings, the

@@ -15,13 +15,6 @@ use crate::linter::review::{FileInfo, Review};
 use crate::report::Report;
 use crate::text::sanitize::plain;
 
-/// Writes one workflow command for every finding. One setting that affects several objects gets one command.
-#[doc(hidden)]
-#[deprecated(note = "use `github_review`, which also tells what was not checked")]
-pub fn github(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    write(report, &[], None, out)
-}
-
 fn write(
     report: &Report,
     file_infos: &[FileInfo],

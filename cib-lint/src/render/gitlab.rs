@@ -37,13 +37,6 @@ struct Lines {
     begin: u32,
 }
 
-/// Writes the report as GitLab's code quality JSON.
-#[doc(hidden)]
-#[deprecated(note = "use `gitlab_review`, which also tells what was not checked")]
-pub fn gitlab(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    write(report, &[], &[], None, out)
-}
-
 /// Writes GitLab's code quality JSON: each cause with its consequences, and an issue for each part that was not checked.
 pub fn gitlab_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(

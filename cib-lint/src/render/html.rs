@@ -32,16 +32,17 @@ use crate::text::sanitize::{TOOL, plain};
 const STYLE: &str = include_str!("html/report.css");
 const SCRIPT: &str = include_str!("html/report.js");
 
-/// The optional parts and the form of the HTML report. Each slice is in the order of the report's files.
+/// The optional parts and the form of the HTML report. Each slice is in the order of the report's files, as
+/// [`Project::load_each`](crate::Project::load_each) returns it.
 #[derive(Debug, Clone, Copy, Default)]
 #[non_exhaustive]
 pub struct HtmlOptions<'r> {
-    /// The result of [`fencing::of_files`](crate::fencing::of_files). A file without a fencing report shows no picture,
+    /// The results of [`FencingReport::of_project`]. A file without a fencing report shows no picture,
     /// drill or status.
     pub fencing: &'r [Option<FencingReport>],
-    /// The result of [`drill::of_files`](crate::drill::of_files). For `None`, the page refers to `cib-lint drill`.
+    /// The results of [`DrillReport::of_project`]. For `None`, the page refers to `cib-lint drill`.
     pub drills: &'r [Option<DrillReport>],
-    /// The result of [`status::of_files`].
+    /// The results of [`StatusReport::of_project`].
     pub statuses: &'r [Option<StatusReport>],
     /// The results of [`Overview::of`].
     pub overviews: &'r [Option<Overview>],

@@ -29,13 +29,6 @@ use crate::report::outcome::Outcome;
 use crate::report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix, objects};
 use crate::text::sanitize::TOOL;
 
-/// Writes the report as indented JSON.
-#[doc(hidden)]
-#[deprecated(note = "use `json_review`, which also tells what was not checked")]
-pub fn json(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    write_pretty(report, out)
-}
-
 /// Writes the report of the command as indented JSON. Its `outcome` is that of the default [`Gate`](crate::Gate).
 pub fn json_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     json_with_fixes(review, None, out)

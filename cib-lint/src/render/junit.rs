@@ -17,13 +17,6 @@ use crate::text::xml;
 /// The name of the suite for what was not checked.
 const NOT_CHECKED: &str = "not-checked";
 
-/// Writes the report as JUnit XML.
-#[doc(hidden)]
-#[deprecated(note = "use `junit_review`, which also tells what was not checked")]
-pub fn junit(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    write(report, &[], out)
-}
-
 /// Writes the open findings as JUnit XML, and a suite for what was not checked: a test with an error for input that
 /// could not be read, and a skipped test for anything else.
 pub fn junit_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {

@@ -5,19 +5,9 @@ use std::io::{self, Write};
 use super::common::fragments::Fragments;
 use super::common::problems::{Problem, by_urgency, problems};
 use super::common::result_line::result_line;
-use super::common::summary::Totals;
 use super::common::{core_rows, fleet};
 use crate::linter::review::{Allowed, Review};
-use crate::report::Report;
 use crate::text::markdown::{MAX_COMMENT_BYTES, inline, shorten};
-
-/// Writes a heading with the numbers, and a table with the findings, the worst first.
-#[doc(hidden)]
-#[deprecated(note = "use `markdown_review`, which also tells what was not checked")]
-pub fn markdown(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    let problems = problems(report, &[]);
-    write(&Totals::of(&problems).in_report(report), &[], problems, out)
-}
 
 /// Writes the outcome as a heading, a table with each cause and its consequences, and a list of the core checks and
 /// of what was not checked. The text is cut to the length of a comment on GitHub.

@@ -27,25 +27,6 @@ use crate::text::sanitize::TOOL;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 
-/// Writes the report as SARIF 2.1.0, without the fingerprints that need the sources.
-#[doc(hidden)]
-#[deprecated(note = "use `sarif_review`, which also tells what was not checked")]
-pub fn sarif(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    write_log(Run::new(report, &[], &[]), out)
-}
-
-/// Writes the report as SARIF 2.1.0, with the line fingerprints by which GitHub recognizes results. `sources` must be
-/// in the order of the report's files.
-#[doc(hidden)]
-#[deprecated(note = "use `sarif_review`, which also tells what was not checked")]
-pub fn sarif_with_sources(
-    report: &Report,
-    sources: &[SourceFile],
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    write_log(Run::new(report, &[], sources), out)
-}
-
 /// Writes SARIF 2.1.0: each cause with its consequences, and what was not checked as notifications. `sources` must be in
 /// the order of the report's files; GitHub recognizes results by their lines.
 ///

@@ -27,10 +27,6 @@ impl Linter {
     pub fn review(&self, sources: &[SourceFile]) -> Review {
         run(sources, None, self).review
     }
-
-    /// Does nothing, because [`review`](Self::review) has already verified the fixes.
-    #[deprecated(note = "`review` verifies the fixes itself")]
-    pub fn verify_fixes(&self, _review: &mut Review, _sources: &[SourceFile]) {}
 }
 
 /// The review of a change to one cluster, as `cib-lint --baseline` makes it.

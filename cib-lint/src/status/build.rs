@@ -2,6 +2,7 @@
 
 mod groups;
 
+use cib_model::Cluster;
 use cib_model::cluster::{ActiveInstance, ClusterResource, RecordedFailure};
 use cib_model::drill::{Drill, PlanAction};
 use cib_model::input::{Companions, HostFiles};
@@ -11,7 +12,6 @@ use cib_model::internal::{
 use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{self, DateTime};
-use cib_model::{Cluster, SourceFile, Version};
 
 use super::causes::{Investigator, Subject};
 use super::diagnosis::Diagnosis;
@@ -34,18 +34,6 @@ use crate::text::sanitize::plain;
 
 /// The maximum number of problems whose remedy is simulated.
 const MAX_SIMULATED: usize = 5;
-
-/// Returns the status report for each file, in order. An entry is `None` unless the file is a complete CIB with a status
-/// section. For other settings, use [`Project::load_each`].
-pub fn of_files(
-    sources: &[SourceFile],
-    pacemaker: Option<Version>,
-    options: &StatusOptions,
-) -> Vec<Option<StatusReport>> {
-    Project::load_each(sources, &Config::for_release(pacemaker), |project| {
-        StatusReport::of_project(project, options).ok()
-    })
-}
 
 impl StatusReport {
     /// Diagnoses the state that the status section of a CIB records.

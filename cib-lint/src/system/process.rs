@@ -182,7 +182,7 @@ fn running() -> MutexGuard<'static, BTreeSet<u32>> {
 
 /// Kills all running programs and their children. While the guard lives, no thread can start another program or process
 /// its output.
-#[cfg(feature = "write")]
+#[cfg(feature = "cli")]
 pub(crate) fn kill_all() -> MutexGuard<'static, BTreeSet<u32>> {
     let running = running();
     for leader in &*running {

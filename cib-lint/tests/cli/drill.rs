@@ -13,7 +13,8 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
-use cib_lint::drill;
+use cib_lint::drill::DrillReport;
+use cib_lint::{Config, Project, drill};
 use cib_model::SourceFile;
 use serde_json::Value;
 
@@ -99,12 +100,13 @@ fn tables_match_golden_file() {
 #[test]
 fn html_table_matches_text_output() {
     let text = fs::read_to_string(workspace().join(EXAMPLE)).unwrap();
-    let reports = drill::of_files(
+    let reports = Project::load_each(
         &[
             SourceFile::new("cib.xml", text),
             SourceFile::new("a", "totem {\n}\n"),
         ],
-        None,
+        &Config::standard(),
+        DrillReport::of_project,
     );
     assert!(reports[1].is_none());
     let mut html = Vec::new();
@@ -211,7 +213,11 @@ fn unnoticed_and_left_alone_fields_are_stable() {
         )
     };
     let resources = primitive("blind", "") + &primitive("ignored", monitor);
-    let reports = drill::of_files(&[SourceFile::new("cib.xml", cluster(&resources, ""))], None);
+    let reports = Project::load_each(
+        &[SourceFile::new("cib.xml", cluster(&resources, ""))],
+        &Config::standard(),
+        DrillReport::of_project,
+    );
     let events = &reports[0].as_ref().unwrap().events;
     let told = |resource: &str| {
         let mut events = events.iter();
@@ -653,7 +659,9 @@ fn table_of_the_command_equals_that_of_the_complete_report() {
     ] {
         let path = format!("tests/fixtures/healthy/{name}.xml");
         let source = SourceFile::new(&*path, fs::read_to_string(workspace().join(&path)).unwrap());
-        let report = drill::of_files(&[source], None).remove(0).unwrap();
+        let report = Project::load_each(&[source], &Config::standard(), DrillReport::of_project)
+            .remove(0)
+            .unwrap();
         let mut table = Vec::new();
         drill::table(&report, false, 80, &mut table).unwrap();
         assert_eq!(stdout(&run(&[&path])), String::from_utf8(table).unwrap());

@@ -123,7 +123,7 @@ fn explain_shows_examples_in_the_requested_syntax() {
         ("crmsh", "primitive db "),
         ("pcs", "pcs resource create db "),
     ] {
-        let page = sandbox.run(&["explain", "operation-misspelt", "--syntax", tool]);
+        let page = sandbox.run(&["explain", "operation-misspelt", "--commands", tool]);
         let example = format!("{start}ocf:example:database op monitr interval=10s\n");
         assert!(page.stdout.contains(&example), "{}", page.stdout);
         assert!(page.stdout.contains(" ^^^^^^ `db` has an unknown"));
@@ -132,14 +132,14 @@ fn explain_shows_examples_in_the_requested_syntax() {
     // This rule needs a complete configuration, which a text of a few lines usually is not.
     for tool in ["crm", "pcs"] {
         let page = sandbox
-            .run(&["explain", "fence-race", "--syntax", tool])
+            .run(&["explain", "fence-race", "--commands", tool])
             .stdout;
         assert!(
             page.contains("^ no fencing delay") && !page.contains("in XML"),
             "{page}"
         );
     }
-    let page = sandbox.run(&["explain", "duplicate-id", "--syntax", "pcs"]);
+    let page = sandbox.run(&["explain", "duplicate-id", "--commands", "pcs"]);
     assert!(
         page.stdout.contains("(in XML: no pcs form"),
         "{}",

@@ -6,15 +6,16 @@ mod many;
 
 use std::fmt::Write as _;
 
-use cib_lint::fencing::FencingReport;
-use cib_model::input::Companions;
-use cib_model::{Cluster, SourceFile, parse};
+use cib_lint::fencing::{FencingCheck, FencingReport};
+use cib_lint::{Config, SourceFile};
 
-/// Builds the fencing report for a CIB.
+/// Checks the fencing of a CIB, as the command does.
+fn check(cib: &str) -> FencingCheck {
+    FencingCheck::new(&[SourceFile::new("cib.xml", cib)], &Config::standard()).unwrap()
+}
+
 fn report(cib: &str) -> FencingReport {
-    let source = SourceFile::new("cib.xml", cib);
-    let parsed = parse(&source).unwrap();
-    FencingReport::new(&Cluster::new(&parsed, None), &Companions::default()).unwrap()
+    check(cib).report
 }
 
 /// Returns a CIB with these nodes and resources, followed by `rest`.

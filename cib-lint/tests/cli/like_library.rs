@@ -156,11 +156,9 @@ fn agrees_that_a_harmful_fix_is_manual() {
         finding.unwrap().fix.as_ref().unwrap().safety
     };
 
-    let mut review = linter.review(&files);
+    let review = linter.review(&files);
     assert_eq!(safety(&review), Safety::Manual);
     let expected = json_of_command(&sandbox, &["cib.xml"]);
-    assert_same(&json_of_review(&review), &expected);
-    linter.verify_fixes(&mut review, &files);
     assert_same(&json_of_review(&review), &expected);
 
     let old = sources(&sandbox, &["old.xml"]);
@@ -173,22 +171,6 @@ fn agrees_that_a_harmful_fix_is_manual() {
     let harmless = HARMFUL_FIX.replace("-INFINITY", "5");
     let review = linter.review(&[SourceFile::new("cib.xml", harmless)]);
     assert_eq!(safety(&review), Safety::Unsafe);
-}
-
-#[test]
-fn bare_report_marks_its_unsafe_fixes() {
-    let source = SourceFile::new("cib.xml", HARMFUL_FIX);
-    let linter = Linter::new(Config::standard());
-    let fixed = linter.fix_in_cluster(&source, [], Safety::Safe).unwrap();
-    for report in [linter.lint(&source), fixed.report] {
-        let sarif = json_of(|out| render::sarif(&report, out));
-        let mut results = sarif["runs"][0]["results"].as_array().unwrap().iter();
-        let result = results.find(|it| it["ruleId"] == "location-node-unknown");
-        assert_eq!(
-            result.unwrap()["fixes"][0]["properties"]["unverified"],
-            true
-        );
-    }
 }
 
 #[test]

@@ -1,9 +1,5 @@
 //! End-to-end tests of the cib-lint command.
 
-#![allow(
-    deprecated,
-    reason = "the older calls must keep working, and skip work that is not needed here"
-)]
 #![expect(
     clippy::unwrap_used,
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"

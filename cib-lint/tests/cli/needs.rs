@@ -51,7 +51,7 @@ fn table_fits_narrow_terminal_without_breaking_names() {
     let cluster = cib_model::Cluster::new(&parsed, None);
     let report = cib_lint::needs::NeedsReport::new(&cluster).unwrap();
     let mut table = Vec::new();
-    cib_lint::needs::table_with_width(&report, false, 46, &mut table).unwrap();
+    cib_lint::needs::table(&report, false, 46, &mut table).unwrap();
     let table = String::from_utf8(table).unwrap();
     assert!(table.lines().all(|line| line.len() <= 46), "{table}");
     assert_eq!(table.matches(name).count(), 3, "{table}");

@@ -28,13 +28,14 @@ fn fancy_report(rule: &str, text: String) -> String {
     let source = SourceFile::new("cib.xml", text);
     let mut config = Config::default();
     config.rules.retain(|it| it.id == rule);
-    let report = Linter::new(config).lint(&source);
+    let sources = [source];
+    let review = Linter::new(config).review(&sources);
     let look = TerminalOptions {
         color: false,
         width: 100,
     };
     let mut out = Vec::new();
-    render::fancy(&report, &[source], look, &mut out).unwrap();
+    render::fancy_review(&review, &sources, look, &mut out).unwrap();
     String::from_utf8(out).unwrap()
 }
 

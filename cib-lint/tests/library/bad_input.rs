@@ -7,7 +7,7 @@
 
 use cib_lint::render::{self, TerminalOptions};
 use cib_lint::system::diff;
-use cib_lint::{Config, Linter, Report, Safety};
+use cib_lint::{Config, Linter, Review, Safety};
 use cib_model::SourceFile;
 use cib_tests::corpus;
 use cib_tests::extreme::Extreme;
@@ -31,32 +31,33 @@ const WITH_SECRETS: &str = r#"<?xml version="1.0"?>
 "#;
 
 /// Renders a report in four formats, concatenated.
-fn render_all(report: &Report, source: SourceFile) -> String {
+fn render_all(review: &Review, sources: &[SourceFile]) -> String {
     let mut out = Vec::new();
     let look = TerminalOptions {
         color: true,
         width: 80,
     };
-    render::fancy(report, &[source], look, &mut out).unwrap();
-    render::concise(report, &mut out).unwrap();
-    render::json(report, &mut out).unwrap();
-    render::sarif(report, &mut out).unwrap();
+    render::fancy_review(review, sources, look, &mut out).unwrap();
+    render::concise_review(review, &mut out).unwrap();
+    render::json_review(review, &mut out).unwrap();
+    render::sarif_review(review, sources, &mut out).unwrap();
     String::from_utf8(out).unwrap()
 }
 
 fn lint_and_render(text: &str) -> String {
     let source = SourceFile::new("cib.xml", text);
     let linter = Linter::new(Config::default());
-    let mut report = linter.lint(&source);
+    let mut review = linter.review(std::slice::from_ref(&source));
+    let report = &mut review.report;
     // SARIF describes every rule that ran, which would take most of the time.
     let rule_ids: Vec<_> = report.findings().map(|finding| finding.rule.id).collect();
     report.rules.retain(|rule| rule_ids.contains(&rule.id));
     let mut shown = String::new();
     if report.findings().any(|finding| finding.fix.is_some()) {
-        let fixed = linter.fix(&source, Safety::Unsafe);
+        let fixed = linter.fix_in_cluster(&source, [], Safety::Unsafe).unwrap();
         shown = diff::unified(&source, &fixed.source, true);
     }
-    shown + &render_all(&report, source)
+    shown + &render_all(&review, &[source])
 }
 
 #[test]

@@ -56,7 +56,9 @@ const UNSUPPORTED_FORMS: [&str; 8] = [
 /// Returns the rule and the marked text of each finding with this severity or a higher one.
 fn findings_at_least(text: &str, least: Severity) -> Vec<(&'static str, String)> {
     let source = SourceFile::new("setup", text);
-    let report = Linter::new(Config::default()).lint(&source);
+    let report = Linter::new(Config::default())
+        .review(std::slice::from_ref(&source))
+        .report;
     let findings = report.findings().filter(|it| it.severity >= least);
     findings
         .map(|it| (it.rule.id, source.slice(it.primary.span).to_owned()))

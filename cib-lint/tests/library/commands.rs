@@ -10,7 +10,9 @@ fn help(rule: &str, text: &str, commands: Option<Language>) -> Option<String> {
     let mut config = Config::default();
     config.rules.retain(|known| known.id == rule);
     config.commands = commands;
-    let report = Linter::new(config).lint(&SourceFile::new("text", text));
+    let report = Linter::new(config)
+        .review(&[SourceFile::new("text", text)])
+        .report;
     report.findings().next()?.help.clone()
 }
 

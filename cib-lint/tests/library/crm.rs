@@ -24,7 +24,9 @@ property cib-bootstrap-options: \\
 
 fn lint(text: &str) -> (SourceFile, Report) {
     let source = SourceFile::new("crm", text);
-    let report = Linter::new(Config::default()).lint(&source);
+    let report = Linter::new(Config::default())
+        .review(std::slice::from_ref(&source))
+        .report;
     (source, report)
 }
 

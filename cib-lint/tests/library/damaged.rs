@@ -6,9 +6,9 @@
 )]
 
 use cib_lint::compare::DiffReport;
-use cib_lint::drill::{self, DrillGate};
+use cib_lint::drill::{self, DrillGate, DrillReport};
 use cib_lint::fencing::FencingCheck;
-use cib_lint::{Config, CoreStatus, Gate, Linter, Outcome, Review, Severity, SourceFile};
+use cib_lint::{Config, CoreStatus, Gate, Linter, Outcome, Project, Review, Severity, SourceFile};
 
 const CRM: &str = r#"node 1: ash
 node 2: birch
@@ -81,7 +81,9 @@ fn outcomes(text: &str) -> [Outcome; 3] {
     let mut gate = Gate::default();
     gate.fail_on = None;
     let files = files(text);
-    let drill = drill::of_files(&files, None).remove(0).unwrap();
+    let drill = Project::load(&files, &Config::standard(), DrillReport::of_project)
+        .unwrap()
+        .unwrap();
     [
         review(text).outcome(gate),
         FencingCheck::new(&files, &Config::default())
@@ -207,7 +209,9 @@ fn last_line_of_the_drill_names_the_doubt() {
         (CRM.to_owned(), false),
         (changed(CRM, "=root", "=“root”"), true),
     ] {
-        let report = drill::of_files(&files(&text), None).remove(0).unwrap();
+        let report = Project::load(&files(&text), &Config::standard(), DrillReport::of_project)
+            .unwrap()
+            .unwrap();
         let mut table = Vec::new();
         drill::table(&report, false, 200, &mut table).unwrap();
         let table = String::from_utf8(table).unwrap();

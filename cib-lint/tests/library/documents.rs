@@ -35,7 +35,9 @@ fn unmarked(text: &str) -> String {
 }
 
 fn lint(source: &SourceFile) -> Report {
-    Linter::new(Config::default()).lint(source)
+    Linter::new(Config::default())
+        .review(std::slice::from_ref(source))
+        .report
 }
 
 /// Returns the messages for the parts of a file that are not read.

@@ -192,7 +192,7 @@ fn diagnostics_point_at_findings_and_mask_secrets() {
     let sources = [cib(
         HEALTHY.replace(r#"name="password_script" value="/p""#, secret)
     )];
-    let report = linter().lint(&sources[0]);
+    let report = linter().review(std::slice::from_ref(&sources[0])).report;
 
     let mut text = String::new();
     let mut marked = Vec::new();

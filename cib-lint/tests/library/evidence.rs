@@ -25,7 +25,9 @@ fn steps(commands: &[&str]) -> SourceFile {
 }
 
 fn findings(rule: &str, source: &SourceFile) -> Vec<(Severity, String)> {
-    let report = Linter::new(Config::default()).lint(source);
+    let report = Linter::new(Config::default())
+        .review(std::slice::from_ref(source))
+        .report;
     let found = report.findings().filter(|finding| finding.rule.id == rule);
     found
         .map(|finding| (finding.severity, finding.message.clone()))
@@ -334,7 +336,9 @@ fn colocation_whose_sets_have_scores_is_not_called_ineffective() {
 <resource_set id="s2" score="{second}"><resource_ref id="c"/><resource_ref id="d"/></resource_set>
 </rsc_colocation></constraints>"#
         );
-        let report = Linter::new(Config::default()).lint(&SourceFile::new("cib.xml", text));
+        let report = Linter::new(Config::default())
+            .review(&[SourceFile::new("cib.xml", text)])
+            .report;
         let mut findings = report.findings();
         let finding = findings
             .find(|finding| {

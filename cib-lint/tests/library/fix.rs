@@ -8,7 +8,8 @@
 use cib_lint::{Config, FixRejection, Fixed, Linter, Safety, render};
 use cib_model::cib::{Edits, NvPair};
 use cib_model::{SourceFile, Span, parse};
-use cib_rules::{Area, Category, Context, Finding, Fix, Rule, Severity, Subject};
+use cib_rules::finding::Finding;
+use cib_rules::{Area, Category, Context, Fix, Rule, Severity, Subject};
 use cib_tests::sample_size::{sample_or_full, sweep_size};
 use proptest::prelude::*;
 
@@ -200,7 +201,9 @@ fn fix(text: &str, least: Safety) -> Fixed {
         &EQUAL,
         &MILD,
     ];
-    Linter::new(config).fix(&SourceFile::new("cib.xml", text), least)
+    Linter::new(config)
+        .fix_in_cluster(&SourceFile::new("cib.xml", text), [], least)
+        .unwrap()
 }
 
 fn refusals(fixed: &Fixed) -> Vec<(&str, u32, FixRejection)> {
@@ -304,7 +307,9 @@ fn rejects_fix_that_triggers_unselected_rule() {
     let text = cib_with_values(&["true"]).replace("option-0", "stonith-enabled");
     let mut config = Config::default();
     config.rules = vec![&TURNS_FENCING_OFF];
-    let fixed = Linter::new(config).fix(&SourceFile::new("cib.xml", &*text), Safety::Safe);
+    let fixed = Linter::new(config)
+        .fix_in_cluster(&SourceFile::new("cib.xml", &*text), [], Safety::Safe)
+        .unwrap();
     assert_eq!(fixed.source.text(), text);
     let refusal = FixRejection::MoreFindings("fencing-disabled");
     assert_eq!(refusals(&fixed), [("turns-fencing-off", 2, refusal)]);
@@ -349,10 +354,11 @@ fn reports_include_edits_unless_they_contain_secret() {
         let text = cib_with_values(&["é", "odd"]).replace("option-1", name);
         let mut config = Config::default();
         config.rules = vec![&PASSWORD];
-        let report = Linter::new(config).lint(&SourceFile::new("cib.xml", &*text));
+        let sources = [SourceFile::new("cib.xml", &*text)];
+        let review = Linter::new(config).review(&sources);
         let (mut json, mut sarif) = (Vec::new(), Vec::new());
-        render::json(&report, &mut json).unwrap();
-        render::sarif(&report, &mut sarif).unwrap();
+        render::json_review(&review, &mut json).unwrap();
+        render::sarif_review(&review, &sources, &mut sarif).unwrap();
         let json: serde_json::Value = serde_json::from_slice(&json).unwrap();
         let sarif: serde_json::Value = serde_json::from_slice(&sarif).unwrap();
         let fix = &json["findings"][0]["fix"];
@@ -452,14 +458,16 @@ fn unfixable_parts(text: &str) -> String {
 fn assert_fix_invariants(text: &str) {
     let linter = Linter::new(Config::default());
     let source = SourceFile::new("cib.xml", text);
-    let fixed = linter.fix(&source, Safety::Unsafe);
+    let fixed = linter.fix_in_cluster(&source, [], Safety::Unsafe).unwrap();
     if fixed.applied.is_empty() {
         assert_eq!(fixed.source.text(), text);
         return;
     }
     assert_eq!(unfixable_parts(fixed.source.text()), unfixable_parts(text));
     assert!(parse(&fixed.source).is_ok());
-    let again = linter.fix(&fixed.source, Safety::Unsafe);
+    let again = linter
+        .fix_in_cluster(&fixed.source, [], Safety::Unsafe)
+        .unwrap();
     assert_eq!(again.source.text(), fixed.source.text());
 }
 
@@ -515,7 +523,9 @@ fn unsafe_fix_takes_no_service_down() {
     let mut config = Config::default();
     config.rules = vec![&BANS_BRAVO];
     let linter = Linter::new(config);
-    let fixed = linter.fix(&cib("-INFINITY"), Safety::Unsafe);
+    let fixed = linter
+        .fix_in_cluster(&cib("-INFINITY"), [], Safety::Unsafe)
+        .unwrap();
     let (attempt, reason) = &fixed.refused[0];
     assert_eq!(*reason, FixRejection::Harmful);
     assert_eq!(
@@ -526,14 +536,25 @@ fn unsafe_fix_takes_no_service_down() {
     // In a pair, the ban takes the failover away.
     let pair = cib("10");
     assert_eq!(
-        linter.fix(&pair, Safety::Unsafe).refused[0].1,
+        linter
+            .fix_in_cluster(&pair, [], Safety::Unsafe)
+            .unwrap()
+            .refused[0]
+            .1,
         FixRejection::Harmful
     );
     let three = pair.with_text(
         pair.text()
             .replace("</nodes>", r#"<node id="3" uname="charlie"/></nodes>"#),
     );
-    assert_eq!(linter.fix(&three, Safety::Unsafe).applied.len(), 1);
+    assert_eq!(
+        linter
+            .fix_in_cluster(&three, [], Safety::Unsafe)
+            .unwrap()
+            .applied
+            .len(),
+        1
+    );
 }
 
 #[test]
@@ -552,7 +573,9 @@ fn both_copies_read_the_status_as_the_same_release() {
 <lrm_rsc_op id="web_last_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0" transition-key="1:0:0:x"/>
 </lrm_resource></lrm_resources></lrm></node_state></status></cib>"#;
     let source = SourceFile::new("cib.xml", text);
-    let fixed = Linter::new(Config::default()).fix(&source, Safety::Unsafe);
+    let fixed = Linter::new(Config::default())
+        .fix_in_cluster(&source, [], Safety::Unsafe)
+        .unwrap();
     assert_eq!(refusals(&fixed), []);
     assert!(fixed.source.text().contains(r#"name="monitor""#));
 }

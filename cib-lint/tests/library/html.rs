@@ -9,7 +9,8 @@ mod browser;
 
 use std::fmt::Write as _;
 
-use cib_lint::{Config, Linter, fencing, render};
+use cib_lint::fencing::FencingReport;
+use cib_lint::{Config, Linter, Project, render};
 use cib_model::SourceFile;
 
 /// Renders the HTML report for the files of one cluster.
@@ -19,7 +20,7 @@ fn report(files: &[(&str, &str)]) -> String {
         .map(|(name, text)| SourceFile::new(*name, *text))
         .collect();
     let review = Linter::new(Config::default()).review(&sources);
-    let fencing = fencing::of_files(&sources, None);
+    let fencing = Project::load_each(&sources, &Config::standard(), FencingReport::of_project);
     let mut options = render::HtmlOptions::default();
     options.fencing = &fencing;
     let mut out = Vec::new();
@@ -131,7 +132,7 @@ fn includes_fencing_diagram_for_each_cluster() {
 fn html_body_is_part_of_full_report() {
     let sources = [SourceFile::new("cib.xml", cluster(1, "\n"))];
     let review = Linter::new(Config::default()).review(&sources);
-    let fencing = fencing::of_files(&sources, None);
+    let fencing = Project::load_each(&sources, &Config::standard(), FencingReport::of_project);
     let mut options = render::HtmlOptions::default();
     options.fencing = &fencing;
     options.is_body_only = true;

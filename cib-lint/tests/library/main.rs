@@ -1,10 +1,5 @@
 //! Tests of the cib-lint library: reports, formats and fixes.
 
-#![allow(
-    deprecated,
-    reason = "the older calls must keep working, and skip work that is not needed here"
-)]
-
 mod alike;
 mod bad_input;
 mod calls;

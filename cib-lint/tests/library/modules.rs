@@ -5,7 +5,9 @@ use cib_model::SourceFile;
 use cib_model::input::Translation;
 
 fn rules(name: &str, text: &str) -> Vec<&'static str> {
-    let report = Linter::new(Config::default()).lint(&SourceFile::new(name, text));
+    let report = Linter::new(Config::default())
+        .review(&[SourceFile::new(name, text)])
+        .report;
     report.findings().map(|it| it.rule.id).collect()
 }
 

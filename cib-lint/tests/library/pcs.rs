@@ -8,7 +8,9 @@ use cib_model::SourceFile;
 /// Returns the rule id and the marked text of each finding.
 fn findings(text: &str) -> BTreeSet<(&'static str, String)> {
     let source = SourceFile::new("pcs", text);
-    let report = Linter::new(Config::default()).lint(&source);
+    let report = Linter::new(Config::default())
+        .review(std::slice::from_ref(&source))
+        .report;
     let place = |finding: &cib_lint::ReportedFinding| {
         let words = source.slice(finding.primary.span).to_owned();
         (finding.rule.id, words)

@@ -6,9 +6,10 @@
 )]
 
 use cib_lint::render::{self, TerminalOptions};
-use cib_lint::{Config, Linter, Report};
+use cib_lint::{Config, Linter, Review};
 use cib_model::{SourceFile, Span};
-use cib_rules::{Area, Category, Context, Finding, Fix, Rule, Safety, Severity, Subject};
+use cib_rules::finding::Finding;
+use cib_rules::{Area, Category, Context, Fix, Rule, Safety, Severity, Subject};
 use serde_json::Value;
 
 /// A rule that reports repeated nvpair ids, with a label and a related location.
@@ -93,12 +94,12 @@ fn has_value(name: Option<&cib_model::cib::Attr<'_>>, wanted: &str) -> bool {
     name.is_some_and(|name| name.as_str() == wanted)
 }
 
-fn lint(text: &str) -> (SourceFile, Report) {
+fn lint(text: &str) -> (SourceFile, Review) {
     let source = SourceFile::new("cibs/a b.xml", text);
     let mut config = Config::default();
     config.rules = vec![&END, &TWICE, &ODD, cib_rules::reading::XML_SYNTAX];
-    let report = Linter::new(config).lint(&source);
-    (source, report)
+    let review = Linter::new(config).review(std::slice::from_ref(&source));
+    (source, review)
 }
 
 fn crm_config(body: &str) -> String {
@@ -107,37 +108,31 @@ fn crm_config(body: &str) -> String {
     )
 }
 
-fn fancy(source: SourceFile, report: &Report) -> String {
+fn fancy(source: SourceFile, review: &Review) -> String {
     let mut out = Vec::new();
     let look = TerminalOptions {
         color: false,
         width: 100,
     };
-    render::fancy(report, &[source], look, &mut out).unwrap();
+    render::fancy_review(review, &[source], look, &mut out).unwrap();
     String::from_utf8(out).unwrap()
 }
 
-fn concise(report: &Report) -> String {
+fn concise(review: &Review) -> String {
     let mut out = Vec::new();
-    render::concise(report, &mut out).unwrap();
+    render::concise_review(review, &mut out).unwrap();
     String::from_utf8(out).unwrap()
 }
 
-fn json(report: &Report) -> Value {
+fn json(review: &Review) -> Value {
     let mut out = Vec::new();
-    render::json(report, &mut out).unwrap();
+    render::json_review(review, &mut out).unwrap();
     serde_json::from_slice(&out).unwrap()
 }
 
-fn sarif(report: &Report) -> Value {
+fn sarif(source: SourceFile, review: &Review) -> Value {
     let mut out = Vec::new();
-    render::sarif(report, &mut out).unwrap();
-    serde_json::from_slice(&out).unwrap()
-}
-
-fn sarif_with_sources(report: &Report, source: SourceFile) -> Value {
-    let mut out = Vec::new();
-    render::sarif_with_sources(report, &[source], &mut out).unwrap();
+    render::sarif_review(review, &[source], &mut out).unwrap();
     serde_json::from_slice(&out).unwrap()
 }
 
@@ -171,7 +166,7 @@ fn sarif_schema() -> Value {
 }
 
 /// Returns reports with every kind of finding, in texts that are hard to render.
-fn sample_reports() -> Vec<(SourceFile, Report)> {
+fn sample_reports() -> Vec<(SourceFile, Review)> {
     let pair = |id: &str, name: &str, value: &str| {
         format!("    <nvpair id=\"{id}\" name=\"{name}\" value=\"{value}\"/>\n")
     };
@@ -210,19 +205,19 @@ fn sample_reports() -> Vec<(SourceFile, Report)> {
 
 #[test]
 fn all_formats_report_the_same_findings() {
-    for (source, report) in sample_reports() {
-        let count = report.findings().count();
-        assert_eq!(concise(&report).lines().count(), count);
-        assert_eq!(json(&report)["findings"].as_array().unwrap().len(), count);
+    for (source, review) in sample_reports() {
+        let count = review.report.findings().count();
+        assert_eq!(concise(&review).lines().count(), count);
+        assert_eq!(json(&review)["findings"].as_array().unwrap().len(), count);
         assert_eq!(
-            sarif(&report)["runs"][0]["results"]
+            sarif(source.clone(), &review)["runs"][0]["results"]
                 .as_array()
                 .unwrap()
                 .len(),
             count
         );
-        let shown = fancy(source, &report);
-        for rule in report.findings().map(|it| it.rule.id) {
+        let shown = fancy(source, &review);
+        for rule in review.report.findings().map(|it| it.rule.id) {
             assert!(shown.contains(&format!("[{rule}]")), "{rule}: {shown}");
         }
     }
@@ -230,9 +225,9 @@ fn all_formats_report_the_same_findings() {
 
 #[test]
 fn fancy_and_concise_positions_match() {
-    for (source, report) in sample_reports() {
-        let concise = concise(&report);
-        let shown = fancy(source, &report);
+    for (source, review) in sample_reports() {
+        let concise = concise(&review);
+        let shown = fancy(source, &review);
         for line in concise.lines() {
             let place = line.split(": ").next().unwrap();
             // Infos and repetitions have only their line.
@@ -247,8 +242,8 @@ fn fancy_and_concise_positions_match() {
 
 #[test]
 fn text_output_is_short_and_printable() {
-    for (source, report) in sample_reports() {
-        for text in [fancy(source, &report), concise(&report)] {
+    for (source, review) in sample_reports() {
+        for text in [fancy(source, &review), concise(&review)] {
             let lines = text.split('\n');
             assert!(
                 lines.clone().all(|line| line.chars().count() < 400),
@@ -269,12 +264,12 @@ fn text_output_is_short_and_printable() {
 fn json_matches_schema() {
     let schema = include_str!("../../../docs/reference/schemas/report-v1.schema.json");
     let schema = serde_json::from_str(schema).unwrap();
-    for (_, report) in sample_reports() {
-        let value = json(&report);
+    for (_, review) in sample_reports() {
+        let value = json(&review);
         assert_matches_schema(&schema, &value);
         let mut written = Vec::new();
-        render::json(&report, &mut written).unwrap();
-        let pretty = serde_json::to_string_pretty(&report).unwrap() + "\n";
+        render::json_review(&review, &mut written).unwrap();
+        let pretty = serde_json::to_string_pretty(&review).unwrap() + "\n";
         assert_eq!(String::from_utf8(written).unwrap(), pretty);
     }
 }
@@ -282,22 +277,23 @@ fn json_matches_schema() {
 #[test]
 fn sarif_matches_oasis_schema() {
     let schema = sarif_schema();
-    for (source, report) in sample_reports() {
-        assert_matches_schema(&schema, &sarif(&report));
-        assert_matches_schema(&schema, &sarif_with_sources(&report, source));
+    for (source, review) in sample_reports() {
+        assert_matches_schema(&schema, &sarif(source, &review));
     }
-    assert_matches_schema(&schema, &sarif(&Report::default()));
+    let mut empty = Vec::new();
+    render::sarif_review(&Linter::default().review(&[]), &[], &mut empty).unwrap();
+    assert_matches_schema(&schema, &serde_json::from_slice(&empty).unwrap());
     let source = SourceFile::new("cib.xml", "<cib/>");
-    let all = Linter::new(Config::default()).lint(&source);
-    assert_matches_schema(&schema, &sarif(&all));
+    let all = Linter::new(Config::default()).review(std::slice::from_ref(&source));
+    assert_matches_schema(&schema, &sarif(source, &all));
 }
 
 #[test]
 fn sarif_has_rules_and_result_locations() {
-    let (_, report) = lint(&crm_config(
+    let (source, review) = lint(&crm_config(
         "    <nvpair id=\"é\" name=\"odd\" value=\"vw\"/>\n",
     ));
-    let log = sarif(&report);
+    let log = sarif(source, &review);
     let run = &log["runs"][0];
     let rule = &run["tool"]["driver"]["rules"][2];
     assert_eq!(rule["id"], "odd-value");
@@ -328,15 +324,15 @@ fn sarif_has_rules_and_result_locations() {
 #[test]
 fn every_format_but_concise_offers_the_fix() {
     let body = "    <nvpair id=\"x\" name=\"odd\" value=\"v\"/>\n";
-    let (source, report) = lint(&crm_config(body));
-    assert_eq!(json(&report)["findings"][0]["fix"]["safety"], "unsafe");
-    let result = &sarif(&report)["runs"][0]["results"][0];
+    let (source, review) = lint(&crm_config(body));
+    assert_eq!(json(&review)["findings"][0]["fix"]["safety"], "unsafe");
+    let result = &sarif(source.clone(), &review)["runs"][0]["results"][0];
     assert_eq!(
         result["fixes"][0]["description"]["text"],
         "make \u{1b}{{it}} even (not verified: this may disturb a service)"
     );
-    assert_eq!(concise(&report).lines().count(), 2);
-    let shown = fancy(source, &report);
+    assert_eq!(concise(&review).lines().count(), 2);
+    let shown = fancy(source, &review);
     assert!(shown.starts_with("warning[odd-value]: [*] "), "{shown}");
     assert!(
         shown.contains("\n1 finding has a fix [*]. Preview with `--diff --unsafe-fixes`,"),
@@ -348,7 +344,8 @@ fn every_format_but_concise_offers_the_fix() {
 fn fingerprints_are_stable_and_unique() {
     let body = "    <nvpair id=\"x\" name=\"odd\" value=\"v\"/>\n";
     let prints = |text: &str| {
-        let log = sarif(&lint(text).1);
+        let (source, review) = lint(text);
+        let log = sarif(source, &review);
         let results = log["runs"][0]["results"].as_array().unwrap().clone();
         let print = |result: &Value| result["partialFingerprints"]["ruleAndSubject/v1"].to_string();
         results.iter().map(print).collect::<Vec<_>>()
@@ -374,8 +371,8 @@ fn github_line_hashes_are_stable_and_skip_secrets() {
         "    <nvpair id=\"passwd\" name=\"passwd\" value=\"hunter2\"/>\n",
     ];
     let prints = |text: &str| {
-        let (source, report) = lint(text);
-        let log = sarif_with_sources(&report, source);
+        let (source, review) = lint(text);
+        let log = sarif(source, &review);
         let results = log["runs"][0]["results"].as_array().unwrap().clone();
         let print = |result: &Value| {
             let print = &result["partialFingerprints"]["primaryLocationLineHash"];
@@ -397,7 +394,8 @@ fn github_line_hashes_are_stable_and_skip_secrets() {
 #[test]
 fn sarif_rules_have_security_severity_and_precision() {
     let source = SourceFile::new("cib.xml", "<cib/>");
-    let log = sarif(&Linter::new(Config::default()).lint(&source));
+    let review = Linter::new(Config::default()).review(std::slice::from_ref(&source));
+    let log = sarif(source, &review);
     let rules = log["runs"][0]["tool"]["driver"]["rules"]
         .as_array()
         .unwrap();
@@ -421,8 +419,8 @@ fn sarif_rules_have_security_severity_and_precision() {
 #[test]
 fn omits_lines_between_distant_locations() {
     let near = "    <nvpair id=\"x\" name=\"a\" value=\"b\"/>\n";
-    let (source, report) = lint(&crm_config(&[near, &"\n".repeat(20), near].concat()));
-    let shown = fancy(source, &report);
+    let (source, review) = lint(&crm_config(&[near, &"\n".repeat(20), near].concat()));
+    let shown = fancy(source, &review);
     let expected = [
         "error[id-twice]: id `x` is used twice",
         "    ╭─[cibs/a b.xml:24:17]",
@@ -442,23 +440,23 @@ fn omits_lines_between_distant_locations() {
 
 #[test]
 fn clean_report_states_no_problems() {
-    let (source, report) = lint("<resources/>");
+    let (source, review) = lint("<resources/>");
     assert_eq!(
-        fancy(source, &report),
+        fancy(source, &review),
         "No problems found in cibs/a b.xml.\n"
     );
-    assert_eq!(concise(&report), "");
-    assert_eq!(json(&report)["findings"], Value::Array(Vec::new()));
+    assert_eq!(concise(&review), "");
+    assert_eq!(json(&review)["findings"], Value::Array(Vec::new()));
 }
 
 #[test]
 fn uses_color_only_if_enabled() {
-    let (source, report) = lint("<a>");
+    let (source, review) = lint("<a>");
     let colored = |color| {
         let mut out = Vec::new();
         let look = TerminalOptions { color, width: 100 };
         let sources = [SourceFile::new(source.name(), source.text())];
-        render::fancy(&report, &sources, look, &mut out).unwrap();
+        render::fancy_review(&review, &sources, look, &mut out).unwrap();
         out.contains(&0x1b)
     };
     assert!(colored(true) && !colored(false));

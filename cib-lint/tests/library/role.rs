@@ -24,7 +24,7 @@ fn fixture(name: &str) -> SourceFile {
 }
 
 fn lint(sources: &[SourceFile]) -> Report {
-    Linter::new(Config::default()).lint_cluster(sources)
+    Linter::new(Config::default()).review(sources).report
 }
 
 /// Returns `RULE TEXT` for the warnings, errors and unchecked parts of a file.

@@ -36,7 +36,7 @@ fn lacks_sbd(source: &SourceFile) -> bool {
 
 /// Returns the marked text and the help of each finding of a rule.
 fn findings(source: &SourceFile, config: Config, rule: &str) -> Vec<(String, String)> {
-    let report = Linter::new(config).lint(source);
+    let report = Linter::new(config).review(slice::from_ref(source)).report;
     let all = report.findings().filter(|it| it.rule.id == rule);
     all.map(|it| {
         (

@@ -13,7 +13,9 @@ fn only_far_too_short_timeout_is_warning() {
     ] {
         let text =
             format!("primitive db SAPDatabase op start timeout=300 op stop timeout={stop}\n");
-        let report = Linter::new(Config::default()).lint(&SourceFile::new("db.crm", text));
+        let report = Linter::new(Config::default())
+            .review(&[SourceFile::new("db.crm", text)])
+            .report;
         let found = report
             .findings()
             .filter(|it| it.rule.id == "operation-timeout-below-advised");

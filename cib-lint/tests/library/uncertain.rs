@@ -129,7 +129,9 @@ const UNREAD: [(&str, &str); 6] = [
 ];
 
 fn rules(name: &str, text: &str) -> Vec<&'static str> {
-    let report = Linter::new(Config::default()).lint(&SourceFile::new(name, text));
+    let report = Linter::new(Config::default())
+        .review(&[SourceFile::new(name, text)])
+        .report;
     report.findings().map(|it| it.rule.id).collect()
 }
 

@@ -386,10 +386,13 @@ fn verdicts_display_and_results_serialize_without_secrets() {
     assert_eq!(cib_lint::CoreCheck::SelfFencing.to_string(), "self-fencing");
 
     let text = "primitive f stonith:fence_apc params ip=pdu usernme=u password=Hunter22 pcmk_host_list=a\n";
-    let fixed = Linter::new(Config::default()).fix(
-        &SourceFile::new("cib.crm", text),
-        cib_lint::FixSafety::Unsafe,
-    );
+    let fixed = Linter::new(Config::default())
+        .fix_in_cluster(
+            &SourceFile::new("cib.crm", text),
+            [],
+            cib_lint::Safety::Unsafe,
+        )
+        .unwrap();
     let json = serde_json::to_string(&fixed).unwrap();
     assert!(
         json.contains("\"applied\"") && !json.contains("Hunter22"),
@@ -414,8 +417,6 @@ fn verified_fix_has_the_safety_of_the_command() {
     };
 
     let linter = Linter::new(Config::default());
-    let mut review = linter.review(&files);
-    assert_eq!(safety(&review), cib_lint::FixSafety::Manual);
-    linter.verify_fixes(&mut review, &files);
-    assert_eq!(safety(&review), cib_lint::FixSafety::Manual);
+    let review = linter.review(&files);
+    assert_eq!(safety(&review), cib_lint::Safety::Manual);
 }

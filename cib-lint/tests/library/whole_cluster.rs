@@ -5,7 +5,7 @@
     reason = "this file has only tests and their helpers"
 )]
 
-use cib_lint::fencing::{self, FencingReport};
+use cib_lint::fencing::FencingReport;
 use cib_lint::{Cause, Config, Linter, Project, Severity, SourceFile};
 use cib_model::diff::changes_between;
 use cib_model::input::Translation;
@@ -40,7 +40,9 @@ pub(crate) fn guide(sections: &[(&str, &[&str])]) -> SourceFile {
 
 /// Returns the rules with a warning or error, sorted.
 pub(crate) fn problems(source: &SourceFile) -> Vec<&'static str> {
-    let report = Linter::new(Config::default()).lint(source);
+    let report = Linter::new(Config::default())
+        .review(std::slice::from_ref(source))
+        .report;
     let findings = report
         .findings()
         .filter(|it| it.severity >= Severity::Warning);
@@ -51,13 +53,19 @@ pub(crate) fn problems(source: &SourceFile) -> Vec<&'static str> {
 }
 
 fn help(source: &SourceFile, rule: &str) -> String {
-    let report = Linter::new(Config::default()).lint(source);
+    let report = Linter::new(Config::default())
+        .review(std::slice::from_ref(source))
+        .report;
     let finding = report.findings().find(|finding| finding.rule.id == rule);
     finding.unwrap().help.clone().unwrap()
 }
 
 fn fencing_report(source: &SourceFile) -> FencingReport {
-    let mut reports = fencing::of_files(std::slice::from_ref(source), None);
+    let mut reports = Project::load_each(
+        std::slice::from_ref(source),
+        &Config::standard(),
+        FencingReport::of_project,
+    );
     reports.remove(0).unwrap()
 }
 
@@ -468,7 +476,9 @@ fn variable_with_plain_uri_is_checked() {
     };
     assert_eq!(problems(&with("qemu:///system")), ["hypervisor-uri-local"]);
     assert_eq!(problems(&with("qemu+ssh://root@kvm1/system")), [""; 0]);
-    let report = Linter::new(Config::default()).lint(&with("qemu+ssh://root:Quagga7@kvm1/sytem"));
+    let report = Linter::new(Config::default())
+        .review(&[with("qemu+ssh://root:Quagga7@kvm1/sytem")])
+        .report;
     assert!(!format!("{report:?}").contains("Quagga7"));
 }
 

@@ -41,7 +41,6 @@ pub enum ColocationConflict<'v, 'c> {
 
 /// An anti-colocated pair of resources, with the links that force them onto the same node.
 #[derive(Debug, Clone)]
-#[doc(alias = "Apart")]
 pub struct AntiColocationConflict<'v, 'c> {
     /// The pair that must be apart.
     pub pair: ColocatedPair<'v, 'c>,
@@ -51,7 +50,6 @@ pub struct AntiColocationConflict<'v, 'c> {
 
 /// A reason why two resources must run on the same node.
 #[derive(Debug, Clone, Copy)]
-#[doc(alias = "Tie")]
 pub enum ColocationLink<'v, 'c> {
     /// A mandatory colocation constraint.
     Colocation(&'c Colocation<'c>),

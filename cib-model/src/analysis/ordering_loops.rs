@@ -40,7 +40,6 @@ pub struct OrderingStep<'v, 'c> {
 
 /// The reason why one action waits for another.
 #[derive(Debug, Clone, Copy)]
-#[doc(alias = "StepBy")]
 pub enum OrderingCause<'v, 'c> {
     /// An order constraint, with the span to report.
     Order(&'c Order<'c>, Span),

@@ -8,7 +8,6 @@ use crate::xml::{Content, Node, RawAttr};
 
 /// The location of an element in the source. All values compare equal, so that elements are compared by content only.
 #[derive(Clone, Copy)]
-#[doc(alias = "Place")]
 pub struct ElementSpans {
     /// The name in the start tag.
     pub tag: Span,

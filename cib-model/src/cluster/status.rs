@@ -66,7 +66,6 @@ pub enum Membership {
 
 /// The reason why a node is unclean.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(alias = "Lost")]
 pub enum UncleanReason {
     /// The cluster has never seen the node.
     Unseen,

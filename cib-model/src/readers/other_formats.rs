@@ -10,7 +10,6 @@ use crate::xml::root::{self, root_tag};
 /// A file format that users may pass by mistake instead of CIB XML.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
-#[doc(alias = "Lookalike")]
 pub enum OtherFormat {
     /// A configuration in crmsh syntax, or `crm` commands.
     Crm,

@@ -10,7 +10,6 @@ use crate::xml::Root;
 
 /// The result of schema validation: the schema that was used and the violations.
 #[derive(Debug)]
-#[doc(alias = "Judgement")]
 pub struct ValidationReport<'c> {
     /// The schema that was used. `None` if the document names no known schema; like Pacemaker, validation is then
     /// skipped.

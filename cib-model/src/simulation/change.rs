@@ -157,7 +157,6 @@ pub enum Change {
 /// The attribute set that a change applies to. The string is a resource id or, for node attributes, a node name.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 #[expect(missing_docs, reason = "the names are those of Pacemaker")]
-#[doc(alias = "Values")]
 pub enum ChangeTarget {
     ClusterOptions,
     ResourceDefaults,

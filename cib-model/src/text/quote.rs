@@ -8,7 +8,6 @@
 /// assert_eq!(cib_model::text::quote_value(""), "`\"\"`");
 /// assert_eq!(cib_model::text::quote_value("a\u{1b}[31m"), "`a\\u{1b}[31m`");
 /// ```
-#[doc(alias = "shown")]
 pub fn quote_value(value: &str) -> String {
     const MAX_LENGTH: usize = 60;
     if value.is_empty() {
@@ -40,7 +39,6 @@ pub fn quote_value(value: &str) -> String {
 /// Returns whether `c` is safe to print on a terminal: it is not a control character and does not change the text
 /// direction.
 #[inline]
-#[doc(alias = "is_harmless")]
 pub fn is_printable(c: char) -> bool {
     // Fast path for printable ASCII.
     matches!(c, ' '..='~')
@@ -49,7 +47,6 @@ pub fn is_printable(c: char) -> bool {
 }
 
 /// Returns whether all characters of a text are [printable](is_printable).
-#[doc(alias = "is_all_harmless")]
 pub fn is_all_printable(text: &str) -> bool {
     text.chars().all(is_printable)
 }

@@ -10,7 +10,6 @@ const MAX_TYPOS: usize = 3;
 /// assert_eq!(cib_model::text::suggest("intervall", ["id", "interval"].into_iter()), Some("interval"));
 /// assert_eq!(cib_model::text::suggest("colour", ["id", "interval"].into_iter()), None);
 /// ```
-#[doc(alias = "nearest")]
 pub fn suggest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Option<&'c str> {
     /// Longer than any known name. Skipping longer words keeps huge values from being slow.
     const MAX_WORD_LENGTH: usize = 64;

@@ -5,7 +5,6 @@ use crate::text::span::Span;
 /// A syntax problem in an XML, crm or pcs text, with advice on how to fix it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
-#[doc(alias = "Flaw")]
 pub struct SyntaxError {
     /// The problem and its consequence.
     pub message: String,

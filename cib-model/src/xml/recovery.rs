@@ -27,7 +27,6 @@ use crate::xml::{Document, RawXmlError, XmlError};
 
 /// The XML syntax errors of a text, and the configuration that could be recovered from it.
 #[derive(Debug, Default)]
-#[doc(alias = "Salvage")]
 pub struct XmlRecovery {
     flaws: Vec<SyntaxError>,
     /// Successive corrected copies. The first is made from the original text, each later one from its predecessor.

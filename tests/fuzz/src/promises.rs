@@ -1,8 +1,8 @@
 //! The fuzzing invariants. Each is a function that panics if the invariant is violated.
 
-use cib_gen::{ClusterContext, Encryption, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, ReviewOptions, Spec, generate_reviewed};
 use cib_lint::system::diff;
-use cib_lint::{Config, FixRejection, Linter, Report, Safety, render};
+use cib_lint::{Config, FixRejection, Linter, Report, Review, Safety, render};
 use cib_model::cib::Resource;
 use cib_model::cluster::{
     HostEntry, base_delay_is_read, host_domain_entries, host_list_entries, host_map_entries,
@@ -33,10 +33,10 @@ pub fn assert_findings_are_sound(data: &[u8]) {
 
 fn assert_sources_are_sound(sources: &[SourceFile]) {
     let linter = Linter::new(Config::default());
-    let report = linter.lint_cluster(sources);
-    assert_spans_in_bounds(&report, sources);
-    let text = render_json(&report);
-    assert_eq!(text, render_json(&linter.lint_cluster(sources)));
+    let review = linter.review(sources);
+    assert_spans_in_bounds(&review.report, sources);
+    let text = render_json(&review);
+    assert_eq!(text, render_json(&linter.review(sources)));
     assert_no_secret(&text, sources);
 }
 
@@ -81,17 +81,17 @@ pub fn assert_documents_are_sound(data: &[u8]) {
     }
     // Marking also replaces the text around the commands, so only the first run sees the outer format.
     assert_spans_in_bounds(
-        &Linter::default().lint(&source),
+        &Linter::default().report_only(std::slice::from_ref(&source)),
         std::slice::from_ref(&source),
     );
     assert_sources_are_sound(&[with_marked_secrets(&source)]);
 }
 
 /// Renders the report as JSON, with all messages and fixes.
-fn render_json(report: &Report) -> String {
+fn render_json(review: &Review) -> String {
     let mut out = Vec::new();
     // Writing to memory cannot fail.
-    let _ = render::json(report, &mut out);
+    let _ = render::json_review(review, &mut out);
     String::from_utf8_lossy(&out).into_owned()
 }
 
@@ -132,14 +132,16 @@ fn assert_no_secret(shown: &str, sources: &[SourceFile]) {
 pub fn assert_fixes_converge(data: &[u8]) {
     let Some(source) = read(data) else { return };
     let linter = Linter::new(Config::default());
-    let fixed = linter.fix(&source, Safety::Unsafe);
+    let Ok(fixed) = linter.fix_in_cluster(&source, [], Safety::Unsafe) else {
+        return;
+    };
     if parse(&source).is_ok() {
         assert!(parse(&fixed.source).is_ok(), "{}", fixed.source.text());
     }
     let is_endless = |refusal: &FixRejection| matches!(refusal, FixRejection::Endless);
     if !fixed.refused.iter().any(|(_, why)| is_endless(why)) {
-        let again = linter.fix(&fixed.source, Safety::Unsafe);
-        assert_eq!(again.source.text(), fixed.source.text());
+        let again = linter.fix_in_cluster(&fixed.source, [], Safety::Unsafe);
+        assert!(again.is_ok_and(|again| again.source.text() == fixed.source.text()));
     }
     let shown = diff::unified(&source, &fixed.source, false);
     assert_no_secret(&shown, &[source, fixed.source]);
@@ -152,8 +154,9 @@ pub fn assert_merge_preserves_base(data: &[u8]) {
     let Ok(spec) = Spec::new(uri, ["a", "b"], Encryption::Required) else {
         return;
     };
-    let merged = match generate(&spec, &ClusterContext::of(&base)) {
-        Ok(merged) => merged,
+    let options = ReviewOptions::default();
+    let merged = match generate_reviewed(&spec, &ClusterContext::of(&base), options) {
+        Ok(reviewed) => reviewed.generated,
         Err(error) => return assert_no_secret(&error.to_string(), &[base]),
     };
     let result = SourceFile::new("t", merged.configuration);
@@ -179,8 +182,8 @@ pub fn assert_merge_preserves_base(data: &[u8]) {
         "{}",
         result.text()
     );
-    if let Ok(again) = generate(&spec, &ClusterContext::of(&result)) {
-        assert_eq!(again.configuration, result.text());
+    if let Ok(again) = generate_reviewed(&spec, &ClusterContext::of(&result), options) {
+        assert_eq!(again.generated.configuration, result.text());
     }
 }
 

@@ -73,10 +73,13 @@ fn join_files(example: &Example, folder: &str) -> String {
 fn has_automatic_fix(cib: &str) -> bool {
     let linter = Linter::new(Config::default());
     let source = SourceFile::new("t", cib);
-    linter.lint(&source).findings().any(|finding| {
-        let fix = finding.fix.as_ref();
-        fix.is_some_and(|fix| fix.safety != Safety::Manual)
-    })
+    linter
+        .report_only(std::slice::from_ref(&source))
+        .findings()
+        .any(|finding| {
+            let fix = finding.fix.as_ref();
+            fix.is_some_and(|fix| fix.safety != Safety::Manual)
+        })
 }
 
 fn write(folder: &Path, texts: impl IntoIterator<Item = String>) -> io::Result<()> {

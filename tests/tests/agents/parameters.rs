@@ -91,7 +91,9 @@ fn pairs(parameters: &BTreeMap<String, String>) -> impl Iterator<Item = (&str, &
 /// Returns the parameters of an example's resource after all fixes.
 fn fixed_parameters(example: &Example) -> BTreeMap<String, String> {
     let source = SourceFile::new("cib.xml", example.xml.replace(['«', '»'], ""));
-    let fixed = Linter::new(Config::default()).fix(&source, Safety::Unsafe);
+    let fixed = Linter::new(Config::default())
+        .fix_in_cluster(&source, [], Safety::Unsafe)
+        .unwrap();
     only_resource(fixed.source.text()).1
 }
 
@@ -106,7 +108,7 @@ fn fence_agent_rejects_exactly_the_error_values() {
     let (mut refused, mut passed) = (0, 0);
     for (example, parameters) in examples {
         let source = SourceFile::new("cib.xml", example.xml.replace(['«', '»'], ""));
-        let report = Linter::new(Config::default()).lint(&source);
+        let report = Linter::new(Config::default()).report_only(std::slice::from_ref(&source));
         let mut findings = report.findings();
         let finding = findings.find(|it| it.rule.id == "parameter-value-invalid");
         let is_error = finding.unwrap().severity == Severity::Error;
@@ -301,7 +303,7 @@ fn custom_agent_metadata_is_trusted() {
             r#"<resources><primitive id="vip" class="ocf" provider="example" type="vip">
                  <instance_attributes id="p">{parameters}</instance_attributes></primitive></resources>"#
         );
-        let report = linter.lint(&SourceFile::new("cib.xml", xml));
+        let report = linter.report_only(&[SourceFile::new("cib.xml", xml)]);
         let ids = report.findings().map(|finding| finding.rule.id);
         let of_parameters = ids.filter(|id| id.starts_with("parameter-"));
         of_parameters.map(str::to_owned).collect::<Vec<_>>()

@@ -107,7 +107,7 @@ fn errors_agree_with_validate_all() {
                 "node 1: n1\nprimitive a ocf:heartbeat:{agent} params {} op monitor interval=60 timeout=9000\nproperty o: dc-version=2.1.5\n",
                 parameters.join(" ")
             );
-            let report = linter.lint(&SourceFile::new("a.crm", text));
+            let report = linter.report_only(&[SourceFile::new("a.crm", text)]);
             let found = report
                 .findings()
                 .filter(|it| it.subject.id == "a" && it.message.contains(name));

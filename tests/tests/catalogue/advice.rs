@@ -58,7 +58,7 @@ fn lint(edits: &[Edit<'_>]) -> Report {
     config
         .rules
         .retain(|rule| rule.id != "fence-shared-hypervisor");
-    Linter::new(config).lint_cluster(&sources)
+    Linter::new(config).report_only(&sources)
 }
 
 /// Makes a mistake, expects a finding whose help contains `help`, and follows that help with `correction`.
@@ -381,7 +381,7 @@ fn diskless_sbd_without_cib_gets_no_two_node() {
             "first make sure that fencing works; then set `two_node: 1`",
         ),
     ] {
-        let report = linter.lint_cluster(&[
+        let report = linter.report_only(&[
             SourceFile::new("corosync.conf", COROSYNC.replace("two_node: 1", "")),
             SourceFile::new("sbd", sbd),
         ]);
@@ -406,7 +406,7 @@ fn no_example_gets_a_reload_with_diskless_sbd() {
         }
         sources.push(SourceFile::new("sbd", "SBD_WATCHDOG_DEV=/dev/watchdog\n"));
 
-        for finding in linter.lint_cluster(&sources).findings() {
+        for finding in linter.report_only(&sources).findings() {
             let help = finding.help.as_deref().unwrap_or_default();
             assert!(
                 !reloads_quorum_aid(&finding.message, help),

@@ -32,7 +32,7 @@ fn lint(folder: &str, names: &[&str]) -> (Vec<SourceFile>, Report) {
         SourceFile::new(*name, text)
     };
     let sources: Vec<_> = names.iter().map(read).collect();
-    let report = Linter::new(Config::default()).lint_cluster(&sources);
+    let report = Linter::new(Config::default()).report_only(&sources);
     (sources, report)
 }
 

@@ -57,7 +57,7 @@ fn counts_findings_per_rule() {
     let linter = Linter::new(Config::default());
     let mut counts: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
     for (source, _) in &files {
-        let report = linter.lint(source);
+        let report = linter.report_only(std::slice::from_ref(source));
         let mut of_file: BTreeMap<&str, usize> = BTreeMap::new();
         for finding in report.findings() {
             *of_file.entry(finding.rule.id).or_default() += 1;
@@ -107,7 +107,7 @@ fn fixes_never_damage_real_configurations() {
     let mut applied = 0;
     let mut refused = BTreeMap::new();
     for (source, file) in &files("fixes of real configurations") {
-        let fixed = linter.fix(source, Safety::Unsafe);
+        let fixed = linter.fix_in_cluster(source, [], Safety::Unsafe).unwrap();
         let name = file.path.file_name().unwrap().to_str().unwrap();
         if !fixed.refused.is_empty() {
             refused.insert(name.to_owned(), format!("{:?}", fixed.refused));
@@ -122,7 +122,9 @@ fn fixes_never_damage_real_configurations() {
             "{}",
             source.name()
         );
-        let again = linter.fix(&fixed.source, Safety::Unsafe);
+        let again = linter
+            .fix_in_cluster(&fixed.source, [], Safety::Unsafe)
+            .unwrap();
         assert!(again.applied.is_empty(), "{}", source.name());
         if fixed.applied.is_empty() {
             assert_eq!(fixed.source.text(), source.text());

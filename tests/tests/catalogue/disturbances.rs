@@ -8,7 +8,7 @@ use crate::safe_steps::helps;
 const RESTARTS: &str = "restarts all services";
 
 fn finding(rule: &str, name: &str, text: &str) -> Option<ReportedFinding> {
-    let report = Linter::new(Config::default()).lint_cluster(&[SourceFile::new(name, text)]);
+    let report = Linter::new(Config::default()).report_only(&[SourceFile::new(name, text)]);
     report
         .findings()
         .find(|finding| finding.rule.id == rule)

@@ -25,7 +25,7 @@ pub(crate) fn findings() -> impl Iterator<Item = (&'static Example, &'static Rep
             for example in cases::bad(rule) {
                 reports.push((
                     example,
-                    linter(&[rule], example).lint_cluster(&sources(example)),
+                    linter(&[rule], example).report_only(&sources(example)),
                 ));
             }
         }

@@ -36,7 +36,7 @@ pub(crate) fn config(rules: &[&'static Rule], example: &Example) -> Config {
 }
 
 fn lint(rule: &'static Rule, example: &Example, sources: &[SourceFile]) -> Report {
-    linter(&[rule], example).lint_cluster(sources)
+    linter(&[rule], example).report_only(sources)
 }
 
 /// The source files of an example, and the marked span if it is a bad one.
@@ -128,10 +128,10 @@ fn chosen_interval_of_zero_is_only_info() {
             Severity::Warning,
         ),
     ] {
-        let report = linter.lint(&SourceFile::new(
+        let report = linter.report_only(&[SourceFile::new(
             "setup.sh",
             format!("#!/bin/sh\n{command}\n"),
-        ));
+        )]);
         let found: Vec<_> = report.findings().map(|finding| finding.severity).collect();
         assert_eq!(found, [severity], "{command}");
     }
@@ -235,7 +235,7 @@ fn good_examples_have_no_findings() {
 /// This document is linted when the input has no configuration.
 #[test]
 fn empty_document_has_no_findings() {
-    let report = Linter::new(Config::default()).lint(&SourceFile::new("none", "<tags/>"));
+    let report = Linter::new(Config::default()).report_only(&[SourceFile::new("none", "<tags/>")]);
     assert_eq!(report.findings().count(), 0, "{report:#?}");
 }
 
@@ -281,7 +281,9 @@ fn fixes_resolve_their_finding_and_add_none() {
                     assert_eq!(left, 0, "{title}: still found");
                     continue;
                 }
-                let fixed = linter(ALL, example).fix(source, fix.safety);
+                let fixed = linter(ALL, example)
+                    .fix_in_cluster(source, [], fix.safety)
+                    .unwrap();
                 if fix.safety == Safety::Manual {
                     let is_applied = fixed.applied.iter().any(|it| it.rule.id == rule.id);
                     assert!(!is_applied, "{title}");
@@ -289,20 +291,25 @@ fn fixes_resolve_their_finding_and_add_none() {
                 }
                 count += 1;
                 assert!(fixed.refused.is_empty(), "{title}: {:?}", fixed.refused);
-                let alone = linter(&[rule], example).fix(source, fix.safety);
+                let alone = linter(&[rule], example)
+                    .fix_in_cluster(source, [], fix.safety)
+                    .unwrap();
                 assert_eq!(alone.source.text(), expected, "{title}");
                 assert_eq!(alone.report.findings().count(), 0, "{title}: still found");
                 assert!(parse(&alone.source).is_ok(), "{title}");
                 let after = if fixed.source.text() == alone.source.text() {
                     counts_by_rule(&fixed.report)
                 } else {
-                    counts_by_rule(&linter(ALL, example).lint(&alone.source))
+                    counts_by_rule(
+                        &linter(ALL, example).report_only(std::slice::from_ref(&alone.source)),
+                    )
                 };
                 if after.is_empty() {
                     continue;
                 }
 
-                let before = counts_by_rule(&linter(ALL, example).lint(source));
+                let before =
+                    counts_by_rule(&linter(ALL, example).report_only(std::slice::from_ref(source)));
                 let fences_more =
                     after.get("node-without-fencing") < before.get("node-without-fencing");
                 for (other, found) in after {

@@ -37,7 +37,7 @@ fn pair(uri: &str) -> String {
 fn help(rule: &str, crm: Option<&str>, conf: &str) -> String {
     let mut sources = Vec::from_iter(crm.map(|crm| SourceFile::new("cib.crm", crm)));
     sources.push(SourceFile::new("corosync.conf", conf));
-    let report = Linter::new(Config::default()).lint_cluster(&sources);
+    let report = Linter::new(Config::default()).report_only(&sources);
     let finding = report.findings().find(|finding| finding.rule.id == rule);
     finding.unwrap().help.clone().unwrap()
 }
@@ -134,7 +134,7 @@ fn no_example_gets_quorum_before_fencing() {
             let Some(sources) = without_fencing(example) else {
                 continue;
             };
-            let report = Linter::new(config(ALL, example)).lint_cluster(&sources);
+            let report = Linter::new(config(ALL, example)).report_only(&sources);
             for finding in report.findings() {
                 let help = finding.help.as_deref().unwrap_or_default();
                 if RISKY.iter().any(|advice| help.contains(advice)) {
@@ -175,7 +175,9 @@ fn quorum_is_ignored_only_with_working_fencing() {
         );
 
         let source = SourceFile::new("cib.crm", crm);
-        let fixed = Linter::new(Config::default()).fix(&source, Safety::Unsafe);
+        let fixed = Linter::new(Config::default())
+            .fix_in_cluster(&source, [], Safety::Unsafe)
+            .unwrap();
         assert!(has_command || !fixed.source.text().contains("no-quorum-policy"));
     }
 }

@@ -58,7 +58,7 @@ ocf:pacemaker:remote server=a";
 
 /// Returns the findings of these rules for a configuration.
 fn agent_findings(name: &str, text: String) -> Vec<String> {
-    let report = Linter::new(Config::default()).lint_cluster(&[SourceFile::new(name, text)]);
+    let report = Linter::new(Config::default()).report_only(&[SourceFile::new(name, text)]);
     let findings = report.findings().filter(|it| RULES.contains(&it.rule.id));
     let lines = findings.map(|it| format!("{name}: {}: {}", it.rule.id, it.message));
     lines.collect()

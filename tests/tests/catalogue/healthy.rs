@@ -133,7 +133,7 @@ fn folder() -> PathBuf {
 
 /// Returns the rules that report a warning or an error for a configuration.
 fn warnings(name: &str, text: String) -> BTreeSet<&'static str> {
-    let report = Linter::new(Config::default()).lint_cluster(&[SourceFile::new(name, text)]);
+    let report = Linter::new(Config::default()).report_only(&[SourceFile::new(name, text)]);
     let findings = report.findings();
     let grave = findings.filter(|it| it.severity >= Severity::Warning);
     grave.map(|it| it.rule.id).collect()
@@ -180,7 +180,9 @@ fn finds_mistake_added_to_guide_cluster() {
 fn fix_moves_clone_options_from_primitive_to_clone() {
     let text = fs::read_to_string(folder().join("hana-gcp.xml")).unwrap();
     let source = SourceFile::new("cib.xml", text);
-    let fixed = Linter::new(Config::default()).fix(&source, Safety::Unsafe);
+    let fixed = Linter::new(Config::default())
+        .fix_in_cluster(&source, [], Safety::Unsafe)
+        .unwrap();
     let parsed = parse(&fixed.source).unwrap();
     let cluster = Cluster::new(&parsed, None);
     let clone = cluster.resource("SAPHana_HA1_00-clone").unwrap();

@@ -137,7 +137,7 @@ fn commands_do_what_their_help_advises() {
             config.commands = Some(Language::Pcs);
             let texts = example.texts();
             let sources = texts.map(|(name, text)| SourceFile::new(name, unmark(text).0));
-            let report = Linter::new(config).lint_cluster(&sources.collect::<Vec<_>>());
+            let report = Linter::new(config).report_only(&sources.collect::<Vec<_>>());
             let helps = report.findings().filter_map(|it| it.help.as_deref());
             for (words, command) in helps.filter_map(|it| it.split_once('\n')) {
                 let advice = words.split(" (this ").next().unwrap_or(words);

@@ -50,7 +50,7 @@ fn cluster(hosts: &[usize], has_sbd: bool, options: &str) -> SourceFile {
 }
 
 fn severity(sources: &[SourceFile]) -> Option<Severity> {
-    let report = Linter::new(Config::default()).lint_cluster(sources);
+    let report = Linter::new(Config::default()).report_only(sources);
     let finding = report
         .findings()
         .find(|it| it.rule.id == "fence-shared-hypervisor");

@@ -55,7 +55,7 @@ fn unrelated_resources_hide_no_finding() {
                 continue;
             };
             let linter = linter(&[rule], example);
-            if linter.lint_cluster(&sources).worst().is_some() {
+            if linter.report_only(&sources).worst().is_some() {
                 kept += 1;
                 continue;
             }

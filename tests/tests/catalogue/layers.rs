@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 const LAYERS: [(&str, &str); 7] = [
     (
         "cib-model/src",
-        "text value xml facts cib schema libvirt connection corosync host readers input secrets cluster analysis resolved simulation internal compat",
+        "text value xml facts cib schema libvirt connection corosync host readers input secrets cluster analysis resolved simulation internal",
     ),
     (
         "cib-model/src/readers",
@@ -28,21 +28,19 @@ const LAYERS: [(&str, &str); 7] = [
     ),
     (
         "rules/src",
-        "references severity traits fix finding node_names host_lists overrides context rule assumptions prelude shared catalogue internal compat",
+        "references severity traits fix finding node_names host_lists overrides context rule assumptions prelude shared catalogue internal",
     ),
     (
         "cib-lint/src",
-        "text names picture report linter system probe fencing export conditions drill settings needs compare change status hazards fix run explain show input render cli compat",
+        "text names picture report linter system probe fencing export conditions drill settings needs compare change status hazards fix run explain show input render cli",
     ),
     (
         "cib-gen/src",
-        "agent diagnostic spec inventory base plan generate emit review recover probe checklist cli compat",
+        "agent diagnostic spec inventory base plan generate emit review recover probe checklist cli",
     ),
 ];
 
-const EXCEPTIONS: [&str; 4] = [
-    // Keeps the earlier paths of the types of `analysis`.
-    "cib-model/src/cluster.rs imports compat",
+const EXCEPTIONS: [&str; 3] = [
     // `FileKind`, `Companions` and `HostFiles` call the readers, and the readers return or ask them.
     "cib-model/src/readers/script/reading.rs imports input",
     "cib-model/src/readers/translation/generated.rs imports input",

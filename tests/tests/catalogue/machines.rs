@@ -8,7 +8,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use cib_lint::fencing::{Coverage, of_files};
+use cib_lint::fencing::{Coverage, FencingCheck};
 use cib_lint::{Config, Linter, Report, Severity};
 use cib_model::{SourceFile, facts};
 use cib_rules::Category;
@@ -92,7 +92,7 @@ fn add_login<'p>(agent: &str, address: &'p str, parameters: &mut Vec<(&'p str, &
 }
 
 fn lint(devices: &str) -> Report {
-    Linter::new(Config::default()).lint(&document(devices))
+    Linter::new(Config::default()).report_only(&[document(devices)])
 }
 
 #[test]
@@ -105,7 +105,9 @@ fn reports_rule_and_verdict_of_each_case() {
             continue;
         }
         let (expected, devices) = line.split_once(" | ").unwrap();
-        let fencing = of_files(&[document(devices)], None).remove(0).unwrap();
+        let fencing = FencingCheck::new(&[document(devices)], &Config::standard())
+            .unwrap()
+            .report;
         let verdicts = fencing.nodes.iter().map(|node| match node.coverage {
             Coverage::Covered => 'Y',
             Coverage::Undecided => '?',

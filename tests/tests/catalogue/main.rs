@@ -1,10 +1,5 @@
 //! Tests of the rule catalogue: its conventions, its examples, and configurations known to be right or wrong.
 
-#![allow(
-    deprecated,
-    reason = "the older calls must keep working, and skip work that is not needed here"
-)]
-
 mod advice;
 mod article;
 mod conventions;

@@ -85,7 +85,7 @@ fn each_mistake_gives_one_finding_at_its_span() {
     for mistake in load_mistakes() {
         let (text, place) = mistake.apply();
         let source = SourceFile::new("cib.xml", text.as_str());
-        let report = linter.lint(&source);
+        let report = linter.report_only(std::slice::from_ref(&source));
         let found: Vec<_> = report.findings().collect();
         let is_discarded = mistake.kind == "text between elements" && !mistake.to.contains("CDATA");
         let severity = if is_discarded {
@@ -138,7 +138,7 @@ fn mistake_table_is_large_enough() {
 
 #[test]
 fn original_has_no_findings() {
-    let report = linter().lint(&SourceFile::new("cib.xml", VALID));
+    let report = linter().report_only(&[SourceFile::new("cib.xml", VALID)]);
     assert_eq!(report.findings().count(), 0);
 }
 

@@ -79,7 +79,7 @@ fn resource_range(text: &str, id: &str) -> Range<usize> {
 fn count_warnings(rule: &str, text: String) -> usize {
     let mut config = Config::default();
     config.rules = vec![find(rule).unwrap()];
-    let report = Linter::new(config).lint(&SourceFile::new("cib.xml", text));
+    let report = Linter::new(config).report_only(&[SourceFile::new("cib.xml", text)]);
     let findings = report.findings();
     findings
         .filter(|it| it.severity >= Severity::Warning)

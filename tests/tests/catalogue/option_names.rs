@@ -60,7 +60,7 @@ fn no_help_sets_an_ignored_option() {
             let mut config = config(&[rule], example);
             config.pacemaker = Some(RELEASE);
             config.commands = Some(Language::Pcs);
-            let report = Linter::new(config).lint_cluster(&sources);
+            let report = Linter::new(config).report_only(&sources);
             for help in report.findings().filter_map(|it| it.help.as_deref()) {
                 checked += 1;
                 if renamed_options().iter().any(|(old, ..)| help.contains(old)) {

@@ -18,7 +18,7 @@ fn source(configuration: &str) -> SourceFile {
 }
 
 fn lint(configuration: &str) -> Report {
-    Linter::new(Config::default()).lint(&source(configuration))
+    Linter::new(Config::default()).report_only(&[source(configuration)])
 }
 
 fn libvirt(list: &str, uri: &str) -> String {
@@ -350,7 +350,9 @@ fn fix_adds_bans_for_many_nodes() {
     );
     let source = SourceFile::new("cib.xml", text);
     let bans = |safety| {
-        let fixed = Linter::new(Config::default()).fix(&source, safety);
+        let fixed = Linter::new(Config::default())
+            .fix_in_cluster(&source, [], safety)
+            .unwrap();
         fixed.source.text().matches(r#"score="-INFINITY""#).count()
     };
     assert_eq!((bans(Safety::Safe), bans(Safety::Unsafe)), (0, 16));
@@ -366,7 +368,8 @@ fn parameter_fix_of_unfencing_device_is_unsafe() {
             "<resources>{}</resources>",
             device_xml("f", "fence_scsi", ("action", "reboot"), &meta)
         );
-        let report = Linter::new(Config::default()).lint(&SourceFile::new("cib.xml", text));
+        let report =
+            Linter::new(Config::default()).report_only(&[SourceFile::new("cib.xml", text)]);
         let finding = report
             .findings()
             .find(|it| it.rule.id == "fence-parameter-ignored")
@@ -432,7 +435,8 @@ fn advice_to_enable_fencing_mentions_a_race() {
     for (delay, has_race) in [("", true), ("pcmk_delay_max=15", false)] {
         let device = xvm(&format!("pcmk_host_list=a,b {delay}"));
         let text = format!("node 1: a\nnode 2: b\n{device}\nproperty stonith-enabled=false\n");
-        let report = Linter::new(Config::default()).lint(&SourceFile::new("cib.crm", text));
+        let report =
+            Linter::new(Config::default()).report_only(&[SourceFile::new("cib.crm", text)]);
         let finding = report
             .findings()
             .find(|it| it.rule.id == "fencing-disabled")
@@ -461,7 +465,8 @@ fn unknown_target_is_not_copied_into_a_map() {
     config.pacemaker = "3.0.1".parse().ok();
     let linter = Linter::new(config);
     for (target, has_fix) in [("node1", true), ("vm1", false)] {
-        let report = linter.lint(&source(&xvm(&format!("port=vm1 pcmk_host_list={target}"))));
+        let report =
+            linter.report_only(&[source(&xvm(&format!("port=vm1 pcmk_host_list={target}")))]);
         let finding = report
             .findings()
             .find(|it| it.rule.id == "fence-plug-fixed")

@@ -30,7 +30,7 @@ pub(crate) fn helps(rule: &str, options: &str, files: &[(&str, &str)]) -> Vec<St
             .iter()
             .map(|(name, text)| SourceFile::new(*name, *text)),
     );
-    let report = Linter::new(Config::default()).lint_cluster(&sources);
+    let report = Linter::new(Config::default()).report_only(&sources);
     let findings = report.findings().filter(|it| it.rule.id == rule);
     let helps: Vec<_> = findings.filter_map(|it| it.help.clone()).collect();
     assert!(!helps.is_empty(), "no {rule} in {files:?}");
@@ -220,7 +220,7 @@ fn rename_has_no_command_with_a_value_that_must_be_raised() {
             ),
             SourceFile::new("sbd", format!("SBD_WATCHDOG_TIMEOUT={watchdog}\n")),
         ];
-        let report = Linter::new(Config::default()).lint_cluster(&sources);
+        let report = Linter::new(Config::default()).report_only(&sources);
         let rename = report.findings().find(|it| it.rule.id == "option-renamed");
         let help = rename.unwrap().help.as_deref().unwrap();
         assert_eq!(

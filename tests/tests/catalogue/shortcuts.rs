@@ -4,13 +4,10 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use cib_lint::{Config, Linter};
-use cib_model::analysis::Upgrade;
 use cib_model::cluster::{FenceDevice, FencingVerdict, ResolvedPrimitive, Weakness};
-use cib_model::input::Companions;
-use cib_model::schema::ValidationReport;
 use cib_model::value::{Scalar as _, Score};
 use cib_model::{Cluster, SourceFile, parse};
-use cib_rules::{ALL, Context, Rule, Subject};
+use cib_rules::{ALL, Rule, Subject};
 use cib_tests::cases;
 use cib_tests::repeated::{self, Nodes};
 
@@ -173,29 +170,6 @@ fn own_boards_ignores_stopped_shared_device() {
 }
 
 #[test]
-fn idle_rules_never_find_anything() {
-    let (companions, mut idle) = (Companions::default(), 0);
-    for example in ALL.iter().flat_map(|rule| cases::bad(rule)) {
-        let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
-        let Ok(parsed) = parse(&source) else { continue };
-        let cluster = Cluster::new(&parsed, example.pacemaker);
-        let validation = ValidationReport::new(&parsed, None, example.pacemaker);
-        let mut context = Context::new(&cluster, &validation, &companions);
-        context.now = example.now;
-        context.upgrade = example.target.map(|target| Upgrade::new(&parsed, target));
-        for rule in ALL {
-            if context.is_idle(rule) {
-                idle += 1;
-                (rule.check)(&mut context);
-                let found = context.take_findings();
-                assert!(found.is_empty(), "{}: {}", rule.id, example.title);
-            }
-        }
-    }
-    assert!(idle > 0);
-}
-
-#[test]
 fn has_failing_level_matches_fencing_steps() {
     let mut failing = 0;
     with_each_case(|cluster, title| {
@@ -252,7 +226,7 @@ fn third_party_rule_is_never_skipped() {
         bad: &[],
         check: |cx| {
             let subject = Subject::new("document", "");
-            cx.report(cib_rules::Finding::new(
+            cx.report(cib_rules::finding::Finding::new(
                 subject,
                 cib_model::Span::new(1, 5),
                 "found",
@@ -262,7 +236,7 @@ fn third_party_rule_is_never_skipped() {
     };
     let mut config = Config::default();
     config.rules = vec![&OWN];
-    let report = Linter::new(config).lint(&SourceFile::new("cib.xml", "<tags/>"));
+    let report = Linter::new(config).report_only(&[SourceFile::new("cib.xml", "<tags/>")]);
     assert_eq!(report.findings().count(), 1);
 }
 
@@ -330,7 +304,7 @@ fn only_first_hundred_unknown_targets_get_suggestions() {
         <primitive id="f" class="stonith" type="fence_xvm"><instance_attributes id="p">
         <nvpair id="l" name="pcmk_host_list" value="node.example.com"/></instance_attributes></primitive></resources></configuration>"#;
     let source = SourceFile::new("cib.xml", repeated::cib(text, 120, Nodes::Own).unwrap());
-    let report = Linter::default().lint(&source);
+    let report = Linter::default().report_only(std::slice::from_ref(&source));
     let found: Vec<_> = report
         .findings()
         .filter(|it| it.rule.id == rule.id)

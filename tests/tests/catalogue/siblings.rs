@@ -7,7 +7,7 @@
 
 use std::fmt::Write as _;
 
-use cib_lint::fencing::{Coverage, of_files};
+use cib_lint::fencing::{Coverage, FencingCheck};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
 use cib_model::secrets::masked_text;
@@ -84,13 +84,15 @@ fn cluster(device: &str, hosts: [usize; 3], file: &str) -> [SourceFile; 2] {
 }
 
 fn warns(source: &SourceFile, rule: &str) -> bool {
-    let report = Linter::new(Config::default()).lint(source);
+    let report = Linter::new(Config::default()).report_only(std::slice::from_ref(source));
     let mut findings = report.findings();
     findings.any(|finding| finding.rule.id == rule && finding.severity > Severity::Info)
 }
 
 fn fenceable_nodes(source: SourceFile) -> usize {
-    let report = of_files(&[source], None).remove(0).unwrap();
+    let report = FencingCheck::new(&[source], &Config::standard())
+        .unwrap()
+        .report;
     let nodes = report.nodes.iter();
     nodes
         .filter(|node| node.coverage == Coverage::Covered)
@@ -179,7 +181,8 @@ fn advises_delay_that_old_release_has() {
             .text()
             .replace("node 3: n3\n", "")
             .replace("property ", "property dc-version=1.1.14 ");
-        let report = Linter::new(Config::default()).lint(&SourceFile::new("cluster.crm", text));
+        let report =
+            Linter::new(Config::default()).report_only(&[SourceFile::new("cluster.crm", text)]);
         let race = report
             .findings()
             .find(|finding| finding.rule.id == "fence-race");

@@ -78,7 +78,7 @@ fn as_crm(example: &Example) -> Option<String> {
 /// Returns the rules that have a warning or error for a script that loads this text.
 fn alarms(linter: &Linter, text: &str) -> BTreeSet<&'static str> {
     let script = format!("#!/bin/sh\ncrm configure <<EOF\n{text}\nEOF\n");
-    let report = linter.lint(&SourceFile::new("setup.sh", script));
+    let report = linter.report_only(&[SourceFile::new("setup.sh", script)]);
     let alarms = report
         .findings()
         .filter(|finding| finding.severity > Severity::Info);

@@ -44,7 +44,7 @@ const REJECTION_RULES: [&str; 14] = [
 fn predicts_rejection(text: &str) -> bool {
     let mut config = Config::default();
     config.rules = REJECTION_RULES.iter().map(|id| find(id).unwrap()).collect();
-    let report = Linter::new(config).lint_cluster(&[SourceFile::new("corosync.conf", text)]);
+    let report = Linter::new(config).report_only(&[SourceFile::new("corosync.conf", text)]);
     let says_so = |message: &str| message.contains("corosync 3 refuses to start");
     let mut findings = report.findings();
     report.worst() == Some(Severity::Error) || findings.any(|finding| says_so(&finding.message))
@@ -435,7 +435,6 @@ fn has_finding(rule: &str, quorum: &str, nodes: usize) -> bool {
     let _ = write!(text, "}}\n{quorum}");
     let mut config = Config::default();
     config.rules = vec![find(rule).unwrap()];
-    let report: Report =
-        Linter::new(config).lint_cluster(&[SourceFile::new("corosync.conf", text)]);
+    let report: Report = Linter::new(config).report_only(&[SourceFile::new("corosync.conf", text)]);
     report.findings().next().is_some()
 }

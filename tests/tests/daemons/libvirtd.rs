@@ -225,7 +225,8 @@ fn cib_lint_accepts_only_valid_domains() {
         config.rules = cib_rules::find("domain-definition-invalid")
             .into_iter()
             .collect();
-        let report = Linter::new(config).lint(&SourceFile::new("domain.xml", text.as_str()));
+        let report =
+            Linter::new(config).report_only(&[SourceFile::new("domain.xml", text.as_str())]);
         assert_eq!(report.findings().count() == 0, *taken, "{text}");
     }
 }
@@ -338,7 +339,7 @@ fn has_finding(rules: &[&str], uri: &str, conf: &str) -> bool {
     ];
     let mut config = Config::default();
     config.rules = rules.iter().filter_map(|id| cib_rules::find(id)).collect();
-    let report = Linter::new(config).lint_cluster(&sources);
+    let report = Linter::new(config).report_only(&sources);
     report.findings().count() > 0
 }
 

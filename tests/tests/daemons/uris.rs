@@ -198,7 +198,7 @@ fn errors(uri: &str) -> Vec<&'static str> {
              <nvpair id="h" name="hostlist" value="node1"/><nvpair id="u" name="hypervisor_uri" value="{uri}"/>
            </instance_attributes></primitive></resources>"#
     );
-    let report = Linter::new(Config::default()).lint(&SourceFile::new("cib.xml", xml));
+    let report = Linter::new(Config::default()).report_only(&[SourceFile::new("cib.xml", xml)]);
     let errors = report
         .findings()
         .filter(|it| it.severity == Severity::Error);

@@ -94,7 +94,7 @@ fn agent_actions_match_model_and_rules() {
     }
     let mut config = Config::default();
     config.pacemaker = Some(INSTALLED_VERSION);
-    let report = Linter::new(config).lint(&source);
+    let report = Linter::new(config).report_only(std::slice::from_ref(&source));
     let findings = report.findings();
     let found = findings.filter(|finding| finding.rule.id == "fence-action-stops-nothing");
     let found: BTreeSet<_> = found.map(|finding| finding.subject.id.clone()).collect();

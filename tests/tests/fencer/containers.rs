@@ -287,7 +287,7 @@ fn reporting_rules(sources: &[SourceFile]) -> BTreeSet<&'static str> {
     let mut config = Config::default();
     config.pacemaker = Some(INSTALLED_VERSION);
     Linter::new(config)
-        .lint_cluster(sources)
+        .report_only(sources)
         .findings()
         .filter(|finding| finding.severity >= Severity::Warning)
         .map(|finding| finding.rule.id)

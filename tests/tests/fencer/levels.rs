@@ -173,7 +173,8 @@ fn reporting_rules(case: &Case) -> Vec<&'static str> {
     );
     let mut config = Config::default();
     config.pacemaker = Some(INSTALLED_VERSION);
-    let report = Linter::new(config).lint(&SourceFile::new("cib.xml", cib(&nodes, &[case])));
+    let report =
+        Linter::new(config).report_only(&[SourceFile::new("cib.xml", cib(&nodes, &[case]))]);
     let about = |id: &&str| id.starts_with("fencing-level") || *id == "node-without-fencing";
     let ids = report
         .findings()
@@ -282,7 +283,7 @@ fn timeouts_and_delays_match_rules() {
             "cib.xml",
             cib(&option, &devices(std::slice::from_ref(case))),
         );
-        let report = Linter::new(config).lint(&source);
+        let report = Linter::new(config).report_only(std::slice::from_ref(&source));
         let about =
             |id: &&str| id.starts_with("fence-timeout") || id.starts_with("fence-delay-uses");
         let ids = report.findings().map(|finding| finding.rule.id);

@@ -1,9 +1,5 @@
 //! Compares the model's view of fencing with the fencer of a live cluster.
 
-#![allow(
-    deprecated,
-    reason = "the older calls must keep working, and skip work that is not needed here"
-)]
 #![expect(
     clippy::unwrap_used,
     reason = "clippy sees tests only in the functions marked so, and this folder is nothing else"

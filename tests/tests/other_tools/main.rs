@@ -1,10 +1,5 @@
 //! Compares cib-lint with crmsh, pcs and other tools.
 
-#![allow(
-    deprecated,
-    reason = "the older calls must keep working, and skip work that is not needed here"
-)]
-
 mod accuracy_page;
 mod coverage;
 mod crm_text;

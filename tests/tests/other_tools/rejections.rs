@@ -74,7 +74,7 @@ fn rejects_what_the_tools_reject() {
     config.pacemaker = Some(pacemaker_release());
     let linter = Linter::new(config);
     let problems = |command: &str| -> BTreeSet<_> {
-        let report = linter.lint(&SourceFile::new("a.sh", format!("{SETUP}{command}\n")));
+        let report = linter.report_only(&[SourceFile::new("a.sh", format!("{SETUP}{command}\n"))]);
         report
             .findings()
             .filter(|it| {

@@ -72,7 +72,7 @@ pub(super) fn count_findings(name: &str, text: &str) -> FindingCounts {
     let mut config = Config::default();
     config.pacemaker = Some(pacemaker_release());
     let source = SourceFile::new(name, without_status(text));
-    let report = Linter::new(config).lint(&source);
+    let report = Linter::new(config).report_only(std::slice::from_ref(&source));
     let mut found = FindingCounts::new();
     for finding in report.findings() {
         let subject = &finding.subject;

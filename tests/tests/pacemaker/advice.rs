@@ -59,7 +59,7 @@ struct Case {
 impl State {
     fn new(xml: &str) -> Self {
         let source = SourceFile::new("cib.xml", xml);
-        let report = Linter::new(Config::default()).lint(&source);
+        let report = Linter::new(Config::default()).report_only(std::slice::from_ref(&source));
         let parsed = parse(&source).unwrap();
         let cluster = Cluster::new(&parsed, None);
         let has_error = report.findings().any(|it| it.severity == Severity::Error);

@@ -90,7 +90,7 @@ impl Comparison {
         let mut config = Config::default();
         (config.pacemaker, config.now) = (Some(Version::new(2, 1, 5)), Some(now));
         let linter = Linter::new(config.clone());
-        let report = linter.lint(source);
+        let report = linter.report_only(std::slice::from_ref(source));
         let subjects = |rule: &str| -> BTreeSet<_> {
             let findings = report.findings().filter(|it| it.rule.id == rule);
             findings.map(|it| it.subject.id.clone()).collect()

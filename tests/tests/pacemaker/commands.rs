@@ -151,12 +151,12 @@ impl Trials {
     fn try_fixes(&mut self, case: &Case, rule: &'static str) {
         let source = SourceFile::new("cib.xml", &*case.cib);
         let linter = case.linter(Some(rule), Language::Xml);
-        let safe = linter.fix(&source, Safety::Safe);
+        let safe = linter.fix_in_cluster(&source, [], Safety::Safe).unwrap();
         let is_safe = !safe.applied.is_empty();
         let fixed = if is_safe {
             safe
         } else {
-            linter.fix(&source, Safety::Unsafe)
+            linter.fix_in_cluster(&source, [], Safety::Unsafe).unwrap()
         };
         if fixed.applied.is_empty() {
             return;

@@ -88,7 +88,9 @@ fn safe_fix_does_not_change_agent_behavior() {
             let mut config = Config::default();
             config.rules = vec![rule];
             config.pacemaker = example.pacemaker;
-            let fixed = Linter::new(config).fix(&source, Safety::Safe);
+            let fixed = Linter::new(config)
+                .fix_in_cluster(&source, [], Safety::Safe)
+                .unwrap();
             if fixed.applied.is_empty() || !source.text().contains("external/libvirt") {
                 continue;
             }
@@ -130,7 +132,9 @@ fn fix_applies_as_patch_to_changed_cluster() {
     };
     let before = document(30, "node1 node1", "Started");
     let source = SourceFile::new("cib.xml", &*before);
-    let fixed = Linter::new(Config::default()).fix(&source, Safety::Safe);
+    let fixed = Linter::new(Config::default())
+        .fix_in_cluster(&source, [], Safety::Safe)
+        .unwrap();
     let cluster = CibFile::with(document(31, "node1 node1", "Stopped").as_bytes()).unwrap();
     let replaced = cluster.replace(fixed.source.text()).unwrap();
     assert_eq!(replaced.code, 103, "{replaced:?}");
@@ -282,7 +286,9 @@ fn safe_fix_does_not_change_scheduler_decision() {
         let mut config = Config::default();
         config.target = Some(Version::new(3, 0, 0));
         let source = SourceFile::new("cib.xml", &*text);
-        let fixed = Linter::new(config).fix(&source, Safety::Safe);
+        let fixed = Linter::new(config)
+            .fix_in_cluster(&source, [], Safety::Safe)
+            .unwrap();
         assert_eq!(
             scheduler_decision(fixed.source.text()),
             scheduler_decision(&text),
@@ -348,7 +354,9 @@ fn unmovable_meta_attribute_does_not_block_others() {
         ),
     ] {
         let source = clone_with_misplaced_meta(agent, metas);
-        let fixed = Linter::default().fix(&source, Safety::Unsafe);
+        let fixed = Linter::default()
+            .fix_in_cluster(&source, [], Safety::Unsafe)
+            .unwrap();
         let parsed = parse(&fixed.source).unwrap();
         let on = |id: &str| {
             let held = parsed.cib.scoped_metas();

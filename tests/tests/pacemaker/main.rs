@@ -1,10 +1,5 @@
 //! Compares cib-lint and the model with Pacemaker's offline tools.
 
-#![allow(
-    deprecated,
-    reason = "the older calls must keep working, and skip work that is not needed here"
-)]
-
 mod advice;
 mod agreement;
 mod colocation;

@@ -306,7 +306,7 @@ fn unmatched_messages(file: &CorpusFile, lines: &BTreeSet<LogLine>) -> BTreeSet<
     // `crm_verify` warns about the deprecations of its own release.
     config.target = Some(pacemaker_release());
     config.now = Some(now());
-    let report = Linter::new(config).lint(&source);
+    let report = Linter::new(config).report_only(std::slice::from_ref(&source));
     let xml = roxmltree::Document::parse(source.text()).unwrap();
     let document = Document::new(&xml);
     let is_missing = |message: &Message, objects: &[messages::Object<'_>]| {

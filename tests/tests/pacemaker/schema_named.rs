@@ -30,7 +30,7 @@ fn lint_schema(text: &str, release: Version) -> Report {
         .copied()
         .filter(|rule| rule.category == Category::Schema)
         .collect();
-    Linter::new(config).lint(&SourceFile::new("cib.xml", text))
+    Linter::new(config).report_only(&[SourceFile::new("cib.xml", text)])
 }
 
 fn is_refused(text: &str, release: Version) -> bool {

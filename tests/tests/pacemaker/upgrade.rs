@@ -52,7 +52,7 @@ fn lint(source: &SourceFile, target: Version) -> Report {
         .rules
         .retain(|rule| rule.category == Category::Upgrade);
     config.target = Some(target);
-    Linter::new(config).lint(source)
+    Linter::new(config).report_only(std::slice::from_ref(source))
 }
 
 /// The parts of an element that are compared.
@@ -264,7 +264,7 @@ fn upgrade_rules_are_silent_without_target() {
         assert!(config.rules.len() > 20 && config.rules.len() < ALL.len());
         // A deprecated agent parameter is reported even without an upgrade target.
         let is_of_now = |rule: &Rule| rule.id == "parameter-deprecated";
-        let report = Linter::new(config).lint(&fixture(name));
+        let report = Linter::new(config).report_only(&[fixture(name)]);
         let mut findings = report.findings();
         assert!(findings.all(|finding| is_of_now(finding.rule)), "{name}");
     }

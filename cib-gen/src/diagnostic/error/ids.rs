@@ -99,9 +99,7 @@ impl Problem {
             }
 
             Self::NoDevices | Self::NotSaid { .. } => "gen/not-in-specification",
-            Self::NoWords { .. } | Self::Encoding { .. } | Self::BaseMissing => {
-                "gen/format-unsuitable"
-            }
+            Self::NoWords { .. } | Self::Encoding { .. } => "gen/format-unsuitable",
         };
         vec![id.to_owned()]
     }

@@ -516,9 +516,6 @@ pub enum Problem {
         /// The character that the encoding lacks, as a sentence.
         reason: String,
     },
-    /// The changes of a merge were requested without its base.
-    #[error("this format needs the base that the result was merged into")]
-    BaseMissing,
     /// A guest has the name of its domain first, and that of its node second.
     #[error("node and domain are reversed: the node is `{node}`, not `{domain}`")]
     #[non_exhaustive]

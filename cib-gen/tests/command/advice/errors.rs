@@ -2,13 +2,14 @@
 
 use cib_gen::{
     Agent, ClusterContext, Encryption, Error, Format, FoundDomain, Hypervisor, HypervisorDomains,
-    Inventory, Naming, Note, ReviewOptions, Spec, emit, generate, generate_reviewed, recover,
+    Inventory, Naming, Note, ReviewOptions, Spec, generate_reviewed, recover,
 };
 use cib_model::{SourceFile, Version, facts};
 
 use crate::advice::refused_bases;
 use crate::bases::{
-    MONITOR, ON, URI, WEB, cib, device, merged, nodes, online, pending, reviewed, with_status,
+    MONITOR, ON, URI, WEB, cib, device, generate, merged, nodes, online, output, pending, reviewed,
+    with_status,
 };
 
 /// The inputs and outcome of one run of cib-gen.
@@ -175,8 +176,8 @@ fn invalid_specs() -> Vec<Attempt> {
     tried.collect()
 }
 
-/// Returns the errors for a reversed pair, a result without its base, and a character that the encoding of the base lacks.
-fn merge_errors() -> [Error; 3] {
+/// Returns the errors for a reversed pair, and for a character that the encoding of the base lacks.
+fn merge_errors() -> [Error; 2] {
     let text = cib([ON, &nodes(&["a", "b"]), "", ""]);
     let declaration = r#"<?xml version="1.0" encoding="ISO-8859-1"?>"#;
     let base = SourceFile::decode(
@@ -194,7 +195,6 @@ fn merge_errors() -> [Error; 3] {
     result.generated.document.push_str("<!-- ★ -->");
     [
         generate(&crate::bases::spec(&["vm-a:a"]), &context).unwrap_err(),
-        emit(&result.generated, None, Format::Patch).unwrap_err(),
         result.emit_for_file().unwrap_err(),
     ]
 }
@@ -348,12 +348,8 @@ fn format_error() -> Option<Error> {
         MONITOR,
     );
     let base = SourceFile::new("base", cib([ON, &nodes(&["a", "b", "c"]), &own, ""]));
-    let generated = generate(
-        &crate::bases::spec(&["a", "b"]).pruning(),
-        &ClusterContext::of(&base),
-    )
-    .unwrap();
-    emit(&generated, Some(&base), Format::Crmsh).err()
+    let spec = crate::bases::spec(&["a", "b"]).pruning();
+    output(Format::Crmsh, &spec, &ClusterContext::of(&base)).err()
 }
 
 /// Returns the errors for a forgotten domain, a node that loses its fencing, a device that fakes success, and a start

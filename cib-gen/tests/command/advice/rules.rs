@@ -29,7 +29,9 @@ impl Case {
         let sources = sources.map(|(name, text)| SourceFile::new(*name, text.as_str()));
         let mut config = self.config.clone();
         config.rules = rules.to_vec();
-        Linter::new(config).lint_cluster(&sources.collect::<Vec<_>>())
+        Linter::new(config)
+            .review(&sources.collect::<Vec<_>>())
+            .report
     }
 
     /// Returns the help texts of the rule's findings.

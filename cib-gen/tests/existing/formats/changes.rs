@@ -1,6 +1,6 @@
 //! Tests that patch, crmsh and pcs output can turn one arbitrary configuration into another.
 
-use cib_gen::{Format, Problem};
+use cib_gen::Format;
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::RunOutput;
 use cib_tests::skip::require;
@@ -143,7 +143,7 @@ fn formats_apply_or_reject_each_change() {
         ] {
             let text = emit_change(&before, &after, format);
             if !able.contains(&format) {
-                assert!(matches!(text, Err(Problem::NoWords { .. })), "{text:?}");
+                assert!(text.is_err(), "{text:?}");
                 continue;
             }
             let text = text.unwrap();
@@ -257,8 +257,6 @@ fn error_names_inexpressible_change() {
             "the removal of `primitive` `d`",
         ),
     ] {
-        let problem = emit_change(&before, &after, format).unwrap_err();
-        let expected = format!("the `{}` format cannot express {what}", format.name());
-        assert_eq!(problem.to_string(), expected);
+        assert_eq!(emit_change(&before, &after, format).unwrap_err(), what);
     }
 }

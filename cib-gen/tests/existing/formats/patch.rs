@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use cib_gen::{ClusterContext, Format, emit, generate};
+use cib_gen::{ClusterContext, Format};
 use cib_model::SourceFile;
 use cib_model::value::Version;
 use cib_tests::cib_file::CibFile;
@@ -11,9 +11,9 @@ use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use proptest::prelude::*;
 
-use crate::bases::{ON, cib, nodes, spec};
+use crate::bases::{ON, cib, generate, nodes, output, spec};
 use crate::formats::summary::elements;
-use crate::formats::{VIP, apply_patch, emit_change, emit_for_installed};
+use crate::formats::{VIP, apply_patch, emit_change, output_for_installed};
 
 /// The exit status of `cibadmin` for "Update was older than existing configuration".
 pub(crate) const OLD: i32 = 103;
@@ -38,7 +38,7 @@ fn patch_applies_once_and_detects_concurrent_change() {
 fn assert_applies_once(base: &str) {
     let source = SourceFile::new("base", base);
     let generated = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
-    let patch = emit_for_installed(&generated, &source, Format::Patch).unwrap();
+    let patch = output_for_installed(Format::Patch, &spec(&["a", "b"]), &source);
     let file = |version: &str| {
         let moved = base.replace(r#"epoch="5" num_updates="7""#, version);
         assert!(moved.contains(version));
@@ -60,8 +60,7 @@ fn assert_applies_once(base: &str) {
 
     // A second run gives an empty patch.
     let source = SourceFile::new("base", once.as_str());
-    let again = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
-    let nothing = emit_for_installed(&again, &source, Format::Patch).unwrap();
+    let nothing = output_for_installed(Format::Patch, &spec(&["a", "b"]), &source);
     assert!(!nothing.contains("<change"), "{nothing}");
     assert_eq!(apply_patch(&moved, &nothing).code, 0);
     assert_eq!(elements(&moved.text().unwrap()), elements(&once));
@@ -74,7 +73,12 @@ fn patch_without_base_applies_to_empty_cib() {
         return;
     }
     let generated = generate(&spec(&["a", "b"]), &ClusterContext::default()).unwrap();
-    let patch = emit(&generated, None, Format::Patch).unwrap();
+    let patch = output(
+        Format::Patch,
+        &spec(&["a", "b"]),
+        &ClusterContext::default(),
+    )
+    .unwrap();
     let file = CibFile::empty().unwrap();
     assert_eq!(apply_patch(&file, &patch).code, 0);
     let result = file.text().unwrap();
@@ -99,7 +103,12 @@ fn patches_base_with_missing_sections() {
         let base = format!("{head}{rest}");
         let source = SourceFile::new("base", base.as_str());
         let generated = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
-        let patch = emit(&generated, Some(&source), Format::Patch).unwrap();
+        let patch = output(
+            Format::Patch,
+            &spec(&["a", "b"]),
+            &ClusterContext::of(&source),
+        )
+        .unwrap();
         let file = CibFile::with(base.as_bytes()).unwrap();
         let ran = apply_patch(&file, &patch);
         assert_eq!(ran.code, 0, "{base}\n{patch}\n{ran:?}");

@@ -1,9 +1,9 @@
 //! Tests what the formats omit, the JSON plan, and the running time for large bases.
 
-use cib_gen::{ClusterContext, Format, emit, generate};
+use cib_gen::{ClusterContext, Format};
 use cib_model::SourceFile;
 
-use crate::bases::{self, MONITOR, ON, cib, device, nodes, spec};
+use crate::bases::{self, MONITOR, ON, cib, device, generate, nodes, output, spec};
 use crate::formats::{TICKET, VIP, emit_change, merge_cases};
 
 #[test]
@@ -14,14 +14,13 @@ fn formats_omit_status_and_unchanged_resources() {
         r#"<node_state id="0" uname="a" in_ccm="true" crmd="online"/>"#,
     );
     let source = SourceFile::new("base", base.as_str());
-    let generated = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
     for format in [
         Format::Configuration,
         Format::Patch,
         Format::Crmsh,
         Format::Pcs,
     ] {
-        let text = emit(&generated, Some(&source), format).unwrap();
+        let text = output(format, &spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
         assert!(!text.contains("node_state"), "{text}");
         let is_whole = format == Format::Configuration;
         assert_eq!(text.contains("vip"), is_whole, "{text}");
@@ -41,7 +40,7 @@ fn json_plan_matches_schema_without_secrets() {
                 ..ClusterContext::default()
             };
             let generated = generate(&spec, &context).unwrap();
-            let text = emit(&generated, base, Format::Json).unwrap();
+            let text = output(Format::Json, &spec, &context).unwrap();
             let value: serde_json::Value = serde_json::from_str(&text).unwrap();
             let errors: Vec<_> = validator.iter_errors(&value).collect();
             assert!(errors.is_empty(), "{text}\n{errors:?}");

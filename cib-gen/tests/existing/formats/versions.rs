@@ -6,14 +6,14 @@
 
 use std::cmp::Ordering;
 
-use cib_gen::{ClusterContext, Format, emit, generate};
+use cib_gen::{ClusterContext, Format};
 use cib_model::{SourceFile, Version};
 use cib_tests::cib_file::CibFile;
 use cib_tests::release::downgrade;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-use crate::bases::{ON, cib, nodes, spec};
+use crate::bases::{ON, cib, nodes, output, spec};
 use crate::formats::apply_patch;
 
 const NUMBERS: [&str; 3] = ["admin_epoch", "epoch", "num_updates"];
@@ -65,8 +65,12 @@ fn base(writer: Option<&str>) -> String {
 
 fn patch_of(base: &str) -> String {
     let source = SourceFile::new("base", base);
-    let generated = generate(&spec(&["a", "b"]), &ClusterContext::of(&source)).unwrap();
-    emit(&generated, Some(&source), Format::Patch).unwrap()
+    output(
+        Format::Patch,
+        &spec(&["a", "b"]),
+        &ClusterContext::of(&source),
+    )
+    .unwrap()
 }
 
 #[test]

@@ -5,7 +5,9 @@ use std::path::PathBuf;
 use std::sync::Mutex;
 use std::{env, fs};
 
-use cib_gen::{ClusterContext, Encryption, Plan, Spec, generate};
+use cib_gen::{ClusterContext, Encryption, Plan, Spec};
+
+use crate::bases::generate;
 
 /// Serializes the tests that rewrite the page.
 static TURN: Mutex<()> = Mutex::new(());

@@ -2,13 +2,14 @@
 
 use std::fmt::Write as _;
 
-use cib_gen::{ClusterContext, Spec, generate};
+use cib_gen::{ClusterContext, Spec};
 use cib_model::SourceFile;
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 
 use super::specs::{self, RandomSpec};
+use crate::bases::generate;
 
 /// Optional elements of a base, each with its section. Those that they refer to are in every base.
 const PARTS: [(&str, &str); 18] = [

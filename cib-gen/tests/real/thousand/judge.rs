@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use cib_gen::{ClusterContext, Format, Generated, Note, emit, generate};
+use cib_gen::{ClusterContext, Format, Generated, Note};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::{SourceFile, parse};
 use cib_tests::cib_file::CibFile;
@@ -12,6 +12,7 @@ use proptest::prelude::*;
 use super::bases::Recipe;
 use super::documents::Documents;
 use super::specs::RandomSpec;
+use crate::bases::{generate, output};
 
 /// The exit status of `cibadmin` for "Update was older than existing configuration".
 const OLD: i32 = 103;
@@ -94,7 +95,9 @@ impl Case<'_> {
     fn findings(&self, text: &str) -> BTreeSet<String> {
         let mut config = Config::default();
         config.pacemaker = Some(self.made.plan.version);
-        let report = Linter::new(config).lint(&SourceFile::new("cib", text));
+        let report = Linter::new(config)
+            .review(&[SourceFile::new("cib", text)])
+            .report;
         let findings = report.findings();
         let findings = findings.filter(|finding| finding.severity > Severity::Info);
         let is_alone = self.wanted.spec.guests().len() == 1;
@@ -224,7 +227,11 @@ impl Case<'_> {
         let ran = changed.replace(self.made.document.as_str()).unwrap();
         prop_assert_eq!(ran.code, OLD, "{:?}\n{}", ran, self.describe());
         // This format has no version check, so it is accepted despite the concurrent change.
-        let section = emit(self.made, self.base, Format::Configuration).unwrap();
+        let context = ClusterContext {
+            base: self.base,
+            ..ClusterContext::default()
+        };
+        let section = output(Format::Configuration, &self.wanted.spec, &context).unwrap();
         let args = ["--replace", "--scope", "configuration", "--xml-pipe"];
         let ran = changed.cibadmin(&args, section).unwrap();
         prop_assert_eq!(ran.code, 0, "{:?}\n{}", ran, self.describe());

@@ -160,12 +160,7 @@ pub(in crate::cli) struct ExplainArgs {
     #[arg(value_name = "NAME")]
     pub(in crate::cli) rule: String,
     /// Show the examples in the syntax of this tool, where possible
-    #[arg(
-        long = "commands",
-        alias = "syntax",
-        value_name = "TOOL",
-        default_value = "xml"
-    )]
+    #[arg(long = "commands", value_name = "TOOL", default_value = "xml")]
     pub(in crate::cli) syntax: Tool,
     /// Read custom checks from this settings file [default: the nearest `cib-lint.toml` in or above this folder]
     #[arg(long, value_name = "FILE")]

@@ -20,8 +20,8 @@ pub(in crate::cli) fn run(args: &NeedsArgs, color: Color) -> CommandResult {
             Access::LikeInputs,
             color,
             |format, look, out| match format {
-                TableFormat::Text => needs::table_with_width(&report, look.color, look.width, out),
-                TableFormat::Json => needs::json_with_record(&report, &not_checked, out),
+                TableFormat::Text => needs::table(&report, look.color, look.width, out),
+                TableFormat::Json => needs::json(&report, &not_checked, out),
             },
         )?;
         if args.format != TableFormat::Json {

@@ -78,16 +78,6 @@ impl Totals {
             .collect()
     }
 
-    /// Returns a text such as "2 errors and 1 warning in cib.xml".
-    pub(crate) fn in_report(&self, report: &Report) -> String {
-        let place = files(report);
-        if self.counts.is_empty() {
-            format!("No problems found in {place}.")
-        } else {
-            format!("{} in {place}", self.describe())
-        }
-    }
-
     pub(crate) fn worst(&self) -> Option<Severity> {
         self.counts.first().map(|(severity, _)| *severity)
     }

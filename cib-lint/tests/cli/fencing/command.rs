@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 
 use tempfile::TempDir;
 
-use crate::fencing::{cib, libvirt, report};
+use crate::fencing::{check, cib, libvirt, report};
 
 /// Writes `content` to `cib.xml` and runs the command. Returns the exit code, stdout and stderr.
 fn run_on_cib(content: &str, args: &[&str]) -> (i32, String, String) {
@@ -382,13 +382,9 @@ fn narrow_table_keeps_names_whole() {
     let nodes = ["mon-conteneur", "mon-conteneur-2"];
     let devices = nodes.map(|node| libvirt(&format!("fence-{node}"), node, "192.168.122.1"));
     let mut out = Vec::new();
-    cib_lint::fencing::table(
-        &report(&cib(&nodes, &devices.concat(), "")),
-        false,
-        80,
-        &mut out,
-    )
-    .unwrap();
+    check(&cib(&nodes, &devices.concat(), ""))
+        .write_text(false, 80, &mut out)
+        .unwrap();
     let table = String::from_utf8(out).unwrap();
     let row: Vec<_> = table.lines().nth(3).unwrap().split_whitespace().collect();
     assert_eq!(

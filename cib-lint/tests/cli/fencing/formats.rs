@@ -1,26 +1,26 @@
 //! Invariants of every fencing output format.
 
-use cib_lint::fencing::{self, FencingReport};
+use cib_lint::fencing::{self, FencingCheck};
 use cib_model::{SourceFile, parse};
 use cib_tests::run::Invocation;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 use serde_json::Value;
 
-use crate::fencing::{cib, device, libvirt, report};
+use crate::fencing::{check, cib, device, libvirt, report};
 
 /// Renders a report in every format, and returns each with the format's name.
-fn render_all(report: &FencingReport) -> [(&'static str, String); 5] {
+fn render_all(check: &FencingCheck) -> [(&'static str, String); 5] {
     let text = |bytes| String::from_utf8(bytes).unwrap();
     let (mut table, mut json) = (Vec::new(), Vec::new());
-    fencing::table(report, true, 100, &mut table).unwrap();
-    fencing::json(report, &mut json).unwrap();
+    check.write_text(true, 100, &mut table).unwrap();
+    check.write_json(&mut json).unwrap();
     [
         ("table", text(table)),
         ("json", text(json)),
-        ("svg", fencing::svg(report)),
-        ("dot", fencing::dot(report)),
-        ("mermaid", fencing::mermaid(report)),
+        ("svg", fencing::svg(&check.report)),
+        ("dot", fencing::dot(&check.report)),
+        ("mermaid", fencing::mermaid(&check.report)),
     ]
 }
 
@@ -36,7 +36,7 @@ const HOSTILE_NAMES: [&str; 8] = [
     "end\ngraph",
 ];
 
-fn report_with_hostile_names() -> FencingReport {
+fn check_with_hostile_names() -> FencingCheck {
     let mut devices = String::new();
     for (at, name) in HOSTILE_NAMES.iter().enumerate() {
         let escaped = format!("f{at} {name}");
@@ -46,12 +46,12 @@ fn report_with_hostile_names() -> FencingReport {
             &[("ip", name), ("pcmk_host_check", "none")],
         );
     }
-    report(&cib(&HOSTILE_NAMES, &devices, ""))
+    check(&cib(&HOSTILE_NAMES, &devices, ""))
 }
 
 #[test]
 fn svg_is_well_formed_with_any_names() {
-    let report = report_with_hostile_names();
+    let report = check_with_hostile_names().report;
     let svg = fencing::svg(&report);
     let source = SourceFile::new("picture.svg", svg.as_str());
     assert_eq!(source.slice(parse(&source).unwrap().root_tag), "svg");
@@ -67,10 +67,10 @@ fn no_format_emits_terminal_control_characters() {
     let coloured = |c: char| c == '\u{1b}';
     let name = "a\u{85}b\u{202e}";
     let only = device(name, "external/ssh", &[("hostlist", "n1")]);
-    let weak = report(&cib(&["n1", "n2"], &only, ""));
-    let mut weaknesses = weak.nodes[0].weaknesses.iter();
+    let weak = check(&cib(&["n1", "n2"], &only, ""));
+    let mut weaknesses = weak.report.nodes[0].weaknesses.iter();
     assert!(weaknesses.any(|weakness| weakness.text.contains(name)));
-    for (format, text) in render_all(&report_with_hostile_names())
+    for (format, text) in render_all(&check_with_hostile_names())
         .into_iter()
         .chain(render_all(&weak))
     {
@@ -92,7 +92,7 @@ fn graphviz_accepts_any_names() {
     if !require("the graph for Graphviz", &[Tool::Dot]) {
         return;
     }
-    let mut reports = vec![report_with_hostile_names()];
+    let mut reports = vec![check_with_hostile_names().report];
     reports.push(report(&cib(&["n1"], "", "")));
     for report in reports {
         let ran = Invocation::new("dot")
@@ -111,7 +111,7 @@ fn graphviz_accepts_any_names() {
 
 #[test]
 fn mermaid_labels_have_balanced_quotes() {
-    for line in fencing::mermaid(&report_with_hostile_names())
+    for line in fencing::mermaid(&check_with_hostile_names().report)
         .lines()
         .skip(1)
     {
@@ -135,7 +135,7 @@ fn no_format_shows_a_password() {
             ("pcmk_host_list", "n1"),
         ],
     );
-    for (format, text) in render_all(&report(&cib(&["n1", "n2"], &devices, ""))) {
+    for (format, text) in render_all(&check(&cib(&["n1", "n2"], &devices, ""))) {
         assert!(!text.contains("hunter2"), "{format}: {text}");
         assert!(text.contains("hv1.example.com"), "{format}: {text}");
     }
@@ -150,26 +150,26 @@ fn json_matches_schema() {
     let validator = jsonschema::validator_for(&schema).unwrap();
     let example = include_str!("../../../../docs/examples/fencing.xml");
     let split = libvirt("f1", "n1", "hv") + &libvirt("f2", "n2", "hv");
-    for report in [
-        report(example),
-        report_with_hostile_names(),
-        report(&cib(&["n1", "n2"], &split, "")),
+    for check in [
+        check(example),
+        check_with_hostile_names(),
+        check(&cib(&["n1", "n2"], &split, "")),
     ] {
-        let [_, (_, json), ..] = render_all(&report);
+        let [_, (_, json), ..] = render_all(&check);
         let json: Value = serde_json::from_str(&json).unwrap();
         let errors: Vec<String> = validator
             .iter_errors(&json)
             .map(|error| format!("{}: {error}", error.instance_path()))
             .collect();
         assert_eq!(errors, [""; 0], "{json:#}");
-        assert_eq!(json["nodes"].as_array().unwrap().len(), report.nodes.len());
+        assert_eq!(json["nodes"].as_array().unwrap().len(), check.nodes.len());
     }
 }
 
 #[test]
 fn output_is_deterministic() {
     let example = include_str!("../../../../docs/examples/fencing.xml");
-    assert_eq!(render_all(&report(example)), render_all(&report(example)));
+    assert_eq!(render_all(&check(example)), render_all(&check(example)));
 }
 
 #[test]
@@ -180,7 +180,7 @@ fn long_names_do_not_inflate_output() {
         "fence_apc",
         &[("ip", &long), ("pcmk_host_list", &long)],
     );
-    for (format, text) in render_all(&report(&cib(&[&long, "n2", "n3"], &devices, ""))) {
+    for (format, text) in render_all(&check(&cib(&[&long, "n2", "n3"], &devices, ""))) {
         assert!(
             format == "json" || text.len() < 20_000,
             "{format}: {}",

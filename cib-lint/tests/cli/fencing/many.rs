@@ -1,11 +1,11 @@
 //! Fencing reports for large clusters.
 
-use cib_lint::fencing::{self, FencingReport};
+use cib_lint::fencing::{self, FencingCheck};
 
-use crate::fencing::{cib, libvirt, report};
+use crate::fencing::{check, cib, libvirt};
 
-/// Returns the report for 32 nodes on three hypervisors. All nodes but one have their own device.
-fn report_for_32_nodes() -> FencingReport {
+/// Returns the check of 32 nodes on three hypervisors. All nodes but one have their own device.
+fn check_of_32_nodes() -> FencingCheck {
     let names: Vec<String> = (1..=32).map(|at| format!("node{at:02}")).collect();
     let covered = names.iter().enumerate().filter(|(at, _)| *at != 20);
     let devices = covered.map(|(at, name)| {
@@ -14,13 +14,15 @@ fn report_for_32_nodes() -> FencingReport {
     });
     let devices: String = devices.collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
-    report(&cib(&names, &devices, ""))
+    check(&cib(&names, &devices, ""))
 }
 
 #[test]
 fn table_has_one_line_per_node_within_100_columns() {
     let mut out = Vec::new();
-    fencing::table(&report_for_32_nodes(), false, 100, &mut out).unwrap();
+    check_of_32_nodes()
+        .write_text(false, 100, &mut out)
+        .unwrap();
     let table = String::from_utf8(out).unwrap();
     let nodes: Vec<&str> = table
         .lines()
@@ -49,7 +51,9 @@ fn table_has_one_line_per_node_within_100_columns() {
 fn table_fits_narrow_terminal() {
     for width in [72, 80, 90] {
         let mut out = Vec::new();
-        fencing::table(&report_for_32_nodes(), false, width, &mut out).unwrap();
+        check_of_32_nodes()
+            .write_text(false, width, &mut out)
+            .unwrap();
         let table = String::from_utf8(out).unwrap();
         let longest = table
             .lines()
@@ -62,7 +66,7 @@ fn table_fits_narrow_terminal() {
 
 #[test]
 fn svg_shows_each_node_once_with_gap_first() {
-    let svg = fencing::svg(&report_for_32_nodes());
+    let svg = fencing::svg(&check_of_32_nodes().report);
     let (svg, footer) = svg.split_once("WHY FENCING FAILS").unwrap();
     assert!(footer.contains(">node21<"), "{footer}");
     for at in 1..=32 {

@@ -134,7 +134,9 @@ fn keeps_the_text_around_a_secret() {
 
 /// Asserts that each mask in a message or help stands for a whole secret, and returns the number of texts.
 fn assert_no_lost_word(source: &SourceFile) -> usize {
-    let report = Linter::default().lint(source);
+    let report = Linter::default()
+        .review(std::slice::from_ref(source))
+        .report;
     let texts = report
         .findings()
         .flat_map(|finding| std::iter::once(&finding.message).chain(&finding.help));

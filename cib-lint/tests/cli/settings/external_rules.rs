@@ -34,7 +34,9 @@ fn command_skips_what_a_program_applies() {
             .unwrap()
             .config_with(&[rule])
             .unwrap();
-        let report = Linter::new(config).lint(&SourceFile::new("cib.crm", cib));
+        let report = Linter::new(config)
+            .review(&[SourceFile::new("cib.crm", cib)])
+            .report;
         assert_eq!(
             report
                 .findings()

@@ -1,11 +1,10 @@
 //! Renders every output in this process, so that one lint serves all formats.
 
-use cib_lint::fencing::{self, FencingReport};
+use cib_lint::fencing::{self, FencingCheck, FencingReport};
 use cib_lint::render::{self, TerminalOptions};
 use cib_lint::system::diff;
-use cib_lint::{Linter, Safety};
-use cib_model::input::Companions;
-use cib_model::{Cluster, SourceFile, parse};
+use cib_lint::{Config, Linter, Project, Safety};
+use cib_model::SourceFile;
 
 /// Renders these files in every output format.
 pub(super) fn render_all(linter: &Linter, sources: &[SourceFile]) -> Vec<(&'static str, String)> {
@@ -22,7 +21,7 @@ pub(super) fn render_all(linter: &Linter, sources: &[SourceFile]) -> Vec<(&'stat
     add("concise", &|out| render::concise_review(&review, out));
     add("json", &|out| render::json_review(&review, out));
     add("sarif", &|out| render::sarif_review(&review, sources, out));
-    let fencing = fencing::of_files(sources, None);
+    let fencing = Project::load_each(sources, &Config::standard(), FencingReport::of_project);
     let mut options = render::HtmlOptions::default();
     options.fencing = &fencing;
     add("html", &|out| {
@@ -37,24 +36,19 @@ pub(super) fn render_all(linter: &Linter, sources: &[SourceFile]) -> Vec<(&'stat
             render::fancy_review(&review, sources, look, out)
         });
     }
-    if let Ok(parsed) = parse(&sources[0]) {
-        let cluster = Cluster::new(&parsed, None);
-        if let Some(report) = FencingReport::new(&cluster, &Companions::read(sources)) {
-            add("fencing json", &|out| fencing::json(&report, out));
-            add("fencing table", &|out| {
-                fencing::table(&report, false, 80, out)
-            });
-            texts.push(("svg", fencing::svg(&report)));
-            texts.push(("dot", fencing::dot(&report)));
-            texts.push(("mermaid", fencing::mermaid(&report)));
-        }
+    if let Ok(check) = FencingCheck::new(sources, &Config::standard()) {
+        add("fencing json", &|out| check.write_json(out));
+        add("fencing table", &|out| check.write_text(false, 80, out));
+        texts.push(("svg", fencing::svg(&check.report)));
+        texts.push(("dot", fencing::dot(&check.report)));
+        texts.push(("mermaid", fencing::mermaid(&check.report)));
     }
     texts
 }
 
 /// Applies all fixes, and returns their titles, their effect and the diff.
 pub(super) fn render_fixes(linter: &Linter, source: &SourceFile) -> [(&'static str, String); 3] {
-    let fixed = linter.fix(source, Safety::Unsafe);
+    let fixed = linter.fix_in_cluster(source, [], Safety::Unsafe).unwrap();
     let titles = fixed.applied.iter().map(|fix| fix.title.as_str());
     let effect = serde_json::to_string(&fixed.predicted_effect).unwrap();
     [

@@ -25,7 +25,6 @@ pub struct DroppedWith<'c> {
 
 /// The reason why an upgrade removes a dependent element.
 #[derive(Debug, Clone, Copy)]
-#[doc(alias = "Reason")]
 pub enum DropReason<'c> {
     /// The element refers to this removed resource or template.
     Refers(&'c Attr<'c, IdRef>),

@@ -9,7 +9,6 @@ use crate::xml::Root;
 
 /// The effect of an upgrade on a retired setting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(alias = "Fate")]
 pub enum UpgradeEffect {
     /// The transformation to this schema rewrites the setting: in memory at every start, and permanently with `cibadmin
     /// --upgrade`.

@@ -8,7 +8,6 @@ use crate::value::{Id, IdRef, Role};
 
 /// A reference from a constraint to a resource, template or tag.
 #[derive(Debug, Clone, Copy)]
-#[doc(alias = "NamedByConstraint")]
 pub struct ConstraintRef<'c> {
     /// The constraint's element name: `rsc_location`, `rsc_colocation`, `rsc_order` or `rsc_ticket`.
     pub tag: &'static str,
@@ -22,7 +21,6 @@ pub struct ConstraintRef<'c> {
 
 /// A resource set and the constraint that it is in.
 #[derive(Debug, Clone, Copy)]
-#[doc(alias = "HeldResourceSet")]
 pub struct ScopedResourceSet<'c> {
     /// The constraint's element name, such as `rsc_order`.
     pub tag: &'static str,

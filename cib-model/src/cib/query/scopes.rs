@@ -11,7 +11,6 @@ use crate::facts::MetaKind;
 
 /// A set of name-value pairs, with its kind and the element that owns it.
 #[derive(Debug, Clone, Copy)]
-#[doc(alias = "HeldSet")]
 pub struct ScopedSet<'c> {
     /// The set of name-value pairs.
     pub set: &'c AttributeSet<'c>,
@@ -23,7 +22,6 @@ pub struct ScopedSet<'c> {
 
 /// A meta-attribute of a resource, a template or `<rsc_defaults>`.
 #[derive(Debug, Clone, Copy)]
-#[doc(alias = "HeldMeta")]
 pub struct ScopedMeta<'c> {
     /// The set that contains the meta-attribute.
     pub held: ScopedSet<'c>,
@@ -49,7 +47,6 @@ pub enum SetKind {
 /// The element that owns an nvset.
 #[derive(Debug, Clone, Copy)]
 #[expect(missing_docs, reason = "the names are those of the elements")]
-#[doc(alias = "Holder")]
 pub enum Scope<'c> {
     Cluster,
     Node(&'c Node<'c>),
@@ -69,7 +66,6 @@ pub enum Scope<'c> {
 
 /// A top-level rule, with the element that it controls.
 #[derive(Debug, Clone, Copy)]
-#[doc(alias = "HeldRule")]
 pub enum ScopedRule<'c> {
     /// A rule that decides whether an nvset applies.
     Set(&'c Rule<'c>, ScopedSet<'c>),

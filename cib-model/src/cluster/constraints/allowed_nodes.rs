@@ -64,7 +64,6 @@ impl NodeSet {
 
 /// A resource that no node may run.
 #[derive(Debug, Clone)]
-#[doc(alias = "WithoutNode")]
 pub struct UnplaceableResource<'v, 'c> {
     /// The resource. This is the group, clone or bundle if none of its primitives can run.
     pub resource: &'v ClusterResource<'c>,

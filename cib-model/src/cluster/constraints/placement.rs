@@ -20,7 +20,6 @@ const LINEAR_SCAN_LIMIT: usize = 16;
 
 /// The location score of a resource on a node, with the constraints that contribute to it.
 #[derive(Debug, Clone)]
-#[doc(alias = "Placement")]
 pub struct PlacementScore<'c> {
     /// The total score, or `None` if the document does not determine it.
     pub score: Option<Score>,

@@ -25,7 +25,6 @@ pub struct NodeFencing<'v, 'c> {
 
 /// The verdict on whether a failed node can be fenced.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(alias = "Verdict")]
 pub enum FencingVerdict {
     /// Fencing is disabled for the whole cluster.
     Disabled,

@@ -20,7 +20,6 @@ pub struct Split<'v, 'c> {
 
 /// One partition of a split cluster.
 #[derive(Debug, Clone)]
-#[doc(alias = "Half")]
 pub struct Partition<'v, 'c> {
     /// The cluster nodes in the partition.
     pub nodes: Vec<&'v ClusterNode<'c>>,

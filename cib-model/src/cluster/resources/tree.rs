@@ -41,7 +41,6 @@ pub enum ResourceElement<'c> {
 
 /// The resource, template or tag that an id in a constraint refers to.
 #[derive(Debug, Clone)]
-#[doc(alias = "Meant")]
 pub enum ConstraintTarget<'v, 'c> {
     /// One resource.
     Resource(&'v ClusterResource<'c>),

@@ -6,7 +6,6 @@ use crate::text::hash::HashMap;
 
 /// Two conditions that make a rule always true or always false, on any node and at any time.
 #[derive(Debug, Clone, Copy)]
-#[doc(alias = "Decided")]
 pub struct DecidingConditions<'c> {
     /// The affected rule: the top-level rule or a nested one.
     pub rule: &'c Rule<'c>,

@@ -13,7 +13,6 @@ const GLUE_PREFIX: &str = "external/";
 
 /// The known agents that an unknown agent name probably refers to, as full names with class and provider.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[doc(alias = "AgentMeant")]
 pub enum AgentSuggestion {
     /// The type or the provider is a misspelling of this agent's.
     Misspelt(&'static str),

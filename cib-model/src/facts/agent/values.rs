@@ -15,7 +15,6 @@ pub enum ReadBoolean {
 
 /// The reason why a value is invalid for an agent parameter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(alias = "Unfit")]
 pub enum ParameterValueError {
     /// The value is not one of the allowed values.
     Word,

@@ -45,7 +45,7 @@ fn findings_by_case<'r>(cases: &Cases, report: &'r Report) -> Findings<'r> {
 fn lint_cases(cases: &Cases) -> Report {
     let mut config = Config::default();
     config.pacemaker = Some(PACEMAKER);
-    Linter::new(config).lint(&SourceFile::new("cib.xml", cases.text.as_str()))
+    Linter::new(config).report_only(&[SourceFile::new("cib.xml", cases.text.as_str())])
 }
 
 /// Returns the case that contains a finding's span, or else its subject, because a default is defined outside the case.

@@ -104,7 +104,7 @@ pub(super) fn findings_from(
         .copied()
         .filter(|rule| is_selected(rule))
         .collect();
-    let report = Linter::new(config).lint_cluster(&sources(cluster, text));
+    let report = Linter::new(config).report_only(&sources(cluster, text));
     let mut found = Findings::new();
     for finding in report.findings() {
         // The tools do not print the ids of other objects, such as fencing levels.

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use cib_model::cluster::FenceDevice;
 use cib_model::input::Translation;
-use cib_model::{Cluster, FenceDevice, SourceFile, parse};
+use cib_model::{Cluster, SourceFile, parse};
 use roxmltree::{Document, Node};
 
 use super::comparison::Comparison;

@@ -61,7 +61,7 @@ fn clone(id: &str, option: &str, inner: &str) -> String {
 fn finding_messages(rule: &str, text: &str) -> BTreeSet<String> {
     let mut config = Config::default();
     config.pacemaker = Some(INSTALLED_VERSION);
-    let report = Linter::new(config).lint_cluster(&[SourceFile::new("cib.xml", text)]);
+    let report = Linter::new(config).report_only(&[SourceFile::new("cib.xml", text)]);
     let findings = report.findings().filter(|finding| finding.rule.id == rule);
     findings.map(|finding| finding.message.clone()).collect()
 }

@@ -1,6 +1,7 @@
 //! Runs the commands of `cib-lint status` that change the CIB with the real tools, on a file.
 
-use cib_lint::status::{Problem, StatusOptions, of_files};
+use cib_lint::status::{Problem, StatusOptions, StatusReport};
+use cib_lint::{Config, Project};
 use cib_model::text::Language;
 use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
@@ -18,7 +19,11 @@ const DEVICE: &str = r#"<instance_attributes id="f2">"#;
 fn problems(cib: &str, commands: Language) -> Vec<Problem> {
     let mut options = StatusOptions::at(DateTime::utc(2026, 12, 27));
     options.commands = commands;
-    let mut reports = of_files(&[SourceFile::new("cib.xml", cib)], None, &options);
+    let mut reports = Project::load_each(
+        &[SourceFile::new("cib.xml", cib)],
+        &Config::default(),
+        |project| StatusReport::of_project(project, &options).ok(),
+    );
     reports.remove(0).unwrap().problems
 }
 

@@ -31,7 +31,6 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
         Problem::NoDevices => {
             "create a specification from the libvirt domains with `cib-gen spec --discover URI`, or from the cluster nodes with `cib-gen spec --base FILE --uri URI`"
         }
-        Problem::BaseMissing => "pass the base, or call `Reviewed::emit`",
         other => return help_with_names(other),
     };
     Some(help.to_owned())

@@ -104,13 +104,6 @@ impl Baseline {
         saved::read(text)
     }
 
-    /// Creates a baseline from the report of an earlier configuration of one cluster.
-    ///
-    /// A report does not have the offending values, so only messages are compared. Prefer [`from_review`](Self::from_review).
-    pub fn from_report(report: &Report) -> Self {
-        Self::from_files(report, &[])
-    }
-
     /// Creates a baseline from the review of an earlier configuration of one or several clusters.
     pub fn from_review(review: &Review) -> Self {
         let mut baseline = Self::from_files(&review.report, &review.file_infos);

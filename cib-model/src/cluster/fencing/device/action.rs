@@ -13,7 +13,6 @@ const IGNORES_ACTION_SINCE: Version = Version::new(3, 0, 0);
 
 /// The action that the fencer requests from a device, with its timeout.
 #[derive(Debug, Clone)]
-#[doc(alias = "Told")]
 pub struct RequestedAction<'c> {
     /// The action passed to the agent.
     pub action: String,

@@ -87,7 +87,6 @@ pub fn delay_is_read(text: &str) -> bool {
 
 /// A `pcmk_delay_base` that the fencer caps because `pcmk_delay_max` is smaller.
 #[derive(Debug, Clone, Copy)]
-#[doc(alias = "CutDelay")]
 pub struct CappedDelay<'c> {
     /// The `pcmk_delay_base` parameter.
     pub base: Setting<'c>,

@@ -10,7 +10,6 @@ use crate::text::Span;
 
 /// A libvirt domain that a device stops to fence a node.
 #[derive(Debug, Clone)]
-#[doc(alias = "FencedMachine")]
 pub struct FencedDomain<'v, 'c> {
     /// The device.
     pub device: &'v FenceDevice<'c>,
