@@ -492,7 +492,7 @@ fn write_libvirt(code: &mut String) -> Result<(), Box<dyn Error>> {
     }
     writeln!(
         code,
-        "];\nstatic MISTAKEN_LIBVIRT_DRIVERS: &[(&str, &str)] = &["
+        "];\npub(crate) static MISTAKEN_LIBVIRT_DRIVERS: &[(&str, &str)] = &["
     )?;
     for mistaken in libvirt.mistaken {
         writeln!(code, "    ({:?}, {:?}),", mistaken.name, mistaken.meant)?;

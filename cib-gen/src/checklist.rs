@@ -43,7 +43,8 @@ pub struct Checklist {
 /// Lists the settings outside the configuration that the fencing of these guests requires.
 ///
 /// ```
-/// use cib_gen::{Encryption, Spec, ClusterContext, checklist};
+/// use cib_gen::internal::checklist;
+/// use cib_gen::{ClusterContext, Encryption, Spec};
 ///
 /// let spec = Spec::new("lxc+ssh://root@h/", ["a", "b"], Encryption::Required)?;
 /// let list = checklist(&spec, &ClusterContext::default())?;

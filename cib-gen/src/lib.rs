@@ -39,19 +39,19 @@ mod cli;
 mod diagnostic;
 mod emit;
 mod generate;
+#[doc(hidden)]
+pub mod internal;
 mod inventory;
 mod plan;
-pub mod probe;
+mod probe;
 mod recover;
 mod review;
 mod spec;
 
 pub use agent::{Agent, Layout, UnknownName};
 pub use base::context::ClusterContext;
-pub use checklist::{
-    Checklist, Content, Item, Section, Verification, checklist, container_xml, corosync_conf,
-};
 #[cfg(feature = "cli")]
+#[doc(hidden)]
 pub use cli::main;
 pub use diagnostic::error::{Error, Input, InventoryProblem, Place, Problem};
 pub use diagnostic::message::Message;
@@ -60,9 +60,7 @@ pub use diagnostic::safety::Safety;
 pub use emit::Format;
 pub use generate::output::Generated;
 pub use generate::plan;
-pub use inventory::{CalledBy, FoundDomain, HypervisorDomains, Inventory, Naming};
 pub use plan::{ClusterOption, Device, Level, Parameter, Plan, Target};
-pub use probe::command::Call;
 pub use recover::{Recovered, recover};
 pub use review::{ForcedIds, LintMessage, ReviewOptions, Reviewed, generate_reviewed};
 pub use spec::{

@@ -4,18 +4,18 @@
 //! output. All of them are harmless: none stops, starts or changes anything.
 //!
 //! ```
-//! use cib_gen::probe::{self, Reply, Subject};
+//! use cib_gen::internal::{Reply, connections, details, verdicts};
 //! use cib_gen::{Encryption, Spec, ClusterContext, plan};
 //!
 //! let spec = Spec::new("lxc+ssh://root@h/", ["a", "b:vm-b"], Encryption::Required)?;
 //! let plan = plan(&spec, &ClusterContext::default())?;
-//! let first = probe::connections(&spec);
+//! let first = connections(&spec);
 //! assert_eq!(first[0].call.line(), "virsh -q -c lxc+ssh://root@h/ list --all --name");
 //!
 //! let silent = Reply::TimedOut { seconds: 20 };
 //! let replies: Vec<_> = first.iter().map(|question| (question.subject, silent.clone())).collect();
-//! assert_eq!(probe::details(&spec, &plan, &replies), []);
-//! let verdicts = probe::verdicts(&spec, &plan, &replies);
+//! assert_eq!(details(&spec, &plan, &replies), []);
+//! let verdicts = verdicts(&spec, &plan, &replies);
 //! let problem = verdicts[1].problem.as_ref().unwrap();
 //! assert_eq!(problem.says, "`lxc+ssh://root@h/` does not answer within 20 seconds");
 //! # Ok::<(), cib_gen::Error>(())

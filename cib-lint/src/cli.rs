@@ -26,7 +26,6 @@ use args::{Args, Command, LintArgs};
 use clap::error::ErrorKind;
 use clap::{Args as _, CommandFactory as _, FromArgMatches as _};
 // For cib-gen.
-#[doc(hidden)]
 pub use input::live_corosync::{LiveCorosync, local_corosync_conf};
 
 use crate::compare::CompareError;

@@ -273,7 +273,7 @@ pub struct EventHarm {
     /// The responsible constraint, setting or present conditions, if the drill has found them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cause: Option<String>,
-    /// The line of the cause. [`DrillReport::with_lines`] sets it.
+    /// The line of the cause, in a report from [`DrillReport::of_project`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub line: Option<u32>,
     #[serde(skip)]

@@ -27,7 +27,8 @@ pub(crate) use html::html;
 pub(crate) use list::list;
 pub use profiles::profiles;
 use syntax::Rewritten;
-pub use terminal::{terminal, terminal_in};
+pub(crate) use terminal::terminal;
+pub(crate) use terminal::terminal_in;
 
 /// The end of the remedy of each rule about `corosync.conf`. Without a link, the reader needs the steps themselves.
 const LOADING_COROSYNC_CONF: Part = Part::SeeManual {

@@ -46,10 +46,12 @@
 
 mod change;
 #[cfg(feature = "cli")]
+#[doc(hidden)]
 pub mod cli;
 pub mod compare;
 mod conditions;
 pub mod drill;
+#[doc(hidden)]
 pub mod explain;
 pub mod export;
 pub mod fencing;
@@ -88,7 +90,7 @@ pub use linter::allow::Allow;
 pub use linter::core_checks::CoreResult;
 pub use linter::core_checks::verdict::{Fenceability, NodeVerdict};
 pub use linter::project::{LoadError, Project};
-pub use linter::review::{Allowed, Gate, Review};
+pub use linter::review::{Gate, Review};
 pub use linter::selector::{RuleSelector, UnknownChoice};
 pub use linter::suppress::baseline::{Baseline, BaselineError, InvalidBaseline};
 pub use linter::{Config, Linter};

@@ -119,11 +119,11 @@ impl NeedsReport {
             text
         };
         let needs = analysis::needs(cluster).into_iter().map(|need| Need {
-            resource: hidden(need.dependent().id()),
+            resource: hidden(need.dependent.id()),
             kind: need.thing.name,
             value: (!need.value.is_empty()).then(|| hidden(&need.value)),
             text: need.title(hidden),
-            provider: hidden(need.provider().id()),
+            provider: hidden(need.provider.id()),
             promoted: need.is_promoted,
             place: match need.place {
                 NeedPlace::Ensured => Place::Ensured,

@@ -120,7 +120,7 @@ impl Report {
     }
 
     /// Adds the files of another report.
-    pub fn append(&mut self, other: Self) {
+    pub(crate) fn append(&mut self, other: Self) {
         let known: foldhash::HashSet<_> = self.rules.iter().map(|rule| rule.id).collect();
         let rules = other.rules.into_iter();
         self.rules

@@ -49,7 +49,7 @@ pub use elements::status::{
     Lrm, LrmOperation, LrmResource, LrmResources, NodeState, Status, TicketState, Tickets,
     TransientAttributes,
 };
-pub use parse::{Parsed, WellFormed, parse, parse_or_salvage};
+pub use parse::{Parsed, WellFormed, parse};
 pub use query::constraint_refs::{ConstraintRef, ScopedResourceSet};
 pub use query::id_refs::Mention;
 pub use query::scopes::{Scope, ScopedMeta, ScopedRule, ScopedSet, SetKind};

@@ -76,7 +76,7 @@ pub use constraints::colocations::{Colocated, ColocatedPair};
 use constraints::locations::Locations;
 pub use constraints::locations::PatternMatch;
 pub(crate) use constraints::ordering::is_ordered;
-pub use constraints::ordering::{OrderAction, OrderKind, OrderedAction, OrderedName, Ordering};
+pub use constraints::ordering::{OrderAction, OrderKind, OrderedAction, Ordering};
 pub use constraints::pattern::{pattern_groups, pattern_refusal};
 pub use constraints::placement::{LocationScore, PlacementScore};
 pub use fencing::device::host_list::{
@@ -96,7 +96,7 @@ pub use fencing::{
 };
 use fencing::{DeviceIndex, Executors, Topology};
 pub use host::{ManagedStorage, Manager, VolumeAccess, VolumeGroup, volume_group_of};
-pub use index::layout::Layout;
+pub(crate) use index::layout::Layout;
 use index::references::References;
 use nodes::Nodes;
 pub use nodes::remotes::RemoteHost;
@@ -266,7 +266,7 @@ impl<'c> Cluster<'c> {
 
     /// Like [`Cluster::with_agents`], but lets another thread compute the document's [`Layout`]. `layout` is called as
     /// late as possible.
-    pub fn with_layout(
+    fn with_layout(
         parsed: &'c Parsed<'c>,
         version: Option<Version>,
         agents: &[Agent],
@@ -361,7 +361,6 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns whether the document has all fence devices, even if it may lack other resources.
-    #[doc(hidden)]
     pub fn knows_fence_devices(&self) -> bool {
         self.has_complete_section(Gap::Resources, |c| c.resources.is_some())
     }

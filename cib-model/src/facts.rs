@@ -48,20 +48,23 @@ pub(crate) use connections::{
 pub use corosync::{
     CorosyncKey, CorosyncSection, CorosyncValue, Otherwise, corosync_section, corosync_sections,
 };
+pub(crate) use dependencies::is_local_filesystem;
 pub use dependencies::{
     AgentNeeds, NodeList, Piece, Provision, Requirement, ResourceKind, Thing, ThingSource,
-    agent_needs, is_accessory, is_local_filesystem, is_reporter, node_list,
+    agent_needs, is_accessory, is_reporter, node_list,
 };
 pub(crate) use dependencies::{Waits, waits};
 pub(crate) use drbd::{DrbdKeyword, DrbdType, drbd_keywords, drbd_keywords_in};
 use fence_parameters::HypervisorParameters;
 use fence_values::{PlugOrigin, ValueCheck};
+pub(crate) use libvirt::daemons::libvirt_daemon;
 pub use libvirt::daemons::{
     DaemonSetting, DaemonSettingKind, DomainType, LibvirtDaemon, daemon_of_driver, daemon_setting,
-    daemon_settings, domain_type, domain_types, libvirt_daemon, libvirt_daemons,
+    daemon_settings, domain_type, domain_types, libvirt_daemons,
 };
 pub(crate) use libvirt::daemons::{SettingSyntax, daemon_setting_syntax};
-pub use libvirt::drivers::{DirectDriver, direct_driver};
+pub use libvirt::drivers::DirectDriver;
+pub(crate) use libvirt::drivers::direct_driver;
 pub use pacemaker::meta::{
     MetaAttribute, MetaKind, former_meta_attribute, is_meta_attribute_alone,
     is_option_of_operations, meta_attribute, meta_attributes,
@@ -69,10 +72,11 @@ pub use pacemaker::meta::{
 pub use pacemaker::nodes::{
     SpecialAttribute, SpecialAttributeKind, is_health_agent, special_attribute,
 };
+pub(crate) use pacemaker::operations::remote_addresses;
+pub(crate) use pacemaker::operations::remote_port;
 pub use pacemaker::operations::{
     Action, OnFailValue, OperationFact, action, actions, control_port, on_fail_value,
-    on_fail_values, operation_option, operation_options, remote_addresses, remote_port,
-    reserved_dirs,
+    on_fail_values, operation_option, operation_options, reserved_dirs,
 };
 pub use pacemaker::options::{
     ClusterOption, EnumValue, Needs, OptionKind, cluster_option, cluster_options, spellings,
@@ -80,14 +84,16 @@ pub use pacemaker::options::{
 pub use pacemaker::retired::{
     Retired, retired_agent_class, retired_fence_parameter, retired_option, retired_option_value,
 };
-pub use pacemaker::rules::{DatePart, NodeAttribute, date_parts, node_attributes};
-pub use pacemaker::status::{exit_status, op_status};
+pub(crate) use pacemaker::rules::date_parts;
+pub use pacemaker::rules::{DatePart, NodeAttribute, node_attributes};
+pub(crate) use pacemaker::status::exit_status;
+pub use pacemaker::status::op_status;
 pub use platforms::{FormerAgent, Platform, former_agent, former_agents, platform, platforms};
 pub use profiles::{
     Advice, AdvisedConstraint, AdvisedKind, Advisor, ConstraintKind, Given, Layer, OperationField,
     Profile, Topic, advice, advised_constraints, profile, profiles,
 };
-pub use requirements::{AgentRequirement, Demand, ParameterType, needs_notify};
+pub use requirements::{AgentRequirement, Demand, ParameterType};
 pub(crate) use requirements::{Within, requirements_of};
 pub use secrets::is_secret;
 pub(crate) use secrets::{
@@ -96,7 +102,7 @@ pub(crate) use secrets::{
     strip_authorization_scheme,
 };
 pub use timeouts::{Harm, Inequality, Timer, inequalities};
-pub use units::units_of_agent;
+pub(crate) use units::units_of_agent;
 
 use crate::value::Version;
 
@@ -312,7 +318,7 @@ pub fn newest_release() -> Version {
 
 /// Returns the newest Pacemaker release whose feature set is at most `value`. This estimates which release wrote a
 /// `crm_feature_set`.
-pub fn release_of_feature_set(value: Version) -> Option<Version> {
+pub(crate) fn release_of_feature_set(value: Version) -> Option<Version> {
     let known = FEATURE_SETS.iter().filter(|row| row.value <= value);
     known.map(|row| row.release).max()
 }
@@ -359,7 +365,7 @@ pub fn newest_schema(release: Version) -> Option<&'static Schema> {
 }
 
 /// Returns the libvirt driver with this name, ignoring case.
-pub fn libvirt_driver(name: &str) -> Option<&'static LibvirtDriver> {
+pub(crate) fn libvirt_driver(name: &str) -> Option<&'static LibvirtDriver> {
     LIBVIRT_DRIVERS
         .iter()
         .find(|driver| driver.name.eq_ignore_ascii_case(name))
@@ -376,11 +382,6 @@ pub fn libvirt_driver_meant(name: &str) -> Option<&'static str> {
     mistaken.find_map(|(written, meant)| written.eq_ignore_ascii_case(name).then_some(*meant))
 }
 
-/// Returns the names commonly mistaken for libvirt drivers, each with the intended driver.
-pub fn mistaken_libvirt_drivers() -> &'static [(&'static str, &'static str)] {
-    MISTAKEN_LIBVIRT_DRIVERS
-}
-
 /// Returns the libvirt transport with this name, ignoring case as libvirt does.
 pub fn libvirt_transport(name: &str) -> Option<&'static LibvirtTransport> {
     LIBVIRT_TRANSPORTS
@@ -394,7 +395,7 @@ pub fn libvirt_transports() -> &'static [LibvirtTransport] {
 }
 
 /// Returns the parameter of a fence agent that overrides `plug`, including the value that Pacemaker supplies.
-pub fn plug_parameter(agent: &str) -> Option<&'static str> {
+pub(crate) fn plug_parameter(agent: &str) -> Option<&'static str> {
     let mut known = PLUG_PARAMETERS.iter();
     known.find(|(name, _)| *name == agent).map(|(_, it)| *it)
 }

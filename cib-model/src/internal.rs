@@ -7,7 +7,7 @@ pub use crate::analysis::dependencies::disks::{
 pub use crate::analysis::dependencies::infrastructure::{
     Consumer, InfrastructureNeed, Provided, infrastructure_needs,
 };
-pub use crate::analysis::dependencies::{needs_within_limit, unordered_within_limit};
+pub use crate::analysis::dependencies::needs_within_limit;
 pub use crate::analysis::timeouts::repair::TimeoutRepair;
 pub use crate::analysis::upgrade::rolling::RollingUpgrade;
 pub use crate::cib::gap::{
@@ -17,10 +17,10 @@ pub use crate::cib::gap::{
 pub use crate::cib::query::document::{first_masked_value, has_namespace};
 pub use crate::cib::query::setting::is_hidden;
 pub use crate::cluster::acls::{
-    AclUser, UNRESTRICTED_USERS, is_filtered, may_be_filtered_for, with_hidden_parts,
+    AclUser, UNRESTRICTED_USERS, may_be_filtered_for, with_hidden_parts,
 };
 pub use crate::cluster::arguments::{
-    Argument, PREFERS_PLUG_SINCE, PREFERS_PORT_UNTIL, agent_arguments, is_passed_to_agent,
+    Argument, PREFERS_PLUG_SINCE, agent_arguments, is_passed_to_agent,
 };
 #[cfg(feature = "simulation")]
 pub use crate::cluster::changed::changed_cluster;
@@ -36,7 +36,7 @@ pub use crate::cluster::fencing::expired_bans::{
     ExpiredBan, describe_lingering_bans, expired_bans, lingering_bans,
 };
 pub use crate::cluster::fencing::is_connection_parameter;
-pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node, fencing_nodes};
+pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node};
 pub use crate::cluster::fencing::node_machines::{
     Machine, MachineKind, NodeMachine, is_same_host, node_machines,
 };
@@ -106,7 +106,7 @@ pub use crate::host::sbd::environment_file;
 pub use crate::host::sbd::sbd_variable_at;
 pub use crate::input::companions::GENERATED_COROSYNC;
 pub use crate::input::decode::encoding_name_range;
-pub use crate::input::host_files::{host_folder, running_votes};
+pub use crate::input::host_files::host_folder;
 pub use crate::libvirt::daemon::syntax::expected_syntax;
 pub use crate::libvirt::uri::{parse_hypervisor_uri, simulating_driver};
 #[cfg(feature = "readers")]
@@ -115,12 +115,10 @@ pub use crate::readers::other_formats::status_line;
 pub use crate::readers::paste::lacks_backslash;
 #[cfg(feature = "readers")]
 pub use crate::readers::translation::{
-    Mistake, accept_commands, acts_on_cluster, altering_damage, first_include,
+    Mistake, accept_commands, acts_on_cluster, altering_damage,
     generated::{GeneratedFiles, generated_files},
-    has_guessed_lines,
     literals::{is_editable, literal_edit},
-    mistakes, omitted_changes, operations, sets_up_cluster, translate_in_context, unfollowed,
-    unsupported_commands,
+    omitted_changes, translate_in_context, unsupported_commands,
 };
 #[cfg(feature = "readers")]
 pub use crate::readers::{
@@ -150,18 +148,17 @@ pub use crate::simulation::change::{
 };
 #[cfg(feature = "simulation")]
 pub use crate::simulation::diff::{
-    changes::referenced_resources,
     failover::{FailoverCheck, lost_failover},
-    interruptions::{Interruption, interruptions},
+    interruptions::Interruption,
     manual_stops::{ManualStop, manual_stops},
     new_status::{NewStatus, apply_new_status},
     normal_operation::{has_maintenance, without_maintenance},
     objects::placement_summaries,
     phases::{Phase, Prediction, predictions, unchecked_times, unknown_failures},
     preconditions::{Precondition, Preconditions, outage_preconditions},
-    resilience::{Avoidance, avoidance},
+    resilience::Avoidance,
     sites::{Site, has_arbitrary_id, sites},
-    unmanaged::{Unmanaged, left_unmanaged},
+    unmanaged::Unmanaged,
 };
 #[cfg(feature = "simulation")]
 pub use crate::simulation::drill::{

@@ -83,7 +83,8 @@
 //! | [`change`] | suggested changes, and the crm and pcs commands for them |
 //! | [`plan`] | the script that turns one configuration into another |
 //!
-//! The hidden module `internal` serves the other crates of this project, and may change in any release.
+//! Most of these modules serve the built-in rules. What this page and the manual show stays compatible; the other items, and the
+//! hidden module `internal`, may change in any release.
 
 pub mod analysis;
 pub mod cib;

@@ -19,9 +19,11 @@ mod score;
 
 use std::fmt;
 
-pub use calendar::{CalendarDay, CalendarTime, DateTime};
+pub(crate) use calendar::CalendarDay;
+pub use calendar::DateTime;
 pub(crate) use calendar::{DAY, days_in_month, days_in_year, days_since_epoch};
-pub use date::{CalendarLength, Date, WrittenDate};
+pub(crate) use date::CalendarLength;
+pub use date::{Date, WrittenDate};
 pub use duration::{Duration, Timeout};
 pub use ncname::{is_ncname, is_ncname_character, is_ncname_start};
 pub use range::NumberRange;

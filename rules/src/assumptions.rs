@@ -5,7 +5,7 @@
 use cib_model::cib::Operation;
 use cib_model::cluster::{NoQuorumPolicy, ResolvedPrimitive, StepDevice};
 use cib_model::input::FileId;
-use cib_model::internal::{hides_agent_operations, is_filtered, is_guide};
+use cib_model::internal::{hides_agent_operations, is_guide};
 use cib_model::text::quote_value;
 use cib_model::value::Duration;
 use cib_model::{Cluster, Parsed, facts};
@@ -92,7 +92,7 @@ pub fn lower_in_guide(finding: Finding, rule: &Rule, parsed: &Parsed<'_>) -> Fin
 /// document as complete.
 pub fn lower_if_filtered(finding: Finding, rule: &Rule, cluster: &Cluster<'_>) -> Finding {
     let needs_whole = rule.category == Category::Schema || rule.area == Area::Acls;
-    if !needs_whole || !is_filtered(cluster) {
+    if !needs_whole || !cluster.is_filtered() {
         return finding;
     }
 

@@ -57,7 +57,7 @@ pub struct Context<'c> {
     /// Whether rules simulate failures even in large clusters.
     pub drills_all: bool,
     findings: Vec<Finding>,
-    pub(crate) skips: Vec<Skip>,
+    skips: Vec<Skip>,
     /// Cached results of queries that several rules make.
     pub(crate) cache: Arc<QueryCache<'c>>,
 }
@@ -152,6 +152,12 @@ impl<'c> Context<'c> {
     /// Records a finding, if there is one.
     pub(crate) fn report_if(&mut self, finding: Option<Finding>) {
         self.findings.extend(finding);
+    }
+
+    /// Removes and returns the reasons why the last rule gave up.
+    #[doc(hidden)]
+    pub fn take_skips(&mut self) -> Vec<Skip> {
+        std::mem::take(&mut self.skips)
     }
 
     /// Removes and returns the findings recorded so far. The query cache is kept for the next rule.

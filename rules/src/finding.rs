@@ -80,11 +80,13 @@ pub struct Finding {
     /// Whether the help may only make the `corosync.conf` of one node match that of the others.
     pub(crate) may_concern_one_node: bool,
     /// Whether the help asks for another change first, which a command would skip.
-    pub(crate) has_first_step: bool,
+    pub has_first_step: bool,
     /// Whether the help lets both sides of a split continue, so that only fencing can decide between them.
-    pub(crate) needs_fencing: bool,
+    pub needs_fencing: bool,
     pub(crate) disturbance: disturbance::Disturbance,
-    pub(crate) faults: faults::Faults,
+    /// The parts of the mistake that the span does not show.
+    #[doc(hidden)]
+    pub faults: faults::Faults,
 }
 
 /// A source location with an optional annotation.

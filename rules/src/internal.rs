@@ -5,12 +5,12 @@ mod classify;
 pub use classify::{classify, may_concern_core_check};
 
 pub use crate::assumptions::{lower_if_filtered, lower_in_guide};
-pub use crate::catalogue::{CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE, declared_traits, ids};
-use crate::context::Context;
+pub use crate::catalogue::{
+    CHANGE_CAUSES_OUTAGE, CONSTRAINT_INSIDE_CLONE, MACHINE_OF_ANOTHER_NODE, declared_traits, ids,
+};
 pub use crate::context::Skip;
-use crate::finding::disturbance::Disturbance;
 pub use crate::finding::disturbance::{missing_members, risk_of_enabling_fencing};
-pub use crate::finding::faults::{Faults, take_faults};
+pub use crate::finding::faults::Faults;
 pub use crate::host_lists::doubt::{Doubt, DoubtKind, TargetEvidence};
 pub use crate::host_lists::intent::{node_of_copy, node_of_domain, unlisted_nodes};
 pub use crate::host_lists::reading::IntendedList;
@@ -38,32 +38,3 @@ pub fn severities(rule: &Rule) -> Vec<Severity> {
     severities.sort_unstable();
     severities
 }
-
-/// Returns whether the help of a finding asks for a change that its fix and its commands would skip.
-pub fn has_first_step(finding: &crate::finding::Finding) -> bool {
-    finding.has_first_step
-}
-
-/// Returns whether the help of a finding lets both sides of a split continue, which is safe only with working fencing.
-pub fn needs_fencing(finding: &crate::finding::Finding) -> bool {
-    finding.needs_fencing
-}
-
-/// Returns a clause that describes what the help of a finding does to a running cluster, if that needs no simulation.
-pub fn disturbance(finding: &crate::finding::Finding) -> Option<&str> {
-    match &finding.disturbance {
-        Disturbance::Known(effect) => Some(effect),
-        Disturbance::Implied | Disturbance::None => None,
-    }
-}
-
-/// Returns the share of the report's budget that the rules have used.
-pub fn simulated_work(context: &Context<'_>) -> usize {
-    context.simulated_work()
-}
-
-/// Removes and returns the reasons why the last rule gave up.
-pub fn take_skips(context: &mut Context<'_>) -> Vec<Skip> {
-    std::mem::take(&mut context.skips)
-}
-pub use crate::catalogue::CONSTRAINT_INSIDE_CLONE;

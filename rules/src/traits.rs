@@ -36,7 +36,6 @@ impl std::fmt::Display for CoreCheck {
 
 impl CoreCheck {
     /// All checks, in the order of the reports.
-    #[doc(hidden)]
     pub const ALL: [Self; 4] = [
         Self::Fencing,
         Self::SelfFencing,

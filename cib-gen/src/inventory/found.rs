@@ -8,7 +8,8 @@ use crate::spec::{Encryption, Hypervisor};
 /// The libvirt domains of one or more hypervisors.
 ///
 /// ```
-/// use cib_gen::{Agent, Hypervisor, Inventory, Naming};
+/// use cib_gen::internal::{Inventory, Naming};
+/// use cib_gen::{Agent, Hypervisor};
 /// use cib_model::SourceFile;
 ///
 /// let hypervisor = Hypervisor::new("lxc+ssh://root@192.168.122.1/", Agent::Libvirt, None);

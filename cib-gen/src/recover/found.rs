@@ -46,7 +46,7 @@ impl Spec {
     ///
     /// [`Problem::NoDevices`] if no device fences a libvirt guest, and [`Problem::NotSaid`] if none of these devices
     /// can be expressed.
-    pub fn from_cluster(cluster: &Cluster<'_>) -> Result<(Self, Vec<Note>), Error> {
+    pub(crate) fn from_cluster(cluster: &Cluster<'_>) -> Result<(Self, Vec<Note>), Error> {
         let (spec, left_out, notes) = read_devices(cluster);
         if spec.guests.is_empty() {
             let error = left_out

@@ -45,7 +45,7 @@ impl ForcedIds {
 
     /// Returns the ids of both sets.
     #[must_use]
-    pub fn union(self, other: Self) -> Self {
+    pub(crate) fn union(self, other: Self) -> Self {
         Self(std::array::from_fn(|index| self.0[index] || other.0[index]))
     }
 

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use cib_gen::corosync_conf;
+use cib_gen::internal::corosync_conf;
 use cib_lint::{Config, CoreStatus, Linter};
 use cib_model::SourceFile;
 

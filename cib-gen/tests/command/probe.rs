@@ -8,8 +8,8 @@
 use std::fs;
 use std::time::Duration;
 
-use cib_gen::probe::{self, Reply, Subject};
-use cib_gen::{ClusterContext, Encryption, Spec, checklist, plan};
+use cib_gen::internal::{Reply, Subject, checklist, verdicts};
+use cib_gen::{ClusterContext, Encryption, Spec, plan};
 use cib_tests::libvirt_host::{LibvirtHost, Login};
 use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::skip::require;
@@ -320,7 +320,7 @@ fn probe_matches_uuid_in_any_notation() {
         stdout: "vm-a  1b5f1e64-3b8f-4f2d-9f11-0123456789ab on\n".to_owned(),
         stderr: String::new(),
     };
-    let verdicts = probe::verdicts(&spec, &plan, &[(Subject::Device(0), list)]);
+    let verdicts = verdicts(&spec, &plan, &[(Subject::Device(0), list)]);
     assert_eq!(verdicts[0].problem, None);
 }
 
@@ -347,7 +347,7 @@ fn probe_rejects_transient_domain() {
     });
     let spec = Spec::new("lxc+ssh://h/", ["a"], Encryption::Required).unwrap();
     let plan = plan(&spec, &ClusterContext::default()).unwrap();
-    let verdicts = probe::verdicts(&spec, &plan, &replies);
+    let verdicts = verdicts(&spec, &plan, &replies);
     let problem = verdicts[0].problem.as_ref().unwrap();
     let expected = "the domain `a` is transient";
     assert!(problem.says.starts_with(expected), "{problem:?}");

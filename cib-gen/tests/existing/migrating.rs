@@ -5,11 +5,11 @@
     reason = "this file has only tests and their helpers"
 )]
 
-use cib_gen::probe::{self, Reply, Subject, Verdict};
-use cib_gen::{
-    Agent, ClusterContext, Encryption, FoundDomain, Hypervisor, HypervisorDomains, Inventory,
-    Naming, Spec, checklist, plan, recover,
+use cib_gen::internal::{
+    FoundDomain, HypervisorDomains, Inventory, Naming, Reply, Subject, Verdict, checklist,
+    compare_with_cluster, verdicts,
 };
+use cib_gen::{Agent, ClusterContext, Encryption, Hypervisor, Spec, plan, recover};
 use cib_model::{SourceFile, parse};
 
 use crate::bases::{ON, board, cib, findings, host_table, merge_into, nodes, parsed_spec};
@@ -159,7 +159,7 @@ fn probed(statuses: [i32; 2], is_defined: bool, in_ccm: &str) -> Verdict {
             ));
         }
     }
-    let mut verdicts = probe::verdicts(
+    let mut verdicts = verdicts(
         &spec,
         &plan(&spec, &ClusterContext::default()).unwrap(),
         &replies,
@@ -168,7 +168,7 @@ fn probed(statuses: [i32; 2], is_defined: bool, in_ccm: &str) -> Verdict {
         "cib.xml",
         format!("<cib><status><node_state uname='a' {in_ccm}/></status></cib>"),
     );
-    probe::compare_with_cluster(&mut verdicts, Some(&parse(&cib).unwrap().cib));
+    compare_with_cluster(&mut verdicts, Some(&parse(&cib).unwrap().cib));
     assert_eq!(verdicts.len(), 1);
     verdicts.remove(0)
 }

@@ -5,9 +5,9 @@
     reason = "this file has only tests and their helpers"
 )]
 
+use cib_gen::internal::checklist;
 use cib_gen::{
-    ClusterContext, Encryption, Error, Generated, Note, Problem, Recovered, Spec, checklist,
-    recover,
+    ClusterContext, Encryption, Error, Generated, Note, Problem, Recovered, Spec, recover,
 };
 use cib_model::SourceFile;
 

@@ -9,7 +9,8 @@
 use std::fs;
 use std::path::Path;
 
-use cib_gen::{ClusterContext, Encryption, Problem, Spec, checklist, container_xml, corosync_conf};
+use cib_gen::internal::{checklist, container_xml, corosync_conf};
+use cib_gen::{ClusterContext, Encryption, Problem, Spec};
 use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
 use cib_tests::run::Invocation;

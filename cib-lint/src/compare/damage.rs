@@ -2,7 +2,6 @@
 
 use cib_model::Cluster;
 use cib_model::cib::Attr;
-use cib_model::internal::has_guessed_lines;
 
 use crate::linter::project::Project;
 
@@ -20,7 +19,7 @@ pub(super) fn warnings(old: &Project<'_>, new: &Project<'_>) -> Vec<String> {
 fn guessed_lines(project: &Project<'_>) -> Option<String> {
     let damage = project
         .translation
-        .filter(|text| has_guessed_lines(text))?
+        .filter(|text| text.has_guessed_lines())?
         .damage()?;
     Some(format!(
         "{}:{}: {}, so values can be wrong or missing; {}",

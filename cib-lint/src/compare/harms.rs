@@ -5,8 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cib_model::Cluster;
 use cib_model::diff::{ActionKind, ChangeKind, Diff, DiffOptions, Effects, Harm};
 use cib_model::internal::{
-    Phase, doubtful_drbd_score, interruptions, is_drbd_constraint, left_unmanaged, manual_stops,
-    predictions,
+    Phase, doubtful_drbd_score, is_drbd_constraint, manual_stops, predictions,
 };
 
 use super::fencing::is_unfenceable;
@@ -115,7 +114,7 @@ pub(super) fn fenced_nodes(
 
 fn outages_between_steps(effects: &Effects, script: &Project<'_>) -> Vec<String> {
     let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for interruption in interruptions(effects) {
+    for interruption in &effects.interruptions {
         let lines = [interruption.from, interruption.until]
             .map(|span| (!span.is_none()).then(|| script.source.position(span.start()).line));
         let names = groups.entry((lines, &interruption.harm)).or_default();
@@ -171,7 +170,7 @@ pub(super) fn stops_by_hand(
 }
 
 fn unmanaged(effects: &Effects) -> Vec<String> {
-    let unmanaged = left_unmanaged(effects);
+    let unmanaged = &effects.unmanaged;
     let mut messages = Vec::new();
     for (names, predicate) in [
         (&unmanaged.nodes, "left in maintenance mode"),

@@ -1,6 +1,7 @@
 //! Finds what keeps the effect of a change from being predicted, so that a review can say how to remove it.
 
-use cib_model::internal::{first_include, hides_node_attributes};
+use cib_model::input::Translation;
+use cib_model::internal::hides_node_attributes;
 use cib_model::text::Position;
 
 use super::DiffReport;
@@ -26,7 +27,7 @@ impl Obstacle {
             return None;
         }
 
-        Some(match new.translation.and_then(first_include) {
+        Some(match new.translation.and_then(Translation::first_include) {
             Some(line) => Self::Include(new.source.position(line.start())),
             None if hides_node_attributes(new.cluster.parsed()) => Self::HiddenAttributes,
             None => Self::Other,

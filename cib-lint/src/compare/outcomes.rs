@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cluster::ClusterResource;
 use cib_model::diff::{EventChange, Harm, Scenario};
-use cib_model::internal::{Avoidance, StableSort as _, avoidance};
+use cib_model::internal::{Avoidance, StableSort as _};
 use cib_model::text::prose_list;
 use foldhash::{HashMap, HashSet};
 
@@ -22,7 +22,7 @@ impl<'e> Outcome<'e> {
         Self {
             event,
             resources: vec![event.resource.clone()],
-            avoidance: avoidance(event),
+            avoidance: event.avoidance,
         }
     }
 
@@ -32,7 +32,7 @@ impl<'e> Outcome<'e> {
 
     pub(super) fn add(&mut self, event: &EventChange) {
         self.resources.push(event.resource.clone());
-        if self.avoidance != avoidance(event) {
+        if self.avoidance != event.avoidance {
             self.avoidance = Avoidance::Other;
         }
     }

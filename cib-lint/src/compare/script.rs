@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use cib_model::diff::{DiffOptions, apply_script};
 use cib_model::input::Translation;
-use cib_model::internal::{StableSort as _, UnfollowedReason, accept_commands, unfollowed};
+use cib_model::internal::{StableSort as _, UnfollowedReason, accept_commands};
 use cib_model::secrets::Secrets;
 use cib_model::{Parsed, SourceFile};
 
@@ -49,7 +49,7 @@ pub(super) fn refusal(
         syntax::entry_at(source, error.span, &message, secrets)
     });
     let mut lines = lines::unread_lines(&entries.collect::<Vec<_>>());
-    let mut commands = unfollowed(translation).iter();
+    let mut commands = translation.unfollowed().iter();
     if commands.any(|it| it.reason == UnfollowedReason::Refused && !it.is_accepted) {
         lines.push(ACCEPT.to_owned());
     }
@@ -60,7 +60,7 @@ pub(super) fn refusal(
 pub(super) fn programs(project: &Project<'_>) -> (Vec<Program>, Vec<NotChecked>) {
     let mut commands: Vec<_> = project
         .translation
-        .map(unfollowed)
+        .map(Translation::unfollowed)
         .unwrap_or_default()
         .iter()
         .collect();

@@ -5,9 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cib_model::diff::{
     ChangeKind, Diff, EventChange, Harm, ObjectKind, PropertyChange, PropertyKind, Scenario,
 };
-use cib_model::internal::{
-    Phase, Preconditions, left_unmanaged, predictions, referenced_resources,
-};
+use cib_model::internal::{Phase, Preconditions, predictions};
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::{Scalar as _, Score};
 use cib_model::{Cluster, Span};
@@ -96,12 +94,9 @@ impl Services {
             services
                 .stopped
                 .extend(stops.map(|action| redact(&action.resource, new)));
-            services.unmanaged.extend(
-                left_unmanaged(effects)
-                    .services
-                    .iter()
-                    .map(|id| redact(id, new)),
-            );
+            services
+                .unmanaged
+                .extend(effects.unmanaged.services.iter().map(|id| redact(id, new)));
 
             for outage in effects.outages.iter().filter(|outage| !outage.is_requested) {
                 if matches!(outage.harm, Harm::Separated(_)) {
@@ -182,7 +177,7 @@ impl Services {
         let mut named = BTreeSet::new();
         let mut concerns_all = false;
         for change in &diff.changes {
-            let resources = referenced_resources(change);
+            let resources = &change.references;
             match change.object {
                 _ if change.kind == ChangeKind::Renamed && change.properties.is_empty() => {}
                 ObjectKind::Location | ObjectKind::Colocation if resources.iter().all(stays) => {

@@ -13,7 +13,7 @@ use cib_model::cluster::{ClusterResource, NodeKind, ResourceElement};
 use cib_model::drill::{Drill, Event, NotKnown};
 use cib_model::input::Companions;
 use cib_model::internal::{
-    Judgement, acts_without, assumes_votes, assumption, hides_node_attributes, is_filtered,
+    Judgement, acts_without, assumes_votes, assumption, hides_node_attributes,
 };
 use cib_model::secrets::Secrets;
 use cib_model::value::DateTime;
@@ -175,9 +175,9 @@ impl DrillReport {
     ///
     /// `project` must be the one that the report is about.
     #[must_use]
-    pub fn with_lines(mut self, project: &Project<'_>) -> Self {
+    pub(crate) fn with_lines(mut self, project: &Project<'_>) -> Self {
         self.is_read_in_part = project.unread.iter().any(NotChecked::leaves_cluster_open)
-            || is_filtered(project.cluster);
+            || project.cluster.is_filtered();
         fencing::add_verdicts(
             &mut self.events,
             &FencingFindings::of_project(project).verdicts,
@@ -195,7 +195,7 @@ impl DrillReport {
     /// Creates a report without events.
     fn empty(cluster: &Cluster<'_>) -> Option<Self> {
         let is_complete = cluster.knows_resources() && cluster.knows_constraints();
-        if !is_complete && !is_filtered(cluster) {
+        if !is_complete && !cluster.is_filtered() {
             return None;
         }
 

@@ -13,9 +13,7 @@ use cib_model::cluster::{
 };
 use cib_model::facts::Through;
 use cib_model::input::Companions;
-use cib_model::internal::{
-    Quorum, QuorumAid, cannot_join, fencing_nodes, voting_members, with_priorities,
-};
+use cib_model::internal::{Quorum, QuorumAid, cannot_join, voting_members, with_priorities};
 use cib_model::secrets::password_in_uri;
 use cib_model::value::Duration;
 use cib_rules::internal::failed_fencing_advice;
@@ -101,7 +99,7 @@ impl FencingReport {
             node
         };
 
-        let all = fencing_nodes(cluster)?.iter().zip(&findings.verdicts);
+        let all = cluster.fencing_nodes()?.iter().zip(&findings.verdicts);
         let mut nodes: Vec<FencedNode> = all.clone().map(|node| fenced(node, lists)).collect();
         if lists == ListDetail::Short {
             let counted = nodes_needing_full_lists(&nodes);

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::io::{self, Write};
 
 use cib_model::SourceFile;
-use cib_model::internal::is_filtered;
 use cib_rules::internal::ids;
 
 use super::table::{details, verdict_style};
@@ -149,7 +148,7 @@ impl FencingCheck {
 
         let is_complete = cluster.nodes().is_some()
             && !is_suspended
-            && !is_filtered(cluster)
+            && !cluster.is_filtered()
             && report.enabled.is_some()
             && !not_checked.iter().any(|entry| {
                 entry.cause == Cause::Nodes

@@ -62,7 +62,7 @@ impl Allow {
     }
 
     /// Returns whether this allow accepts the findings of a rule about an object.
-    pub fn covers(&self, rule: &Rule, subject: &Subject) -> bool {
+    pub(crate) fn covers(&self, rule: &Rule, subject: &Subject) -> bool {
         self.rule.covers(rule)
             && (self.subject.matches(&subject.id) || self.subject.as_str() == subject.id)
     }

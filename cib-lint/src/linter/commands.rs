@@ -2,8 +2,7 @@
 
 use cib_model::input::{Companions, Translation};
 use cib_model::internal::{
-    Mistake, Play, ReleaseOrigin, ToolReleases, mistakes, sets_up_cluster, tool_releases,
-    unsupported_commands,
+    Mistake, Play, ReleaseOrigin, ToolReleases, tool_releases, unsupported_commands,
 };
 use cib_model::{Parsed, SourceFile};
 use cib_rules::Severity;
@@ -35,12 +34,12 @@ impl Linter {
             entries.extend(unjudged::status_text(source));
             entries.extend(unjudged::operations(source, translation));
         }
-        if play.map_or(sets_up_cluster(translation), |play| play.has_setup) {
+        if play.map_or(translation.sets_up_cluster(), |play| play.has_setup) {
             entries.extend(unjudged::bare_setup(source, parsed));
         }
 
         let mut findings = self.find_unsupported_commands(translation, parsed);
-        for (mistake, error) in mistakes(translation) {
+        for (mistake, error) in translation.mistakes() {
             let finding = syntax_finding(error);
             let (rule, finding) = match mistake {
                 Mistake::UnknownId => (COMMAND_ID_UNKNOWN, finding),

@@ -5,7 +5,6 @@ use cib_model::internal::{has_arbitrary_id, sites};
 use cib_model::text::Edit;
 use cib_model::{Cluster, Parsed};
 use cib_rules::finding::Finding;
-use cib_rules::internal::take_faults;
 use cib_rules::{Rule, Severity};
 use foldhash::HashMap;
 
@@ -21,7 +20,7 @@ pub(crate) struct Diagnostic {
 impl Diagnostic {
     pub(crate) fn new(rule: &'static Rule, mut finding: Finding) -> Self {
         let mut record = Record::new(rule, finding.severity.unwrap_or(rule.severity));
-        record.mistake = Mistake::new(take_faults(&mut finding));
+        record.mistake = Mistake::new(std::mem::take(&mut finding.faults));
         Self { finding, record }
     }
 

@@ -3,10 +3,10 @@
 //! A rule cannot do that itself: only the verdicts show whether the devices work.
 
 use cib_model::Cluster;
-use cib_model::internal::{cannot_join, fencing_nodes};
+use cib_model::internal::cannot_join;
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_rules::internal::{
-    CoreCheck, missing_members, needs_fencing, risk_of_enabling_fencing, split_warning, traits,
+    CoreCheck, missing_members, risk_of_enabling_fencing, split_warning, traits,
 };
 
 use super::core_checks::verdict::{Fenceability, Judge, NodeVerdict};
@@ -21,7 +21,7 @@ const MAX_JUDGED: usize = 32;
 
 /// Adds the first step to each help that needs one.
 pub(super) fn put_fencing_first(original: Original<'_, '_>, found: &mut Found) {
-    if !found.iter_mut().any(|found| needs_fencing(&found.finding)) {
+    if !found.iter_mut().any(|found| found.finding.needs_fencing) {
         return;
     }
     let verdicts = verdicts(original, found);
@@ -38,9 +38,7 @@ pub(super) fn put_fencing_first(original: Original<'_, '_>, found: &mut Found) {
     }
 
     let steps = steps.join("; ");
-    let waiting = found
-        .iter_mut()
-        .filter(|found| needs_fencing(&found.finding));
+    let waiting = found.iter_mut().filter(|found| found.finding.needs_fencing);
     for help in waiting.filter_map(|found| found.finding.help.as_mut()) {
         // "did you mean `two_node`?"
         *help = if help.contains('?') {
@@ -61,7 +59,7 @@ fn verdicts(original: Original<'_, '_>, found: &mut Found) -> Vec<NodeVerdict> {
         judge.add(record.rule, finding, record.classification);
     }
 
-    let nodes = fencing_nodes(cluster).unwrap_or_default().iter();
+    let nodes = cluster.fencing_nodes().unwrap_or_default().iter();
     nodes
         .take(MAX_JUDGED)
         .map(|node| judge.verdict(&cluster.fencing_with(node, companions)))

@@ -14,7 +14,6 @@ use cib_model::internal::FailoverCheck;
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, Parsed, SourceFile};
 use cib_rules::finding::Finding;
-use cib_rules::internal::disturbance;
 use cib_rules::{Category, Safety, Severity};
 use foldhash::{HashMap, HashSet};
 use previewer::Previewer;
@@ -60,10 +59,10 @@ pub(super) fn add_proposals(found: &mut [Diagnostics], document: Document) {
                     document,
                     turn: (position, rule),
                     advice: finding.help.clone(),
-                    disturbance: disturbance(finding).map(str::to_owned),
+                    disturbance: finding.known_disturbance().map(str::to_owned),
                     changes: std::mem::take(&mut finding.changes),
                     fix: finding.fix.clone(),
-                    has_first_step: cib_rules::internal::has_first_step(finding),
+                    has_first_step: finding.has_first_step,
                     is_rejected: found.record.rule.category == Category::Schema,
                 }));
             }
@@ -74,7 +73,7 @@ pub(super) fn add_proposals(found: &mut [Diagnostics], document: Document) {
 /// Adds the effect that a rule knows without a simulation to its help.
 pub(super) fn add_disturbance(finding: &mut Finding) {
     if let Some(advice) = finding.help.take() {
-        finding.help = Some(with_disturbance(advice, disturbance(finding)));
+        finding.help = Some(with_disturbance(advice, finding.known_disturbance()));
     }
 }
 

@@ -34,10 +34,10 @@ pub struct Review {
     /// The open findings.
     pub report: Report,
     /// The accepted findings, in report order.
-    pub allowed: Vec<Allowed>,
+    pub(crate) allowed: Vec<Allowed>,
     /// The indexes in [`Config::allows`](crate::linter::Config::allows) of the entries that matched nothing, although
     /// their rules ran.
-    pub unused: Vec<usize>,
+    pub(crate) unused: Vec<usize>,
     /// The number of findings that a [baseline](crate::linter::suppress::baseline::Baseline) has removed.
     pub known: usize,
     /// The number of findings that a baseline has, and that no longer occur.
@@ -61,7 +61,7 @@ pub struct Review {
 /// A finding that an allow accepts.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Allowed {
+pub(crate) struct Allowed {
     /// The index of its file in the report.
     pub file: usize,
     /// The accepted finding.
@@ -269,7 +269,7 @@ impl Review {
     }
 
     /// Adds the review of another cluster. An allow stays unused only if it is unused in both.
-    pub fn append(&mut self, other: Self) {
+    pub(crate) fn append(&mut self, other: Self) {
         let files = self.report.files.len();
         self.allowed
             .extend(other.allowed.into_iter().map(|allowed| Allowed {

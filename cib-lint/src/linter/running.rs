@@ -7,7 +7,7 @@ use cib_model::text::Language;
 use cib_model::{Cluster, Parsed, Span};
 use cib_rules::internal::{
     Classification, Skip, classify, ids, lower_if_filtered, lower_in_guide, may_concern_core_check,
-    simulated_work, take_skips, traits,
+    traits,
 };
 use cib_rules::{Category, Context, Rule, Severity, reading};
 
@@ -113,7 +113,7 @@ impl Linter {
             cluster: &cluster,
             related,
         };
-        let rule_work = simulated_work(&context);
+        let rule_work = context.simulated_work();
         // The other half is left for trying the suggestions.
         let mut budget = self.budget(&cluster, rule_work).half();
         if options.links_causes && self.needs_causes(&cluster, &by_rule) {
@@ -362,7 +362,7 @@ pub(super) fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostic
         diagnostic.record.classification = classify(context, rule, &diagnostic.finding);
         found.push(diagnostic);
     }
-    let skips = take_skips(context).into_iter().map(|skip| (rule, skip));
+    let skips = context.take_skips().into_iter().map(|skip| (rule, skip));
     (found, skips.collect())
 }
 

@@ -225,7 +225,7 @@ impl Check {
     }
 
     /// Returns whether the agent fences libvirt domains.
-    pub fn is_for_libvirt(&self) -> bool {
+    pub(crate) fn is_for_libvirt(&self) -> bool {
         self.known.is_some_and(|agent| agent.libvirt)
     }
 

@@ -126,7 +126,7 @@ impl Machine {
     }
 
     /// Returns the UUID of the domain, if libvirt has reported it or the device names the domain by it.
-    pub fn known_uuid<'m>(&'m self, check: &'m Check) -> Option<&'m str> {
+    pub(crate) fn known_uuid<'m>(&'m self, check: &'m Check) -> Option<&'m str> {
         let configured = is_readable_uuid(&check.machine).then_some(check.machine.as_str());
         self.uuid
             .as_deref()

@@ -2,7 +2,6 @@
 
 use cib_model::Cluster;
 use cib_model::cluster::FencingVerdict;
-use cib_model::internal::is_filtered;
 use cib_model::text::quote_value;
 use cib_rules::internal::retry_advice;
 use foldhash::HashMap;
@@ -48,7 +47,7 @@ pub(super) fn reconcile(
                 continue;
             }
             // ACLs may hide another device, or an option.
-            Fenceability::Unknown if is_filtered(cluster) => continue,
+            Fenceability::Unknown if cluster.is_filtered() => continue,
             Fenceability::Broken => (Outcome::Failed, "is broken"),
             Fenceability::Disputed => (Outcome::NotChecked, "may not work"),
             _ => {

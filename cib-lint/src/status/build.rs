@@ -6,9 +6,7 @@ use cib_model::Cluster;
 use cib_model::cluster::{ActiveInstance, ClusterResource, RecordedFailure};
 use cib_model::drill::{Drill, PlanAction};
 use cib_model::input::{Companions, HostFiles};
-use cib_model::internal::{
-    StableSort as _, assumes_votes, changed_cluster, is_filtered, with_files_of,
-};
+use cib_model::internal::{StableSort as _, assumes_votes, changed_cluster, with_files_of};
 use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{self, DateTime};
@@ -154,7 +152,7 @@ pub(super) fn check_complete(cluster: &Cluster<'_>) -> Result<(), StatusError> {
     }
     // An outage counts even if ACLs hide other objects.
     let has_objects =
-        (cluster.knows_resources() && cluster.knows_constraints()) || is_filtered(cluster);
+        (cluster.knows_resources() && cluster.knows_constraints()) || cluster.is_filtered();
     if cluster.nodes().is_some() && cluster.knows_options() && has_objects {
         Ok(())
     } else {

@@ -6,7 +6,7 @@ use cib_model::cib::Attr;
 use cib_model::cluster::NodeKind;
 use cib_model::internal::{
     Shortfall, broken_replication, cannot_join, describe_lingering_bans, doubtful_drbd_score,
-    ignored_failures, is_filtered,
+    ignored_failures,
 };
 use cib_model::text::quote_value;
 use cib_model::value::Role;
@@ -113,7 +113,7 @@ impl Risks {
             risks.messages.extend(failover.messages);
             risks.pins = names(failover.pins);
         }
-        if is_filtered(snapshot.cluster) {
+        if snapshot.cluster.is_filtered() {
             risks.unknown = Some(FILTERED.to_owned());
             risks.without_failover = None;
         }

@@ -59,17 +59,12 @@ pub enum WriteError {
 
 /// Atomically replaces a file that still contains `old` with `new`. Keeps its owner, permissions and extended
 /// attributes, and follows symbolic links.
-pub fn replace(path: &Path, old: &str, new: &str) -> Result<(), WriteError> {
-    replace_bytes(path, old.as_bytes(), new.as_bytes())
-}
-
-/// Like [`replace`], for a file in any encoding.
 pub fn replace_bytes(path: &Path, old: &[u8], new: &[u8]) -> Result<(), WriteError> {
     replace_output(path, Some(old), new, Privacy::Public).map(drop)
 }
 
 /// Returns whether nothing has this name, not even a broken link.
-pub fn is_absent(path: &Path) -> bool {
+pub(crate) fn is_absent(path: &Path) -> bool {
     fs::symlink_metadata(path).is_err_and(|error| error.kind() == io::ErrorKind::NotFound)
 }
 

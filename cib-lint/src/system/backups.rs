@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use super::atomic_write::{self, Narrowed, Privacy, WriteError};
 
 /// The name of the folder.
-pub const FOLDER: &str = ".cib-gen-backups";
+pub(crate) const FOLDER: &str = ".cib-gen-backups";
 
 /// The number of backups that are kept of each file.
 const MAX_BACKUPS: usize = 20;

@@ -19,7 +19,7 @@ const MAX_PARALLEL: usize = 4;
 /// The error if `crm_resource` cannot be run at all.
 #[derive(Debug, thiserror::Error)]
 #[error("cannot run crm_resource, which asks installed agents for their metadata: {0}")]
-pub struct NotAsked(io::Error);
+pub(crate) struct NotAsked(io::Error);
 
 /// The reason why an installed agent has no usable metadata.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
@@ -43,7 +43,7 @@ pub enum NoMetadata {
 }
 
 /// The name of an agent, and the result of querying it.
-pub type Asked = (String, Result<Agent, NoMetadata>);
+type Asked = (String, Result<Agent, NoMetadata>);
 
 /// Queries the named agents for their metadata, and returns the results in the same order. Only `ocf` and `stonith`
 /// agents are queried, because other classes do not describe themselves.
@@ -53,7 +53,7 @@ pub type Asked = (String, Result<Agent, NoMetadata>);
 /// # Errors
 ///
 /// [`NotAsked`] if Pacemaker is not installed.
-pub fn ask(names: &[String]) -> Result<Vec<Asked>, NotAsked> {
+pub(crate) fn ask(names: &[String]) -> Result<Vec<Asked>, NotAsked> {
     let asked: Vec<_> = names
         .iter()
         .filter(|name| provides_metadata(name))

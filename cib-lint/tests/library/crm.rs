@@ -270,7 +270,8 @@ fn allow_comment_applies_to_next_command() {
         .map(|finding| &*finding.subject.id)
         .collect();
     assert_eq!(left, ["a"]);
-    assert_eq!(review.allowed[0].finding.subject.id, "b");
+    let json = serde_json::to_value(&review).unwrap();
+    assert_eq!(json["allowed"][0]["subject"]["id"], "b");
 }
 
 /// A text that is truncated or has a stray character anywhere still parses, and all spans stay in bounds.

@@ -163,7 +163,8 @@ fn comment_allows_callers_own_rule() {
         "<!-- cib-lint: allow(our-rule) known -->{WEB}"
     )));
     let review = Linter::new(config).review(&[source]);
-    assert_eq!(review.allowed[0].finding.subject.id, "web");
+    let json = serde_json::to_value(&review).unwrap();
+    assert_eq!(json["allowed"][0]["subject"]["id"], "web");
     assert_eq!(review.report.findings().count(), 1);
 }
 

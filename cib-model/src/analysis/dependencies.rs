@@ -31,7 +31,7 @@ pub use storage::{
     AddressApart, MountedTwice, addresses_apart, devices_mounted_twice, sources_mounted_twice,
 };
 pub use uncolocated::{ApartReason, Uncolocated, uncolocated};
-pub use unordered::{Unordered, unordered, unordered_stops, unordered_within_limit};
+pub use unordered::{Unordered, unordered, unordered_stops};
 
 use crate::cib::{Colocation, Setting};
 use crate::cluster::{Cluster, ClusterResource, OrderedAction, ResourceElement};
@@ -46,11 +46,10 @@ const MAX_STEPS: usize = 2000;
 /// A dependency between two resources: one needs something, such as a mount, that the other provides.
 #[derive(Debug, Clone)]
 pub struct Need<'v, 'c> {
-    // These fields keep their released names. Use `dependent()` and `provider()`.
-    #[doc(hidden)]
-    pub taker: &'v ClusterResource<'c>,
-    #[doc(hidden)]
-    pub giver: &'v ClusterResource<'c>,
+    /// The primitive that has the need.
+    pub dependent: &'v ClusterResource<'c>,
+    /// The primitive that provides the needed thing.
+    pub provider: &'v ClusterResource<'c>,
     /// The kind of thing that is needed.
     pub thing: Thing,
     /// The name or path of the needed thing. Empty if a cluster has only one of its kind.
@@ -108,16 +107,6 @@ pub enum NeedOrder<'v, 'c> {
 }
 
 impl<'v, 'c> Need<'v, 'c> {
-    /// Returns the primitive that has the need.
-    pub fn dependent(&self) -> &'v ClusterResource<'c> {
-        self.taker
-    }
-
-    /// Returns the primitive that provides the needed thing.
-    pub fn provider(&self) -> &'v ClusterResource<'c> {
-        self.giver
-    }
-
     /// Describes the needed thing for use in a message. `shown` formats each value, for example with backticks.
     pub fn title(&self, shown: impl Fn(&str) -> String) -> String {
         let title = self.thing.title.replace("{}", &shown(&self.value));
@@ -151,8 +140,8 @@ pub fn partners<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Partners<'v, 'c>> {
         .zip(are_local)
         .filter(|(_, is_local)| *is_local);
     let local = local.map(|(need, _)| Partners {
-        dependent: need.dependent(),
-        provider: need.provider(),
+        dependent: need.dependent,
+        provider: need.provider,
         is_promoted: need.is_promoted,
     });
     let by_kind = uncolocated(cluster, &needs)
@@ -214,7 +203,7 @@ fn checked_needs<'v, 'c>(cluster: &'v Cluster<'c>) -> CheckedNeeds<'v, 'c> {
     let mut needs: Vec<_> = requirements.iter().filter_map(check).collect();
     let mut seen: HashSet<_> = needs
         .iter()
-        .map(|(it, _)| (it.dependent().at, it.provider().at))
+        .map(|(it, _)| (it.dependent.at, it.provider.at))
         .collect();
     let inferred = inferred_requirements(cluster, &supplies);
     let inferred = inferred
@@ -226,7 +215,7 @@ fn checked_needs<'v, 'c>(cluster: &'v Cluster<'c>) -> CheckedNeeds<'v, 'c> {
         let is_meant = *is_local || !matches!(need.order, NeedOrder::Reversed);
         is_meant
             && is_plausible(cluster, need)
-            && seen.insert((need.dependent().at, need.provider().at))
+            && seen.insert((need.dependent.at, need.provider.at))
     }));
     let tops = |dependent, provider| {
         (
@@ -236,7 +225,7 @@ fn checked_needs<'v, 'c>(cluster: &'v Cluster<'c>) -> CheckedNeeds<'v, 'c> {
     };
     let mut seen: HashSet<_> = needs
         .iter()
-        .map(|(it, _)| tops(it.dependent(), it.provider()))
+        .map(|(it, _)| tops(it.dependent, it.provider))
         .collect();
 
     for (requirement, supply) in requirements_from_constraints(cluster, &supplies) {
@@ -249,7 +238,7 @@ fn checked_needs<'v, 'c>(cluster: &'v Cluster<'c>) -> CheckedNeeds<'v, 'c> {
         }
     }
 
-    needs.stable_sort_by_key(|(it, _)| it.dependent().at);
+    needs.stable_sort_by_key(|(it, _)| it.dependent.at);
     CheckedNeeds {
         is_over_limit: !needs.is_empty() && checker.has_given_up(),
         needs,
@@ -277,7 +266,7 @@ pub fn unordered_mentions<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Need<'v, 'c>>
         matches!(
             checker
                 .colocations
-                .check_colocation(need.provider(), need.dependent(), false),
+                .check_colocation(need.provider, need.dependent, false),
             NeedPlace::Ensured
         )
     };
@@ -296,7 +285,7 @@ fn is_remote_address<'c>(cluster: &Cluster<'c>, requirement: &Requirement<'_, 'c
 /// Returns whether an inferred need can be real. A clone cannot depend on a path that only one node has.
 fn is_plausible<'c>(cluster: &Cluster<'c>, need: &Need<'_, 'c>) -> bool {
     let [dependent, provider] =
-        [need.dependent(), need.provider()].map(|it| is_collective(&cluster.outermost(it)));
+        [need.dependent, need.provider].map(|it| is_collective(&cluster.outermost(it)));
     !dependent || provider || !need.thing.nested
 }
 

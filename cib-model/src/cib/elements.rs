@@ -12,7 +12,6 @@ macro_rules! id_accessors {
     ($($module:ident: $($element:ident),+;)+) => { $($(
         impl $module::$element<'_> {
             /// Returns the element's id, or an empty string if it has none.
-            #[doc(hidden)]
             pub fn id(&self) -> &str {
                 self.id.as_ref().map_or("", crate::cib::attr::Attr::as_str)
             }

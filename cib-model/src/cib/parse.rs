@@ -82,15 +82,6 @@ pub fn parse(source: &SourceFile) -> Result<Parsed<'_>, XmlError> {
     Ok(WellFormed::new(source, document).parse())
 }
 
-/// Like [`parse()`], but also recovers the readable parts of a text that is not well-formed.
-///
-/// # Errors
-///
-/// Returns [`XmlRecovery`], with the syntax errors and the recovered text, if the text is not well-formed.
-pub fn parse_or_salvage(source: &SourceFile) -> Result<Parsed<'_>, XmlRecovery> {
-    WellFormed::read(source).map(WellFormed::parse)
-}
-
 impl<'a> WellFormed<'a> {
     /// Parses `source` as XML.
     ///

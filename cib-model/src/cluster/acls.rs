@@ -18,6 +18,13 @@ pub struct AclUser {
     pub groups: Option<Vec<String>>,
 }
 
+impl Cluster<'_> {
+    /// Returns whether ACLs may have removed parts of the CIB.
+    pub fn is_filtered(&self) -> bool {
+        self.node_files.is_filtered
+    }
+}
+
 /// Returns whether a CIB that this user has queried may lack parts.
 pub fn may_be_filtered_for(cluster: &Cluster<'_>, user: &AclUser) -> bool {
     let name = user.name.as_deref();
@@ -43,11 +50,6 @@ pub fn may_be_filtered_for(cluster: &Cluster<'_>, user: &AclUser) -> bool {
 pub fn with_hidden_parts(mut cluster: Cluster<'_>) -> Cluster<'_> {
     cluster.node_files.is_filtered = true;
     cluster
-}
-
-/// Returns whether ACLs may have removed parts of the CIB.
-pub fn is_filtered(cluster: &Cluster<'_>) -> bool {
-    cluster.node_files.is_filtered
 }
 
 /// Returns whether the CIB has any cluster option.

@@ -51,7 +51,7 @@ impl Cluster<'_> {
     ///
     /// All ship Pacemaker 1.1 with corosync 1 or 2, and Pacemaker 3 with corosync 3. Pacemaker 2 comes with both, so the
     /// form of `dc-version` decides.
-    pub fn corosync_generation(&self) -> Generation {
+    pub(crate) fn corosync_generation(&self) -> Generation {
         if self.surely_runs(Version::new(3, 0, 0)) {
             Generation::Current
         } else if self.version.major < 2 {

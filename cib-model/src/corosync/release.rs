@@ -29,13 +29,6 @@ pub(super) struct ClusterRelease {
 }
 
 impl CorosyncConf<'_> {
-    /// Records the release that the user stated, and the major version that the cluster's platform ships.
-    ///
-    /// The platform is known only after the CIB is parsed, so this takes `&self`. Only the first call has an effect.
-    pub fn set_cluster_release(&self, stated: Option<Version>, of_platform: Generation) {
-        self.set_platform(stated, of_platform, None);
-    }
-
     /// Like [`set_cluster_release`](Self::set_cluster_release), and also records the platform's release of Pacemaker.
     pub(crate) fn set_platform(
         &self,

@@ -102,7 +102,7 @@ pub enum Piece {
 
 impl Piece {
     /// Returns the name of the parameter that this part refers to, if any.
-    pub fn parameter(&self) -> Option<&'static str> {
+    pub(crate) fn parameter(&self) -> Option<&'static str> {
         match self {
             Self::Text(_) => None,
             Self::Parameter(name)
@@ -198,6 +198,6 @@ pub fn is_accessory(name: &str) -> bool {
 }
 
 /// Returns whether this file system type may be mounted on only one node at a time.
-pub fn is_local_filesystem(kind: &str) -> bool {
+pub(crate) fn is_local_filesystem(kind: &str) -> bool {
     LOCAL_FILESYSTEMS.contains(&kind)
 }

@@ -109,9 +109,3 @@ pub(crate) fn requirements_of(agent: &str) -> &'static [AgentRequirement] {
     let start = AGENT_REQUIREMENTS.partition_point(|it| it.agent < agent);
     &AGENT_REQUIREMENTS[start..AGENT_REQUIREMENTS.partition_point(|it| it.agent <= agent)]
 }
-
-/// Returns whether an agent (`class:provider:type`) needs `notify=true` on its promotable clone.
-pub fn needs_notify(agent: &str) -> bool {
-    let mut requirements = requirements_of(agent).iter();
-    requirements.any(|it| it.demand == Demand::Notify)
-}

@@ -2,12 +2,8 @@
 
 use crate::facts::AGENT_UNITS;
 
-/// Returns the services that start the software which an agent manages, without `.service`.
-///
-/// ```
-/// assert_eq!(cib_model::facts::units_of_agent("ocf:linbit:drbd"), ["drbd"]);
-/// ```
-pub fn units_of_agent(agent: &str) -> &'static [&'static str] {
+/// Returns the services that start the software which an agent manages, without `.service`: `drbd` for `ocf:linbit:drbd`.
+pub(crate) fn units_of_agent(agent: &str) -> &'static [&'static str] {
     AGENT_UNITS
         .iter()
         .find(|it| it.0 == agent)

@@ -179,7 +179,7 @@ impl UnitSetting<'_> {
 }
 
 /// Completes the name of a unit as systemd does: `httpd` is `httpd.service`.
-pub fn unit_name(name: &str) -> String {
+pub(crate) fn unit_name(name: &str) -> String {
     if has_type(name) {
         name.to_owned()
     } else {

@@ -16,7 +16,7 @@ pub struct Word<'c> {
 /// A `KEY=value` line.
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
-pub struct Assignment<'c> {
+pub(crate) struct Assignment<'c> {
     /// The key.
     pub key: Word<'c>,
     /// The value, which may be empty.

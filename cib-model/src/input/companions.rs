@@ -41,8 +41,7 @@ pub struct Companions<'c> {
 pub struct InFile<T> {
     /// The file that the value came from.
     pub file: FileId,
-    #[doc(hidden)]
-    pub it: T,
+    pub(crate) it: T,
 }
 
 impl<T> InFile<T> {
@@ -62,7 +61,7 @@ impl<T> Deref for InFile<T> {
 
 impl<'c> Companions<'c> {
     /// Returns the file and span where `corosync.conf` lists `host` as a link address of `node`.
-    pub fn link_address(&self, node: &str, host: &str) -> Option<(FileId, Span)> {
+    pub(crate) fn link_address(&self, node: &str, host: &str) -> Option<(FileId, Span)> {
         let ip = host.parse::<IpAddr>().ok();
         let is_host = |address: &str| {
             address.eq_ignore_ascii_case(host) || (ip.is_some() && address.parse().ok() == ip)

@@ -47,11 +47,6 @@ pub struct HostFiles<'c> {
     pub(crate) running_votes: Option<OnHost<'c, RunningVotes>>,
 }
 
-/// Returns the votes of the running corosync, if it was asked.
-pub fn running_votes<'h, 'c>(hosts: &'h HostFiles<'c>) -> Option<&'h OnHost<'c, RunningVotes>> {
-    hosts.running_votes.as_ref()
-}
-
 /// Returns the name of the folder or archive with the files of the host that has this file.
 pub fn host_folder<'c>(files: &HostFiles<'c>, file: FileId) -> Option<&'c str> {
     let (_, host) = files.hosts.iter().find(|(own, _)| *own == file)?;
@@ -66,8 +61,7 @@ pub struct OnHost<'c, T> {
     pub file: FileId,
     /// The folder or archive that contains the files of the host. It is not a host name.
     pub host: &'c str,
-    #[doc(hidden)]
-    pub it: T,
+    pub(crate) it: T,
 }
 
 impl<T> Deref for OnHost<'_, T> {
@@ -292,6 +286,12 @@ impl<'c> HostFiles<'c> {
             })
         });
         resources.collect()
+    }
+
+    /// Returns the votes of the running corosync, if it was asked.
+    #[doc(hidden)]
+    pub fn running_votes(&self) -> Option<&OnHost<'c, RunningVotes>> {
+        self.running_votes.as_ref()
     }
 }
 

@@ -136,11 +136,6 @@ impl<'c> LibvirtdConf<'c> {
         self.daemon.is_none_or(|daemon| daemon.network)
     }
 
-    /// Returns the daemon's name, or an empty string if the file name does not identify it.
-    pub fn daemon_name(&self) -> &'static str {
-        self.daemon.map_or("", |daemon| daemon.name)
-    }
-
     /// Returns the daemon's systemd socket units for `transport` (`tcp` or `tls`), or those of all candidates if the
     /// daemon is unknown. The listen address is set in these units, not in the configuration file.
     pub fn sockets(&self, transport: &str) -> Vec<String> {

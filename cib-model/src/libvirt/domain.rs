@@ -86,7 +86,7 @@ impl<'c> Domain<'c> {
     }
 
     /// Returns whether virsh resolves `called` to this domain: by its name, or by its dashed UUID in any case.
-    pub fn is_called(&self, called: &str) -> bool {
+    pub(crate) fn is_called(&self, called: &str) -> bool {
         let is = |uuid: &DomainText<'_>| is_uuid(called) && same_uuid(&uuid.text, called);
         self.name() == Some(called) || self.uuid.as_ref().is_some_and(is)
     }

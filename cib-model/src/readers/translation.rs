@@ -388,6 +388,38 @@ impl Translation {
     pub fn damage(&self) -> Option<&SyntaxError> {
         self.damage.as_ref()
     }
+
+    /// Returns whether the [damage](Translation::damage) includes altered, joined or skipped lines, so that values may be wrong or missing.
+    pub fn has_guessed_lines(&self) -> bool {
+        self.has_guessed_lines
+    }
+
+    /// Returns the spans of the calls that act on the running cluster, and are not part of the configuration.
+    pub fn operations(&self) -> &[Span] {
+        &self.operations
+    }
+
+    /// Returns whether a script or guide runs `pcs cluster setup`.
+    pub fn sets_up_cluster(&self) -> bool {
+        self.has_setup
+    }
+
+    /// Returns the valid commands that cannot have their intended effect, in source order.
+    #[doc(hidden)]
+    pub fn mistakes(&self) -> &[(Mistake, SyntaxError)] {
+        &self.mistakes
+    }
+
+    /// Returns the line that keeps the script of a whole cluster from being complete, because it runs another script.
+    pub fn first_include(&self) -> Option<Span> {
+        self.include
+    }
+
+    /// Returns the commands of an applied script that its result does not include, in the order in which they run.
+    #[doc(hidden)]
+    pub fn unfollowed(&self) -> &[script::Unfollowed] {
+        &self.unfollowed
+    }
 }
 
 /// Returns the [damage](Translation::damage) if its repair can change the meaning of the text.
@@ -395,11 +427,6 @@ pub fn altering_damage(translation: &Translation) -> Option<&SyntaxError> {
     translation
         .damage()
         .filter(|error| error.kind == ErrorKind::Alteration)
-}
-
-/// Returns whether the [damage](Translation::damage) includes altered, joined or skipped lines, so that values may be wrong or missing.
-pub fn has_guessed_lines(translation: &Translation) -> bool {
-    translation.has_guessed_lines
 }
 
 /// Like [`Translation::of`], with what is known about a crm file besides its text.
@@ -437,11 +464,6 @@ pub fn unsupported_commands(
     errors
 }
 
-/// Returns the spans of the calls that act on the running cluster, and are not part of the configuration.
-pub fn operations(translation: &Translation) -> &[Span] {
-    &translation.operations
-}
-
 /// Returns the spans of the commands that an alternative assumes not to run, although only the host or a registered result
 /// can prevent them. If some of them mention the id or option `name`, it returns only those.
 pub fn omitted_changes(alternative: &Translation, name: &str) -> Vec<Span> {
@@ -453,32 +475,12 @@ pub fn omitted_changes(alternative: &Translation, name: &str) -> Vec<Span> {
     changes.iter().map(|change| change.span).collect()
 }
 
-/// Returns whether a script or guide runs `pcs cluster setup`.
-pub fn sets_up_cluster(translation: &Translation) -> bool {
-    translation.has_setup
-}
-
-/// Returns the valid commands that cannot have their intended effect, in source order.
-pub fn mistakes(translation: &Translation) -> &[(Mistake, SyntaxError)] {
-    &translation.mistakes
-}
-
 /// Returns whether an applied script does more than change the configuration, such as a cleanup.
 pub fn acts_on_cluster(translation: &Translation) -> bool {
     translation
         .steps
         .iter()
         .any(|step| step.operation.is_some())
-}
-
-/// Returns the line that keeps the script of a whole cluster from being complete, because it runs another script.
-pub fn first_include(translation: &Translation) -> Option<Span> {
-    translation.include
-}
-
-/// Returns the commands of an applied script that its result does not include, in the order in which they run.
-pub fn unfollowed(translation: &Translation) -> &[script::Unfollowed] {
-    &translation.unfollowed
 }
 
 /// Accepts that the commands in these spans of an applied script are not followed, so that they are no errors.

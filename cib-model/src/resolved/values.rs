@@ -53,7 +53,7 @@ pub struct Value<'c> {
 
 impl<'c> Value<'c> {
     /// Creates a text value that always applies.
-    pub fn new(
+    pub(crate) fn new(
         name: &'c str,
         text: impl Into<Cow<'c, str>>,
         origin: Origin<'c>,

@@ -44,7 +44,7 @@ pub enum Datatype {
 
 impl Datatype {
     /// Returns whether `value` has this type. Does not check that ids are unique or that references resolve.
-    pub fn accepts(self, value: &str) -> bool {
+    pub(crate) fn accepts(self, value: &str) -> bool {
         let word = trim_xml_whitespace(value);
         match self {
             Self::Text => true,

@@ -65,13 +65,11 @@ pub(super) fn withheld(text: &str) -> Vec<Range<usize>> {
 }
 
 /// Returns the secrets of a CIB, for [`without_secrets`].
-#[doc(hidden)]
 pub fn secret_values(source: &SourceFile) -> impl Iterator<Item = &str> {
     source.secrets().iter().map(|it| &source.text()[it.clone()])
 }
 
 /// Returns a CIB whose exit reasons do not repeat these secrets, which other versions of it have.
-#[doc(hidden)]
 pub fn without_secrets(source: &SourceFile, secrets: &BTreeSet<String>) -> SourceFile {
     let mut ranges = Vec::new();
     for reason in attribute_values(source.text(), EXIT_REASON) {

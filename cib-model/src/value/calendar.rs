@@ -33,7 +33,7 @@ impl DateTime {
     }
 
     /// Converts to the local date and time in a zone that is `offset` seconds ahead of UTC.
-    pub fn in_zone(self, offset: i64) -> CalendarTime {
+    pub(crate) fn in_zone(self, offset: i64) -> CalendarTime {
         let local = self.0.saturating_add(offset);
         CalendarTime {
             day: CalendarDay::new(local.div_euclid(DAY)),
@@ -63,7 +63,7 @@ impl fmt::Display for DateTime {
 
 /// A date and a time of day, split into the fields of a `<date_spec>`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct CalendarTime {
+pub(crate) struct CalendarTime {
     /// The date.
     pub day: CalendarDay,
     /// The hour, from 0 to 23.
@@ -76,7 +76,7 @@ pub struct CalendarTime {
 
 impl CalendarTime {
     /// Returns the field that corresponds to a `<date_spec>` attribute, such as `hours`.
-    pub fn part(&self, name: &str) -> Option<i64> {
+    pub(crate) fn part(&self, name: &str) -> Option<i64> {
         match name {
             "hours" => Some(self.hour),
             "minutes" => Some(self.minute),
@@ -88,7 +88,7 @@ impl CalendarTime {
 
 /// A date in its calendar, ordinal and ISO week forms.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct CalendarDay {
+pub(crate) struct CalendarDay {
     /// The Gregorian year.
     pub year: i64,
     /// The month, from 1 (January) to 12.
@@ -107,7 +107,7 @@ pub struct CalendarDay {
 
 impl CalendarDay {
     /// Returns the field that corresponds to a `<date_spec>` attribute, such as `months`. Time fields return `None`.
-    pub fn part(&self, name: &str) -> Option<i64> {
+    pub(crate) fn part(&self, name: &str) -> Option<i64> {
         match name {
             "years" => Some(self.year),
             "months" => Some(self.month),

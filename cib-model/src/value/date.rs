@@ -51,13 +51,13 @@ const MIN_UTC_OFFSET: i64 = -12 * 3600;
 
 impl WrittenDate {
     /// Returns the earliest time that this date can mean in any time zone.
-    pub fn earliest(self) -> DateTime {
+    pub(crate) fn earliest(self) -> DateTime {
         let day = self.day.map(|_| self.in_zone(MAX_UTC_OFFSET));
         day.unwrap_or(DateTime::EARLIEST)
     }
 
     /// Returns the latest time that this date can mean in any time zone.
-    pub fn latest(self) -> DateTime {
+    pub(crate) fn latest(self) -> DateTime {
         let day = self.day.map(|_| self.in_zone(MIN_UTC_OFFSET));
         day.unwrap_or(DateTime::LATEST)
     }
@@ -99,7 +99,7 @@ impl WrittenDate {
     /// Adds a duration as Pacemaker does: adding years keeps the day of the year, and adding months keeps the day of
     /// the month, limited to the month's length.
     #[must_use]
-    pub fn plus(self, length: &CalendarLength) -> Self {
+    pub(crate) fn plus(self, length: &CalendarLength) -> Self {
         let Some(day) = self.day else {
             return self;
         };
@@ -127,7 +127,7 @@ impl WrittenDate {
 
 /// A duration in calendar units, whose length in seconds depends on the start date.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct CalendarLength {
+pub(crate) struct CalendarLength {
     /// The number of years.
     pub years: i64,
     /// The number of months.

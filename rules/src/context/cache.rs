@@ -191,7 +191,8 @@ impl<'c> Context<'c> {
     }
 
     /// Returns the work of the simulations so far.
-    pub(crate) fn simulated_work(&self) -> usize {
+    #[doc(hidden)]
+    pub fn simulated_work(&self) -> usize {
         self.cache.drill.get().map_or(0, |drill| {
             Budget::used_by_rules(self.cluster, count_runs(drill))
         })

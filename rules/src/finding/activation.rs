@@ -4,7 +4,7 @@ use cib_model::Cluster;
 use cib_model::input::{Companions, HostFiles};
 use cib_model::internal::{
     GENERATED_COROSYNC, Unloaded, corosync_needs_restart, corosync_needs_same_value,
-    reload_endangers_sbd, running_votes,
+    reload_endangers_sbd,
 };
 
 use super::Finding;
@@ -110,7 +110,7 @@ impl Finding {
         }
 
         // Undoing an edit that corosync has never loaded needs no restart.
-        if let (Some(conf), Some(running)) = (conf, running_votes(hosts)) {
+        if let (Some(conf), Some(running)) = (conf, hosts.running_votes()) {
             for difference in running.unloaded(conf) {
                 if let Unloaded::Switch { setting, .. } = difference {
                     settings.retain(|name| *name != setting);

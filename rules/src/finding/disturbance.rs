@@ -29,6 +29,14 @@ pub(crate) enum Disturbance {
 }
 
 impl Finding {
+    /// Returns a clause that describes what the help does to a running cluster, if that needs no simulation.
+    pub fn known_disturbance(&self) -> Option<&str> {
+        match &self.disturbance {
+            Disturbance::Known(effect) => Some(effect),
+            Disturbance::Implied | Disturbance::None => None,
+        }
+    }
+
     /// Declares the effect of the help, if neither its changes nor the device that it points at imply that.
     #[must_use]
     pub(crate) fn disturbs(mut self, effect: Option<String>) -> Self {

@@ -16,7 +16,6 @@ pub struct Faults {
 // Saved reports have a hash of each name. Changing what a rule declares makes its known findings new.
 impl Finding {
     /// Names the parts of the mistake that the span does not show, such as the other resource of a pair.
-    #[doc(hidden)]
     #[must_use]
     pub fn involves(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.faults
@@ -43,9 +42,4 @@ impl Finding {
         self.faults.replace_value = true;
         self
     }
-}
-
-/// Removes and returns the faults that the rule has declared.
-pub fn take_faults(finding: &mut Finding) -> Faults {
-    std::mem::take(&mut finding.faults)
 }

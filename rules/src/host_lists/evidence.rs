@@ -7,9 +7,7 @@ use std::net::IpAddr;
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, NodeKind, OnOwnTarget, Plug, Target};
 use cib_model::facts::Through;
-use cib_model::internal::{
-    PlugSource, SwitchedMachine, fencing_node, fencing_nodes, switched_machines,
-};
+use cib_model::internal::{PlugSource, SwitchedMachine, fencing_node, switched_machines};
 
 use crate::node_names::NodeNames;
 
@@ -27,7 +25,7 @@ pub(crate) struct WrongTarget<'c> {
 
 /// Returns the names of the nodes that the document lists or names.
 pub(crate) fn node_names<'c>(cluster: &'c Cluster<'c>) -> NodeNames<'c> {
-    if let Some(nodes) = fencing_nodes(cluster) {
+    if let Some(nodes) = cluster.fencing_nodes() {
         return NodeNames::new(nodes.iter().map(|node| &*node.name));
     }
     let targets = cluster

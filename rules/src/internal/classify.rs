@@ -11,7 +11,6 @@
 //! | any check | anything else | the declared one |
 
 use cib_model::input::FileId;
-use cib_model::internal::{fencing_nodes, running_votes};
 
 use super::traits;
 use crate::context::Context;
@@ -85,8 +84,11 @@ fn declaration(
     if traits.effect == FencingEffect::CorosyncFails && finding.classification.is_none() {
         // A running corosync keeps the settings that it has loaded, and a single node has nothing to fence.
         let ends_fencing = finding.severity.unwrap_or(rule.severity) == Severity::Error
-            && running_votes(cx.hosts).is_none()
-            && fencing_nodes(cx.cluster).is_some_and(|nodes| nodes.len() > 1);
+            && cx.hosts.running_votes().is_none()
+            && cx
+                .cluster
+                .fencing_nodes()
+                .is_some_and(|nodes| nodes.len() > 1);
         if !ends_fencing {
             return (traits.core_check, FencingEffect::None);
         }

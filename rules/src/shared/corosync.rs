@@ -6,7 +6,7 @@ use cib_model::facts::{self, CorosyncValue, FenceAgent};
 use cib_model::input::{FileId, InFile};
 use cib_model::internal::{
     FenceRace, Quorum, has_diskless_sbd, heuristics_commands, heuristics_mode, link_address,
-    may_run_diskless_sbd, running_votes, with_priorities,
+    may_run_diskless_sbd, with_priorities,
 };
 use cib_model::text::{prose_list, quote_value};
 use cib_model::{Cluster, Span};
@@ -70,8 +70,10 @@ pub(crate) fn has_quorum_device(cx: &Context<'_>) -> bool {
     let respects_quorum = policy.is_none_or(|(policy, _)| policy != NoQuorumPolicy::Ignore);
     let corosync_confs = corosync_confs(cx);
     let mut devices = corosync_confs.iter().map(|conf| conf.quorum_device());
-    let votes =
-        running_votes(cx.hosts).is_none_or(|running| running.without_device().next().is_none());
+    let votes = cx
+        .hosts
+        .running_votes()
+        .is_none_or(|running| running.without_device().next().is_none());
     respects_quorum && votes && devices.any(|device| device.is_some())
 }
 

@@ -53,11 +53,11 @@ pub(crate) fn constraint_ends<'v, 'c>(
         let outermost = cluster.outermost(resource);
         cluster.resource(outermost.id()).unwrap_or(resource)
     };
-    let dependent = outermost(need.dependent());
-    let provider = outermost(need.provider());
+    let dependent = outermost(need.dependent);
+    let provider = outermost(need.provider);
     if dependent.is(provider) {
         // Both are in one group, where the order of the members matters.
-        [dependent, need.provider()]
+        [dependent, need.provider]
     } else {
         [dependent, provider]
     }
@@ -68,8 +68,8 @@ pub(crate) fn dependency<'d, 'c>(
     cluster: &'d Cluster<'c>,
     need: &Need<'d, 'c>,
 ) -> Option<Dependency<'d, 'c>> {
-    let dependent = need.dependent();
-    let provider = need.provider();
+    let dependent = need.dependent;
+    let provider = need.provider;
     let is_apart = !cluster
         .outermost(dependent)
         .is(&cluster.outermost(provider));
@@ -87,21 +87,21 @@ pub(crate) fn never_promoted_finding(
     cluster: &Cluster<'_>,
     need: &Need<'_, '_>,
 ) -> Option<Finding> {
-    if !need.is_promoted || cluster.is_promotable(need.provider()) != Some(false) {
+    if !need.is_promoted || cluster.is_promotable(need.provider) != Some(false) {
         return None;
     }
     let provider = quote_value(constraint_ends(cluster, need)[1].id());
     let finding = finding(
         need,
-        &format!("{} is never promoted", quote_value(need.provider().id())),
+        &format!("{} is never promoted", quote_value(need.provider.id())),
     );
     Some(finding.help(format!("make {provider} a promotable clone")))
 }
 
 /// Creates a finding with the message "`a` needs ... from `b`, but `problem`".
 pub(crate) fn finding(need: &Need<'_, '_>, problem: &str) -> Finding {
-    let dependent = need.dependent();
-    let provider = need.provider();
+    let dependent = need.dependent;
+    let provider = need.provider;
     let message = format!(
         "{} needs {} from {}, but {problem}",
         quote_value(dependent.id()),
@@ -120,7 +120,7 @@ pub(crate) fn lower_for_copies<'c>(
     need: &Need<'_, 'c>,
     finding: Finding,
 ) -> Finding {
-    let mut ends = [need.provider(), need.dependent()]
+    let mut ends = [need.provider, need.dependent]
         .into_iter()
         .filter_map(|it| cluster.resolved(it));
     match ends.find(|it| it.copied_agent().is_some()) {

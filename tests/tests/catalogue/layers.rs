@@ -36,7 +36,7 @@ const LAYERS: [(&str, &str); 7] = [
     ),
     (
         "cib-gen/src",
-        "agent diagnostic spec inventory base plan generate emit review recover probe checklist cli",
+        "agent diagnostic spec inventory base plan generate emit review recover probe checklist internal cli",
     ),
 ];
 

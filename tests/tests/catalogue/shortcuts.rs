@@ -170,25 +170,6 @@ fn own_boards_ignores_stopped_shared_device() {
 }
 
 #[test]
-fn has_failing_level_matches_fencing_steps() {
-    let mut failing = 0;
-    with_each_case(|cluster, title| {
-        for node in cluster.nodes().unwrap_or_default() {
-            let Some(levels) = cluster.levels_for(node) else {
-                continue;
-            };
-            let steps = cluster.fencing_steps(node).unwrap();
-            let steps = steps.iter().filter(|step| step.level.is_some());
-            let mut devices = steps.flat_map(|step| &step.devices);
-            let fails = devices.any(|it| it.is_usable() == Some(false));
-            assert_eq!(cluster.has_failing_level(node, &levels), fails, "{title}");
-            failing += usize::from(fails);
-        }
-    });
-    assert!(failing > 0);
-}
-
-#[test]
 fn each_agent_and_parameter_is_evaluated_once() {
     let mut repeated = 0;
     with_each_case(|cluster, title| {

@@ -1,8 +1,9 @@
 //! Inputs that trigger every `Problem` variant.
 
+use cib_gen::internal::{FoundDomain, HypervisorDomains, Inventory, Naming};
 use cib_gen::{
-    Agent, ClusterContext, Encryption, Error, Format, FoundDomain, Hypervisor, HypervisorDomains,
-    Inventory, Naming, Note, ReviewOptions, Spec, generate_reviewed, recover,
+    Agent, ClusterContext, Encryption, Error, Format, Hypervisor, Note, ReviewOptions, Spec,
+    generate_reviewed, recover,
 };
 use cib_model::{SourceFile, Version, facts};
 
@@ -292,7 +293,7 @@ fn domain_errors() -> Vec<Error> {
         inventory.spec(&naming).err()
     };
     let by_uuid = Naming {
-        by: cib_gen::CalledBy::Uuid,
+        by: cib_gen::internal::CalledBy::Uuid,
         ..Naming::default()
     };
     let others = [

@@ -1,6 +1,6 @@
 //! Collects the advice that `cib-gen probe` gives for failing programs.
 
-use cib_gen::probe::{Question, Reply, Subject, connections, details, verdicts};
+use cib_gen::internal::{Question, Reply, Subject, connections, details, verdicts};
 use cib_gen::{Agent, ClusterContext, Encryption, Spec, plan};
 
 use crate::advice::errors::hypervisor;

@@ -1,6 +1,7 @@
 //! Runs the checklist's test commands on a live cluster, and compares their output with the expected one.
 
-use cib_gen::{Checklist, ClusterContext, Encryption, Item, Section, Spec, checklist};
+use cib_gen::internal::{Checklist, Item, Section, checklist};
+use cib_gen::{ClusterContext, Encryption, Spec};
 use cib_tests::cluster::Containers;
 use cib_tests::run::RunOutput;
 

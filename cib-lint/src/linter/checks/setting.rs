@@ -3,8 +3,8 @@
 mod operations;
 
 use cib_model::Span;
-use cib_model::input::{FileId, RoleVariables};
-use cib_model::internal::sbd_values;
+use cib_model::input::FileId;
+use cib_model::internal::{GENERATED_COROSYNC, sbd_values};
 use cib_model::resolved::{Object, Value, Values, corosync_values};
 use cib_model::text::quote_value;
 use cib_model::value::Role;
@@ -178,7 +178,7 @@ impl Setting {
                 let mut reading = Reading::of(label.clone(), &values, &self.name, span);
                 reading.file = conf.file;
                 // pcs writes the file, which adds settings such as `two_node`.
-                if conf.file == RoleVariables::COROSYNC_FILE {
+                if conf.file == GENERATED_COROSYNC {
                     reading.values.retain(Value::is_configured);
                     reading.gap = Some("may be set when pcs creates `corosync.conf`");
                 }

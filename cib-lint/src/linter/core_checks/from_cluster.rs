@@ -9,7 +9,7 @@ use cib_model::cluster::{FenceDevice, OnOwnTarget, Targets};
 use cib_model::corosync::CorosyncConf;
 use cib_model::input::Companions;
 use cib_model::internal::{
-    Quorum, fencing_members, has_diskless_sbd, has_one_machine, is_filtered, with_priorities,
+    Quorum, fencing_members, has_diskless_sbd, has_one_machine, with_priorities,
 };
 use cib_model::value::{Scalar as _, Score};
 use cib_rules::internal::{CoreCheck, Skip, traits};
@@ -61,7 +61,7 @@ pub(in crate::linter) fn outcomes(
             CoreCheck::Quorum => quorum(cluster, companions, &votes),
             _ => Reason::Unread.into(),
         };
-        if is_filtered(cluster) && outcome.status != Status::Failed {
+        if cluster.is_filtered() && outcome.status != Status::Failed {
             return Reason::Filtered.into();
         }
         match skips

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use cib_model::Cluster;
 use cib_model::cluster::{FencingVerdict, TargetCondition};
 use cib_model::input::Companions;
-use cib_model::internal::{depends_on_itself, fencing_nodes};
+use cib_model::internal::depends_on_itself;
 use cib_rules::finding::Finding;
 use cib_rules::internal::Classification;
 
@@ -63,7 +63,7 @@ impl NodeSummary {
         }
 
         let mut summary = Self::default();
-        let Some(nodes) = fencing_nodes(cluster) else {
+        let Some(nodes) = cluster.fencing_nodes() else {
             return summary;
         };
 

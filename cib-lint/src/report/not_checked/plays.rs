@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use cib_model::input::Translation;
-use cib_model::internal::{Doubt, DoubtCause, Play, operations};
+use cib_model::internal::{Doubt, DoubtCause, Play};
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::{SourceFile, Span};
 
@@ -31,7 +31,7 @@ pub(crate) fn entries(
     let calls = if play.has_setup {
         &[]
     } else {
-        operations(translation)
+        translation.operations()
     };
 
     for (tasks, topic, lead) in [

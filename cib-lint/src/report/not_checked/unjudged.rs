@@ -8,7 +8,7 @@ use cib_model::facts::{self, Platform};
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::internal::{
     Quorum, assumes_current_glib, assumption, depends_on_time_zone, fencing_members,
-    hides_set_order, is_filtered, lacks_quorum, lacks_sbd_devices, sets_up_cluster, status_line,
+    hides_set_order, lacks_quorum, lacks_sbd_devices, status_line,
 };
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::DateTime;
@@ -87,7 +87,7 @@ pub(crate) fn equal_votes(cluster: &Cluster<'_>) -> NotChecked {
 /// Returns an entry if ACLs may have removed parts of the CIB.
 pub(crate) fn filtered(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
     let message = "the parts of the CIB that ACLs may hide from this user";
-    is_filtered(cluster).then(|| {
+    cluster.is_filtered().then(|| {
         entry(
             file,
             cluster,
@@ -168,7 +168,7 @@ pub(crate) fn unseen_nodes(
     cluster: &Cluster<'_>,
     companions: &Companions<'_>,
 ) -> Option<NotChecked> {
-    let nodes = cib_model::internal::fencing_nodes(cluster).unwrap_or_default();
+    let nodes = cluster.fencing_nodes().unwrap_or_default();
     let mut names = BTreeSet::new();
     for conf in &companions.corosync {
         for member in conf.members() {
@@ -302,11 +302,11 @@ pub(crate) fn variables(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked>
 /// Returns an entry for the calls of a script that act on the running cluster.
 pub(crate) fn operations(source: &SourceFile, translation: &Translation) -> Option<NotChecked> {
     // A new cluster has no services to disturb.
-    if sets_up_cluster(translation) {
+    if translation.sets_up_cluster() {
         return None;
     }
 
-    let calls = cib_model::internal::operations(translation);
+    let calls = translation.operations();
     let lines: BTreeSet<_> = calls
         .iter()
         .map(|span| source.position(span.start()).line)

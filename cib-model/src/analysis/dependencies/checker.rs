@@ -74,8 +74,8 @@ impl<'v, 'c> DependencyChecker<'v, 'c> {
                 (place, order)
             };
         Need {
-            taker: requirement.dependent,
-            giver: supply.provider,
+            dependent: requirement.dependent,
+            provider: supply.provider,
             thing: requirement.thing,
             value: requirement.value.clone(),
             provided: supply.value.clone(),

@@ -70,7 +70,7 @@ pub fn uncolocated<'v, 'c>(
     let needs = needs
         .iter()
         .filter(|it| !it.is_met())
-        .map(|it| [it.dependent(), it.provider()]);
+        .map(|it| [it.dependent, it.provider]);
     let kept_apart = negative
         .iter()
         .map(|it| [it.dependent.resource, it.primary.resource]);

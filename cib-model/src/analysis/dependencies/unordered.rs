@@ -35,17 +35,9 @@ pub struct Unordered<'v, 'c> {
     pub is_likely: bool,
 }
 
-/// Returns the resources that probably lack an order, judging by their kinds. Resources whose need for such a
-/// provider is among the known `needs` are skipped.
+/// Returns the resources that probably lack an order, judging by their kinds, and whether a set of colocated resources
+/// was too large to check. Resources whose need for such a provider is among the known `needs` are skipped.
 pub fn unordered<'v, 'c>(
-    cluster: &'v Cluster<'c>,
-    needs: &[Need<'v, 'c>],
-) -> Vec<Unordered<'v, 'c>> {
-    unordered_within_limit(cluster, needs).0
-}
-
-/// Like [`unordered`]. Also returns whether a set of colocated resources was too large to check.
-pub fn unordered_within_limit<'v, 'c>(
     cluster: &'v Cluster<'c>,
     needs: &[Need<'v, 'c>],
 ) -> (Vec<Unordered<'v, 'c>>, bool) {
@@ -60,7 +52,7 @@ pub fn unordered_within_limit<'v, 'c>(
     let unclear = unclear_constraints(cluster);
     let explained: HashSet<_> = needs
         .iter()
-        .map(|it| (it.dependent().at, it.thing.name))
+        .map(|it| (it.dependent.at, it.thing.name))
         .collect();
     let followers = followers_of_single_resources(cluster, &pairs);
     // A clone that also runs on the nodes without an address cannot need it.
@@ -117,7 +109,12 @@ pub fn unordered_within_limit<'v, 'c>(
     let reported: HashSet<_> = found
         .iter()
         .map(|it| it.dependent)
-        .chain(needs.iter().filter(|it| !it.is_met()).map(Need::dependent))
+        .chain(
+            needs
+                .iter()
+                .filter(|it| !it.is_met())
+                .map(|need| need.dependent),
+        )
         .map(|it| cluster.outermost(it).at)
         .collect();
     let services = unordered_services(cluster, &pairs).into_iter();
@@ -203,10 +200,10 @@ pub fn unordered_stops<'n, 'v, 'c>(
         } else {
             OrderAction::Stop
         };
-        !unclear.contains_key(&cluster.outermost(need.dependent()).at)
+        !unclear.contains_key(&cluster.outermost(need.dependent).at)
             && orders.is_before(
-                (need.dependent().at, OrderAction::Stop),
-                (need.provider().at, action),
+                (need.dependent.at, OrderAction::Stop),
+                (need.provider.at, action),
                 false,
             ) == Some(false)
     });

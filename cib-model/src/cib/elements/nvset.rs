@@ -179,7 +179,7 @@ impl<'a> AttributeSet<'a> {
 
 impl<'a> DateParts<'a> {
     /// Returns the attribute with this name, such as `hours`.
-    pub fn part(&self, name: &str) -> Option<&Attr<'a>> {
+    pub(crate) fn part(&self, name: &str) -> Option<&Attr<'a>> {
         let part = match name {
             "seconds" => &self.seconds,
             "minutes" => &self.minutes,

@@ -66,7 +66,7 @@ impl<'a> Bundle<'a> {
     }
 
     /// Returns the number of replicas that may be promoted, if `promoted-max` or `masters` is set.
-    pub fn promoted(&self) -> Option<i64> {
+    pub(crate) fn promoted(&self) -> Option<i64> {
         let container = self.container()?;
         let promoted = container.promoted_max.as_ref();
         promoted.or(container.masters.as_ref())?.get().ok()

@@ -31,7 +31,6 @@ impl<'c> Setting<'c> {
     }
 
     /// Returns the span of the name, or of the tag if the nvpair has no name.
-    #[doc(hidden)]
     pub fn name_span(&self) -> Span {
         let name = self.pair.name.as_ref();
         name.map_or(self.pair.place.tag, Attr::span)

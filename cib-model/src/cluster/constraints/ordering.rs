@@ -19,7 +19,7 @@ pub enum OrderAction {
 
 impl OrderAction {
     /// Parses an action name such as `start`.
-    pub fn read(name: &str) -> Option<Self> {
+    fn read(name: &str) -> Option<Self> {
         match name {
             "start" => Some(Self::Start),
             "stop" => Some(Self::Stop),
@@ -31,7 +31,7 @@ impl OrderAction {
 
     /// Returns the opposite action, which a symmetrical order uses in reverse (`lib/pacemaker/pcmk_sched_ordering.c`).
     #[must_use]
-    pub fn inverse(self) -> Self {
+    fn inverse(self) -> Self {
         match self {
             Self::Start => Self::Stop,
             Self::Stop => Self::Start,
@@ -74,7 +74,7 @@ pub enum OrderKind {
 
 /// A resource reference in an order constraint, with its action.
 #[derive(Debug, Clone, Copy)]
-pub struct OrderedName<'c> {
+pub(crate) struct OrderedName<'c> {
     /// The id of a resource, tag or template, as written.
     pub name: &'c Attr<'c, IdRef>,
     /// The action.
@@ -97,11 +97,6 @@ pub struct OrderedAction<'v, 'c> {
 }
 
 impl OrderedAction<'_, '_> {
-    /// Returns whether both are the same action of the same resource.
-    pub fn is(&self, other: &Self) -> bool {
-        self.key() == other.key()
-    }
-
     fn key(&self) -> (usize, OrderAction) {
         (self.resource.at, self.action)
     }
@@ -211,7 +206,7 @@ impl<'v, 'c> OrderSet<'v, 'c> {
 /// # Constraints: orders
 impl<'c> Cluster<'c> {
     /// Returns the resource references of an order constraint with their actions, in document order.
-    pub fn ordered_names(&self, order: &'c Order<'c>) -> Vec<OrderedName<'c>> {
+    pub(crate) fn ordered_names(&self, order: &'c Order<'c>) -> Vec<OrderedName<'c>> {
         let mut names = Vec::new();
         if order.resource_sets.is_empty() {
             let read = |attr: &'c Option<Attr<'c>>| {

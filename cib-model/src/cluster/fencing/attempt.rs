@@ -102,15 +102,6 @@ impl<'c> StepDevice<'_, 'c> {
         self.connection == Connection::Pretended || action.is_some_and(facts::leaves_node_running)
     }
 
-    /// Like [`StepDevice::is_usable`], but only `members` are available to use the device.
-    pub fn is_usable_by(
-        &self,
-        members: &[&ClusterNode<'_>],
-        cluster: &Cluster<'c>,
-    ) -> Option<bool> {
-        self.is_usable_by_subset(&cluster.member_subset(members), cluster)
-    }
-
     pub(super) fn is_usable_by_subset(
         &self,
         member_subset: &MemberSubset,
@@ -169,11 +160,6 @@ impl<'v, 'c> FencingStep<'v, 'c> {
     /// level.
     pub fn may_report_false_success(&self) -> bool {
         self.devices.iter().all(StepDevice::may_succeed_falsely) && self.works() != Some(false)
-    }
-
-    /// Returns whether this step succeeds if only `members` are available to use its devices.
-    pub fn works_for(&self, members: &[&ClusterNode<'_>], cluster: &Cluster<'c>) -> Option<bool> {
-        self.works_for_subset(&cluster.member_subset(members), cluster)
     }
 
     pub(super) fn works_for_subset(

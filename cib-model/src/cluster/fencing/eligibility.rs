@@ -5,7 +5,6 @@ use super::device::plug_defect::plug_defect;
 use super::executors::UsableBy;
 use super::logic::all;
 use super::{Connection, FenceDevice, WATCHDOG};
-use crate::cib::FencingLevel;
 use crate::cluster::{Cluster, ClusterNode};
 use crate::facts::FenceAgent;
 
@@ -27,20 +26,6 @@ impl Eligibility {
 
 /// # Fencing: failing levels
 impl<'c> Cluster<'c> {
-    /// Returns whether any of these levels has a device that is known not to work after `node` has failed. This is
-    /// faster than [`Cluster::fencing_steps`].
-    pub fn has_failing_level(
-        &self,
-        node: &ClusterNode<'c>,
-        levels: &[&'c FencingLevel<'c>],
-    ) -> bool {
-        let mut names = levels.iter().flat_map(|level| level.device_names());
-        names.any(|(name, _)| {
-            self.eligibility(name, self.fence_device(name), node)
-                .is_unusable()
-        })
-    }
-
     /// Returns whether the fencer asks the agent about the node's plug in `pcmk_host_map`. Fencing needs that plug to
     /// exist with a static list too.
     fn asks_for_mapped_plug(&self, device: &FenceDevice<'c>, node: &str) -> bool {

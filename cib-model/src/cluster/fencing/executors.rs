@@ -10,7 +10,6 @@ use std::collections::BTreeMap;
 use super::FenceDevice;
 use super::expired_bans::lingering_bans;
 use super::logic::any;
-use super::named_nodes::fencing_nodes;
 use crate::cluster::constraints::allowed_nodes::NodeSet;
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 
@@ -115,7 +114,7 @@ impl<'c> Cluster<'c> {
         device: &FenceDevice<'c>,
         node: &ClusterNode<'_>,
     ) -> UsableBy {
-        if fencing_nodes(self).is_none() {
+        if self.fencing_nodes().is_none() {
             return UsableBy::both(None);
         }
 
@@ -183,7 +182,7 @@ impl<'c> Cluster<'c> {
 
     /// Builds a subset from these nodes, ignoring any that are not cluster nodes.
     pub(super) fn member_subset(&self, members: &[&ClusterNode<'_>]) -> MemberSubset {
-        let all = fencing_nodes(self).unwrap_or_default();
+        let all = self.fencing_nodes().unwrap_or_default();
         let mut indexes = NodeSet::empty(all.len());
         for member in members {
             if let Some(index) = self.member_index(member) {
@@ -197,7 +196,7 @@ impl<'c> Cluster<'c> {
     /// Returns the index of a node in the node list if it is a cluster node.
     fn member_index(&self, node: &ClusterNode<'_>) -> Option<usize> {
         let index = self.nodes.index_of(&node.name)?;
-        let known = fencing_nodes(self)?.get(index)?;
+        let known = self.fencing_nodes()?.get(index)?;
         (known.kind == NodeKind::Member).then_some(index)
     }
 
@@ -254,13 +253,13 @@ impl<'c> Cluster<'c> {
     }
 
     fn is_member(&self, index: usize) -> bool {
-        let node = fencing_nodes(self).and_then(|nodes| nodes.get(index));
+        let node = self.fencing_nodes().and_then(|nodes| nodes.get(index));
         node.is_some_and(|node| node.kind == NodeKind::Member)
     }
 
     /// Returns the indexes of the cluster nodes in the node list, or an empty slice if the nodes are unknown.
     fn member_indexes(&self) -> &[usize] {
-        let known = fencing_nodes(self).is_some();
+        let known = self.fencing_nodes().is_some();
         if known { self.nodes.members() } else { &[] }
     }
 
@@ -268,7 +267,7 @@ impl<'c> Cluster<'c> {
     pub(in crate::cluster) fn indexed_members(
         &self,
     ) -> impl Iterator<Item = (usize, &ClusterNode<'c>)> {
-        let nodes = fencing_nodes(self).unwrap_or_default().iter().enumerate();
+        let nodes = self.fencing_nodes().unwrap_or_default().iter().enumerate();
         nodes.filter(|(_, node)| node.kind == NodeKind::Member)
     }
 }

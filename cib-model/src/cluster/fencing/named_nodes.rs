@@ -12,21 +12,23 @@ use crate::value::placeholder::{
     HIDDEN_TEXT, description_length, hidden_text, is_unknown, placeholder_length,
 };
 
-/// Returns the nodes whose fencing is checked: those that the document lists, or else those that it names if there are
-/// at least two cluster nodes among them.
-pub fn fencing_nodes<'v, 'c>(cluster: &'v Cluster<'c>) -> Option<&'v [ClusterNode<'c>]> {
-    cluster.nodes.listed_or_named()
+impl<'c> Cluster<'c> {
+    /// Returns the nodes whose fencing is checked: those that the document lists, or else those that it names if there are
+    /// at least two cluster nodes among them.
+    pub fn fencing_nodes(&self) -> Option<&[ClusterNode<'c>]> {
+        self.nodes.listed_or_named()
+    }
 }
 
-/// Looks up one of the [`fencing_nodes`], ignoring case.
+/// Looks up one of the [`Cluster::fencing_nodes`], ignoring case.
 pub fn fencing_node<'v, 'c>(cluster: &'v Cluster<'c>, name: &str) -> Option<&'v ClusterNode<'c>> {
-    let named = || fencing_nodes(cluster)?.get(cluster.nodes.index_of(name)?);
+    let named = || cluster.fencing_nodes()?.get(cluster.nodes.index_of(name)?);
     cluster.node(name).or_else(named)
 }
 
-/// Returns the cluster nodes among the [`fencing_nodes`].
+/// Returns the cluster nodes among the [`Cluster::fencing_nodes`].
 pub fn fencing_members<'v, 'c>(cluster: &'v Cluster<'c>) -> Option<Vec<&'v ClusterNode<'c>>> {
-    let nodes = fencing_nodes(cluster)?.iter();
+    let nodes = cluster.fencing_nodes()?.iter();
     Some(nodes.filter(|node| node.kind == NodeKind::Member).collect())
 }
 

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::FenceDevice;
-use super::named_nodes::{fencing_node, fencing_nodes};
+use super::named_nodes::fencing_node;
 use crate::cib::gap::hides_node_attributes;
 use crate::cib::query::setting::is_hidden;
 use crate::cib::{Attr, Cib, FencingLevel};
@@ -239,7 +239,7 @@ impl<'c> Cluster<'c> {
     /// Returns the nodes that a level targets by name, pattern or attribute, ignoring other levels. `None` if that is
     /// unknown. If the document lists no nodes, uses those that it names.
     pub fn meant_by(&self, level: &FencingLevel<'c>) -> Option<Vec<&ClusterNode<'c>>> {
-        let nodes = fencing_nodes(self)?;
+        let nodes = self.fencing_nodes()?;
         if self.parsed().is_script && has_placeholder_target(level) {
             return None;
         }

@@ -110,7 +110,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns the primitive that manages the endpoint's address, as the `ip` of `IPaddr2` or a similar agent.
-    pub fn holder_of(&self, endpoint: &Endpoint<'_>) -> Option<&ResolvedPrimitive<'c>> {
+    fn holder_of(&self, endpoint: &Endpoint<'_>) -> Option<&ResolvedPrimitive<'c>> {
         self.address_holder(&endpoint.host)
     }
 

@@ -8,7 +8,7 @@ use crate::cluster::resources::tree::ResourceTree;
 /// Prebuilt indexes of a CIB's resources, attribute sets, location constraints and fencing levels, for
 /// [`Cluster::with_layout`](crate::cluster::Cluster::with_layout).
 #[derive(Debug)]
-pub struct Layout<'c> {
+pub(crate) struct Layout<'c> {
     pub(in crate::cluster) scoped_sets: Vec<ScopedSet<'c>>,
     pub(in crate::cluster) scoped_rules: Vec<ScopedRule<'c>>,
     pub(in crate::cluster) tree: ResourceTree<'c>,
@@ -18,7 +18,7 @@ pub struct Layout<'c> {
 
 impl<'c> Layout<'c> {
     /// Builds the indexes for a CIB.
-    pub fn of(cib: &'c Cib<'c>) -> Self {
+    pub(crate) fn of(cib: &'c Cib<'c>) -> Self {
         let scoped_sets = cib.scoped_sets();
         Self {
             scoped_rules: cib.scoped_rules_in(&scoped_sets),

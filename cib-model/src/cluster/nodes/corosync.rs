@@ -55,7 +55,7 @@ impl Cluster<'_> {
     }
 }
 
-/// Like [`Companions::link_address`], but also finds the node by its short name or, if its entry has no name, by its id.
+/// Returns the address of a node in `corosync.conf`. Finds the node by its name, by its short name or, if its entry has no name, by its id.
 pub fn link_address(
     cluster: &Cluster<'_>,
     companions: &Companions<'_>,

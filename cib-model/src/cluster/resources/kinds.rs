@@ -49,7 +49,7 @@ impl AgentFacts {
 /// # Resources: kinds of agents
 impl<'c> Cluster<'c> {
     /// Returns the purpose of a primitive, as far as its agent shows it.
-    pub fn kind_of(&self, of: &ResolvedPrimitive<'c>) -> ResourceKind {
+    pub(crate) fn kind_of(&self, of: &ResolvedPrimitive<'c>) -> ResourceKind {
         of.facts.kind
     }
 

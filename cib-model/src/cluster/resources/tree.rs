@@ -77,7 +77,6 @@ impl<'c> ClusterResource<'c> {
     }
 
     /// Returns the kind of meta-attributes that apply to the resource.
-    #[doc(hidden)]
     pub fn meta_kind(&self) -> MetaKind {
         match self.element {
             ResourceElement::Primitive(_) => MetaKind::Primitive,

@@ -141,7 +141,7 @@ impl<'c> Cluster<'c> {
 
 impl Rule<'_> {
     /// Returns whether the rule has `boolean-op="or"`, so that one true condition is enough.
-    pub fn is_any(&self) -> bool {
+    pub(crate) fn is_any(&self) -> bool {
         let op = self.boolean_op.as_ref();
         op.is_some_and(|op| op.as_str().eq_ignore_ascii_case("or"))
     }

@@ -44,12 +44,12 @@ const ATTACHED_OFFSETS_SINCE: Version = Version::new(3, 0, 2);
 
 impl TimeSpan {
     /// The period that contains all times.
-    pub const EVER: Self = Self {
+    pub(crate) const EVER: Self = Self {
         from: DateTime::EARLIEST,
         until: DateTime::LATEST,
     };
     /// The empty period.
-    pub const NEVER: Self = Self {
+    const NEVER: Self = Self {
         from: DateTime::LATEST,
         until: DateTime::EARLIEST,
     };
@@ -61,7 +61,7 @@ impl TimeSpan {
 
     /// Returns the intersection of two periods.
     #[must_use]
-    pub fn and(self, other: Self) -> Self {
+    pub(crate) fn and(self, other: Self) -> Self {
         Self {
             from: self.from.max(other.from),
             until: self.until.min(other.until),
@@ -70,7 +70,7 @@ impl TimeSpan {
 
     /// Returns the smallest period that contains both.
     #[must_use]
-    pub fn or(self, other: Self) -> Self {
+    pub(crate) fn or(self, other: Self) -> Self {
         match (self.is_never(), other.is_never()) {
             (true, _) => other,
             (_, true) => self,

@@ -1,6 +1,6 @@
 //! Collects the operation history of each resource on each node from the status section.
 
-use std::{fmt, ptr};
+use std::fmt;
 
 use super::{Failure, NodeStatus, OnFail};
 use crate::cib::Attr;
@@ -161,19 +161,6 @@ impl<'c> Cluster<'c> {
             .replay(Some(latest_time(now)))
             .effective_failures()
             .collect()
-    }
-
-    /// Returns the [`blocking_failure`](History::blocking_failure) of a history, if it is one of `failures`.
-    pub fn blocking(
-        &self,
-        history: &History<'_, 'c>,
-        failures: &[Failure<'c>],
-    ) -> Option<Failure<'c>> {
-        let blocking = history.blocking_failure(Some(DateTime::from_epoch_seconds(0)))?;
-        failures
-            .iter()
-            .copied()
-            .find(|it| ptr::eq(it.operation, blocking.operation))
     }
 }
 

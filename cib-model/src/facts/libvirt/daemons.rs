@@ -58,14 +58,7 @@ pub struct DomainType {
 }
 
 /// Returns the daemon that reads the configuration file with this path or file name.
-///
-/// ```
-/// use cib_model::facts;
-///
-/// assert!(facts::libvirt_daemon("/etc/libvirt/virtproxyd.conf").unwrap().network);
-/// assert!(facts::libvirt_daemon("libvirtd.conf.old").is_none());
-/// ```
-pub fn libvirt_daemon(path: &str) -> Option<&'static LibvirtDaemon> {
+pub(crate) fn libvirt_daemon(path: &str) -> Option<&'static LibvirtDaemon> {
     let file = path.rsplit(['/', '\\']).next().unwrap_or(path);
     let name = file.strip_suffix(".conf")?;
     LIBVIRT_DAEMONS.iter().find(|daemon| daemon.name == name)

@@ -18,14 +18,7 @@ pub struct DirectDriver {
 }
 
 /// Returns the driver with this name if it connects without a daemon. Ignores case.
-///
-/// ```
-/// use cib_model::facts;
-///
-/// assert_eq!(facts::direct_driver("esx").unwrap().port, 443);
-/// assert!(facts::direct_driver("qemu").is_none());
-/// ```
-pub fn direct_driver(name: &str) -> Option<&'static DirectDriver> {
+pub(crate) fn direct_driver(name: &str) -> Option<&'static DirectDriver> {
     let mut drivers = DIRECT_DRIVERS.iter();
     drivers.find(|driver| driver.name.eq_ignore_ascii_case(name))
 }

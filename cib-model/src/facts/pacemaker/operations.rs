@@ -92,11 +92,11 @@ pub fn reserved_dirs() -> &'static [&'static str] {
 }
 
 /// Returns the parameters of `ocf:pacemaker:remote` that specify the host, in order of precedence.
-pub fn remote_addresses() -> &'static [&'static str] {
+pub(crate) fn remote_addresses() -> &'static [&'static str] {
     REMOTE_ADDRESSES
 }
 
 /// Returns the name of the `ocf:pacemaker:remote` parameter that specifies the port.
-pub fn remote_port() -> &'static str {
+pub(crate) fn remote_port() -> &'static str {
     REMOTE_PORT
 }

@@ -28,7 +28,7 @@ pub struct NodeAttribute {
 }
 
 /// Returns the fields of a `<date_spec>`, from the longest unit to the shortest.
-pub fn date_parts() -> &'static [DatePart] {
+pub(crate) fn date_parts() -> &'static [DatePart] {
     DATE_PARTS
 }
 

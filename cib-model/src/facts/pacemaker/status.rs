@@ -2,12 +2,8 @@
 
 use crate::facts::{EXIT_STATUS, OP_STATUS};
 
-/// Returns a short description of an agent's exit status.
-///
-/// ```
-/// assert_eq!(cib_model::facts::exit_status(5), Some("not installed"));
-/// ```
-pub fn exit_status(code: i64) -> Option<&'static str> {
+/// Returns a short description of an agent's exit status, such as `not installed` for 5.
+pub(crate) fn exit_status(code: i64) -> Option<&'static str> {
     let mut known = EXIT_STATUS.iter();
     known.find_map(|(number, words)| (*number == code).then_some(*words))
 }

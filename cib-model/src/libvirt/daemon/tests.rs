@@ -45,7 +45,6 @@ fn first_of_repeated_settings_wins() {
     );
     let conf = LibvirtdConf::parse(&source);
     assert_eq!(conf.text("auth_tcp"), Some("none"));
-    assert_eq!(conf.daemon_name(), "virtproxyd");
 }
 
 #[test]

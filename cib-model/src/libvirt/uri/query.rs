@@ -28,7 +28,7 @@ impl<'a> LibvirtUri<'a> {
 
 impl UriParameter<'_> {
     /// Whether the parameter has this name, ignoring case.
-    pub fn is_named(&self, name: &str) -> bool {
+    pub(crate) fn is_named(&self, name: &str) -> bool {
         self.name.decoded().eq_ignore_ascii_case(name)
     }
 

@@ -198,7 +198,7 @@ fn recognizes_loopback_names_and_addresses() {
 fn mistaken_driver_names_map_to_real_drivers() {
     assert_eq!(facts::libvirt_driver_meant("KVM"), Some("qemu"));
     assert_eq!(facts::libvirt_driver_meant("qemu"), None);
-    for (name, meant) in facts::mistaken_libvirt_drivers() {
+    for (name, meant) in facts::MISTAKEN_LIBVIRT_DRIVERS {
         assert!(facts::libvirt_driver(name).is_none(), "{name}");
         assert!(
             facts::libvirt_driver(meant).is_some_and(|driver| driver.supported),

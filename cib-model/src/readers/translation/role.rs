@@ -2,8 +2,6 @@
 
 use super::generated::GeneratedFiles;
 use super::{Translation, assembly};
-use crate::input::companions::{Companions, FileId, GENERATED_COROSYNC};
-use crate::input::host_files::HostFiles;
 use crate::readers::ansible::{self, NamedValue, RoleDraft};
 use crate::readers::document::{self, Contents, Format};
 use crate::readers::draft::SpannedText;
@@ -31,36 +29,9 @@ pub struct RoleVariables {
 }
 
 impl RoleVariables {
-    /// The id of the generated `corosync.conf`, which is not one of the input files.
-    pub const COROSYNC_FILE: FileId = GENERATED_COROSYNC;
-
     /// Returns the keys and values that the role ignores without a message, in source order.
     pub fn ignored_keys(&self) -> &[SyntaxError] {
         &self.ignored_keys
-    }
-
-    /// Returns the related files with the `corosync.conf` that the role writes. Returns `None` if the variables do not
-    /// determine that file, or if `given` has a real one.
-    pub fn complete<'c>(&'c self, given: &Companions<'c>) -> Option<Companions<'c>> {
-        self.files.complete(given)
-    }
-
-    /// Adds the SBD file that the role writes, unless `hosts` has a real one.
-    #[doc(hidden)]
-    pub fn complete_hosts<'c>(&'c self, hosts: &mut HostFiles<'c>) {
-        self.files.complete_hosts(hosts);
-    }
-
-    /// Maps a span of the generated `corosync.conf` to the variables. Returns `None` for settings that pcs adds.
-    pub fn original(&self, span: Span) -> Option<Span> {
-        self.locate(Self::COROSYNC_FILE, span).map(|(_, span)| span)
-    }
-
-    /// Maps a place in a generated file to the variables, and leaves any other place as it is. Returns `None` for
-    /// settings that the role or pcs adds.
-    #[doc(hidden)]
-    pub fn locate(&self, file: FileId, span: Span) -> Option<(FileId, Span)> {
-        self.files.locate(file, span)
     }
 }
 

@@ -43,7 +43,6 @@ impl Commands<'_, '_> {
     /// Returns the edits of the XML that make these changes. Placeholders are masked.
     ///
     /// Returns `None` if the document lacks an element that a change needs, or if a change removes a resource.
-    #[doc(hidden)]
     pub fn edits_for(&self, changes: &[Change]) -> Option<Vec<Edit>> {
         let mut editor = Editor {
             commands: self,

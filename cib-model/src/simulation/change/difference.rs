@@ -49,7 +49,7 @@ impl<'t> ElementPair<'t> {
     }
 
     /// Returns the error for a format that cannot express this change.
-    pub fn inexpressible(self) -> Inexpressible {
+    pub(crate) fn inexpressible(self) -> Inexpressible {
         let element = self.new_or_removed_element();
         let what = element.map(|it| it.to_string()).unwrap_or_default();
         let what = match self.operation() {

@@ -62,12 +62,12 @@ impl<'t> Element<'t> {
     }
 
     /// Returns the element's position among its siblings, counting comments.
-    pub fn index(self) -> u32 {
+    pub(crate) fn index(self) -> u32 {
         self.node().place.index
     }
 
     /// Returns the span of the tag.
-    pub fn span(self) -> Span {
+    pub(crate) fn span(self) -> Span {
         self.node().place.tag
     }
 
@@ -96,7 +96,7 @@ impl<'t> Element<'t> {
     }
 
     /// Returns the nodes of the element and its descendants.
-    pub fn subtree(self) -> &'t [RawNode<'t>] {
+    pub(crate) fn subtree(self) -> &'t [RawNode<'t>] {
         self.nodes
     }
 
@@ -114,7 +114,7 @@ impl<'t> Element<'t> {
     }
 
     /// Returns whether two elements have the same attributes, in any order.
-    pub fn has_the_same_attributes(self, other: Self) -> bool {
+    pub(crate) fn has_the_same_attributes(self, other: Self) -> bool {
         have_the_same_attributes(self.node(), other.node())
     }
 

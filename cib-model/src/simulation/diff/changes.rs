@@ -48,14 +48,9 @@ pub struct Change {
     /// The object's span in the new configuration; in the old one if it was removed.
     pub span: Span,
     /// The resources that the object names, before or after the change.
-    pub(crate) references: Vec<String>,
+    pub references: Vec<String>,
     /// Whether Pacemaker or an agent writes this itself, or [`DiffOptions::ignored`](super::DiffOptions::ignored) names it.
     pub is_state: bool,
-}
-
-/// Returns the resources that a changed object names, before or after the change.
-pub fn referenced_resources(change: &Change) -> &[String] {
-    &change.references
 }
 
 /// A property of an object that differs.

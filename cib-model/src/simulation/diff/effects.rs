@@ -33,9 +33,12 @@ pub struct Effects {
     pub disruptions_at_once: Option<usize>,
     /// The services that work before the change, but not afterwards.
     pub outages: Vec<Outage>,
-    /// The outages that begin and end during a script.
-    pub(super) interruptions: Vec<Interruption>,
-    pub(super) unmanaged: Unmanaged,
+    /// The outages that begin and end during a script, in the order in which they end.
+    #[doc(hidden)]
+    pub interruptions: Vec<Interruption>,
+    /// The resources that the change leaves unmanaged.
+    #[doc(hidden)]
+    pub unmanaged: Unmanaged,
 }
 
 /// An action on one resource, and its reason.

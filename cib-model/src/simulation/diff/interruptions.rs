@@ -1,6 +1,6 @@
 //! Finds the services that are down between the steps of a script, although it does not disable them.
 
-use super::{Effects, Harm, Outage};
+use super::{Harm, Outage};
 use crate::cluster::Cluster;
 use crate::text::Span;
 
@@ -15,11 +15,6 @@ pub struct Interruption {
     pub from: Span,
     /// The span of the command that ends it.
     pub until: Span,
-}
-
-/// Returns the interruptions that a script causes, in the order in which they end.
-pub fn interruptions(effects: &Effects) -> &[Interruption] {
-    &effects.interruptions
 }
 
 /// Follows the outages from step to step.

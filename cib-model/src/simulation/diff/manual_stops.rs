@@ -11,7 +11,6 @@ use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::host::unit_name;
 use crate::input::Translation;
 use crate::readers::script::stops::{StopCommand, TargetKind};
-use crate::readers::translation::unfollowed;
 use crate::readers::{Operation, Step};
 use crate::simulation::drill::judgement::Judgement;
 use crate::simulation::drill::reconfigure::Reconfiguration;
@@ -38,7 +37,8 @@ pub fn manual_stops(
     script: &Translation,
     options: &DiffOptions,
 ) -> Vec<ManualStop> {
-    let commands: Vec<_> = unfollowed(script)
+    let commands: Vec<_> = script
+        .unfollowed()
         .iter()
         .filter(|call| !call.is_accepted)
         .filter_map(|call| Some((call, call.stop.as_ref()?)))

@@ -77,7 +77,9 @@ pub struct EventChange {
     pub harm: Harm,
     /// The nodes on which the resource runs, or is promoted, with the other configuration.
     pub otherwise: Vec<String>,
-    avoidance: Avoidance,
+    /// The way in which the resource avoids the harm with the other configuration.
+    #[doc(hidden)]
+    pub avoidance: Avoidance,
 }
 
 /// The way in which a resource avoids a harm with the other configuration.
@@ -89,11 +91,6 @@ pub enum Avoidance {
     FailsOver,
     /// Any other way, such as staying on its node, or having several instances.
     Other,
-}
-
-/// Returns the way in which the resource avoids the harm with the other configuration.
-pub fn avoidance(change: &EventChange) -> Avoidance {
-    change.avoidance
 }
 
 impl Avoidance {

@@ -1,7 +1,7 @@
 //! Finds the services and nodes that a change leaves unmanaged or in maintenance mode.
 
+use super::Change;
 use super::outages::old_ids;
-use super::{Change, Effects};
 use crate::simulation::drill::judgement::Judgement;
 
 /// What Pacemaker manages before a change, but not afterwards.
@@ -11,11 +11,6 @@ pub struct Unmanaged {
     pub services: Vec<String>,
     /// The nodes that enter maintenance mode.
     pub nodes: Vec<String>,
-}
-
-/// Returns what a change leaves unmanaged.
-pub fn left_unmanaged(effects: &Effects) -> &Unmanaged {
-    &effects.unmanaged
 }
 
 pub(super) fn find([before, after]: &[Judgement<'_, '_, '_>; 2], changes: &[Change]) -> Unmanaged {

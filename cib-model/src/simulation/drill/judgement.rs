@@ -128,7 +128,7 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
     }
 
     /// Returns the ids of the services, sorted.
-    pub fn services(&self) -> impl Iterator<Item = &'v str> {
+    pub(crate) fn services(&self) -> impl Iterator<Item = &'v str> {
         self.services.keys().copied()
     }
 

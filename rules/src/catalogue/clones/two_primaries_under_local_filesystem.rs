@@ -107,17 +107,17 @@ fn check(cx: &mut Context<'_>) {
 
     let mut reported = HashSet::default();
     for need in needs.iter().filter(|need| need.is_promoted) {
-        let clone = cluster.outermost(need.provider());
+        let clone = cluster.outermost(need.provider);
         let (Some(several), Some(user)) = (
             cluster.several_promoted(&clone),
-            cluster.resolved(need.dependent()),
+            cluster.resolved(need.dependent),
         ) else {
             continue;
         };
 
         let runs_once = || {
             !with_reason.contains(&clone.number())
-                && !cluster.outermost(need.dependent()).is_clone()
+                && !cluster.outermost(need.dependent).is_clone()
                 && !cluster.allows_migration(user)
         };
         let (what, span) = match cluster.local_filesystem(user) {

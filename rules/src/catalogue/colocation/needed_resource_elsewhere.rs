@@ -95,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
     // The resources that get a new colocation. A second one could be redundant, and close a loop.
     let mut colocated = HashSet::default();
     for need in dependencies::unmet_needs(cx, MissingConstraint::Colocation) {
-        colocated.insert(cluster.outermost(need.dependent()).number());
+        colocated.insert(cluster.outermost(need.dependent).number());
         cx.report(dependencies::lower_for_copies(
             cluster,
             &need,

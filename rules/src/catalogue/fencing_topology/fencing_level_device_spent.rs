@@ -3,7 +3,6 @@
 use cib_model::cib::{Attr, FencingLevel};
 use cib_model::cluster::{ClusterNode, StepDevice};
 use cib_model::facts::FenceAction;
-use cib_model::internal::fencing_nodes;
 use cib_model::{Cluster, Span};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
@@ -75,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
     }
 
     let mut seen = HashSet::new();
-    let nodes = fencing_nodes(cluster).unwrap_or_default().iter();
+    let nodes = cluster.fencing_nodes().unwrap_or_default().iter();
     let has_later_level =
         |node: &&ClusterNode<'_>| cluster.levels_for(node).is_some_and(|it| it.len() > 1);
     for fencing in nodes

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use cib_model::Cluster;
 use cib_model::cluster::{ClusterNode, FencingStep, StepDevice};
 use cib_model::facts::Through;
-use cib_model::internal::{fencing_nodes, left_out_of_levels};
+use cib_model::internal::left_out_of_levels;
 
 use crate::prelude::*;
 
@@ -99,7 +99,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.has_fence_agent(|agent| agent.libvirt || agent.through == Some(Through::Switch)) {
         return;
     }
-    for node in fencing_nodes(cluster).unwrap_or_default() {
+    for node in cluster.fencing_nodes().unwrap_or_default() {
         let steps = cluster.fencing_steps(node).unwrap_or_default();
         let left_out = left_out_of_levels(cluster, node, &steps);
         for through in [Through::Switch, Through::Hypervisor] {

@@ -1,12 +1,11 @@
 //! `start-before-needed-resource`: a resource can start before another resource that it needs
 
 use cib_model::Cluster;
-use cib_model::analysis::{self, Need, NeedOrder, Unordered};
+use cib_model::analysis::{self, Need, NeedOrder, Unordered, unordered};
 use cib_model::change::Change;
 use cib_model::cib::Attr;
 use cib_model::cluster::ClusterResource;
 use cib_model::facts::ResourceKind;
-use cib_model::internal::unordered_within_limit;
 use foldhash::HashSet;
 
 use crate::prelude::*;
@@ -125,7 +124,7 @@ fn check(cx: &mut Context<'_>) {
         );
     }
 
-    let (unordered, is_over_limit) = unordered_within_limit(cluster, &needs);
+    let (unordered, is_over_limit) = unordered(cluster, &needs);
     for unordered in unordered {
         cx.report(finding_by_kind(cluster, &unordered));
     }
@@ -139,7 +138,7 @@ fn check(cx: &mut Context<'_>) {
     let mut reported = HashSet::default();
 
     let mut is_new = |need: &Need<'_, '_>| {
-        reported.insert([need.dependent().id(), need.provider().id()].map(str::to_owned))
+        reported.insert([need.dependent.id(), need.provider.id()].map(str::to_owned))
     };
     for need in analysis::unordered_stops(cluster, &cx.needs())
         .into_iter()
@@ -149,7 +148,7 @@ fn check(cx: &mut Context<'_>) {
             dependencies::constraint_ends(cluster, need).map(|it| quote_value(it.id()));
         let but = format!(
             "can still be running when {} stops: the order constraint is not symmetrical",
-            quote_value(need.provider().id())
+            quote_value(need.provider.id())
         );
         let help = format!(
             "remove `symmetrical=false` from the order constraint between {provider} and {dependent}"
@@ -161,16 +160,15 @@ fn check(cx: &mut Context<'_>) {
         .iter()
         .filter(|it| is_new(it))
     {
-        let [dependent, provider] =
-            [need.dependent(), need.provider()].map(|it| quote_value(it.id()));
+        let [dependent, provider] = [need.dependent, need.provider].map(|it| quote_value(it.id()));
         let message = format!(
             "{dependent} is configured with the address of {provider}, but can start before that address is up"
         );
         let span = need
             .named
-            .map_or(need.dependent().span(), |it| it.value.span());
+            .map_or(need.dependent.span(), |it| it.value.span());
         cx.report(
-            Finding::for_resource(need.dependent(), span, message)
+            Finding::for_resource(need.dependent, span, message)
                 .severity(Severity::Info)
                 .help(format!(
                     "order {dependent} after {provider} if it connects to that address at startup"
@@ -281,7 +279,7 @@ fn finding<'c>(cx: &Context<'c>, need: &Need<'c, 'c>) -> Finding {
         NeedOrder::NotInMigration => {
             let but = format!(
                 "can still be migrating when {} stops: the order constraint is optional",
-                quote_value(need.provider().id())
+                quote_value(need.provider.id())
             );
             let help = format!(
                 "add an order constraint to stop {dependent} before {provider}, with `symmetrical=false`"
@@ -290,7 +288,7 @@ fn finding<'c>(cx: &Context<'c>, need: &Need<'c, 'c>) -> Finding {
         }
         NeedOrder::Reversed => {
             let finding = dependencies::finding(need, "starts before it");
-            let Some(group) = common_group(cluster, need.provider(), need.dependent()) else {
+            let Some(group) = common_group(cluster, need.provider, need.dependent) else {
                 return finding.help(format!(
                     "reverse the order to {action} {provider} before starting {dependent}"
                 ));
@@ -298,11 +296,11 @@ fn finding<'c>(cx: &Context<'c>, need: &Need<'c, 'c>) -> Finding {
 
             let help = format!(
                 "move {} before {} in group {}",
-                quote_value(need.provider().id()),
-                quote_value(need.dependent().id()),
+                quote_value(need.provider.id()),
+                quote_value(need.dependent.id()),
                 quote_value(group.id())
             );
-            let change = reorder(cluster, need.provider(), need.dependent());
+            let change = reorder(cluster, need.provider, need.dependent);
             finding.help(help).fix_by_all(change)
         }
         NeedOrder::Missing | NeedOrder::Ensured => {

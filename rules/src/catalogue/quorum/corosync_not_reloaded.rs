@@ -1,6 +1,6 @@
 //! `corosync-not-reloaded`: the votes in use differ from those in corosync.conf
 
-use cib_model::internal::{RunningVotes, Unloaded, running_votes};
+use cib_model::internal::{RunningVotes, Unloaded};
 use cib_model::text::prose_list;
 
 use crate::finding::with_activation;
@@ -82,7 +82,7 @@ Flags:            2Node Quorate WaitForAll
 pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
 fn check(cx: &mut Context<'_>) {
-    let Some(running) = running_votes(cx.hosts) else {
+    let Some(running) = cx.hosts.running_votes() else {
         return;
     };
 

@@ -1,7 +1,7 @@
 //! `no-quorum-ignored`: quorum loss is ignored
 
 use cib_model::corosync::EvenSplit;
-use cib_model::internal::{device_faults, running_votes, voting_members};
+use cib_model::internal::{device_faults, voting_members};
 
 use crate::finding::with_activation;
 use crate::prelude::*;
@@ -114,7 +114,7 @@ fn has_uncertain_votes(cx: &Context<'_>) -> bool {
     splits.dedup();
     splits.len() > 1
         || confs.iter().any(|conf| !device_faults(conf).is_empty())
-        || running_votes(cx.hosts).is_some_and(|running| {
+        || cx.hosts.running_votes().is_some_and(|running| {
             confs.iter().any(|conf| {
                 !running.unloaded(conf).is_empty()
                     || (conf.quorum_device().is_some() && running.without_device().next().is_some())

@@ -1,6 +1,6 @@
 //! `qdevice-not-voting`: a running node has no vote from the quorum device
 
-use cib_model::internal::{DeviceState, running_votes};
+use cib_model::internal::DeviceState;
 use cib_model::text::prose_list;
 
 use crate::prelude::*;
@@ -59,7 +59,7 @@ Flags:            Quorate Qdevice
 pub(crate) const TRAITS: Traits = Traits::LOST_QUORUM;
 
 fn check(cx: &mut Context<'_>) {
-    let Some(running) = running_votes(cx.hosts) else {
+    let Some(running) = cx.hosts.running_votes() else {
         return;
     };
 

@@ -2,7 +2,6 @@
 
 use cib_model::cluster::NoQuorumPolicy;
 use cib_model::corosync::Entry;
-use cib_model::internal::running_votes;
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
@@ -154,7 +153,7 @@ fn advise(cx: &Context<'_>, finding: Finding) -> Finding {
 
 /// Returns a finding for a running pair whose file is unknown. `corosync-not-reloaded` compares it with a known one.
 fn in_running_corosync(cx: &Context<'_>) -> Option<Finding> {
-    let running = running_votes(cx.hosts)?;
+    let running = cx.hosts.running_votes()?;
     if !running.is_pair_without_aid() || !corosync_confs(cx).is_empty() {
         return None;
     }

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use cib_model::input::{FileKind, Translation};
-use cib_model::internal::{Play, sets_up_cluster};
+use cib_model::internal::Play;
 
 use crate::cli::input::{Input, InputFile, Inputs};
 use crate::input::{Note, is_document};
@@ -80,7 +80,7 @@ pub(super) fn is_accessory(files: &[InputFile], all: &[Vec<InputFile>]) -> bool 
         folder.is_some_and(|folder| Path::new(source.name()).starts_with(folder))
     };
     Translation::is_shell_script(source)
-        && !Translation::of(source).is_some_and(|text| sets_up_cluster(&text))
+        && !Translation::of(source).is_some_and(|text| text.sets_up_cluster())
         && all
             .iter()
             .filter_map(|files| plain_cib(files))

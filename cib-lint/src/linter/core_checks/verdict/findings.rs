@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cib_model::Cluster;
 use cib_model::cluster::{FencingVerdict, NodeFencing};
 use cib_model::input::{Companions, HostFiles};
-use cib_model::internal::{describe_lingering_bans, fencing_nodes};
+use cib_model::internal::describe_lingering_bans;
 use cib_model::schema::ValidationReport;
 use cib_model::secrets::Secrets;
 use cib_rules::finding::Finding;
@@ -82,7 +82,7 @@ impl FencingFindings {
         }
 
         let mut verdicts = Vec::new();
-        for node in fencing_nodes(cluster).unwrap_or_default() {
+        for node in cluster.fencing_nodes().unwrap_or_default() {
             let mut verdict = judge.verdict(&cluster.fencing_with(node, companions));
             verdict.redact(&secrets);
             verdicts.push(verdict);

@@ -4,7 +4,7 @@ use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, NodeFencing, NodeKind};
 use cib_model::input::Companions;
 use cib_model::internal::{
-    Quorum, has_unresolved_failure, is_filtered, never_enables_sbd, nodes_awaiting_fencing,
+    Quorum, has_unresolved_failure, never_enables_sbd, nodes_awaiting_fencing,
 };
 use cib_rules::Rule;
 use cib_rules::finding::Finding;
@@ -162,7 +162,7 @@ impl<'v, 'c> Judge<'v, 'c> {
             // A failure since the node was lost has a finding, which has broken the node.
             result.verdict = Fenceability::Disputed;
             result.has_failed_earlier = true;
-        } else if may_work && is_filtered(self.cluster) {
+        } else if may_work && self.cluster.is_filtered() {
             result.verdict = Fenceability::Unknown;
             result.doubt = Some(CoreOutcome::from(Reason::Filtered).into());
         } else if result.verdict == Fenceability::Unknown {

@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 
 use cib_model::cluster::{FenceDevice, FencingStep, Target, host_name};
 use cib_model::input::FileId;
-use cib_model::internal::{fencing_nodes, plug_conflict, switched_machines};
+use cib_model::internal::{plug_conflict, switched_machines};
 use cib_model::{Cluster, Span};
 use cib_rules::Rule;
 use cib_rules::finding::{Finding, Label};
@@ -82,7 +82,7 @@ impl ScopeIndex {
         for device in cluster.fence_devices() {
             index.add_device(cluster, device);
         }
-        for node in fencing_nodes(cluster).unwrap_or_default() {
+        for node in cluster.fencing_nodes().unwrap_or_default() {
             index.nodes.insert(node.span, node.name.to_string());
         }
         for level in cluster.cib.fencing_levels() {

@@ -11,7 +11,7 @@ use crate::value::Version;
 /// The first release that passes the target in `plug` if the agent has no `port`.
 const KNOWS_PLUG_SINCE: Version = Version::new(2, 0, 5);
 /// The last release that passes the target in `port` if the agent also has `plug`.
-pub const PREFERS_PORT_UNTIL: Version = Version::new(3, 0, 0);
+pub(crate) const PREFERS_PORT_UNTIL: Version = Version::new(3, 0, 0);
 /// The first release that passes the target in `plug` if the agent also has `port`.
 pub const PREFERS_PLUG_SINCE: Version = Version::new(3, 0, 1);
 

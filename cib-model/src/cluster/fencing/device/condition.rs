@@ -21,7 +21,7 @@ pub enum TargetCondition {
 impl<'c> Cluster<'c> {
     /// Returns the condition on which a device fences a node, if it has no host list and queries a disk or a cloud
     /// instead.
-    pub fn target_condition(&self, device: &FenceDevice<'c>) -> Option<TargetCondition> {
+    pub(crate) fn target_condition(&self, device: &FenceDevice<'c>) -> Option<TargetCondition> {
         let agent = device.known.filter(|agent| !agent.heuristic)?;
         let condition = match agent.through? {
             Through::Disk if agent.storage => TargetCondition::DiskKey,

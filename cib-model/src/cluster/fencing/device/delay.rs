@@ -123,7 +123,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns whether a device has a delay that the fencer does not parse as intended.
-    pub fn has_unread_delay(&self, device: &FenceDevice<'c>) -> bool {
+    pub(crate) fn has_unread_delay(&self, device: &FenceDevice<'c>) -> bool {
         let text = |name| {
             self.fencer_parameter(device, name)
                 .map(|setting| setting.value.as_str())

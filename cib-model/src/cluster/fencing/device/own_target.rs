@@ -2,7 +2,7 @@
 
 use crate::cib::{Attr, Location};
 use crate::cluster::constraints::placement::ResourceConstraints;
-use crate::cluster::fencing::named_nodes::{fencing_node, fencing_nodes};
+use crate::cluster::fencing::named_nodes::fencing_node;
 use crate::cluster::fencing::{FenceDevice, Target, Targets};
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::value::Score;
@@ -108,7 +108,7 @@ impl<'c> Cluster<'c> {
         });
 
         // If the other nodes are unknown, only `INFINITY` is certain to win.
-        if fencing_nodes(self).is_none() {
+        if self.fencing_nodes().is_none() {
             return Some(match score {
                 Score::ZERO => OnOwnTarget::Free,
                 Score::INFINITY => if_target_wins,

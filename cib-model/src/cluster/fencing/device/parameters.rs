@@ -80,13 +80,11 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns `missing_as_off` if it is unconditionally true. The agent then reports an unknown machine as fenced.
-    #[doc(hidden)]
     pub fn missing_as_off(&self, device: &FenceDevice<'c>) -> Option<Setting<'c>> {
         self.agent_flag(device, &["missing_as_off", "missing-as-off"])
     }
 
     /// Returns `port_as_ip` if it is unconditionally true. The agent then connects to the plug as its address.
-    #[doc(hidden)]
     pub fn port_as_ip(&self, device: &FenceDevice<'c>) -> Option<Setting<'c>> {
         self.agent_flag(device, &["port_as_ip", "port-as-ip"])
     }

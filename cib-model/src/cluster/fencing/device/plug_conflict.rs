@@ -29,7 +29,7 @@ pub struct PlugConflict<'c> {
     pub reading: PlugReading,
     /// Whether the agent is certain to miss the machine.
     pub is_fatal: bool,
-    /// If the release is unknown and matters: the one of [`PREFERS_PORT_UNTIL`] and [`PREFERS_PLUG_SINCE`] that has
+    /// If the release is unknown and matters: the one of `PREFERS_PORT_UNTIL` and [`PREFERS_PLUG_SINCE`] that has
     /// the conflict.
     pub only_in: Option<Version>,
 }

@@ -6,7 +6,7 @@ use crate::text::hash::HashMap;
 
 /// # Fencing: dependence on a BMC
 impl<'c> Cluster<'c> {
-    /// Returns the nodes that [depend on a BMC](Self::only_board_of) and have no watchdog, each with that BMC, in
+    /// Returns the nodes that [depend on a BMC](Self::required_bmc_of) and have no watchdog, each with that BMC, in
     /// document order.
     ///
     /// A BMC that several nodes depend on cannot be built into each of them, so these nodes are omitted.

@@ -3,7 +3,6 @@
 use super::Model;
 use crate::cib::gap::hides_set_order;
 use crate::cib::{Rule, Setting};
-use crate::cluster::acls::is_filtered;
 use crate::cluster::{Cluster, ClusterResource};
 use crate::facts;
 use crate::simulation::drill::outcome::NotKnown;
@@ -43,7 +42,7 @@ pub(super) fn check_supported<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKno
     }
 
     // An outage counts even if ACLs hide other objects.
-    let uses_visible = is_filtered(cluster);
+    let uses_visible = cluster.is_filtered();
     for (is_known, objects) in [
         (cluster.knows_resources() || uses_visible, "resources"),
         (cluster.knows_constraints() || uses_visible, "constraints"),

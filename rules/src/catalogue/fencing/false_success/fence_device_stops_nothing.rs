@@ -4,7 +4,6 @@ use std::cell::LazyCell;
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Weakness};
-use cib_model::internal::fencing_nodes;
 use foldhash::HashSet;
 
 use crate::prelude::*;
@@ -107,7 +106,7 @@ fn check(cx: &mut Context<'_>) {
 /// Returns the devices that cannot stop a node, but are the only fencing that the node has.
 fn sole_heuristic_devices<'c>(cluster: &Cluster<'c>) -> HashSet<&'c str> {
     let nodes = if cluster.nodes().is_some() || cluster.knows_fence_devices() {
-        fencing_nodes(cluster).unwrap_or_default()
+        cluster.fencing_nodes().unwrap_or_default()
     } else {
         &[]
     };

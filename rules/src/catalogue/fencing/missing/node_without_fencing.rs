@@ -9,9 +9,7 @@ use cib_model::cluster::{
     ClusterNode, Connection, FenceDevice, FencingVerdict, NodeFencing, NodeKind, OnOwnTarget,
     StepDevice, Target,
 };
-use cib_model::internal::{
-    cannot_join, fencing_nodes, has_one_machine, lingering_bans, missing_agent,
-};
+use cib_model::internal::{cannot_join, has_one_machine, lingering_bans, missing_agent};
 use cib_model::value::{Id, Score};
 
 use crate::finding::disturbance::risk_of_editing;
@@ -94,7 +92,7 @@ fn check(cx: &mut Context<'_>) {
     }
 
     let mut suggestions = SuggestionBudget::new();
-    for node in fencing_nodes(cluster).unwrap_or_default() {
+    for node in cluster.fencing_nodes().unwrap_or_default() {
         let Some(fencing) = failing_fencing(cx, node) else {
             continue;
         };

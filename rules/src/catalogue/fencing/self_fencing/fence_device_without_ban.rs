@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::change::Change;
 use cib_model::cluster::{FenceDevice, OnOwnTarget, Target};
-use cib_model::internal::{fencing_nodes, has_one_machine, other_banned_node};
+use cib_model::internal::{has_one_machine, other_banned_node};
 
 use crate::host_lists::doubt::TargetEvidence;
 use crate::host_lists::intent::copy_help;
@@ -76,7 +76,7 @@ const LIBVIRT_AGENTS: [&str; 2] = ["external/libvirt", "fence_virsh"];
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // A script with the devices of several nodes usually has their bans, too.
-    let is_fencing_script = cluster.parsed().is_script && fencing_nodes(cluster).is_some();
+    let is_fencing_script = cluster.parsed().is_script && cluster.fencing_nodes().is_some();
     if !cluster.knows_constraints() && !is_fencing_script {
         return;
     }

@@ -6,7 +6,7 @@ use std::net::IpAddr;
 
 use cib_model::cluster::{FenceDevice, FencedDomain};
 use cib_model::facts::Through;
-use cib_model::internal::{fencing_node, fencing_nodes};
+use cib_model::internal::fencing_node;
 use cib_model::libvirt::is_loopback;
 
 use crate::prelude::*;
@@ -124,7 +124,7 @@ fn check_guest_endpoint<'c>(
         .endpoint(device)
         .filter(|it| it.through == Through::Hypervisor)?;
     let by_address = || {
-        let mut nodes = fencing_nodes(cx.cluster)?.iter();
+        let mut nodes = cx.cluster.fencing_nodes()?.iter();
         nodes.find(|node| is_node(cx, &endpoint, &node.name))
     };
     let node = if cx.companions.corosync.is_empty() {
