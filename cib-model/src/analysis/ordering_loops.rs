@@ -3,9 +3,10 @@
 use std::collections::VecDeque;
 use std::collections::hash_map::Entry;
 
+mod components;
 mod graph;
-mod tarjan;
 
+use components::strongly_connected_components;
 use graph::{Edge, Event, Graph, Vertex};
 
 use crate::cib::{Attr, Order};
@@ -104,7 +105,7 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
         for _ in 0..MAX_ROUNDS {
             let known = broken.clone();
             let count = self.graph.events.len();
-            let mut components = tarjan::strongly_connected_components(count, |of| {
+            let mut components = strongly_connected_components(count, |of| {
                 self.outgoing_edges(of, &known)
                     .map(|edge| edge.to)
                     .collect()

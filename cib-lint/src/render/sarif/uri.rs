@@ -1,34 +1,24 @@
 //! Converts a path to a URI reference (RFC 3986).
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+
+/// The characters that a path cannot contain, and the colon, which cannot be in the first segment of a relative one.
+#[rustfmt::skip]
+const ENCODED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'/').remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'!')
+    .remove(b'$').remove(b'&').remove(b'\'').remove(b'(').remove(b')').remove(b'*')
+    .remove(b'+').remove(b',').remove(b';').remove(b'=').remove(b'@');
+
 /// Returns a relative reference for a relative path, and a `file` URI for an absolute one.
 ///
 /// Other inputs keep their usual name, such as `<stdin>`: code hosts require a URI, and this one cannot be mistaken for
 /// a file of the repository.
 pub(super) fn from_path(path: &str) -> String {
-    let relative = path.trim_start_matches("./");
-    let (mut uri, path) = if path.starts_with('/') {
-        (String::from("file://"), path)
+    if path.starts_with('/') {
+        format!("file://{}", utf8_percent_encode(path, ENCODED))
     } else {
-        (String::new(), relative)
-    };
-    for byte in path.bytes() {
-        if is_uri_safe(byte) {
-            uri.push(char::from(byte));
-        } else {
-            uri.extend(['%', hex_digit(byte >> 4), hex_digit(byte & 15)]);
-        }
+        utf8_percent_encode(path.trim_start_matches("./"), ENCODED).to_string()
     }
-    uri
-}
-
-/// Returns whether a byte needs no percent-encoding. Colons are encoded, because the first segment of a relative
-/// reference cannot have one.
-fn is_uri_safe(byte: u8) -> bool {
-    byte.is_ascii_alphanumeric() || b"/-._~!$&'()*+,;=@".contains(&byte)
-}
-
-fn hex_digit(value: u8) -> char {
-    char::from_digit(value.into(), 16).map_or('0', |hex_digit| hex_digit.to_ascii_uppercase())
 }
 
 #[cfg(test)]
