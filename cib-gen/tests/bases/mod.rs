@@ -11,8 +11,8 @@
 )]
 
 use cib_gen::{
-    ClusterContext, Encryption, Error, Format, Generated, Problem, ReviewOptions, Reviewed, Spec,
-    generate_reviewed,
+    ClusterContext, Encryption, Error, Format, Generated, Note, Problem, ReviewOptions, Reviewed,
+    Spec, generate_reviewed,
 };
 use cib_lint::{Config, Linter, Severity};
 use cib_model::cluster::SplitOutcome;
@@ -36,7 +36,7 @@ pub(crate) fn spec(guests: &[&str]) -> Spec {
     Spec::new(URI, guests.iter().copied(), Encryption::Required).unwrap()
 }
 
-/// Generates and reviews like the command with this `--format`.
+/// Generates and reviews like the command with `--force` and this `--format`.
 pub(crate) fn reviewed_for(
     format: Format,
     spec: &Spec,
@@ -44,6 +44,7 @@ pub(crate) fn reviewed_for(
 ) -> Result<Reviewed, Error> {
     let mut options = ReviewOptions::default();
     options.format = format;
+    options.force = true;
     generate_reviewed(spec, context, options)
 }
 
@@ -52,7 +53,15 @@ pub(crate) fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Gene
     Ok(generate_reviewed(spec, context, ReviewOptions::default())?.generated)
 }
 
-/// Returns what the command prints with this `--format`.
+/// Returns the configuration that the command makes with `--force`, for a merge that is harmful on purpose.
+pub(crate) fn generate_forced(
+    spec: &Spec,
+    context: &ClusterContext<'_>,
+) -> Result<Generated, Error> {
+    Ok(reviewed_for(Format::Xml, spec, context)?.generated)
+}
+
+/// Returns what the command prints with `--force` and this `--format`.
 pub(crate) fn output(
     format: Format,
     spec: &Spec,
@@ -204,6 +213,12 @@ pub(crate) fn board(host: &str) -> String {
     )
 }
 
+/// Returns the note that every merge of the single guest `a` gets.
+pub(crate) fn only_node() -> Note {
+    let node = "a".to_owned();
+    Note::OnlyNode { node }
+}
+
 /// Returns the notes of a result, one per line.
 pub(crate) fn note_text(generated: &Generated) -> String {
     let notes: Vec<_> = generated
@@ -226,12 +241,10 @@ pub(crate) fn reviewed(spec: &Spec, base: &str) -> Result<Reviewed, Error> {
 
 /// Like [`reviewed`], with `--force`.
 pub(crate) fn forced(spec: &Spec, base: &str) -> Result<Reviewed, Error> {
-    let mut options = ReviewOptions::default();
-    options.force = true;
-    generate_reviewed(
+    reviewed_for(
+        Format::Xml,
         spec,
         &ClusterContext::of(&SourceFile::new("base", base)),
-        options,
     )
 }
 

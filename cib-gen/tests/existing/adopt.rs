@@ -269,7 +269,7 @@ fn keeps_and_notes_device_of_other_agent() {
     assert!(generated.document.contains(other));
     let notes = &generated.plan.notes[..];
     assert!(
-        matches!(notes, [Note::Replaced { device, .. }] if device == "st-a"),
+        matches!(notes, [Note::Replaced { device, .. }, Note::OnlyNode { .. }] if device == "st-a"),
         "{notes:?}"
     );
 }

@@ -26,7 +26,8 @@ use cib_tests::tools::{self, Tool};
 use summary::{normalized, patch_operations};
 
 use crate::bases::{
-    MONITOR, ON, ban, cib, device, generate, nodes, option, output, reviewed_for, spec,
+    MONITOR, ON, ban, cib, device, generate, generate_forced, nodes, option, output, reviewed_for,
+    spec,
 };
 use crate::restrictive::{kdump_by_pattern, opt_in, with_default};
 
@@ -207,7 +208,7 @@ fn assert_pruning_applies(base: &str) {
     let three = generate(&spec(&["a", "b", "c"]), &ClusterContext::of(&source)).unwrap();
     let source = SourceFile::new("base", three.configuration.as_str());
     let pruning = spec(&["a", "b"]).pruning();
-    let two = generate(&pruning, &ClusterContext::of(&source)).unwrap();
+    let two = generate_forced(&pruning, &ClusterContext::of(&source)).unwrap();
     let expected = normalized(&two.document);
     assert!(!two.document.contains("fence-c"), "{}", two.document);
     for (format, run) in [

@@ -3,7 +3,9 @@
 use cib_gen::{ClusterContext, Encryption, Note, Spec};
 use cib_model::{Cluster, SourceFile, parse};
 
-use crate::bases::{MONITOR, ON, URI, ban, cib, device, edits, generate, merged, nodes, pairs};
+use crate::bases::{
+    MONITOR, ON, URI, ban, cib, device, edits, forced, generate, merged, nodes, pairs, spec,
+};
 
 #[test]
 fn merge_follows_indentation_and_line_endings() {
@@ -190,11 +192,13 @@ fn removes_noop_action_overrides() {
             "",
         ])
     };
+    // The new ban leaves the only node without fencing.
+    let merge = |base: String| forced(&spec(&["a"]), &base).unwrap().generated.document;
     for name in ["action", "pcmk_reboot_action", "pcmk_off_action"] {
-        let pretends = merged(&base(name, "monitor"), &["a"]).document;
+        let pretends = merge(base(name, "monitor"));
         assert!(!pretends.contains(name), "{pretends}");
         // An override that really fences is kept.
-        let fences = merged(&base(name, "off"), &["a"]).document;
+        let fences = merge(base(name, "off"));
         assert!(fences.contains(name), "{fences}");
     }
 }

@@ -13,7 +13,7 @@ use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-use crate::bases::{ON, cib, generate, merged, nodes, refused, spec};
+use crate::bases::{ON, cib, generate, merged, nodes, only_node, refused, spec};
 
 const SECTIONS: &str =
     "<configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/>";
@@ -172,7 +172,10 @@ fn uses_option_names_of_pacemaker_3() {
     let future = with_head("validate-with=\"pacemaker-99.1\"");
     let generated = merged(&future, &["a"]);
     let schema = "pacemaker-99.1".to_owned();
-    assert_eq!(generated.plan.notes, [Note::NewSchema { schema }]);
+    assert_eq!(
+        generated.plan.notes,
+        [Note::NewSchema { schema }, only_node()]
+    );
     assert_eq!(spelled(&generated.document), [false, true]);
 }
 

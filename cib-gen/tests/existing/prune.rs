@@ -12,11 +12,12 @@ use cib_tests::cib_file::CibFile;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
-use crate::bases::{ON, cib, generate, merged, nodes, spec};
+use crate::bases::{ON, cib, generate, generate_forced, merged, nodes, spec};
 
+/// Merges with `--force`, because a pruned guest that is still a node loses its fencing.
 fn merge(spec: &Spec, base: &str) -> Result<Generated, Error> {
     let source = SourceFile::new("base", base);
-    generate(spec, &ClusterContext::of(&source))
+    generate_forced(spec, &ClusterContext::of(&source))
 }
 
 /// Merges with pruning, and asserts that the edits apply to the original base.

@@ -17,7 +17,7 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use crate::bases::{MONITOR, ON, ban, cib, device, generate, nodes, option};
+use crate::bases::{MONITOR, ON, TWO_HOSTS, ban, cib, device, generate, nodes, option, reviewed};
 
 fn recovered(base: &str) -> Result<Recovered, Error> {
     recover(&SourceFile::new("base", base), None)
@@ -114,7 +114,7 @@ fn recovers_second_levels_and_timeouts() {
     };
     let members = ["a", "b", "c", "d"];
     let board = "second-level = { agent = \"fence_ipmilan\", monitor-interval = \"90s\", parameters = { ip = \"10.0.0.#\", username = \"u\" } }\n";
-    let outlet = "second-level = { agent = \"fence_apc\", plug = \"#\", parameters = { ip = \"10.0.0.9\", username = \"u\" } }\n";
+    let outlet = "second-level = { agent = \"fence_apc\", plug = \"#\", parameters = { ip = \"10.0.0.9\", password_script = \"/p\", username = \"u\" } }\n";
     let disks = "monitor-interval = \"30s\"\n\n[sbd]\ndevices = [\"/dev/x\"]\n\n";
     let watchdog = "[sbd]\nwatchdog-timeout = \"12s\"\n\n";
     for text in [
@@ -513,8 +513,8 @@ fn notes_second_level_of_unknown_host() {
 
 #[test]
 fn does_not_recover_noop_action() {
-    let text = "[[hypervisor]]\nuri = \"lxc+ssh://root@h/\"\nparameters = { pcmk_reboot_action = \"status\" }\nguests = [\"a\", \"b\"]\n";
-    let base = generate_document(&spec(text), &["a", "b"]);
+    let text = "[[hypervisor]]\nuri = \"lxc+ssh://root@h/\"\nparameters = { pcmk_reboot_action = \"off\" }\nguests = [\"a\", \"b\"]\n";
+    let base = generate_document(&spec(text), &["a", "b"]).replace("\"off\"", "\"status\"");
     assert!(base.contains("\"status\""));
     let recovered = recovered(&base).unwrap();
     assert!(!recovered.spec.to_toml().contains("status"));
@@ -524,4 +524,19 @@ fn does_not_recover_noop_action() {
         &ClusterContext::of(&SourceFile::new("base", base)),
     );
     assert!(!merged.unwrap().document.contains("\"status\""));
+}
+
+#[test]
+fn notes_what_the_review_of_a_merge_would_refuse() {
+    let base = generate_document(&spec(TWO_HOSTS), &["a", "b", "c", "d"]);
+    let is_refusal = |note: &Note| matches!(note, Note::WouldBeRefused { .. });
+    assert!(!recovered(&base).unwrap().notes.iter().any(is_refusal));
+
+    // Without its script, the power switch has no password.
+    let base = base
+        .replace(r#"name="password_script""#, r#"name="shell_timeout""#)
+        .replace(r#""/p""#, r#""5""#);
+    let recovered = recovered(&base).unwrap();
+    assert!(recovered.notes.iter().any(is_refusal), "{recovered:?}");
+    assert!(reviewed(&recovered.spec, &base).is_err());
 }

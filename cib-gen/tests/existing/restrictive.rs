@@ -16,8 +16,8 @@ use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 use crate::bases::{
-    KDUMP, KDUMP_LEVEL, MONITOR, ON, URI, ban, cib, device, findings, generate, merged, meta,
-    nodes, option, refused, spec, with_section, with_status,
+    KDUMP, KDUMP_LEVEL, MONITOR, ON, URI, ban, cib, device, findings, forced, generate, merged,
+    meta, nodes, option, refused, spec, with_section, with_status,
 };
 
 const ABC: [&str; 3] = ["a", "b", "c"];
@@ -171,10 +171,8 @@ fn overrides_stopped_default_only_in_devices() {
             3
         );
     }
-    assert_eq!(
-        count(&with_default(&plain(""), "target-role", "Promoted")),
-        0
-    );
+    let (problem, _) = refused(&with_default(&plain(""), "target-role", "Promoted"), &ABC);
+    assert_eq!(problem.ids(), ["target-role-not-promotable"]);
     assert_eq!(count(&plain("")), 0);
 }
 
@@ -213,13 +211,20 @@ fn copied_levels_are_recovered_and_pruned() {
     let result = SourceFile::new("result", generated.document.as_str());
     let recovered = recover(&result, None).unwrap();
     assert_eq!((recovered.spec, recovered.notes), (spec(&ABC), Vec::new()));
-    let pruned = settled(&generated.document, spec(&["a", "b"]).pruning()).document;
+    // `c` is still a node, and loses its fencing.
+    let prune = |base: &str| {
+        let spec = spec(&["a", "b"]).pruning();
+        let pruned = forced(&spec, base).unwrap().generated.document;
+        assert_eq!(forced(&spec, &pruned).unwrap().generated.edits, []);
+        pruned
+    };
+    let pruned = prune(&generated.document);
     assert!(pruned.contains(KDUMP_LEVEL) && pruned.contains("fence-a-level-1-copy"));
     assert!(!pruned.contains("fence-c"), "{pruned}");
     // Without the copy, the user's own level would no longer follow kdump.
     let own = r#"<fencing-level id="own" target="c" index="3" devices="kd"/></fencing-topology>"#;
     let extended = generated.document.replace("</fencing-topology>", own);
-    let pruned = settled(&extended, spec(&["a", "b"]).pruning()).document;
+    let pruned = prune(&extended);
     assert!(pruned.contains("fence-c-level-1-copy"), "{pruned}");
 }
 

@@ -42,8 +42,8 @@ pub(crate) fn assert_refused(spec: &Spec, base: &str, kind: HazardKind) {
 
     let result = forced(spec, base).unwrap();
     assert_eq!(
-        (result.safety, result.overridden),
-        (Safety::NeedsAttention, Some(problem))
+        (result.safety, &result.overridden),
+        (Safety::NeedsAttention, &Some(problem))
     );
     assert!(
         result
@@ -266,8 +266,7 @@ fn refuses_replacement_during_action() {
         (Safety::NeedsAttention, Some(problem))
     );
 
-    // The caller of `generate` may still choose a patch.
-    assert!(note_text(&merge_into(&spec, &base).unwrap()).contains("is in progress"));
+    assert!(note_text(&result.generated).contains("is in progress"));
 }
 
 #[test]

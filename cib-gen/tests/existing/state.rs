@@ -2,7 +2,9 @@
 
 use cib_gen::Note;
 
-use crate::bases::{ON, WEB, cib, history, merged, nodes, online, option, pending, with_status};
+use crate::bases::{
+    ON, WEB, cib, forced, history, merged, nodes, online, option, pending, spec, with_status,
+};
 
 const TICKET: &str = r#"<rsc_ticket id="t" rsc="web" ticket="site"/>"#;
 
@@ -46,6 +48,8 @@ fn cluster_with_state_keeps_status_and_version() {
     );
     let remote = r#"<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>"#;
     let guest = r#"<primitive id="vm" class="ocf" provider="pacemaker" type="Dummy"><meta_attributes id="vm-m"><nvpair id="vm-1" name="allow-migrate" value="true"/></meta_attributes></primitive>"#;
+    // Only `--force` replaces the configuration while an action is in progress.
+    let merge = |base: &str| forced(&spec(&["a", "b"]), base).unwrap().generated.document;
     for (base, status) in [
         (&pair("", guest, ""), both("")),
         (&plain, both(&pending("start"))),
@@ -67,13 +71,13 @@ fn cluster_with_state_keeps_status_and_version() {
             both(""),
         ),
     ] {
-        let first = merged(&with_status(base, &status), &["a", "b"]).document;
+        let first = merge(&with_status(base, &status));
         assert!(
             first.ends_with(&format!("<status>{status}</status></cib>")),
             "{first}"
         );
         assert!(first.contains(r#"epoch="5" num_updates="7""#), "{first}");
-        assert_eq!(merged(&first, &["a", "b"]).document, first);
+        assert_eq!(merge(&first), first);
     }
 }
 

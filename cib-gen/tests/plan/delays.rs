@@ -146,11 +146,12 @@ fn another_delay_counts_only_in_the_first_level() {
         levels.concat()
     );
     let generated = merged(&base.replace("</configuration>", &topology), &["a", "b"]);
-    assert_eq!(
-        generated.plan.notes.last(),
-        Some(&Note::DelayElsewhere {
-            device: "ipmi".to_owned()
-        })
+    let device = "ipmi".to_owned();
+    assert!(
+        generated
+            .plan
+            .notes
+            .contains(&Note::DelayElsewhere { device })
     );
     assert!(
         generated

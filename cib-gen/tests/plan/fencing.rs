@@ -8,7 +8,9 @@
 use cib_gen::{ClusterContext, Generated, Note, Problem};
 use cib_model::{Cluster, SourceFile, parse};
 
-use crate::bases::{ON, cib, edits, generate, merged, nodes, option, refused, spec, with_status};
+use crate::bases::{
+    ON, cib, edits, generate, merged, nodes, only_node, option, refused, spec, with_status,
+};
 
 /// Merges into the base, and asserts that fencing is enabled afterwards.
 #[track_caller]
@@ -35,11 +37,14 @@ fn enables_fencing_with_highest_precedence() {
     );
     assert_eq!(
         generated.plan.notes,
-        [Note::FencingWasOff {
-            name: "stonith-enabled".to_owned(),
-            value: "false".to_owned(),
-            set: "cib-bootstrap-options".to_owned(),
-        }]
+        [
+            Note::FencingWasOff {
+                name: "stonith-enabled".to_owned(),
+                value: "false".to_owned(),
+                set: "cib-bootstrap-options".to_owned(),
+            },
+            only_node()
+        ]
     );
     let elsewhere = cib([&off("x"), "", "", ""]);
     let generated = merge_enabling_fencing(&elsewhere);
@@ -64,7 +69,7 @@ fn enables_fencing_with_highest_precedence() {
     let enabled = option("x", "stonith-enabled", "Yes");
     let generated = merge_enabling_fencing(&cib([&enabled, "", "", ""]));
     assert!(generated.document.contains(&enabled) && !generated.document.contains("cib-bootstrap"));
-    assert_eq!(generated.plan.notes, []);
+    assert_eq!(generated.plan.notes, [only_node()]);
 }
 
 #[test]
@@ -74,7 +79,7 @@ fn overrides_or_rejects_conditional_fencing_option() {
     let generated = merge_enabling_fencing(&cib([&conditional, "", "", ""]));
     assert!(matches!(
         generated.plan.notes[..],
-        [Note::FencingWasConditional { .. }]
+        [Note::FencingWasConditional { .. }, Note::OnlyNode { .. }]
     ));
     let (problem, place) = refused(
         &cib([

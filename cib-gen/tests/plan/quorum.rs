@@ -46,6 +46,16 @@ fn generate_with_corosync(
     generate(spec, &context)
 }
 
+/// Returns the notes of the plan, without those of the review.
+fn planned_notes(spec: &Spec, corosync: Option<&str>) -> Vec<Note> {
+    let corosync = corosync.map(|text| SourceFile::new("corosync.conf", text));
+    let context = ClusterContext {
+        corosync: corosync.as_ref(),
+        ..ClusterContext::default()
+    };
+    cib_gen::plan(spec, &context).unwrap().notes
+}
+
 fn toml(text: &str) -> Spec {
     Spec::from_toml(text, Encryption::Required).unwrap()
 }
@@ -141,7 +151,10 @@ fn quorum_device_replaces_default_delay() {
     let corosync = conf(&["a", "b"], DEVICE);
     let generated = generate_with_corosync(&spec(&["a", "b"]), None, &corosync).unwrap();
     assert_eq!(delays(&generated), [None, None]);
-    assert_eq!(generated.plan.notes, [Note::QuorumDeviceDecides]);
+    assert_eq!(
+        planned_notes(&spec(&["a", "b"]), Some(&corosync)),
+        [Note::QuorumDeviceDecides]
+    );
     // A cluster that ignores quorum also ignores the quorum device.
     let ignored = option("cib-bootstrap-options", "no-quorum-policy", "ignore");
     let base = cib([&ignored, "", "", ""]);
@@ -181,7 +194,10 @@ fn dlm_sets_freeze_policy() {
         let generated = bases::merged(&cib([ON, "", resources, ""]), &["a"]);
         assert_eq!(planned_policy(&generated), Some("freeze"), "{resources}");
         let resource = "dlm".to_owned();
-        assert_eq!(generated.plan.notes, [Note::FrozenForDlm { resource }]);
+        assert_eq!(
+            generated.plan.notes,
+            [Note::FrozenForDlm { resource }, bases::only_node()]
+        );
         let again = bases::merged(&generated.document, &["a"]);
         assert_eq!(again.edits, []);
     }
@@ -256,13 +272,8 @@ fn notes_host_with_half_the_members() {
         let spec = toml(
             "[[hypervisor]]\nuri = \"lxc+ssh://h1/\"\nguests = [\"a\", \"b\"]\n[[hypervisor]]\nuri = \"lxc+ssh://h2/\"\nguests = [\"c\", \"d\"]\n",
         );
-        let generated = match quorum {
-            Some(quorum) => {
-                generate_with_corosync(&spec, None, &conf(&["a", "b", "c", "d"], quorum))
-            }
-            None => generate(&spec, &ClusterContext::default()),
-        };
-        generated.unwrap().plan.notes
+        let corosync = quorum.map(|quorum| conf(&["a", "b", "c", "d"], quorum));
+        planned_notes(&spec, corosync.as_deref())
     };
     let hosts = vec!["h1".to_owned(), "h2".to_owned()];
     let said = [Note::NoMajorityWithout { hosts, members: 4 }];

@@ -310,7 +310,9 @@ fn spec_changes_update_values_in_place() {
     let moved = TWO_HOSTS.replace("bmc1", "bmc9");
     assert_eq!(edits(&moved), pairs([("bmc1", "bmc9")]));
     let shared = format!("layout = \"hypervisor\"\n{TWO_HOSTS}");
-    let other_agent = TWO_HOSTS.replace("fence_ipmilan", "fence_redfish");
+    let other_agent = TWO_HOSTS
+        .replace("fence_ipmilan", "fence_redfish")
+        .replace("\"bmc1\"", "\"bmc1\", password_script = \"/p\"");
     for spec in [shared, other_agent] {
         assert_eq!(
             levels(&generated(&spec, Some(&first)).plan.levels),

@@ -40,7 +40,7 @@ static TWICE: Rule = rule("id-twice", Severity::Error, |context| {
     }
 });
 
-/// A rule that reports every option named `odd`, with terminal control characters in its message.
+/// A rule that reports every option named `odd` that is not `even`, with terminal control characters in its message.
 static ODD: Rule = rule("odd-value", Severity::Warning, |context| {
     let sets = context.cluster.cib.property_sets();
     let pairs: Vec<_> = sets.flat_map(|set| &set.pairs).collect();
@@ -48,7 +48,7 @@ static ODD: Rule = rule("odd-value", Severity::Warning, |context| {
         if let Some(value) = pair
             .value
             .as_ref()
-            .filter(|_| has_value(pair.name.as_ref(), "odd"))
+            .filter(|value| has_value(pair.name.as_ref(), "odd") && value.as_str() != "even")
         {
             let subject = Subject::new("option", "odd");
             let mut edits = context.cluster.edits();
@@ -329,7 +329,7 @@ fn every_format_but_concise_offers_the_fix() {
     let result = &sarif(source.clone(), &review)["runs"][0]["results"][0];
     assert_eq!(
         result["fixes"][0]["description"]["text"],
-        "make \u{1b}{{it}} even (not verified: this may disturb a service)"
+        "make \u{1b}{{it}} even"
     );
     assert_eq!(concise(&review).lines().count(), 2);
     let shown = fancy(source, &review);
@@ -441,10 +441,10 @@ fn omits_lines_between_distant_locations() {
 #[test]
 fn clean_report_states_no_problems() {
     let (source, review) = lint("<resources/>");
-    assert_eq!(
-        fancy(source, &review),
-        "No problems found in cibs/a b.xml.\n"
-    );
+    let shown = fancy(source, &review);
+    let last_line =
+        "\nNo errors or warnings in cibs/a b.xml, but none of the four checks was made.\n";
+    assert!(shown.ends_with(last_line), "{shown}");
     assert_eq!(concise(&review), "");
     assert_eq!(json(&review)["findings"], Value::Array(Vec::new()));
 }

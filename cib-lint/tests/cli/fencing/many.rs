@@ -42,7 +42,7 @@ fn table_has_one_line_per_node_within_100_columns() {
         "{table}"
     );
     assert!(
-        table.ends_with("\n31 of 32 nodes can be fenced, 1 CANNOT BE FENCED (node21)\n"),
+        table.ends_with("\nFailed: 31 of 32 nodes can be fenced, 1 CANNOT BE FENCED (node21)\n"),
         "{table}"
     );
 }

@@ -46,12 +46,15 @@ pub(super) fn render_all(linter: &Linter, sources: &[SourceFile]) -> Vec<(&'stat
     texts
 }
 
-/// Applies all fixes, and returns their titles, their effect and the diff.
-pub(super) fn render_fixes(linter: &Linter, source: &SourceFile) -> [(&'static str, String); 3] {
-    let fixed = linter.fix_in_cluster(source, [], Safety::Unsafe).unwrap();
+/// Applies all fixes, and returns their titles, their effect and the diff, or the reason why the file cannot be fixed.
+pub(super) fn render_fixes(linter: &Linter, source: &SourceFile) -> Vec<(&'static str, String)> {
+    let fixed = match linter.fix_in_cluster(source, [], Safety::Unsafe) {
+        Ok(fixed) => fixed,
+        Err(error) => return vec![("refusal", error.to_string())],
+    };
     let titles = fixed.applied.iter().map(|fix| fix.title.as_str());
     let effect = serde_json::to_string(&fixed.predicted_effect).unwrap();
-    [
+    vec![
         ("titles", titles.collect()),
         ("effect", effect),
         ("diff", diff::unified(source, &fixed.source, false)),
