@@ -75,7 +75,7 @@ pub enum Layout {
 
 impl Layout {
     /// All layouts.
-    pub(crate) const ALL: [Self; 2] = [Self::Guest, Self::Hypervisor];
+    pub const ALL: [Self; 2] = [Self::Guest, Self::Hypervisor];
 
     /// Returns the layout's name, as written in a specification.
     pub fn name(self) -> &'static str {
@@ -86,7 +86,7 @@ impl Layout {
     }
 
     /// Looks up a layout by name.
-    pub(crate) fn named(name: &str) -> Option<Self> {
+    pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|layout| layout.name() == name)
     }
 }

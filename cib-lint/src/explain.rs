@@ -12,6 +12,7 @@ mod html;
 mod list;
 mod profiles;
 mod syntax;
+#[cfg(feature = "cli")]
 mod terminal;
 
 use std::fmt::Write as _;
@@ -27,8 +28,8 @@ pub(crate) use html::html;
 pub(crate) use list::list;
 pub use profiles::profiles;
 use syntax::Rewritten;
+#[cfg(feature = "cli")]
 pub(crate) use terminal::terminal;
-pub(crate) use terminal::terminal_in;
 
 /// The end of the remedy of each rule about `corosync.conf`. Without a link, the reader needs the steps themselves.
 const LOADING_COROSYNC_CONF: Part = Part::SeeManual {

@@ -16,8 +16,8 @@ pub(crate) mod cibsecret;
 pub(crate) mod corosync;
 #[cfg(feature = "cli")]
 pub mod crash;
-#[cfg(feature = "live")]
-pub mod crm_resource;
+#[cfg(feature = "cli")]
+pub(crate) mod crm_resource;
 #[cfg(feature = "cli")]
 pub mod debug_log;
 #[cfg(feature = "cli")]

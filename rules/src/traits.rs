@@ -115,7 +115,7 @@ impl Fact {
         Self::OfDevices("connects to its own target", "connect to their own targets");
 }
 
-/// The properties of a rule that the reports need. [`Rule`](crate::Rule) is released, and can get no field for them.
+/// The properties of a rule that the reports need. Users write a [`Rule`](crate::Rule) as a literal, so it can get no field for them.
 ///
 /// Most rules need only `Traits::core`. The flags are for special cases, so that the linter rarely has to name a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

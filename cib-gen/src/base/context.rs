@@ -36,6 +36,7 @@ impl<'s> ClusterContext<'s> {
     /// # Errors
     ///
     /// Fails like [`generate_reviewed`](crate::generate_reviewed) if either file cannot be parsed.
+    #[cfg(feature = "cli")]
     pub(crate) fn nodes(&self) -> Result<Option<Vec<String>>, Error> {
         self.read(|base, corosync| {
             let cluster = base.map(|base| &base.cluster);

@@ -9,8 +9,7 @@ use crate::plan::Plan;
 /// A generated configuration, with its plan and edits.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Generated {
-    /// The whole configuration. It is safe for `cibadmin --replace --xml-pipe` only if it was reviewed for that format, or comes from
-    /// `generate` without [`Note::ActionPending`](crate::diagnostic::note::Note::ActionPending).
+    /// The whole configuration. It is safe for `cibadmin --replace --xml-pipe` only if it was reviewed for that format.
     pub document: String,
     /// The document with the version and status of the base, which `document` keeps too if the cluster has state.
     /// `--diff` compares this with the base.

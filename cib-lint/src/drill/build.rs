@@ -26,6 +26,7 @@ use super::{
     Assumed, AssumedQuorum, Conditions, DrillReport, EventKind, PlacedInstance, PlayedEvent,
     Service, UnknownEvent, query,
 };
+#[cfg(feature = "cli")]
 use crate::linter::Config;
 use crate::linter::core_checks::verdict::FencingFindings;
 use crate::linter::project::Project;

@@ -11,14 +11,8 @@ use crate::text::terminal::{Page, Style};
 const INDENT: usize = 2;
 
 /// Returns the page of a rule for a terminal with `width` columns. Blank lines only separate sections, so that most
-/// pages fit on one screen.
-pub(crate) fn terminal(rule: &'static Rule, color: bool, width: usize) -> String {
-    terminal_in(rule, Language::Xml, color, width)
-}
-
-/// Returns the page of [`terminal`] with the examples in the syntax of crm or pcs. An example that cannot be written in
-/// that syntax stays in XML, and its title says so.
-pub(crate) fn terminal_in(
+/// pages fit on one screen. An example that cannot be written in `language` stays in XML, and its title says so.
+pub(crate) fn terminal(
     rule: &'static Rule,
     language: Language,
     color: bool,

@@ -142,7 +142,7 @@ impl FencingReport {
     }
 }
 
-/// Returns the nearest value for a verdict that the released [`Coverage`] has too.
+/// Returns the nearest value for a verdict that [`Coverage`] has too, whose values version 1 of the JSON report fixes.
 fn in_terms_of_model(node: &NodeVerdict) -> FencingVerdict {
     match node.verdict {
         Fenceability::Broken if node.has_hidden_fault() => FencingVerdict::Uncovered,
@@ -316,8 +316,8 @@ fn device<'c>(
     }
 }
 
-/// Returns why a device cannot fence its target. Also `None` for a refused connection, for which the released `Fault`
-/// has no variant (see [`Device::problem`]).
+/// Returns why a device cannot fence its target. Also `None` for a refused connection, for which version 1 of the JSON
+/// report has no `fault` (see [`Device::problem`]).
 fn fault(device: &StepDevice<'_, '_>) -> Option<Fault> {
     if device.is_usable() != Some(false) {
         return None;

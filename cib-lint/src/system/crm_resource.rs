@@ -24,7 +24,7 @@ pub(crate) struct NotAsked(io::Error);
 /// The reason why an installed agent has no usable metadata.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
-pub enum NoMetadata {
+pub(crate) enum NoMetadata {
     /// The name is not a valid agent name, so `crm_resource` was not run.
     #[error("does not have a valid name")]
     Name,

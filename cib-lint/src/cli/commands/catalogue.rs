@@ -40,7 +40,7 @@ pub(in crate::cli) fn explain(args: &ExplainArgs, color: Color) -> CommandResult
                 describe_check(check),
                 look,
             ),
-            None => explain::terminal_in(rule, Language::from(args.syntax), look.color, look.width),
+            None => explain::terminal(rule, Language::from(args.syntax), look.color, look.width),
         },
         RuleSelector::Category(category) => group_page(
             selector,
@@ -83,7 +83,7 @@ fn explain_own(args: &ExplainArgs, look: TerminalOptions) -> CommandResult {
     let checks = settings::own_checks(args.config.as_deref())?;
     let page = match settings::selector(&args.rule, &checks)? {
         RuleSelector::Rule(rule) if rule.id != OWN => {
-            explain::terminal(rule, look.color, look.width)
+            explain::terminal(rule, Language::Xml, look.color, look.width)
         }
         _ => explain::list(
             &checks.iter().map(|it| it.rule).collect::<Vec<_>>(),

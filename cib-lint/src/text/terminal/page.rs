@@ -60,6 +60,7 @@ impl Page {
         }
     }
 
+    #[cfg(feature = "cli")]
     pub(crate) fn into_string(self) -> String {
         self.text
     }
