@@ -51,6 +51,11 @@ pub(crate) enum InputRejection {
     NotText { name: String, reason: SourceError },
     #[error("{name} is not a file that cib-lint can check{EXPECTED}")]
     UnknownKind { name: String },
+    #[error(
+        "{name} is not XML, and larger than the {} MiB that crm text or a script may have; use the output of `cibadmin --query`",
+        limits::COMMANDS >> 20
+    )]
+    TooLarge { name: String },
     #[error("{name} is not a cluster configuration: {reason}")]
     Foreign { name: String, reason: String },
     #[error(
@@ -122,13 +127,6 @@ pub(crate) fn multiple_cibs_note(sources: &[SourceFile]) -> Option<String> {
 
 /// Decodes a file to text.
 pub(crate) fn decode(name: &str, bytes: Vec<u8>) -> Result<SourceFile, InputRejection> {
-    // An accent in a comment, saved as Latin-1, matters neither to a shell nor to the programs that read host files.
-    if str::from_utf8(&bytes).is_err() && !bytes.contains(&0) && bytes.len() <= limits::HOST_FILE {
-        let source = SourceFile::new(name, String::from_utf8_lossy(&bytes));
-        if host::kind(&source).is_some() || is_document(&source) {
-            return Ok(source);
-        }
-    }
     SourceFile::from_bytes(name, bytes).map_err(|reason| {
         let name = plain(name).into_owned();
         InputRejection::NotText { name, reason }
@@ -169,11 +167,13 @@ pub(crate) fn validate(source: SourceFile) -> Result<SourceFile, InputRejection>
         return Ok(source);
     }
 
+    let has_xml = || source.content().starts_with('<') || XmlRecovery::of(&source).rest().is_some();
+    if source.text().len() > limits::COMMANDS && !has_xml() {
+        return Err(InputRejection::TooLarge { name });
+    }
     match describe_foreign_file(&source) {
         Some(reason) => Err(InputRejection::Foreign { name, reason }),
-        None if !source.content().starts_with('<') && XmlRecovery::of(&source).rest().is_none() => {
-            Err(InputRejection::UnknownKind { name })
-        }
+        None if !has_xml() => Err(InputRejection::UnknownKind { name }),
         // Malformed XML is accepted, so that it gets a finding with a position.
         None => Ok(source),
     }

@@ -270,19 +270,9 @@ fn read_source(path: &Path) -> Result<SourceFile, SettingsError> {
     let bytes = fs::File::open(path).and_then(cib_model::input::read_limited);
     let bytes =
         bytes.map_err(|reason| SettingsError(format!("cannot read {}: {reason}", shown())))?;
-    decode(&name, bytes).map_err(|reason| SettingsError(format!("{} {reason}", shown())))
-}
-
-/// Decodes a settings file. TOML is UTF-8, but an editor may have saved a comment or a reason in Latin-1.
-fn decode(name: &str, bytes: Vec<u8>) -> Result<SourceFile, SourceError> {
-    let is_utf8 = std::str::from_utf8(&bytes).is_ok();
-    let latin1 = (!is_utf8).then(|| bytes.iter().copied().map(char::from).collect::<String>());
-    match (SourceFile::from_bytes(name, bytes), latin1) {
-        (Err(SourceError::Empty), _) => Ok(SourceFile::new(name, "")),
-        (Err(SourceError::Misencoded { encoding, .. }), Some(text)) if encoding.is_utf8() => {
-            Ok(SourceFile::new(name, text))
-        }
-        (source, _) => source,
+    match SourceFile::from_bytes(&*name, bytes) {
+        Err(SourceError::Empty) => Ok(SourceFile::new(name, "")),
+        source => source.map_err(|reason| SettingsError(format!("{} {reason}", shown()))),
     }
 }
 

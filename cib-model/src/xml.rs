@@ -13,11 +13,13 @@
 //! ```
 
 pub(crate) mod comment;
+pub(crate) mod declaration;
 mod error;
 mod node;
 pub(crate) mod recovery;
 pub(crate) mod root;
 mod tree;
+pub(crate) mod unloadable;
 pub(crate) mod xpath;
 
 pub use comment::Comment;
@@ -78,7 +80,11 @@ impl<'a> Document<'a> {
         } else {
             roxmltree::Document::parse_with_options(text, options)
         };
-        document.map_err(|error| RawXmlError::new(source, error))
+        let document = document.map_err(|error| RawXmlError::new(source, error))?;
+        match declaration::encoding_problem(source) {
+            Some((problem, span)) => Err(RawXmlError::of_encoding(problem, span)),
+            None => Ok(document),
+        }
     }
 
     /// Parses `source` and returns its XML comments.

@@ -20,6 +20,13 @@ pub(crate) fn read_corosync(source: &SourceFile) -> Result<CorosyncConf<'_>, Err
         let start = Span::new(0, 0);
         return Err(Problem::NotCorosync.at(Input::Corosync, start));
     }
+    if let Some(error) = source.invalid_bytes_outside_comments() {
+        let problem = Problem::OtherFile {
+            message: error.to_string(),
+            help: "only a comment of corosync.conf may be in another encoding",
+        };
+        return Err(problem.at(Input::Corosync, Span::NONE));
+    }
     let conf = CorosyncConf::parse(source);
     match conf.problems().first() {
         Some(first) => {

@@ -22,6 +22,9 @@ pub(super) fn read_spec(
         Err(error) if error.reason == SourceError::Empty => SourceFile::new(error.name, ""),
         decoded => decoded?,
     };
+    if let Some(error) = file.invalid_bytes() {
+        return Err(error.into());
+    }
 
     log::debug!("{}: read as the specification", file.name());
     match Spec::from_toml(file.text(), encryption) {

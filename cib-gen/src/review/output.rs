@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 
 use cib_model::SourceFile;
-use cib_model::internal::encoding_name_range;
+use cib_model::internal::declared_value;
+use cib_model::text::Encoding;
 
 use super::Reviewed;
 use crate::diagnostic::error::{Error, Problem};
@@ -62,36 +63,33 @@ impl Reviewed {
     ///
     /// # Errors
     ///
-    /// Also [`Problem::Encoding`], if that encoding lacks a character of the result.
+    /// Also [`Problem::Encoding`], if the result cannot be written in that encoding.
     pub fn emit_for_file(&self) -> Result<Vec<u8>, Error> {
         let Inputs { base, format, .. } = &self.inputs;
         let text = self.render()?;
         let (Some(base), Format::Xml) = (base, format) else {
             return Ok(text.into_bytes());
         };
-        base.with_text(text)
-            .to_bytes()
-            .map(Cow::into_owned)
-            .map_err(|error| {
-                Problem::Encoding {
-                    name: base.name().to_owned(),
-                    reason: error.to_string(),
-                }
-                .in_spec(None)
-            })
+        base.encode(&text).map(Cow::into_owned).map_err(|error| {
+            Problem::Encoding {
+                name: base.name().to_owned(),
+                reason: error.to_string(),
+            }
+            .in_spec(None)
+        })
     }
 }
 
 /// Changes the encoding in the XML declaration to UTF-8, and removes the byte order mark of another encoding.
 fn relabel_as_utf8(text: &str, base: &SourceFile) -> String {
     let content = text.trim_start_matches('\u{feff}');
-    let keeps_mark = base.encoding().name() == "UTF-8";
+    let keeps_mark = !base.encoding().is_some_and(Encoding::is_utf16);
     let mark = if keeps_mark {
         &text[..text.len() - content.len()]
     } else {
         ""
     };
-    match encoding_name_range(content) {
+    match declared_value(content, "encoding") {
         Some(name) if !content[name.clone()].eq_ignore_ascii_case("UTF-8") => {
             format!(
                 "{mark}{}UTF-8{}",

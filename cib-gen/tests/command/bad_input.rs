@@ -61,14 +61,16 @@ fn rejects_binary_or_empty_input_files() {
         for (bytes, words) in [
             (&b"a\0b"[..], "binary"),
             (b"\x7fELF\x02\x01\x01\0", "binary"),
-            (b"# caf\xe9\n", "UTF-8 at line 1, column 6"),
             (b"\x1f\x8b\x08\x08", "truncated or damaged"),
             (b"PK\x03\x04", "archive"),
         ] {
             assert_fails(&args, bytes, &["<stdin>", words]);
         }
     }
+    assert_fails(&["-"], b"# caf\xe9\n", &["UTF-8 at line 1, column 6"]);
     for args in &stdin_arguments()[1..] {
+        assert_fails(args, b"# caf\xe9\n", &["<stdin>"]);
+        assert_fails(args, b"<caf\xe9/>\n", &["UTF-8 at line 1, column 5"]);
         assert_fails(args, "", &["is empty"]);
         assert_fails(args, " \n\t\n", &["is empty"]);
     }

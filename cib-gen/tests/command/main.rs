@@ -21,6 +21,7 @@ mod findings;
 mod first_steps;
 mod force;
 mod growth;
+mod invalid_bytes;
 #[path = "../../../cib-lint/tests/library/secrets/marked.rs"]
 mod marked;
 mod new_configuration;

@@ -27,7 +27,7 @@ use super::{
 };
 use crate::fencing::FencingReport;
 use crate::linter::Linter;
-use crate::linter::project::{Loader, Project, cibs};
+use crate::linter::project::{Loader, Project, cibs, ensure_comparable};
 use crate::linter::whole;
 
 impl DiffReport {
@@ -247,6 +247,9 @@ pub(crate) fn load<T>(
     linter: &Linter,
     read: impl FnOnce(&Side<'_, '_>, &Side<'_, '_>) -> Result<T, CompareError>,
 ) -> Result<T, CompareError> {
+    ensure_comparable(old)?;
+    ensure_comparable(new)?;
+
     let loader = |sources, others| {
         let mut loader = Loader::new(sources, linter.config());
         loader.others = others;

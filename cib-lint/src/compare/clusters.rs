@@ -41,7 +41,12 @@ impl DiffReport {
         }
 
         match Self::of_files(old, new, kind, linter) {
-            Err(error) if !matches!(error, CompareError::Unreadable(_)) => {
+            Err(error)
+                if !matches!(
+                    error,
+                    CompareError::Unreadable(_) | CompareError::InvalidBytes(_)
+                ) =>
+            {
                 Ok(Self::unpredicted(old, new, &error.to_string()))
             }
             result => result,
@@ -87,7 +92,11 @@ impl DiffReport {
 
         Self::of_versions(old, new, NewSide::Reviewed, linter).unwrap_or_else(|error| {
             let reason = error.to_string();
-            Self::unpredicted(old, new, reason.lines().next().unwrap_or_default())
+            let mut report = Self::unpredicted(old, new, reason.lines().next().unwrap_or_default());
+            if let CompareError::InvalidBytes(_) = error {
+                report.obstacle = Some(Obstacle::Other);
+            }
+            report
         })
     }
 

@@ -1,6 +1,7 @@
 //! The errors of a comparison.
 
 use cib_model::diff::Fragment;
+use cib_model::input::DecodeError;
 use cib_model::plan::PlanError;
 
 use crate::linter::project::LoadError;
@@ -30,6 +31,9 @@ pub enum CompareError {
     /// The configurations can be compared, but there is no plan.
     #[error("no plan: {}", plain(&.0.to_string()))]
     Plan(#[from] PlanError),
+    /// A file has invalid bytes outside its comments.
+    #[error("{}", plain(&.0.to_string()))]
+    InvalidBytes(#[from] DecodeError),
 }
 
 impl From<Fragment> for CompareError {

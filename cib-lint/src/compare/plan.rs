@@ -55,6 +55,11 @@ pub(crate) fn reviewed_plan(
             .into());
         }
 
+        for source in [old.project.source, new.project.source] {
+            if let Some(error) = source.invalid_bytes() {
+                return Err(PlanError::Refused(error.to_string()).into());
+            }
+        }
         if let Some(damage) = damage::warnings(old.project, new.project).pop() {
             return Err(PlanError::Refused(damage).into());
         }

@@ -102,6 +102,8 @@ pub enum FixRejection {
     NotVerified,
     /// The fix can act on a service, and the simulation does not cover the cluster. See [`Attempt::effect`].
     EffectUnknown,
+    /// The file cannot be rewritten in its encoding: see [`SourceFile::encode`](cib_model::SourceFile::encode).
+    Encoding,
 }
 
 impl FixRejection {
@@ -138,6 +140,9 @@ impl fmt::Display for FixRejection {
             Self::Disruptive => "it would disturb the running cluster",
             Self::NotSelected => "it would disturb the running cluster for an info",
             Self::NotLiteral => "edit this file by hand",
+            Self::Encoding => {
+                "the file cannot be rewritten in its encoding; save it as UTF-8 with Unix line endings"
+            }
         })
     }
 }

@@ -144,6 +144,13 @@ impl<'r> Rounds<'r> {
                 outcome.text = result;
             }
         }
+
+        if !outcome.applied.is_empty() && self.unfixed.encode(outcome.text.text()).is_err() {
+            outcome.text = self.unfixed.clone();
+            for attempt in outcome.applied.drain(..) {
+                outcome.refused.push((attempt, FixRejection::Encoding));
+            }
+        }
         outcome
     }
 

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use cib_model::input::{Companions, FileKind, HostFiles, Translation};
+use cib_model::input::{Companions, DecodeError, FileKind, HostFiles, Translation};
 use cib_model::internal::{
     CrmContext, Play, altering_damage, translate_in_context, without_surrounding_text,
 };
@@ -248,8 +248,18 @@ pub(crate) fn cibs(sources: &[SourceFile]) -> impl Iterator<Item = &SourceFile> 
     sources.iter().filter(|it| FileKind::is_read_as_cib(it))
 }
 
+/// Fails if files cannot be compared: different invalid bytes give the same text. Those in comments do not matter.
+pub(crate) fn ensure_comparable(sources: &[SourceFile]) -> Result<(), DecodeError> {
+    let mut files = sources.iter();
+    let error = files.find_map(SourceFile::invalid_bytes_outside_comments);
+    error.map_or(Ok(()), Err)
+}
+
 /// Returns whether two clusters have files with the same content, whatever their names and their order.
 pub(crate) fn have_same_texts(old: &[SourceFile], new: &[SourceFile]) -> bool {
+    if ensure_comparable(old).and(ensure_comparable(new)).is_err() {
+        return false;
+    }
     let [mut old, mut new] =
         [old, new].map(|files| files.iter().map(SourceFile::text).collect::<Vec<_>>());
     old.sort_unstable();

@@ -5,8 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
-use cib_model::SourceFile;
-use cib_model::internal::environment_file;
+use cib_model::internal::{decode_lossy, environment_file};
 
 use crate::system::process;
 
@@ -32,8 +31,7 @@ pub(crate) fn environment() -> Vec<(String, String)> {
 
     for path in SERVICE_FILES {
         let bytes = fs::read(path).unwrap_or_default();
-        let source = SourceFile::new(path, String::from_utf8_lossy(&bytes).into_owned());
-        variables.extend(environment_file(&source));
+        variables.extend(environment_file(&decode_lossy(path, &bytes)));
     }
     variables
 }

@@ -12,6 +12,7 @@ mod folder_notes;
 mod folders;
 pub(crate) mod host_files;
 pub(crate) mod in_memory;
+mod invalid_bytes;
 mod live;
 mod malformed;
 mod plays;

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 
 use super::{CorosyncConf, Entry, Problem, ProblemKind, Section, SectionId};
 use crate::text::sort::StableSort as _;
-use crate::text::{SourceFile, Span};
+use crate::text::{Encoding, SourceFile, Span};
 use crate::value::placeholder::{is_marker, is_omission, is_unknown};
 
 /// Corosync's limits in bytes: for a line without its line ending, and for a dotted name.
@@ -71,7 +71,7 @@ fn parse(source: &SourceFile) -> CorosyncConf<'_> {
     if text.starts_with(BOM) {
         start = BOM.len_utf8();
     }
-    if source.encoding().is_utf16() {
+    if source.encoding().is_some_and(Encoding::is_utf16) {
         parser.report(ProblemKind::Utf16, 0..start);
     } else if start > 0 {
         parser.report(ProblemKind::Mark, 0..start);

@@ -1,5 +1,17 @@
 //! Converts between the bytes of a file and its text, including decompression and character encodings.
 
+#[cfg(test)]
+mod tests;
+
+use std::borrow::Cow;
+use std::io::{self, Read as _};
+
+use crate::input::detect::{FileKind, is_translated};
+#[cfg(feature = "compression")]
+use crate::text::compression::UnpackError;
+use crate::text::compression::{self, is_archive};
+use crate::text::{Compression, Encoding, Position, SourceFile, limits};
+
 /// The maximum size of an archive on standard input, in bytes. An archive in a file is streamed instead.
 const MAX_ARCHIVE_SIZE: usize = u32::MAX as usize;
 
@@ -40,22 +52,6 @@ pub fn read_limited(mut reader: impl io::Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-#[cfg(test)]
-mod tests;
-
-use std::borrow::Cow;
-use std::io::{self, Read as _};
-use std::ops::Range;
-
-use crate::corosync;
-use crate::input::detect::{FileKind, is_translated};
-use crate::libvirt::daemon;
-#[cfg(feature = "compression")]
-use crate::text::compression::UnpackError;
-use crate::text::compression::{self, is_archive};
-use crate::text::encoding::{is_binary, latin1};
-use crate::text::{Compression, Encoding, Position, SourceFile, limits};
-
 /// A file that cannot be decoded as text: "cib.xml is empty".
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{name} {reason}")]
@@ -75,47 +71,15 @@ pub enum SourceError {
     /// The file is empty or contains only whitespace.
     #[error("is empty")]
     Empty,
-    /// No longer returned. Versions up to 0.1 rejected UTF-16 with this error.
-    #[error("is encoded in UTF-16; convert it to UTF-8, for example with iconv -f UTF-16 -t UTF-8")]
-    Utf16,
-    /// No longer returned. Versions up to 0.1 used this for invalid UTF-8, which is now [`SourceError::Misencoded`].
-    #[error("is not text in UTF-8 (byte {offset} is the first invalid one)")]
-    NotUtf8 {
-        /// The offset of the first invalid byte.
-        offset: usize,
-    },
-    /// The bytes are invalid in the declared encoding, or in UTF-8 if none is declared.
-    #[error("is not valid {encoding} at line {}, column {}; {}", .position.line, .position.column, encoding_advice(*.encoding))]
+    /// The file has bytes that are invalid in its encoding.
+    #[error("is not valid {encoding} at line {}, column {}; save it as UTF-8", .position.line, .position.column)]
     Misencoded {
-        /// The expected encoding.
-        encoding: Encoding,
+        /// The name of the expected encoding.
+        encoding: &'static str,
         /// The position of the first invalid byte.
         position: Position,
     },
-    /// The XML declaration names an encoding that does not match the bytes.
-    #[error("declares the wrong encoding at line {}, column {}; write `{encoding}` there", .position.line, .position.column)]
-    Misdeclared {
-        /// The actual encoding.
-        encoding: Encoding,
-        /// The position of the encoding name in the declaration.
-        position: Position,
-    },
-    /// The file is XML in UTF-16 without a byte order mark or XML declaration. libxml2 would read it as UTF-8.
-    #[error(
-        "is in {encoding} without a byte order mark: Pacemaker cannot parse it; save it as UTF-8, for example with `iconv -f {encoding} -t UTF-8`"
-    )]
-    Unmarked {
-        /// The actual encoding.
-        encoding: Encoding,
-    },
-    /// The XML declaration names an encoding that does not exist, or an unsupported one while the text is not pure
-    /// ASCII.
-    #[error("declares an unknown encoding at line {}, column {}; save it as UTF-8 and write `UTF-8` there", .position.line, .position.column)]
-    UnknownEncoding {
-        /// The position of the encoding name in the declaration.
-        position: Position,
-    },
-    /// The file contains NUL bytes, as programs and images do.
+    /// The file contains NUL characters, as programs, images and UTF-16 without a byte order mark do.
     #[error("is a binary file")]
     Binary,
     /// The file is an archive (tar, ZIP or 7z), possibly compressed.
@@ -142,15 +106,6 @@ pub enum SourceError {
     TooLarge,
 }
 
-/// Returns the advice for bytes that are invalid in `encoding`.
-fn encoding_advice(encoding: Encoding) -> &'static str {
-    if encoding.is_utf8() {
-        "save it as UTF-8, for example with `iconv -f ISO-8859-1 -t UTF-8`"
-    } else {
-        "correct `encoding` in its first line, or save it as UTF-8"
-    }
-}
-
 impl SourceError {
     #[cfg(feature = "compression")]
     fn from_unpack_error(compression: Compression, error: UnpackError) -> Self {
@@ -163,20 +118,24 @@ impl SourceError {
     }
 }
 
-/// The error for a character that the file's encoding cannot represent.
+/// The reason why a file cannot be rewritten.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "U+{:04X} at line {}, column {} does not exist in {encoding}; save the file as UTF-8 first",
-    *.character as u32, .position.line, .position.column
-)]
 #[non_exhaustive]
-pub struct EncodingError {
-    /// The character that cannot be encoded.
-    pub character: char,
-    /// The position of the character.
-    pub position: Position,
-    /// The target encoding.
-    pub encoding: Encoding,
+pub enum EncodingError {
+    /// The file has invalid bytes, or others that its text does not show, such as classic Mac line endings.
+    #[error("some of its bytes would be lost; save it as UTF-8 with Unix line endings first")]
+    Lossy,
+    /// The new text adds a character that may not be written correctly.
+    #[error("the new text adds a character that is not ASCII; save the file as UTF-8 first")]
+    NotAscii,
+}
+
+/// Decodes any bytes, even a log with binary data. The result has no encoding, so that it can be cut into other files.
+pub fn decode_lossy(name: impl Into<String>, bytes: &[u8]) -> SourceFile {
+    let (text, has_invalid_bytes) = Encoding::of(bytes).decode(bytes);
+    let mut source = SourceFile::new(name, text);
+    source.has_invalid_bytes = has_invalid_bytes;
+    source
 }
 
 impl SourceFile {
@@ -191,8 +150,10 @@ impl SourceFile {
         Self::from_bytes(name.as_str(), bytes).map_err(|reason| DecodeError { name, reason })
     }
 
-    /// Decodes the bytes of a file, which may be compressed. Supports UTF-8, UTF-16 and the encoding in the XML
-    /// declaration.
+    /// Decodes the bytes of a file, which may be compressed. The encoding is that of the byte order mark, else that
+    /// of the XML declaration, else UTF-8.
+    ///
+    /// Invalid bytes are an error only in XML. Other text gets U+FFFD for them: see [`invalid_bytes`](Self::invalid_bytes).
     ///
     /// # Errors
     ///
@@ -224,15 +185,26 @@ impl SourceFile {
             return Err(SourceError::TooLarge);
         }
 
-        let (text, encoding) = decode(bytes)?;
+        let mut source = convert_mac_line_endings(decode_lossy(name, &bytes));
         // Conversion to UTF-8 can make the text larger.
-        if u32::try_from(text.len()).is_err() {
+        if u32::try_from(source.text().len()).is_err() {
             return Err(SourceError::TooLarge);
         }
-
-        let source = convert_mac_line_endings(Self::decoded(name, text, encoding, compression));
+        if source.text().contains('\0') {
+            return Err(SourceError::Binary);
+        }
         if source.content().is_empty() {
             return Err(SourceError::Empty);
+        }
+
+        let encoding = Encoding::of(&bytes);
+        source.encoding = Some(encoding);
+        source.compression = compression;
+        source.is_lossy = encoding.encode(source.text()) != bytes;
+        if let Some(error) = source.invalid_bytes()
+            && is_xml(&source)
+        {
+            return Err(error.reason);
         }
 
         // A text without a name is decoded only to see what kind of file it is.
@@ -248,29 +220,41 @@ impl SourceFile {
         Ok(source)
     }
 
-    /// Encodes the text in the [encoding](Self::encoding) of its file.
+    /// Encodes an edited text for this file. Everything that was not edited keeps its bytes.
     ///
     /// ```
     /// use cib_model::SourceFile;
     ///
     /// let bytes = b"<?xml version='1.0' encoding='ISO-8859-1'?><cib><!-- \xe9 --></cib>";
     /// let source = SourceFile::from_bytes("cib.xml", bytes.to_vec())?;
-    /// assert!(source.text().contains('é'));
-    /// assert_eq!(&*source.to_bytes()?, bytes);
+    /// assert_eq!(&*source.encode(source.text())?, bytes);
+    /// assert!(source.encode(&source.text().replace('é', "€")).is_err());
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
-    ///
-    /// # Errors
-    ///
-    /// Returns an [`EncodingError`] for the first character that the encoding cannot represent.
-    pub fn to_bytes(&self) -> Result<Cow<'_, [u8]>, EncodingError> {
-        let encoding = self.encoding();
-        encoding.encode(self.text()).map_err(|at| EncodingError {
-            character: self.text()[at..].chars().next().unwrap_or_default(),
-            position: self.position(u32::try_from(at).unwrap_or(u32::MAX)),
-            encoding,
-        })
+    pub fn encode<'t>(&self, text: &'t str) -> Result<Cow<'t, [u8]>, EncodingError> {
+        if self.has_invalid_bytes || self.is_lossy {
+            return Err(EncodingError::Lossy);
+        }
+
+        // Libraries differ on the other encodings: for `encoding_rs`, ISO-8859-1 has `€`. And a new U+FFFD comes from
+        // a related file with invalid bytes.
+        let encoding = self.encoding.unwrap_or(Encoding::UTF_8);
+        let is_unicode = encoding == Encoding::UTF_8 || encoding.is_utf16();
+        let is_doubtful =
+            |c: &char| *c == char::REPLACEMENT_CHARACTER || (!is_unicode && !c.is_ascii());
+        let mut old = self.text().chars();
+        let mut doubtful = text.chars().filter(is_doubtful);
+        if !doubtful.all(|new| old.any(|old| old == new)) {
+            return Err(EncodingError::NotAscii);
+        }
+        Ok(encoding.encode(text))
     }
+}
+
+/// Returns whether a text is XML, even after a prompt or a message. A script or guide that quotes XML is not.
+fn is_xml(source: &SourceFile) -> bool {
+    let mut lines = source.content().lines();
+    lines.any(|line| line.trim_start().starts_with('<')) && !is_translated(source)
 }
 
 /// Converts classic Mac line endings (CR only) to LF.
@@ -286,117 +270,4 @@ fn convert_mac_line_endings(source: SourceFile) -> SourceFile {
     } else {
         source
     }
-}
-
-/// Detects the encoding as libxml2 does, and decodes the bytes.
-///
-/// A byte order mark or the zero bytes of UTF-16 take precedence over the XML declaration. The default is UTF-8.
-fn decode(bytes: Vec<u8>) -> Result<(String, Encoding), SourceError> {
-    if is_binary(&bytes) {
-        return Err(SourceError::Binary);
-    }
-
-    let encoding = match Encoding::detect_from_start(&bytes) {
-        Some(encoding) => encoding,
-        None => declared_encoding(&bytes)?,
-    };
-    let text = encoding.decode(bytes).map_err(|valid| {
-        let position = end_position(valid);
-        SourceError::Misencoded { encoding, position }
-    })?;
-    // NUL characters indicate a binary file or UTF-32.
-    if memchr::memchr(0, text.as_bytes()).is_some() {
-        return Err(SourceError::Binary);
-    }
-    if encoding.is_utf16() && text.starts_with('<') && !text.starts_with("<?xml") {
-        return Err(SourceError::Unmarked { encoding });
-    }
-
-    let matches_encoding = |name: &str| {
-        let named = Encoding::from_name(name);
-        // A shell that saves text as UTF-16 leaves a UTF-8 declaration unchanged, and libxml2 ignores it.
-        named.is_some_and(|it| it == encoding || it.is_utf8())
-            || name.eq_ignore_ascii_case("UTF-16")
-    };
-    if encoding.is_utf16()
-        && let Some(name) = encoding_name_range(&text)
-        && !matches_encoding(&text[name.clone()])
-    {
-        let position = end_position(text[..name.start].to_owned());
-        return Err(SourceError::Misdeclared { encoding, position });
-    }
-    Ok((text, encoding))
-}
-
-/// Returns the encoding of ASCII-compatible bytes, according to their XML declaration if they have one.
-fn declared_encoding(bytes: &[u8]) -> Result<Encoding, SourceError> {
-    const MAX_DECLARATION_LENGTH: usize = 1000;
-    let start = latin1(&bytes[..bytes.len().min(MAX_DECLARATION_LENGTH)]);
-    let Some(range) = encoding_name_range(&start) else {
-        return Ok(if ignores_encoding(bytes) {
-            Encoding::LATIN1
-        } else {
-            Encoding::default()
-        });
-    };
-
-    let name = &start[range.clone()];
-    match Encoding::from_name(name) {
-        // .NET declares UTF-16 even when it saves the text as UTF-8. Pacemaker accepts that.
-        Some(_) if name.eq_ignore_ascii_case("UTF-16") => Ok(Encoding::default()),
-        Some(encoding) if !encoding.is_utf16() => Ok(encoding),
-        None if bytes.is_ascii() && is_code_page(name) => Ok(Encoding::default()),
-        named => {
-            let position = end_position(start[..range.start].to_owned());
-            Err(match named {
-                Some(_) => SourceError::Misdeclared {
-                    encoding: Encoding::default(),
-                    position,
-                },
-                None => SourceError::UnknownEncoding { position },
-            })
-        }
-    }
-}
-
-/// Returns whether libxml2 may support an unknown encoding name through iconv, such as `CP850`, `IBM437` or `UTF_8`.
-///
-/// Any other name, such as `UFT-8`, makes Pacemaker reject the file.
-fn is_code_page(name: &str) -> bool {
-    const FAMILIES: [&str; 6] = ["CP", "IBM", "ISO", "KOI", "MAC", "UTF"];
-    let name = name.to_ascii_uppercase();
-    FAMILIES.iter().any(|family| name.starts_with(family))
-}
-
-/// Returns whether bytes that are not UTF-8 belong to a file format that ignores encodings.
-///
-/// `corosync -t` and the libvirt daemon accept any bytes in comments and values. Shells pass any bytes to crm and pcs.
-fn ignores_encoding(bytes: &[u8]) -> bool {
-    if bytes.starts_with(b"<") || std::str::from_utf8(bytes).is_ok() {
-        return false;
-    }
-    let text = latin1(bytes);
-    corosync::recognises(&text)
-        || daemon::recognises(&text)
-        || is_translated(&SourceFile::new("", text))
-}
-
-/// Returns the range of the encoding name in the XML declaration.
-pub fn encoding_name_range(text: &str) -> Option<Range<usize>> {
-    const KEY: &str = "encoding";
-    let text_start = text.len() - text.trim_start_matches('\u{feff}').len();
-    let declaration = text[text_start..].strip_prefix("<?xml")?;
-    let declaration = declaration.split("?>").next()?;
-    let start = text_start + "<?xml".len();
-    let rest = declaration.split_once(KEY)?.1.trim_start();
-    let rest = rest.strip_prefix('=')?.trim_start();
-    let quote = rest.chars().next().filter(|c| matches!(c, '"' | '\''))?;
-    let name = rest[1..].split(quote).next()?;
-    let at = start + declaration.len() - rest.len() + 1;
-    Some(at..at + name.len())
-}
-
-/// Returns the line and column at the end of `text`.
-fn end_position(text: String) -> Position {
-    SourceFile::new("", text).position(u32::MAX)
 }

@@ -15,7 +15,7 @@ use flate2::bufread::GzDecoder;
 use streams::{MultiStreamReader, ZstdDecoder};
 
 #[cfg(feature = "compression")]
-use crate::text::encoding::is_binary;
+use crate::text::encoding::Encoding;
 #[cfg(feature = "compression")]
 use crate::text::limits;
 
@@ -168,7 +168,7 @@ impl Compression {
         if is_archive(&unpacked) {
             return Err(UnpackError::Archive);
         }
-        if is_binary(&unpacked) {
+        if Encoding::of(&unpacked).decode(&unpacked).0.contains('\0') {
             return Err(UnpackError::Binary);
         }
 

@@ -9,6 +9,10 @@
 /// The maximum size of a text, in bytes. 100,000 resources with their status need a fifth of it.
 pub const TEXT: usize = 512 << 20;
 
+/// The maximum size of crm or pcs text, a script, a playbook or a guide, in bytes. 1,000 resources need a tenth of it.
+/// Reading such a text can take several hundred times its size in memory.
+pub const COMMANDS: usize = 2 << 20;
+
 /// The maximum size of decompressed text, in bytes. This guards against decompression bombs.
 pub const UNPACKED: usize = 128 << 20;
 

@@ -15,8 +15,13 @@ use crate::text::span::Span;
 pub struct SourceFile {
     name: String,
     text: String,
-    encoding: Encoding,
-    compression: Option<Compression>,
+    /// `None` if the text was not decoded from a file of its own.
+    pub(crate) encoding: Option<Encoding>,
+    pub(crate) compression: Option<Compression>,
+    /// Whether U+FFFD in the text stands for bytes that are invalid in the encoding.
+    pub(crate) has_invalid_bytes: bool,
+    /// Whether encoding the text of the file gives other bytes than were read.
+    pub(crate) is_lossy: bool,
     /// The major, minor and patch number of the program that reads the file.
     reader_release: Option<[u16; 3]>,
     index: OnceLock<LineIndex>,
@@ -77,6 +82,8 @@ pub struct Position {
 /// Returns the same text under another name.
 pub fn renamed(source: &SourceFile, name: String) -> SourceFile {
     SourceFile {
+        has_invalid_bytes: source.has_invalid_bytes,
+        encoding: source.encoding,
         play: source.play.clone(),
         ..SourceFile::new(name, source.text())
     }
@@ -88,8 +95,10 @@ impl SourceFile {
         Self {
             name: name.into(),
             text: text.into(),
-            encoding: Encoding::default(),
+            encoding: None,
             compression: None,
+            has_invalid_bytes: false,
+            is_lossy: false,
             reader_release: None,
             index: OnceLock::new(),
             hidden: OnceLock::new(),
@@ -101,34 +110,16 @@ impl SourceFile {
     /// Returns a source file with new text and the same name, encoding and compression.
     #[must_use]
     pub fn with_text(&self, text: impl Into<String>) -> Self {
-        let Self {
-            encoding,
-            compression,
-            reader_release,
-            ..
-        } = *self;
         let text = text.into();
         Self {
-            encoding,
-            compression,
-            reader_release,
+            encoding: self.encoding,
+            compression: self.compression,
+            has_invalid_bytes: self.has_invalid_bytes,
+            is_lossy: self.is_lossy,
+            reader_release: self.reader_release,
             // The spans of a play are valid only for its own text.
             play: self.play.clone().filter(|_| text == self.text),
             ..Self::new(self.name(), text)
-        }
-    }
-
-    /// Creates a source file from decoded text, and records its original encoding and compression.
-    pub(crate) fn decoded(
-        name: impl Into<String>,
-        text: String,
-        encoding: Encoding,
-        compression: Option<Compression>,
-    ) -> Self {
-        Self {
-            encoding,
-            compression,
-            ..Self::new(name, text)
         }
     }
 
@@ -142,8 +133,8 @@ impl SourceFile {
         &self.text
     }
 
-    /// Returns the encoding of the original file.
-    pub fn encoding(&self) -> Encoding {
+    /// Returns the encoding of the original file, if the text was decoded from one.
+    pub fn encoding(&self) -> Option<Encoding> {
         self.encoding
     }
 

@@ -2,6 +2,7 @@
 
 use roxmltree::Error as E;
 
+use super::declaration::{ENCODING_HELP, EncodingProblem};
 use crate::text::{Position, SourceFile, Span, is_printable};
 
 /// An error for text that is not well-formed XML, or that uses unsupported XML features.
@@ -17,14 +18,26 @@ pub struct XmlError {
 /// A parser error with its span, before it is turned into a message.
 #[derive(Debug)]
 pub(crate) struct RawXmlError {
-    error: roxmltree::Error,
+    reason: Reason,
     pub(crate) span: Span,
+}
+
+#[derive(Debug)]
+enum Reason {
+    Syntax(roxmltree::Error),
+    Encoding(EncodingProblem),
 }
 
 impl RawXmlError {
     pub(super) fn new(source: &SourceFile, error: roxmltree::Error) -> Self {
         let span = error_span(source, &error);
-        Self { error, span }
+        let reason = Reason::Syntax(error);
+        Self { reason, span }
+    }
+
+    pub(super) fn of_encoding(problem: EncodingProblem, span: Span) -> Self {
+        let reason = Reason::Encoding(problem);
+        Self { reason, span }
     }
 
     /// Converts the error to a message that contains no secrets.
@@ -39,18 +52,24 @@ impl RawXmlError {
             .text()
             .get(..span.start() as usize)
             .unwrap_or_default();
-        let message = message(&self.error, found, before);
+        let message = match &self.reason {
+            Reason::Syntax(error) => message(error, found, before),
+            Reason::Encoding(problem) => problem.to_string(),
+        };
         XmlError { message, span }
     }
 
     /// Returns whether the text was rejected for its document type declaration rather than for a syntax error.
     pub(crate) fn is_type_declaration(&self) -> bool {
-        matches!(self.error, E::DtdDetected)
+        matches!(self.reason, Reason::Syntax(E::DtdDetected))
     }
 
     /// Returns advice on how to correct the error.
     pub(crate) fn help(&self) -> &'static str {
-        match self.error {
+        let Reason::Syntax(error) = &self.reason else {
+            return ENCODING_HELP;
+        };
+        match error {
             E::DtdDetected => "remove `<!DOCTYPE ... >`",
             E::NamespacesLimitReached => "remove the `xmlns` attributes",
             E::UnexpectedCloseTag(..) => "add the missing end tag, or correct its name",

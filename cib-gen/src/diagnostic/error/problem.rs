@@ -507,13 +507,13 @@ pub enum Problem {
         /// The id of the resource.
         resource: String,
     },
-    /// The encoding of the base lacks a character of the result.
+    /// The result cannot be written in the encoding of the base.
     #[error("cannot write the result in the same encoding as {name}: {reason}")]
     #[non_exhaustive]
     Encoding {
         /// The name of the base.
         name: String,
-        /// The character that the encoding lacks, as a sentence.
+        /// The reason, as a sentence.
         reason: String,
     },
     /// The changes of a merge were requested without its base.

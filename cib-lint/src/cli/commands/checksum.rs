@@ -6,9 +6,10 @@ use crate::cli::args::LintArgs;
 use crate::cli::args::diff::ChecksumArgs;
 use crate::cli::output::{self, Stream};
 use crate::cli::{CommandResult, EXIT_CLEAN, input};
+use crate::compare::CompareError;
 use crate::input::UNPACK_LIMIT;
 use crate::linter::Config;
-use crate::linter::project::Project;
+use crate::linter::project::{Project, ensure_comparable};
 
 pub(in crate::cli) fn run(args: &ChecksumArgs) -> CommandResult {
     let mut settings = LintArgs::for_paths(&[], UNPACK_LIMIT).settings;
@@ -20,6 +21,7 @@ pub(in crate::cli) fn run(args: &ChecksumArgs) -> CommandResult {
         .into_iter()
         .map(|file| file.source)
         .collect();
+    ensure_comparable(&sources).map_err(CompareError::from)?;
     let sum = Project::load(&sources, &Config::default(), |project| {
         checksum(project.cluster.parsed(), &args.ignore)
     })?;

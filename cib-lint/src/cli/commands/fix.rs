@@ -99,7 +99,7 @@ pub(in crate::cli) fn apply(
 /// Writes the fixed text back to its file. Standard input is always copied to stdout, even if unchanged.
 pub(in crate::cli) fn write_back(read: &InputFile, fixed: &Fixed) -> Result<(), WriteBackError> {
     let bytes = |source: &SourceFile| {
-        let bytes = source.to_bytes().map(Cow::into_owned);
+        let bytes = read.source.encode(source.text()).map(Cow::into_owned);
         bytes.map_err(|reason| WriteBackError::Encoding {
             name: plain(source.name()).into_owned(),
             reason,

@@ -173,17 +173,6 @@ fn ascii_prefix(bytes: &[u8]) -> String {
     String::from_utf8_lossy(&start).into_owned()
 }
 
-/// Returns whether the error concerns only the text encoding.
-fn is_encoding_error(reason: SourceError) -> bool {
-    matches!(
-        reason,
-        SourceError::Misencoded { .. }
-            | SourceError::Misdeclared { .. }
-            | SourceError::UnknownEncoding { .. }
-            | SourceError::Unmarked { .. }
-    )
-}
-
 /// Returns whether an undecodable file belongs to a cluster. Silently skipping it, for an accent in a comment or a
 /// truncated end, would check the other files without it.
 fn belongs_to_cluster(path: &Path, start: String, reason: SourceError) -> bool {
@@ -207,5 +196,6 @@ fn belongs_to_cluster(path: &Path, start: String, reason: SourceError) -> bool {
             || (host::kind(&start).is_some_and(|it| !it.is_generic())
                 && host::is_installed(path, &start))
     };
-    (is_damaged || is_padded || is_encoding_error(reason)) && is_cluster_file()
+    let is_misencoded = matches!(reason, SourceError::Misencoded { .. });
+    (is_damaged || is_padded || is_misencoded) && is_cluster_file()
 }

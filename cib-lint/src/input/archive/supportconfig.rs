@@ -9,6 +9,7 @@
 use std::ops::Range;
 
 use cib_model::SourceFile;
+use cib_model::internal::decode_lossy;
 
 use super::member::Role;
 use crate::input::host;
@@ -22,31 +23,18 @@ pub(super) fn has_headings(bytes: &[u8]) -> bool {
     if !bytes.contains(&b'#') || !bytes.contains(&b'[') {
         return false;
     }
-    let text = decode(bytes);
+    let whole = decode("", bytes);
+    let text = whole.text();
     let mut headings = memchr::memmem::find_iter(text.as_bytes(), HEADING);
     headings.any(|at| at == 0 || text.as_bytes()[at - 1] == b'\n')
 }
 
 /// Decodes the file without ever failing: the logs in it can have any bytes, such as the zeros that a power failure leaves.
-pub(super) fn decode(bytes: &[u8]) -> String {
-    let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
-        let units: Vec<_> = rest.as_chunks().0.iter().copied().map(unit).collect();
-        String::from_utf16_lossy(&units)
-    };
-    let text = match bytes {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] | rest => {
-            let mut text = String::with_capacity(rest.len());
-            for chunk in rest.utf8_chunks() {
-                text.push_str(chunk.valid());
-                text.extend(chunk.invalid().iter().copied().map(char::from));
-            }
-            text
-        }
-    };
+pub(super) fn decode(name: &str, bytes: &[u8]) -> SourceFile {
+    let whole = decode_lossy(name, bytes);
+    let text = whole.text().trim_start_matches('\u{feff}');
     // XML forbids this character too, so that zeros within the CIB are still reported.
-    text.replace('\0', "\u{1}")
+    whole.with_text(text.replace('\0', "\u{1}"))
 }
 
 /// Returns the blocks that describe the cluster. Each is padded with whitespace, so that its positions are those in the

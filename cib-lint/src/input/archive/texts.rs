@@ -5,6 +5,7 @@ use std::path::Path;
 use cib_model::SourceFile;
 use cib_model::cluster::FencingHistory;
 use cib_model::input::{FileKind, SourceError};
+use cib_model::internal::decode_lossy;
 
 use super::member::folder;
 use super::packages::CorosyncReleases;
@@ -43,14 +44,14 @@ impl DecodedFiles {
         let mut configurations = Vec::new();
         for member in members {
             let folder = folder(&member.path).to_owned();
-            let text = || String::from_utf8_lossy(&member.bytes);
+            let source = || decode_lossy("", &member.bytes);
             match member.role {
                 Role::Running => files.marks.running.push(folder),
                 Role::Stopped => files.marks.stopped.push(folder),
                 Role::Controller => files.marks.controller.push(folder),
-                Role::Packages => files.releases.add(&member.path, &text()),
+                Role::Packages => files.releases.add(&member.path, source().text()),
                 Role::Monitor => {
-                    let history = FencingHistory::parse(&text());
+                    let history = FencingHistory::parse(source().text());
                     files.fencing.extend(history.map(|it| (folder, it)));
                 }
                 _ => configurations.push(member),
@@ -60,7 +61,7 @@ impl DecodedFiles {
         for member in configurations {
             let name = name(&member.path);
             if member.role == Role::Supportconfig {
-                let whole = SourceFile::new(name, supportconfig::decode(&member.bytes));
+                let whole = supportconfig::decode(&name, &member.bytes);
                 files.add_parts(&member.path, &whole);
             } else {
                 files.add_member(member, &name, &mut budget);

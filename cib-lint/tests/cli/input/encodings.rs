@@ -64,10 +64,9 @@ fn pipe_through(sandbox: &Sandbox, args: &[&str], stdin: &[u8]) -> Vec<u8> {
 #[test]
 fn fix_preserves_other_bytes_in_every_encoding() {
     let declared = "<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?>\r\n";
-    let cases: [(&str, Encode); 6] = [
+    let cases: [(&str, Encode); 5] = [
         ("\u{feff}", utf16le),
         ("\u{feff}", utf16be),
-        ("<?xml version=\"1.0\"?>", utf16le),
         (declared, latin1),
         ("<?xml version=\"1.0\" encoding=\"windows-1252\"?>", latin1),
         ("\u{feff}", |text| text.as_bytes().to_vec()),
@@ -100,11 +99,12 @@ fn positions_do_not_depend_on_encoding() {
     let lint = |bytes: &[u8]| Sandbox::new(&[("cib.xml", bytes)]).run(&["cib.xml"]);
     let expected = lint(text.as_bytes());
     assert_eq!(expected.code, 1);
+    let marked = format!("\u{feff}{text}");
     for bytes in [
-        utf16le(text),
-        utf16be(text),
+        utf16le(&marked),
+        utf16be(&marked),
         bzip2(text.as_bytes()),
-        gzip(&utf16le(text)),
+        gzip(&utf16le(&marked)),
     ] {
         let result = lint(&bytes);
         assert_eq!((result.code, result.stdout), (1, expected.stdout.clone()));
@@ -120,23 +120,22 @@ fn wrong_encoding_exits_2_with_position_and_advice() {
     assert_eq!((result.code, &*result.stdout), (2, ""));
     assert_eq!(
         result.other_messages(),
-        "cib-lint: cib.xml is not valid UTF-8 at line 3, column 18; save it as UTF-8, for example with \
-         `iconv -f ISO-8859-1 -t UTF-8`\n"
+        "cib-lint: cib.xml is not valid UTF-8 at line 3, column 18; save it as UTF-8\n"
     );
     let result = lint(&latin1(&device(
         "<?xml version='1.0' encoding='cp850'?>",
         AFTER,
     )));
     assert_eq!(result.code, 2);
-    let words = "declares an unknown encoding at line 1, column 31; save it as UTF-8";
+    let words = "is not valid UTF-8 at line 2, column 18; save it as UTF-8";
     assert!(result.stderr.contains(words), "{}", result.stderr);
-    let result = lint(b"<?xml version='1.0' encoding='UFT-8'?><resources/>");
-    assert_eq!(result.code, 2);
-    assert!(result.stderr.contains(words), "{}", result.stderr);
-    let result = lint(&utf16le("<resources/>"));
-    assert_eq!(result.code, 2);
-    let words = "is in UTF-16LE without a byte order mark: Pacemaker cannot parse it";
-    assert!(result.stderr.contains(words), "{}", result.stderr);
+
+    // Without a byte order mark, UTF-16 is a text with NUL characters.
+    for text in ["<resources/>", "<?xml version=\"1.0\"?><resources/>"] {
+        let result = lint(&utf16le(text));
+        assert_eq!(result.code, 2);
+        assert!(result.stderr.contains("binary"), "{}", result.stderr);
+    }
 }
 
 #[test]

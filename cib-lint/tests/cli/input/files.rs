@@ -43,6 +43,11 @@ fn corosync_conf_may_be_latin1_but_not_utf16() {
         let text = format!("{mark}{COROSYNC}");
         let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
         let result = Sandbox::new(&[("corosync.conf", &utf16)]).run(&["."]);
+        if mark.is_empty() {
+            assert_eq!(result.code, 2);
+            assert!(result.stderr.contains("corosync.conf is a binary file"));
+            continue;
+        }
         let error = "./corosync.conf:1:1: error[corosync-malformed] the file is in UTF-16 instead of UTF-8: corosync refuses to start\n";
         assert_eq!((result.code, &*result.other_messages()), (1, ""));
         assert!(result.stdout.starts_with(error), "{}", result.stdout);

@@ -97,8 +97,9 @@ impl Play {
         Self::of(source).filter(|play| !play.is_crm)
     }
 
-    fn into_source(self, name: &str, text: String) -> SourceFile {
+    fn into_source(self, name: &str, text: String, parts: &[&SourceFile]) -> SourceFile {
         let mut source = SourceFile::new(name, text);
+        source.has_invalid_bytes = parts.iter().any(|part| part.has_invalid_bytes);
         source.play = Some(Arc::new(self));
         source
     }
@@ -118,7 +119,7 @@ impl Play {
             // The blank line ends a last statement that has a backslash.
             text.push_str("\n\n");
         }
-        Some(play.into_source(files.first()?.name(), text))
+        Some(play.into_source(files.first()?.name(), text, &Vec::from_iter(files)))
     }
 
     /// Returns whether the role `ha_cluster` builds the cluster.

@@ -195,7 +195,7 @@ impl Runner<'_> {
             || play.has_setup
             || (!play.skipped_tasks.is_empty() && self.setups.selected.is_none())
             || contents.has_configuration();
-        has_cluster.then(|| play.into_source(&name, files.text))
+        has_cluster.then(|| play.into_source(&name, files.text, &files.sources))
     }
 }
 

@@ -9,7 +9,7 @@ use super::repository::Repository;
 use super::variables::{Level, Variables};
 use crate::readers::draft::SpannedText;
 use crate::readers::yaml::{self, Node, Value};
-use crate::text::Span;
+use crate::text::{SourceFile, Span};
 
 pub(super) struct Files<'r> {
     pub(super) repository: &'r Repository,
@@ -18,6 +18,7 @@ pub(super) struct Files<'r> {
     /// The joined text, and the name and span of each file in it.
     pub(super) text: String,
     pub(super) parts: Vec<(String, Span)>,
+    pub(super) sources: Vec<&'r SourceFile>,
     /// The files of variables at which Ansible stops with a syntax error.
     pub(super) invalid: BTreeSet<String>,
 }
@@ -30,6 +31,7 @@ impl<'r> Files<'r> {
             texts: BTreeMap::new(),
             text: String::new(),
             parts: Vec::new(),
+            sources: Vec::new(),
             invalid: BTreeSet::new(),
         }
     }
@@ -84,6 +86,7 @@ impl<'r> Files<'r> {
         let source = self.repository.source(path)?;
         let text = SpannedText::verbatim(source.text(), self.text.len());
         self.parts.push((source.name().to_owned(), text.span()));
+        self.sources.push(source);
         self.text.extend([source.text(), "\n---\n"]);
         self.texts.insert(path.to_owned(), text.clone());
         Ok(text)

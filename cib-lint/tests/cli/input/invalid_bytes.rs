@@ -1,0 +1,240 @@
+//! Nothing is written or compared from text with invalid bytes, and a rewritten file keeps its other bytes.
+
+use std::fs;
+
+use crate::support::sample::{ha_text, healthy};
+use crate::support::sandbox::{RunResult, Sandbox};
+
+/// A cluster with an unsafe fix: a parameter is misspelt.
+const CRM: &str = r#"node 1: ash
+node 2: elm
+primitive st-ash stonith:external/libvirt params hostlist=ash hypervisor_uri="lxc+ssh://root@192.0.2.1/" pcmk_delay_base=10s op monitor interval=60s timeout=60s
+primitive st-elm stonith:external/libvirt params hostlist=elm hypervisor_uri="lxc+ssh://root@192.0.2.1/" op monitor interval=60s timeout=60s
+primitive vip IPaddr2 params ip=192.0.2.50 iflabel=LABEL cidr_netmsk=24 op monitor interval=10s timeout=20s
+location ban-st-ash st-ash -inf: ash
+location ban-st-elm st-elm -inf: elm
+property cib-bootstrap-options: dc-version=2.1.5 cluster-name=shop stonith-enabled=true
+"#;
+
+const UNSAFE: &str = "--unsafe-fixes";
+const COMMENT: &[u8] = b"# J\xf6rg knows more\n";
+const COROSYNC: &[u8] = b"quorum {\n  provider: corosync_votequorum\n  two_node: 1\n}\n";
+
+fn replaced(text: &str, old: &str, new: &[u8]) -> Vec<u8> {
+    let (before, after) = text.split_once(old).unwrap();
+    [before.as_bytes(), new, after.as_bytes()].concat()
+}
+
+fn crm(comment: &[u8], label: &[u8]) -> Vec<u8> {
+    [comment, &replaced(CRM, "LABEL", label)].concat()
+}
+
+#[track_caller]
+fn assert_says(result: &RunResult, code: i32, words: &str) {
+    let all = format!("{}{}", result.stdout, result.stderr);
+    assert!(all.contains(words), "{all}");
+    assert_eq!(result.code, code, "{all}");
+}
+
+#[test]
+fn text_with_invalid_bytes_is_linted_but_not_fixed() {
+    let script =
+        b"#!/bin/sh\npcs resource create vip IPaddr2 ip=192.0.2.1 cidr_netmsk=24 iflabel=Gr\xfcn\n";
+    for (name, bytes) in [("a.crm", &*crm(COMMENT, b"a")), ("a.sh", script)] {
+        let sandbox = Sandbox::new(&[(name, bytes)]);
+        let lint = sandbox.run(&["--format", "json", name]).stdout;
+        assert!(lint.contains("cidr_netmsk"), "{lint}");
+        assert!(!lint.contains("\"unsafe\""), "{lint}");
+
+        let result = sandbox.run(&["--fix", UNSAFE, name]);
+        assert!(
+            result.stderr.contains("save it as UTF-8"),
+            "{}",
+            result.stderr
+        );
+        assert_eq!(fs::read(sandbox.path(name)).unwrap(), bytes);
+        assert_eq!(sandbox.run(&["--diff", UNSAFE, name]).stdout, "");
+
+        let result = sandbox.feed(&["--fix", "-"], bytes);
+        assert_says(&result, 2, "save it as UTF-8");
+        assert_eq!(result.stdout, "");
+    }
+}
+
+#[test]
+fn valid_replacement_character_is_no_damage() {
+    let text = crm(b"", "\u{fffd}".as_bytes());
+    let sandbox = Sandbox::new(&[("old.crm", &crm(b"", b"a")), ("new.crm", &text)]);
+    let plan = sandbox.run(&["diff", "--format", "crm", "old.crm", "new.crm"]);
+    assert!(plan.stdout.contains('\u{fffd}'), "{}", plan.stderr);
+    sandbox.run(&["--fix", UNSAFE, "new.crm"]);
+    assert!(!sandbox.read("new.crm").contains("netmsk"));
+}
+
+#[test]
+fn fix_refuses_bytes_that_the_text_does_not_show() {
+    // Shift_JIS has two codes for this character, and the encoder writes the other one.
+    let xml = r#"<?xml version="1.0" encoding="Shift_JIS"?><resources><!-- CODE -->
+<primitive id="f" class="stonith" type="external/libvirt"><instance_attributes id="p">
+<nvpair id="h" name="hostlist" value="a a"/></instance_attributes></primitive></resources>"#;
+    let mac = CRM.replace('\n', "\r").into_bytes();
+    for bytes in [replaced(xml, "CODE", b"\x87\x90"), mac] {
+        let result = Sandbox::new(&[]).feed(&["--fix", "-"], &bytes);
+        assert_says(&result, 2, "bytes would be lost");
+        assert_eq!(result.stdout, "");
+    }
+
+    let usual = replaced(xml, "CODE", b"\x81\xe0");
+    let sandbox = Sandbox::new(&[("cib.xml", &usual)]);
+    sandbox.run(&["--fix", "cib.xml"]);
+    let expected = replaced(&xml.replace("a a", "a"), "CODE", b"\x81\xe0");
+    assert_eq!(fs::read(sandbox.path("cib.xml")).unwrap(), expected);
+}
+
+#[test]
+fn no_plan_from_text_with_an_invalid_comment() {
+    let mixed = crm(COMMENT, "Gr\u{fc}n".as_bytes());
+    let sandbox = Sandbox::new(&[("a.crm", &crm(b"", b"a")), ("b.crm", &mixed)]);
+    for [old, new] in [["a.crm", "b.crm"], ["b.crm", "a.crm"]] {
+        let result = sandbox.run(&["diff", "--format", "crm", old, new]);
+        assert_says(&result, 2, "b.crm is not valid UTF-8 at line 1, column 4");
+        assert_eq!(result.stdout, "");
+    }
+
+    let result = sandbox.run(&["diff", "a.crm", "b.crm"]);
+    assert!(result.stdout.contains("Gr\u{fc}n"), "{}", result.stdout);
+    assert!(!result.stdout.contains("UTF-8"), "{}", result.stdout);
+}
+
+#[test]
+fn comparison_of_invalid_values_is_not_checked() {
+    let guide = |label| {
+        let command =
+            "```console\n# pcs resource create vip IPaddr2 ip=192.0.2.1 iflabel=LABEL\n```\n";
+        replaced(command, "LABEL", label)
+    };
+    let sandbox = Sandbox::new(&[
+        ("old/a.crm", &crm(b"", b"\xe4")),
+        ("new/a.crm", &crm(b"", b"\xf6")),
+        ("a.md", &guide(b"\xe4")),
+    ]);
+    let words = "a.crm is not valid UTF-8 at line 5";
+    assert_says(&sandbox.run(&["diff", "old/a.crm", "new/a.crm"]), 2, words);
+    let gate = ["--strict", "--baseline", "old/a.crm", "new/a.crm"];
+    assert_says(&sandbox.run(&gate), 2, words);
+    assert_says(&sandbox.run(&["checksum", "new/a.crm"]), 2, words);
+    assert_says(&sandbox.run(&["checksum", "a.md"]), 2, "not valid UTF-8");
+}
+
+#[test]
+fn joined_files_name_the_one_with_invalid_bytes() {
+    let part = b"\nprimitive b Dummy params fake=\xe4\n";
+    let sandbox = Sandbox::new(&[
+        ("cib-lint.toml", b"whole-cluster = true\n"),
+        ("old/a.crm", &crm(b"", b"a")),
+        ("new/a.crm", &crm(b"", b"a")),
+        ("new/b.crm", part),
+    ]);
+    let result = sandbox.run(&["diff", "--format", "crm", "old", "new"]);
+    assert_says(&result, 2, "b.crm is not valid UTF-8 at line 2, column 31");
+}
+
+#[test]
+fn comment_in_corosync_conf_hinders_no_fix_or_plan() {
+    let corosync = [COMMENT, COROSYNC].concat();
+    let sandbox = Sandbox::new(&[
+        ("old/a.crm", &crm(b"", b"a")),
+        ("old/corosync.conf", &corosync),
+        ("new/a.crm", &crm(b"", b"b")),
+        ("new/corosync.conf", &corosync),
+    ]);
+    let plan = sandbox.run(&["diff", "--format", "crm", "old", "new"]);
+    assert!(plan.stdout.starts_with("#!/bin/sh"), "{}", plan.stderr);
+    let result = sandbox.run(&["--fix", UNSAFE, "new"]);
+    assert!(!result.stderr.contains("UTF-8"), "{}", result.stderr);
+    assert!(!sandbox.read("new/a.crm").contains("netmsk"));
+}
+
+#[test]
+fn mark_in_corosync_conf_is_a_finding() {
+    let marked = [b"\xef\xbb\xbf", COROSYNC].concat();
+    let result = Sandbox::new(&[("corosync.conf", &marked)]).run(&["corosync.conf"]);
+    assert_says(&result, 1, "byte order mark");
+}
+
+#[test]
+fn stored_baselines_open_in_any_encoding() {
+    let sandbox = Sandbox::new(&[("a.crm", &crm(b"", b"a")), ("old.crm", &crm(COMMENT, b"a"))]);
+    let report = format!(
+        "\u{feff}{}",
+        sandbox.run(&["--format", "json", "a.crm"]).stdout
+    );
+    let utf16: Vec<_> = report.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    sandbox.write("utf8.json", report);
+    sandbox.write("utf16.json", utf16);
+    for baseline in ["old.crm", "utf8.json", "utf16.json"] {
+        let result = sandbox.run(&["--baseline", baseline, "a.crm"]);
+        assert_eq!(result.code, 0, "{baseline}: {}", result.stderr);
+        assert!(!result.stdout.contains("cidr_netmsk"), "{baseline}");
+    }
+}
+
+#[test]
+fn xml_with_invalid_bytes_never_passes() {
+    let lint = |text: &str| {
+        let bytes = replaced(text, "host1", b"h\xf6st");
+        Sandbox::new(&[("saved", &bytes)]).run(&["saved"])
+    };
+    let session = format!("[root@alpha1 ~]# cibadmin -Q\n{}", healthy());
+    assert_says(&lint(&session), 2, "save it as UTF-8");
+    assert_says(&lint(&ha_text(&healthy())), 1, "invalid in its encoding");
+}
+
+#[test]
+fn wrong_declaration_is_a_syntax_error() {
+    let cib = healthy().replace("host1", "h\u{f6}st");
+    for (label, words) in [
+        ("UFT-8", "declares an unknown encoding"),
+        ("US-ASCII", "declares ASCII, but has other characters"),
+        ("UTF-16LE", "is not in the encoding that it declares"),
+    ] {
+        let text = format!("<?xml version='1.0' encoding='{label}'?>{cib}");
+        let sandbox = Sandbox::new(&[("old.xml", cib.as_bytes()), ("cib.xml", text.as_bytes())]);
+        let finding = format!("cib.xml:1:31: error[xml-syntax] the file {words}");
+        assert_says(&sandbox.run(&["cib.xml"]), 1, &finding);
+        let plan = sandbox.run(&["diff", "--format", "pcs", "old.xml", "cib.xml"]);
+        assert_says(&plan, 2, words);
+    }
+
+    for label in ["US-ASCII", "CP850", "ISO-2022-KR"] {
+        let text = format!("<?xml version='1.0' encoding='{label}'?>{}", healthy());
+        let result = Sandbox::new(&[]).feed(&["-"], text.as_bytes());
+        assert_eq!(result.code, 0, "{label}: {}", result.stdout);
+    }
+}
+
+#[test]
+fn only_pacemaker_3_rejects_utf8_declared_as_utf16() {
+    let text = format!("<?xml version='1.0' encoding='utf-16'?>{}", healthy());
+    let marked = format!("\u{feff}{text}");
+    let utf16: Vec<_> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let lint = |release, bytes| Sandbox::new(&[]).feed(&["--pacemaker", release, "-"], bytes);
+    assert_says(&lint("3.0.0", text.as_bytes()), 1, "declares UTF-16");
+    assert_eq!(lint("2.1.5", text.as_bytes()).code, 0);
+    assert_eq!(lint("3.0.0", &utf16).code, 0);
+}
+
+#[test]
+fn size_limit_applies_to_crm_text_but_not_xml() {
+    let padding = "x".repeat(2 << 20);
+    let sandbox = Sandbox::new(&[
+        ("crm/a.crm", format!("{CRM}# {padding}\n").as_bytes()),
+        (
+            "cib.xml",
+            format!("{}<!-- {padding} -->", healthy()).as_bytes(),
+        ),
+    ]);
+    assert_says(&sandbox.run(&["crm/a.crm"]), 2, "larger than the 2 MiB");
+    assert_says(&sandbox.run(&["crm"]), 2, "not checked: `crm/a.crm`");
+    assert_eq!(sandbox.run(&["cib.xml"]).code, 0);
+}
