@@ -52,7 +52,7 @@ fn check_declaration(source: &SourceFile) -> Option<SyntaxError> {
     if text[version.clone()] != *"1.0" {
         return Some(SyntaxError::new(
             Span::from_range(&version),
-            "Pacemaker 3.0.0 and later read only XML 1.0",
+            "the file is not XML 1.0: Pacemaker 3.0.0 and later reject it",
             "write `version=\"1.0\"`",
         ));
     }

@@ -67,6 +67,8 @@ impl<'p, 'c> Previewer<'p, 'c> {
         };
         let has_command = !proposal.is_rejected && !proposal.has_first_step;
         let mut command = self.commands.of(&changes).filter(|_| has_command);
+        // The command would set a value whose invalid bytes are lost.
+        command.take_if(|command| command.contains(char::REPLACEMENT_CHARACTER));
         let is_runnable = command.is_some() && language != Language::Xml;
         let mut effect = match safe_fix {
             _ if is_runnable => Some(self.preview(&changes, None, Some(record.severity))),

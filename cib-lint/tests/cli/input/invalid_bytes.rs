@@ -62,6 +62,18 @@ fn text_with_invalid_bytes_is_linted_but_not_fixed() {
 }
 
 #[test]
+fn suggests_no_command_with_a_misread_value() {
+    let has_command = |label: &[u8]| {
+        let text = replaced(&CRM.replace("iflabel", "iflabl"), "LABEL", label);
+        let args = ["--format", "text", "--commands", "pcs", "-"];
+        let result = Sandbox::new(&[]).feed(&args, &text);
+        result.stdout.contains("iflabel=Gr")
+    };
+    assert!(has_command("Gr\u{fc}n".as_bytes()));
+    assert!(!has_command(b"Gr\xfcn"));
+}
+
+#[test]
 fn valid_replacement_character_is_no_damage() {
     let text = crm(b"", "\u{fffd}".as_bytes());
     let sandbox = Sandbox::new(&[("old.crm", &crm(b"", b"a")), ("new.crm", &text)]);
