@@ -88,7 +88,7 @@ pub(crate) fn render(
     generated: &Generated,
     base: Option<&SourceFile>,
     format: Format,
-    review: impl FnOnce() -> (Option<Safety>, Vec<Message>),
+    review: impl FnOnce() -> (Safety, Vec<Message>),
 ) -> Result<String, Error> {
     if format == Format::Xml {
         return Ok(generated.document.clone());

@@ -17,7 +17,7 @@ pub(super) fn render_report(
     generated: &Generated,
     base: Option<&Parsed<'_>>,
     changes: &[(&str, ElementPair<'_>)],
-    safety: Option<Safety>,
+    safety: Safety,
     messages: &[Message],
 ) -> String {
     let plan = &generated.plan;
@@ -55,8 +55,7 @@ struct JsonReport<'a> {
     levels: Vec<JsonLevel<'a>>,
     options: Vec<JsonPair<'a>>,
     changes: Vec<JsonChange<'a>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    safety: Option<Safety>,
+    safety: Safety,
     notes: Vec<JsonNote<'a>>,
 }
 

@@ -54,7 +54,7 @@ impl Reviewed {
     }
 
     fn render(&self) -> Result<String, Error> {
-        let review = || (Some(self.safety), self.messages());
+        let review = || (self.safety, self.messages());
         let Inputs { base, format, .. } = &self.inputs;
         render(&self.generated, base.as_ref(), *format, review)
     }

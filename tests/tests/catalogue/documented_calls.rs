@@ -45,7 +45,11 @@ const BASE: &str = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="
 /// Returns a cluster of the nodes `a` and `b`, whose only fence device has this host list.
 fn fencing(hosts: &str) -> [SourceFile; 1] {
     let text = format!(
-        "node 1: a\nnode 2: b\nprimitive st stonith:fence_xvm params pcmk_host_list=\"{hosts}\"\n"
+        "node 1: a
+node 2: b
+primitive st stonith:external/libvirt params hostlist=\"{hosts}\" hypervisor_uri=\"{URI}\"
+property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync
+"
     );
     [SourceFile::new("cib.crm", text)]
 }
@@ -114,7 +118,8 @@ fn a_program_assigns_to_config_and_gate() {
     let mut gate = Gate::default();
     gate.fail_on = None::<Severity>;
     gate.strict = false;
-    assert_eq!(review.outcome(gate), Outcome::Passed);
+    assert_eq!(review.outcome(Gate::default()), Outcome::Failed);
+    assert_ne!(review.outcome(gate), Outcome::Failed);
 }
 
 #[test]
@@ -129,7 +134,7 @@ fn settings_give_a_config_and_a_baseline() {
     assert!(baseline.unwrap().ends_with("old.json"));
 
     let linter = Linter::new(settings.config_with(&[]).unwrap());
-    let mut review = linter.review(&fencing("a b"));
+    let mut review = linter.review(&fencing("a,b"));
     review.report_unused(&linter, &SourceFile::new("cib-lint.toml", text));
     assert!(rules_of(&review).contains(&"allow-without-effect"));
 }
@@ -181,7 +186,7 @@ fn a_review_is_written_and_its_outcome_read() {
 
 #[test]
 fn three_calls_review_a_change() {
-    let (old, new, linter) = (fencing("a b"), fencing("a"), linter());
+    let (old, new, linter) = (fencing("a,b"), fencing("a"), linter());
 
     let change = ReviewedChange::new(&old, &new, &linter).unwrap();
     assert!(rules_of(&change.review).contains(&"node-without-fencing"));
@@ -194,7 +199,11 @@ fn three_calls_review_a_change() {
     assert_eq!(json(|out| compare::json(&report, out))["outcome"], "failed");
 
     let review = ChangeReview::new(&old, &new, &linter).unwrap();
-    assert!(review.hazards[0].message.contains("`b`"));
+    assert!(
+        review.hazards[0]
+            .message
+            .contains("can no longer be fenced")
+    );
 }
 
 #[test]
@@ -222,13 +231,13 @@ fn fencing_and_drill_find_an_unfenced_node() {
 fn a_fix_comes_with_its_effect() {
     let inputs = input::read(vec![(
         "cib.crm".to_owned(),
-        fencing("a a b")[0].text().into(),
+        fencing("a,a,b")[0].text().into(),
     )]);
     let files: Vec<SourceFile> = inputs.sources;
     let fixed: Fixed = linter()
         .fix_in_cluster(&files[0], &files, Safety::Safe)
         .unwrap();
-    assert_eq!(fixed.source.text(), fencing("a b")[0].text());
+    assert_eq!(fixed.source.text(), fencing("a,b")[0].text());
     assert_eq!(fixed.effect, cib_lint::FixEffect::Harmless);
     let predicted: Option<cib_lint::Effect> = fixed.predicted_effect;
     assert!(predicted.is_none_or(|effect| effect.actions().is_empty()));
@@ -251,13 +260,18 @@ fn the_options_of_cib_gen_have_equivalents() {
     assert_eq!(reviewed.safety, cib_gen::Safety::Harmless);
     let plan: Value = serde_json::from_slice(&reviewed.emit().unwrap()).unwrap();
     assert_eq!(plan["devices"][0]["id"], "fence-a");
-    let rules: Vec<String> = reviewed.warnings().remove(0).rules;
-    assert!(!rules.is_empty());
 
     let generated: Generated = reviewed.generated;
     let plan: Plan = cib_gen::plan(&spec, &context).unwrap();
     let _: &Vec<Note> = &plan.notes;
     assert_eq!(plan.devices, generated.plan.devices);
+
+    let only_a = Spec::new(URI, ["a"], Encryption::Required).unwrap();
+    let warnings = generate_reviewed(&only_a, &context, options)
+        .unwrap()
+        .warnings();
+    let mut rules = warnings.into_iter().flat_map(|warning| warning.rules);
+    assert!(rules.any(|rule: String| rule == "node-without-fencing"));
 
     let error: cib_gen::Error = Spec::new("shh", ["a"], Encryption::Required).unwrap_err();
     let ids: Vec<String> = error.ids();

@@ -40,11 +40,10 @@ const LAYERS: [(&str, &str); 7] = [
     ),
 ];
 
-const EXCEPTIONS: [&str; 3] = [
+const EXCEPTIONS: [&str; 2] = [
     // `FileKind`, `Companions` and `HostFiles` call the readers, and the readers return or ask them.
     "cib-model/src/readers/script/reading.rs imports input",
     "cib-model/src/readers/translation/generated.rs imports input",
-    "cib-model/src/readers/translation/role.rs imports input",
 ];
 
 pub(crate) fn rust_files(folder: &Path) -> Vec<PathBuf> {
