@@ -46,7 +46,7 @@ pub fn absent_node_advice(cluster: &Cluster<'_>, node: &str) -> String {
             "if it stays down, "
         };
         let confirmation = confirmation_advice(cluster, node);
-        format!("{condition}{confirmation}; if it is gone for good, then also")
+        format!("{condition}{confirmation}; after that, if it is gone for good,")
     };
     format!(
         "{start}; {otherwise} {}; finally, {}",
