@@ -124,7 +124,7 @@ mod tests {
     #[test]
     fn blank_lines_are_only_between_sections() {
         let rule = cib_rules::find("fencing-disabled").unwrap();
-        let page = terminal(rule, false, 80);
+        let page = terminal(rule, Language::Xml, false, 80);
         let headings = page
             .split("\n\n")
             .skip(1)

@@ -106,7 +106,7 @@ pub enum NeedOrder<'v, 'c> {
     Missing,
 }
 
-impl<'v, 'c> Need<'v, 'c> {
+impl Need<'_, '_> {
     /// Describes the needed thing for use in a message. `shown` formats each value, for example with backticks.
     pub fn title(&self, shown: impl Fn(&str) -> String) -> String {
         let title = self.thing.title.replace("{}", &shown(&self.value));
@@ -278,8 +278,7 @@ pub fn unordered_mentions<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Need<'v, 'c>>
 /// Returns whether an inferred requirement is only an address that a service may connect to.
 fn is_remote_address<'c>(cluster: &Cluster<'c>, requirement: &Requirement<'_, 'c>) -> bool {
     let dependent = cluster.resolved(requirement.dependent);
-    requirement.is_anywhere_enough
-        && dependent.is_some_and(|it| cluster.kind_of(it) == ResourceKind::Service)
+    requirement.is_anywhere_enough && dependent.is_some_and(|it| it.kind() == ResourceKind::Service)
 }
 
 /// Returns whether an inferred need can be real. A clone cannot depend on a path that only one node has.

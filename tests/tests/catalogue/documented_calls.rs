@@ -3,6 +3,11 @@
 //! Users' programs have these calls too: add to this file, but do not change it to follow a rename. `.ci/full api` also
 //! builds it outside the workspace, so it uses no test harness.
 
+#![expect(
+    clippy::unwrap_used,
+    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
+)]
+
 use std::path::Path;
 
 use cib_gen::{
@@ -229,15 +234,15 @@ fn fencing_and_drill_find_an_unfenced_node() {
 
 #[test]
 fn a_fix_comes_with_its_effect() {
-    let inputs = input::read(vec![(
-        "cib.crm".to_owned(),
-        fencing("a,a,b")[0].text().into(),
-    )]);
+    let text = r#"<resources><primitive id="f" class="stonith" type="external/libvirt">
+      <instance_attributes id="p"><nvpair id="h" name="hostlist" value="a,a"/></instance_attributes>
+    </primitive></resources>"#;
+    let inputs = input::read(vec![("cib.xml".to_owned(), text.into())]);
     let files: Vec<SourceFile> = inputs.sources;
     let fixed: Fixed = linter()
         .fix_in_cluster(&files[0], &files, Safety::Safe)
         .unwrap();
-    assert_eq!(fixed.source.text(), fencing("a,b")[0].text());
+    assert_eq!(fixed.source.text(), text.replace("a,a", "a"));
     assert_eq!(fixed.effect, cib_lint::FixEffect::Harmless);
     let predicted: Option<cib_lint::Effect> = fixed.predicted_effect;
     assert!(predicted.is_none_or(|effect| effect.actions().is_empty()));
@@ -246,10 +251,11 @@ fn a_fix_comes_with_its_effect() {
 #[test]
 fn the_options_of_cib_gen_have_equivalents() {
     let base = SourceFile::new("cib.xml", BASE);
-    let mut context = ClusterContext::default();
-    context.base = Some(&base);
-    context.corosync = None::<&SourceFile>;
-    context.pacemaker = "2.1.5".parse::<Version>().ok();
+    let context = ClusterContext {
+        base: Some(&base),
+        corosync: None::<&SourceFile>,
+        pacemaker: "2.1.5".parse::<Version>().ok(),
+    };
     let mut options = ReviewOptions::default();
     options.force = false;
     options.format = Format::Json;

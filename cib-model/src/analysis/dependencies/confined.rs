@@ -53,7 +53,7 @@ pub fn confined_services<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Confined<'v, '
             cluster.primitives_within(top).into_iter().find(|member| {
                 let primitive = cluster.resolved(member);
                 primitive.is_some_and(|primitive| {
-                    cluster.kind_of(primitive) == kind && cluster.is_stopped(primitive).is_none()
+                    primitive.kind() == kind && cluster.is_stopped(primitive).is_none()
                 })
             })
         };
@@ -80,7 +80,7 @@ pub fn confined_services<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Confined<'v, '
 
     confined.stable_sort_by_key(|entry| {
         let primitive = cluster.resolved(entry.service);
-        primitive.is_some_and(|it| cluster.kind_of(it) == ResourceKind::Address)
+        primitive.is_some_and(|it| it.kind() == ResourceKind::Address)
     });
     confined
 }

@@ -45,7 +45,7 @@ pub(super) fn inferred_requirements<'v, 'c>(
             continue;
         };
 
-        let kind = cluster.kind_of(primitive);
+        let kind = primitive.kind();
         let top = cluster.outermost(dependent);
         let is_bundled = matches!(top.element, ResourceElement::Bundle(_));
         if is_bundled

@@ -135,7 +135,7 @@ impl<'v, 'c> Partition<'v, 'c> {
             let kind = if is_bundled {
                 ResourceKind::Other
             } else {
-                cluster.kind_of(primitive)
+                primitive.kind()
             };
 
             for outer in std::iter::successors(Some(resource), |it| cluster.container_of(it)) {

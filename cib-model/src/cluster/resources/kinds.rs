@@ -46,13 +46,15 @@ impl AgentFacts {
     }
 }
 
+impl ResolvedPrimitive<'_> {
+    /// Returns the purpose of the primitive, as far as its agent shows it.
+    pub(crate) fn kind(&self) -> ResourceKind {
+        self.facts.kind
+    }
+}
+
 /// # Resources: kinds of agents
 impl<'c> Cluster<'c> {
-    /// Returns the purpose of a primitive, as far as its agent shows it.
-    pub(crate) fn kind_of(&self, of: &ResolvedPrimitive<'c>) -> ResourceKind {
-        of.facts.kind
-    }
-
     /// Returns the first primitive of this kind in a resource.
     pub fn first_of_kind(
         &self,
@@ -60,6 +62,6 @@ impl<'c> Cluster<'c> {
         kind: ResourceKind,
     ) -> Option<&ClusterResource<'c>> {
         let mut primitives = self.primitives_within(within).into_iter();
-        primitives.find(|it| self.resolved(it).is_some_and(|it| self.kind_of(it) == kind))
+        primitives.find(|it| self.resolved(it).is_some_and(|it| it.kind() == kind))
     }
 }
