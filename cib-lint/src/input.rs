@@ -21,7 +21,6 @@ use cib_model::SourceFile;
 use cib_model::host::HostFileKind;
 use cib_model::input::{FileKind, OtherFormat, SourceError, Translation};
 use cib_model::internal::is_program_source;
-use cib_model::text::limits;
 use cib_model::xml::XmlRecovery;
 pub(crate) use note::Note;
 
@@ -51,11 +50,6 @@ pub(crate) enum InputRejection {
     NotText { name: String, reason: SourceError },
     #[error("{name} is not a file that cib-lint can check{EXPECTED}")]
     UnknownKind { name: String },
-    #[error(
-        "{name} is not XML, and larger than the {} MiB that crm text or a script may have; use the output of `cibadmin --query`",
-        limits::COMMANDS >> 20
-    )]
-    TooLarge { name: String },
     #[error("{name} is not a cluster configuration: {reason}")]
     Foreign { name: String, reason: String },
     #[error(
@@ -167,13 +161,11 @@ pub(crate) fn validate(source: SourceFile) -> Result<SourceFile, InputRejection>
         return Ok(source);
     }
 
-    let has_xml = || source.content().starts_with('<') || XmlRecovery::of(&source).rest().is_some();
-    if source.text().len() > limits::COMMANDS && !has_xml() {
-        return Err(InputRejection::TooLarge { name });
-    }
     match describe_foreign_file(&source) {
         Some(reason) => Err(InputRejection::Foreign { name, reason }),
-        None if !has_xml() => Err(InputRejection::UnknownKind { name }),
+        None if !source.content().starts_with('<') && XmlRecovery::of(&source).rest().is_none() => {
+            Err(InputRejection::UnknownKind { name })
+        }
         // Malformed XML is accepted, so that it gets a finding with a position.
         None => Ok(source),
     }

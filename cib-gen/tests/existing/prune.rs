@@ -107,10 +107,9 @@ fn check_pruning_of_one_guest() -> (String, String) {
     let uncovered = Note::Uncovered {
         nodes: vec!["c".to_owned()],
     };
-    assert_eq!(
-        generated.plan.notes,
-        [pruned_note("fence-c"), uncovered.clone()]
-    );
+    let (hazard, planned) = generated.plan.notes.split_last().unwrap();
+    assert_eq!(planned, [pruned_note("fence-c"), uncovered.clone()]);
+    assert!(matches!(hazard, Note::Hazard(_)), "{hazard:?}");
     let again = pruned(&generated.document, &spec(&["a", "b"]));
     assert_eq!(again.plan.notes, [uncovered, Note::NothingToChange]);
     (base, generated.document)

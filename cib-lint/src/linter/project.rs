@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use cib_model::host::HostFileKind;
 use cib_model::input::{Companions, DecodeError, FileKind, HostFiles, Translation};
 use cib_model::internal::{
     CrmContext, Play, altering_damage, translate_in_context, without_surrounding_text,
@@ -248,11 +249,17 @@ pub(crate) fn cibs(sources: &[SourceFile]) -> impl Iterator<Item = &SourceFile> 
     sources.iter().filter(|it| FileKind::is_read_as_cib(it))
 }
 
-/// Fails if files cannot be compared: different invalid bytes give the same text. Those in comments do not matter.
+/// Fails if files cannot be compared: different invalid bytes give the same text. Those in comments do not matter, and
+/// neither do those in a node file such as `fstab`, whose values are not compared.
 pub(crate) fn ensure_comparable(sources: &[SourceFile]) -> Result<(), DecodeError> {
-    let mut files = sources.iter();
-    let error = files.find_map(SourceFile::invalid_bytes_outside_comments);
-    error.map_or(Ok(()), Err)
+    for source in sources {
+        if let Some(error) = source.invalid_bytes_outside_comments()
+            && HostFileKind::of(source).is_none()
+        {
+            return Err(error);
+        }
+    }
+    Ok(())
 }
 
 /// Returns whether two clusters have files with the same content, whatever their names and their order.

@@ -20,4 +20,5 @@ mod real_cluster;
 mod repository;
 mod repository_styles;
 mod runbooks;
+mod size_limit;
 mod unrelated_files;

@@ -2,10 +2,10 @@
 
 use std::char::REPLACEMENT_CHARACTER;
 
-use super::{DecodeError, SourceError};
+use super::{DecodeError, FileKind, SourceError};
 #[cfg(feature = "readers")]
 use crate::readers::{document::play::Play, translation::Translation};
-use crate::text::{Encoding, SourceFile};
+use crate::text::{Encoding, SourceFile, Span};
 
 impl SourceFile {
     /// Returns an error for the first invalid byte of the file, if it has one.
@@ -13,12 +13,14 @@ impl SourceFile {
         Some(self.invalid_byte_at(self.invalid_offsets().next()?))
     }
 
-    /// Like [`invalid_bytes`](Self::invalid_bytes), but ignores comment lines. Values from such a file can be wrong.
+    /// Like [`invalid_bytes`](Self::invalid_bytes), but ignores comments. Values from such a file can be wrong.
     pub fn invalid_bytes_outside_comments(&self) -> Option<DecodeError> {
         let is_comment = |at: u32| {
-            let line = self.slice(self.line_span(at));
-            let line = line.trim_start_matches('\u{feff}').trim_start();
-            line.starts_with('#')
+            let before = self.slice(Span::new(self.line_span(at).start(), at));
+            let before = before.trim_start_matches('\u{feff}').trim_start();
+            // For corosync, a `#` after a value is part of it.
+            before.starts_with('#')
+                || (ends_in_comment(before) && FileKind::of(self) != Some(FileKind::Corosync))
         };
         if let Some(at) = self.invalid_offsets().find(|at| !is_comment(*at)) {
             return Some(self.invalid_byte_at(at));
@@ -70,4 +72,13 @@ impl SourceFile {
         }
         (self.name(), 0)
     }
+}
+
+/// Returns whether a line has a comment after its command: `a=1 # note`, but not `a="1 # 2"` or `rule #uname eq a`.
+fn ends_in_comment(line: &str) -> bool {
+    let Some((command, _)) = line.split_once(" # ") else {
+        return false;
+    };
+    let is_closed = |quote| command.matches(quote).count() % 2 == 0;
+    is_closed('"') && is_closed('\'')
 }

@@ -104,6 +104,11 @@ pub enum SourceError {
     /// The file is larger than [`limits::TEXT`].
     #[error("is larger than 512 MiB: a cluster configuration is much smaller")]
     TooLarge,
+    /// The file has crm or pcs text, and is larger than [`limits::COMMANDS`].
+    #[error(
+        "is larger than the 2 MiB that crm or pcs text may have; check the output of `cibadmin --query` instead"
+    )]
+    TooManyCommands,
 }
 
 impl SourceError {
@@ -197,6 +202,10 @@ impl SourceFile {
             return Err(SourceError::Empty);
         }
 
+        if source.text().len() > limits::COMMANDS && has_commands(&source) {
+            return Err(SourceError::TooManyCommands);
+        }
+
         let encoding = Encoding::of(&bytes);
         source.encoding = Some(encoding);
         source.compression = compression;
@@ -255,6 +264,23 @@ impl SourceFile {
 fn is_xml(source: &SourceFile) -> bool {
     let mut lines = source.content().lines();
     lines.any(|line| line.trim_start().starts_with('<')) && !is_translated(source)
+}
+
+/// Returns whether a large text is for the crm and pcs readers. They get it in pieces, which need little memory.
+fn has_commands(source: &SourceFile) -> bool {
+    const PIECE: usize = 256 << 10;
+    const WORDS: [&str; 5] = ["crm", "pcs", "ha_cluster", "primitive", "property"];
+
+    // A piece from the middle of XML or JSON could look like anything.
+    let text = source.content();
+    if text.starts_with(['<', '{']) || text.contains("<cib") {
+        return false;
+    }
+    text.as_bytes().chunks(PIECE).any(|bytes| {
+        let piece = String::from_utf8_lossy(bytes);
+        WORDS.iter().any(|word| piece.contains(word))
+            && is_translated(&SourceFile::new(source.name(), piece))
+    })
 }
 
 /// Converts classic Mac line endings (CR only) to LF.

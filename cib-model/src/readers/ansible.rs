@@ -33,7 +33,7 @@ use crate::cib::gap::Gap;
 use crate::facts;
 use crate::readers::draft::{Draft, SpannedText};
 use crate::readers::{pcs, yaml};
-use crate::text::{SourceFile, Span, SyntaxError, limits};
+use crate::text::{SourceFile, Span, SyntaxError};
 
 /// The result of reading the variables of the role.
 #[derive(Debug, Clone)]
@@ -48,8 +48,7 @@ pub(super) struct RoleDraft {
 
 /// Returns whether a file is a variable file, playbook or inventory that configures a cluster with the role.
 pub(crate) fn is_role_file(source: &SourceFile) -> bool {
-    let is_too_large = source.text().len() > limits::COMMANDS;
-    if is_too_large || source.content().starts_with('<') || !source.text().contains("ha_cluster") {
+    if source.content().starts_with('<') || !source.text().contains("ha_cluster") {
         return false;
     }
     let text = SpannedText::verbatim(source.text(), 0);

@@ -55,7 +55,7 @@ use crate::cib::Parsed;
 use crate::facts;
 use crate::facts::command_forms::ToolReleases;
 use crate::text::sort::StableSort as _;
-use crate::text::{Language, SourceFile, Span, SyntaxError, limits};
+use crate::text::{Language, SourceFile, Span, SyntaxError};
 
 /// The value that stands for a secret in a variable.
 pub(crate) const UNKNOWN_SECRET: &str = "secret-from-a-variable";
@@ -170,8 +170,7 @@ pub(super) fn apply(
 
 /// Returns whether a file has shell commands, as opposed to a configuration or a file of crm commands.
 pub(super) fn is_shell_script(script: &SourceFile) -> bool {
-    script.text().len() <= limits::COMMANDS
-        && Script::read(script).is_some_and(|script| script.is_shell)
+    Script::read(script).is_some_and(|script| script.is_shell)
 }
 
 /// The state of a script between two commands.

@@ -41,6 +41,8 @@ pub(super) fn encoding_problem(source: &SourceFile) -> Option<(EncodingProblem, 
         Some(declared) if declared != actual && (declared.is_utf16() || actual.is_utf16()) => {
             EncodingProblem::Wrong
         }
+        // libxml2 prefers the declaration to the mark of UTF-8.
+        Some(declared) if declared != actual && !is_ascii() => EncodingProblem::Wrong,
         // `encoding_rs` reads ASCII as windows-1252.
         Some(_) if (label.contains("ASCII") || label.starts_with("ANSI")) && !is_ascii() => {
             EncodingProblem::NotAscii

@@ -176,6 +176,9 @@ fn ascii_prefix(bytes: &[u8]) -> String {
 /// Returns whether an undecodable file belongs to a cluster. Silently skipping it, for an accent in a comment or a
 /// truncated end, would check the other files without it.
 fn belongs_to_cluster(path: &Path, start: String, reason: SourceError) -> bool {
+    if reason == SourceError::TooManyCommands {
+        return true;
+    }
     let is_damaged = matches!(reason, SourceError::Damaged(_));
     let is_unread = matches!(reason, SourceError::UnreadCompression { .. });
     if is_unread || (is_damaged && start.is_empty()) {

@@ -237,16 +237,46 @@ fn only_pacemaker_3_rejects_utf8_declared_as_utf16() {
 }
 
 #[test]
-fn size_limit_applies_to_crm_text_but_not_xml() {
-    let padding = "x".repeat(2 << 20);
+fn only_a_real_trailing_comment_may_be_invalid() {
+    let diff = |line: &[u8]| {
+        let script = [b"#!/bin/sh\npcs resource update vip ", line, b"\n"].concat();
+        let sandbox = Sandbox::new(&[("a.crm", &crm(b"", b"a")), ("change.sh", &script)]);
+        sandbox.run(&["diff", "--fail-on", "never", "a.crm", "change.sh"])
+    };
+    assert_says(&diff(b"iflabel=b # f\xfcr Wartung"), 0, "iflabel");
+    for line in [
+        &b"iflabel=\"b # f\xfcr\""[..],
+        b"iflabel='b # f\xfcr'",
+        b"iflabel=\xfc # b",
+    ] {
+        assert_says(&diff(line), 2, "change.sh is not valid UTF-8 at line 2");
+    }
+}
+
+#[test]
+fn node_file_hinders_no_comparison() {
+    let fstab = b"/dev/sda1 / ext4 defaults 0 1\n//nas/B\xfcro /mnt cifs guest 0 0\n";
     let sandbox = Sandbox::new(&[
-        ("crm/a.crm", format!("{CRM}# {padding}\n").as_bytes()),
-        (
-            "cib.xml",
-            format!("{}<!-- {padding} -->", healthy()).as_bytes(),
-        ),
+        ("old/a.crm", &crm(b"", b"a")),
+        ("old/etc/fstab", fstab),
+        ("new/a.crm", &crm(b"", b"b")),
+        ("new/etc/fstab", fstab),
     ]);
-    assert_says(&sandbox.run(&["crm/a.crm"]), 2, "larger than the 2 MiB");
-    assert_says(&sandbox.run(&["crm"]), 2, "not checked: `crm/a.crm`");
-    assert_eq!(sandbox.run(&["cib.xml"]).code, 0);
+    let result = sandbox.run(&["diff", "--fail-on", "never", "old", "new"]);
+    assert_says(&result, 0, "iflabel");
+}
+
+#[test]
+fn utf8_mark_must_agree_with_the_declaration() {
+    let lint = |cib: String| {
+        let text = format!("\u{feff}<?xml version='1.0' encoding='ISO-8859-1'?>{cib}");
+        Sandbox::new(&[]).feed(&["-"], text.as_bytes())
+    };
+    let accented = healthy() + "<!-- Ger\u{e4}t -->";
+    assert_says(
+        &lint(accented),
+        1,
+        "is not in the encoding that it declares",
+    );
+    assert_eq!(lint(healthy()).code, 0);
 }

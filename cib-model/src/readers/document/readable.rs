@@ -9,17 +9,13 @@ use crate::readers::draft::values;
 use crate::readers::other_formats::OtherFormat;
 use crate::readers::paste::has_xml;
 use crate::readers::skipped::Reason;
+use crate::text::SourceFile;
 use crate::text::syntax_error::ErrorKind;
-use crate::text::{SourceFile, limits};
 
 /// Splits a file into its contents. Returns `None` if it has nothing to translate, or is better read as a whole: as XML,
 /// or as the settings of a daemon.
 pub(in crate::readers) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
     let format = Format::of(source)?;
-    if source.text().len() > limits::COMMANDS {
-        log::debug!("limit: {} is too large for crm or pcs text", source.name());
-        return None;
-    }
     let text = source.content();
     let other = OtherFormat::of(source);
     // A placeholder such as `<resources>` alone is not XML.
