@@ -84,7 +84,7 @@ fn node_addresses(name: &str, corosync: Option<&CorosyncConf<'_>>) -> Vec<String
 /// each other at startup.
 ///
 /// ```
-/// let conf = cib_gen::corosync_conf(["web1", "web2"]);
+/// let conf = cib_gen::internal::corosync_conf(["web1", "web2"]);
 /// assert!(conf.contains("two_node: 1"));
 /// assert!(conf.contains("ring0_addr: ADDRESS_OF_web1"));
 /// ```

@@ -35,7 +35,7 @@ pub(super) fn domain_xml_item(host: &Host<'_>) -> Option<Item> {
 /// system and network (see libvirt's docs/drvlxc.rst and docs/formatdomain.rst).
 ///
 /// ```
-/// let xml = cib_gen::container_xml("web1");
+/// let xml = cib_gen::internal::container_xml("web1");
 /// assert!(xml.contains("<source dir='/var/lib/lxc/web1/rootfs'/>"));
 /// ```
 ///

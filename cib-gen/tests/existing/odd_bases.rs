@@ -137,7 +137,10 @@ fn base_without_schema_requires_release_before_3() {
         let error = for_release(base, "3.0.2").unwrap_err();
         assert!(matches!(error, Problem::Unread { .. }), "{error:?}");
     }
-    assert_eq!(merged(&missing, &["a"]).plan.notes, [Note::NoSchema]);
+    assert_eq!(
+        merged(&missing, &["a"]).plan.notes,
+        [Note::NoSchema, only_node()]
+    );
     assert_accepted(&with_head("validate-with=\"pacemaker-next\""));
 }
 
