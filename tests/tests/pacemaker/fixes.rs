@@ -88,9 +88,10 @@ fn safe_fix_does_not_change_agent_behavior() {
             let mut config = Config::default();
             config.rules = vec![rule];
             config.pacemaker = example.pacemaker;
-            let fixed = Linter::new(config)
-                .fix_in_cluster(&source, [], Safety::Safe)
-                .unwrap();
+            // A playbook or a guide is never fixed.
+            let Ok(fixed) = Linter::new(config).fix_in_cluster(&source, [], Safety::Safe) else {
+                continue;
+            };
             if fixed.applied.is_empty() || !source.text().contains("external/libvirt") {
                 continue;
             }
