@@ -181,6 +181,10 @@ enum Part {
     /// A reference to the manual. Only a page of the manual can have a link.
     SeeManual {
         markdown: &'static str,
+        #[cfg_attr(
+            not(feature = "html"),
+            expect(dead_code, reason = "only the HTML report and the command show it")
+        )]
         plain: &'static str,
     },
     /// An example configuration and its related files.

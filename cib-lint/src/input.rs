@@ -129,6 +129,7 @@ pub(crate) fn decode(name: &str, bytes: Vec<u8>) -> Result<SourceFile, InputReje
 
 /// Returns whether a text is a script, playbook, template or guide, or has variables of the Ansible role. Such a file
 /// shows how a cluster is built, and is checked on its own.
+#[cfg(feature = "cli")]
 pub(crate) fn is_document(source: &SourceFile) -> bool {
     let is_output = || {
         matches!(

@@ -5,7 +5,9 @@ use cib_model::internal::with_votes_of;
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Version};
 
-use crate::base::membership::{Membership, read_corosync};
+#[cfg(feature = "cli")]
+use crate::base::membership::Membership;
+use crate::base::membership::read_corosync;
 use crate::base::{Base, read_base};
 use crate::diagnostic::error::Error;
 

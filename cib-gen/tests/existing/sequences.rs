@@ -15,7 +15,7 @@ use cib_tests::sample_size::{sample_or_full, sweep_size};
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-use crate::bases::{ON, board, cib, host_table, merge_into, nodes, survivor};
+use crate::bases::{ON, board, cib, forced, host_table, nodes, survivor};
 
 /// Some names look like another one with a number, as ids do after a collision.
 const NODES: [&str; 5] = ["a", "a-2", "b", "c", "d"];
@@ -221,6 +221,11 @@ fn fencing_of_guests(spec: &Spec, document: &str) -> Vec<String> {
     lines
 }
 
+/// Merges with `--force`: a random change can take away a node's fencing, or give it the machine of another.
+fn merge(spec: &Spec, base: &str) -> Result<cib_gen::Generated, cib_gen::Error> {
+    Ok(forced(spec, base)?.generated)
+}
+
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(sweep_size(sample_or_full(40, 1000))))]
 
@@ -240,11 +245,11 @@ proptest! {
                 continue;
             };
             let spec = if prunes { spec.pruning() } else { spec };
-            let first = match merge_into(&spec, &empty) {
+            let first = match merge(&spec, &empty) {
                 Err(error) if matches!(error.problem, cib_gen::Problem::NobodyOutside { .. }) => continue,
                 first => first.unwrap(),
             };
-            let next = merge_into(&spec, &base).map_err(|error| TestCaseError::fail(format!("{error}\n{text}\n{base}")))?;
+            let next = merge(&spec, &base).map_err(|error| TestCaseError::fail(format!("{error}\n{text}\n{base}")))?;
             prop_assert_eq!(
                 fencing_of_guests(&spec, &next.document), fencing_of_guests(&spec, &first.document), "{}\n{}", text, base
             );
@@ -258,7 +263,7 @@ proptest! {
                 }
             }
             prop_assert_eq!(&apply_edits(&base, &next.edits), &next.configuration);
-            prop_assert_eq!(merge_into(&spec, &next.document).unwrap().edits, [], "{}\n{}", text, base);
+            prop_assert_eq!(merge(&spec, &next.document).unwrap().edits, [], "{}\n{}", text, base);
             base = next.document;
         }
     }
