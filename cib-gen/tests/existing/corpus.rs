@@ -1,12 +1,12 @@
 //! Merges into a corpus of real configurations, if one is available.
 
-use cib_gen::{ClusterContext, Encryption, Problem, Spec};
+use cib_gen::{Encryption, Problem, Spec};
 use cib_model::cluster::NodeKind;
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::corpus;
 use cib_tests::sample_size::sweep;
 
-use crate::bases::{forced, generate};
+use crate::bases::forced;
 
 #[test]
 #[ignore = "corpus: needs the corpus"]
@@ -53,7 +53,7 @@ fn merge_into_real_configurations_is_idempotent() {
         };
         merged += 1;
         let result = SourceFile::new(name.as_str(), once.document);
-        let twice = generate(&spec, &ClusterContext::of(&result)).unwrap();
+        let twice = forced(&spec, result.text()).unwrap().generated;
         assert_eq!(twice.edits, [], "{name}");
         assert_eq!(twice.configuration, result.text(), "{name}");
     }
