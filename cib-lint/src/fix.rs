@@ -23,9 +23,8 @@ use offers::Refusals;
 use rounds::{Outcome, Rounds};
 
 use crate::linter::Linter;
-use crate::linter::review::Review;
-use crate::report::Report;
 use crate::report::effect::Effect;
+use crate::report::{FileReport, Report};
 use crate::text::sanitize::plain;
 
 /// The result of fixing a text.
@@ -147,14 +146,14 @@ impl Linter {
             .any(|(_, reason)| *reason == FixRejection::NotLiteral);
         let linter = if needs_commands { &rounds.linter } else { self };
         let files = rounds.with_related(&text);
-        let mut review = linter.open_findings(&files);
-        review.add_previews(linter.previews(&review, 0, &files));
-        add_commands(&mut refused, &review);
-        Refusals::new(&refused).mark(&mut review, 0);
+        let mut report = linter.report_only(&files);
+        add_commands(&mut refused, &report.files[0]);
+        Refusals::new(&refused).mark(&mut report.files[0]);
+        mark_untried(&mut report, least);
 
         let mut fixed = Fixed {
             source: text,
-            report: review.report,
+            report,
             applied,
             refused,
             effect: FixEffect::Harmless,
@@ -199,12 +198,10 @@ fn related_files<'f>(
 }
 
 /// Copies the command and its effect from the finding of each fix that needs an edit by hand.
-fn add_commands(refused: &mut [(Attempt, FixRejection)], review: &Review) {
+fn add_commands(refused: &mut [(Attempt, FixRejection)], file: &FileReport) {
     let mut suggestions = HashMap::default();
-    for finding in &review.report.files[0].findings {
-        if let Some(record) = review.file_infos[0].records.of(finding)
-            && let Some(suggestion) = &record.suggestion
-        {
+    for finding in file.findings() {
+        if let Some(suggestion) = &finding.suggestion {
             suggestions.insert(Problem::of(finding), suggestion);
         }
     }
@@ -216,6 +213,14 @@ fn add_commands(refused: &mut [(Attempt, FixRejection)], review: &Review) {
             attempt.command.clone_from(&suggestion.command);
             attempt.effect = suggestion.effect_summary().map(str::to_owned);
         }
+    }
+}
+
+/// Marks the remaining fixes that no round has tried, because their safety is below `least`.
+fn mark_untried(report: &mut Report, least: Safety) {
+    for finding in report.files.iter_mut().flat_map(FileReport::findings_mut) {
+        let safety = finding.fix.as_ref().map(|fix| fix.safety);
+        finding.is_fix_unverified |= safety == Some(Safety::Unsafe) && least > Safety::Unsafe;
     }
 }
 

@@ -52,15 +52,9 @@ pub use concise::concise_review;
 #[cfg(feature = "miette")]
 pub use diagnostics::diagnostics;
 #[cfg(feature = "cli")]
-pub(crate) use fancy::TerminalView;
-#[cfg(feature = "cli")]
-pub use fancy::{TerminalOptions, fancy_review};
+pub use fancy::{TerminalOptions, TextOptions, fancy_review};
 pub use github::github_review;
-#[cfg(feature = "cli")]
-pub(crate) use github::github_review_in;
 pub use gitlab::gitlab_review;
-#[cfg(feature = "cli")]
-pub(crate) use gitlab::gitlab_review_in;
 #[cfg(feature = "html")]
 pub use html::{HtmlOptions, html_review, html_status};
 pub use json::json_review;

@@ -1,28 +1,30 @@
 //! The lint report: findings with their lines and columns.
 
+mod causes;
 pub(crate) mod core_outcome;
 pub(crate) mod core_reason;
+pub(crate) mod core_role;
 pub(crate) mod effect;
+pub(crate) mod finding;
 mod fix;
 #[cfg(feature = "html")]
 pub(crate) mod hints;
 pub(crate) mod identity;
+mod location;
 pub(crate) mod mistake;
 pub(crate) mod not_checked;
 pub(crate) mod objects;
 pub(crate) mod outcome;
 pub(crate) mod period;
 pub(crate) mod profile_hint;
-pub(crate) mod record;
+pub(crate) mod state;
 pub(crate) mod suggestion;
 
-use cib_model::input::FileId;
-use cib_model::secrets::Secrets;
-use cib_model::text::Position;
-use cib_model::{SourceFile, Span};
-use cib_rules::finding::Finding;
-use cib_rules::{Rule, Severity, Subject};
+use cib_rules::{Rule, Severity};
+pub use finding::ReportedFinding;
 pub use fix::ReportedFix;
+pub use location::Location;
+use state::State;
 
 /// The findings for one or several files.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -38,44 +40,40 @@ pub struct Report {
 pub struct FileReport {
     /// The name of the source.
     pub name: String,
-    /// The findings, sorted by span, then by rule.
-    pub findings: Vec<ReportedFinding>,
+    /// The findings in every [`State`]. Most code needs only the open [`findings`](Self::findings).
+    pub(crate) all_findings: Vec<ReportedFinding>,
 }
 
-/// A finding with resolved positions and redacted secrets.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ReportedFinding {
-    /// The rule that produced the finding.
-    pub rule: &'static Rule,
-    /// The severity of the finding.
-    pub severity: Severity,
-    /// The description of the problem.
-    pub message: String,
-    /// The location of the problem.
-    pub primary: Location,
-    /// Other locations that are involved.
-    pub related: Vec<Location>,
-    /// Advice on how to correct the problem.
-    pub help: Option<String>,
-    /// The object that the finding is about.
-    pub subject: Subject,
-    /// The fix that the rule offers, if any.
-    pub fix: Option<ReportedFix>,
-}
+impl FileReport {
+    pub(crate) fn new(name: &str) -> Self {
+        Self {
+            name: name.to_owned(),
+            all_findings: Vec::new(),
+        }
+    }
 
-/// A span in a source, with its positions and a label.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Location {
-    /// The name of the file, if it differs from the file of the finding.
-    pub elsewhere: Option<String>,
-    /// The byte range in the source.
-    pub span: Span,
-    /// The position of the first character.
-    pub start: Position,
-    /// The position just after the last character.
-    pub end: Position,
-    /// The label, which may be empty.
-    pub text: String,
+    /// Returns the open findings, sorted by span, then by rule.
+    pub fn findings(&self) -> impl Iterator<Item = &ReportedFinding> + Clone {
+        self.all_findings.iter().filter(|finding| finding.is_open())
+    }
+
+    pub(crate) fn findings_mut(&mut self) -> impl Iterator<Item = &mut ReportedFinding> {
+        self.all_findings
+            .iter_mut()
+            .filter(|finding| finding.is_open())
+    }
+
+    pub(crate) fn has_findings(&self) -> bool {
+        self.findings().next().is_some()
+    }
+
+    /// Restores the order after findings were added or moved. No report locates an ignored finding, so those keep the order
+    /// of their rules.
+    pub(crate) fn sort(&mut self) {
+        self.all_findings.sort_by_cached_key(|finding| {
+            (finding.state != State::Ignored).then_some((finding.primary.span, finding.rule.id))
+        });
+    }
 }
 
 /// The number of findings for each severity.
@@ -104,9 +102,27 @@ impl Counts {
 }
 
 impl Report {
-    /// Returns the findings of all files.
+    /// Returns the open findings of all files.
     pub fn findings(&self) -> impl Iterator<Item = &ReportedFinding> {
-        self.files.iter().flat_map(|file| &file.findings)
+        self.files.iter().flat_map(FileReport::findings)
+    }
+
+    /// Returns the findings of all files, whatever their state.
+    pub(crate) fn all_findings(&self) -> impl Iterator<Item = &ReportedFinding> {
+        self.files.iter().flat_map(|file| &file.all_findings)
+    }
+
+    /// Returns each finding that an allow accepts, with its file and the reason.
+    pub(crate) fn accepted(&self) -> Vec<(&FileReport, &ReportedFinding, &str)> {
+        let mut accepted = Vec::new();
+        for file in &self.files {
+            for finding in &file.all_findings {
+                if let State::Accepted { reason } = &finding.state {
+                    accepted.push((file, finding, reason.as_str()));
+                }
+            }
+        }
+        accepted
     }
 
     /// Returns the highest severity among the findings, or `None` if there are none.
@@ -126,80 +142,5 @@ impl Report {
         self.rules
             .extend(rules.filter(|rule| !known.contains(rule.id)));
         self.files.extend(other.files);
-    }
-}
-
-impl ReportedFinding {
-    /// Resolves the positions of a finding, and redacts `secrets` from it. `source` is the file of the finding, and
-    /// `source_of` looks up the files of its related locations.
-    pub(crate) fn new<'s>(
-        rule: &'static Rule,
-        mut finding: Finding,
-        secrets: &Secrets<'_>,
-        source: &'s SourceFile,
-        source_of: impl Fn(FileId) -> Option<&'s SourceFile>,
-    ) -> Self {
-        redact(&mut finding, secrets);
-        let home = finding.primary.file;
-        let related = finding.related.into_iter().filter_map(|label| {
-            let file = label.file;
-            let other = source_of(file)?;
-            let mut location = Location::new(label.span, label.text, other);
-            location.elsewhere = (file != home).then(|| other.name().to_owned());
-            Some(location)
-        });
-        // A growing `Vec` would allocate room for four locations, and most findings have one.
-        let mut places = Vec::with_capacity(related.size_hint().1.unwrap_or_default());
-        places.extend(related);
-        Self {
-            rule,
-            severity: finding.severity.unwrap_or(rule.severity),
-            message: finding.message,
-            primary: Location::new(finding.primary.span, finding.primary.text, source),
-            related: places,
-            help: finding.help,
-            subject: truncate_id(finding.subject),
-            fix: finding
-                .fix
-                .map(|fix| ReportedFix::new(fix, source, secrets)),
-        }
-    }
-}
-
-/// Redacts secrets from all texts of a finding. Only the edits of its fix keep them.
-fn redact(finding: &mut Finding, secrets: &Secrets<'_>) {
-    if secrets.is_empty() {
-        return;
-    }
-    let labels = std::iter::once(&mut finding.primary)
-        .chain(&mut finding.related)
-        .map(|label| &mut label.text);
-    let title = finding.fix.iter_mut().map(|fix| &mut fix.title);
-    let texts = [&mut finding.message].into_iter().chain(&mut finding.help);
-    for text in texts.chain(labels).chain(title) {
-        secrets.hide_in_message(text);
-    }
-    secrets.hide_in_value(&mut finding.subject.id);
-}
-
-/// Truncates the id of a subject, which can have any length in a document.
-fn truncate_id(mut subject: Subject) -> Subject {
-    const LONGEST: usize = 200;
-    if let Some((end, _)) = subject.id.char_indices().nth(LONGEST) {
-        subject.id.truncate(end);
-        subject.id.push('…');
-    }
-    subject
-}
-
-impl Location {
-    pub(crate) fn new(span: Span, text: String, source: &SourceFile) -> Self {
-        Self {
-            elsewhere: None,
-            span,
-            start: source.position(span.start()),
-            end: source.position(span.end()),
-            text,
-        }
     }
 }

@@ -133,6 +133,7 @@ impl<'r, W: Workers> Run<'r, W> {
         let files = self.files.list().iter();
         self.review.gates = files.map(|file| self.files.scope(file).gate).collect();
         self.review.merge_repeated_findings(self.files.plays());
+        self.review.report.update_effective_severities();
         Finished {
             review: self.review,
             files: self.files,
@@ -165,7 +166,7 @@ impl<'r, W: Workers> Run<'r, W> {
             refusals
         });
         for (file, refusals) in refusals.into_iter().flatten() {
-            refusals.mark(&mut self.review, file);
+            refusals.mark(&mut self.review.report.files[file]);
         }
     }
 

@@ -109,7 +109,7 @@ pub(super) fn relevant_findings(
     let mut messages: Vec<LintMessage> = Vec::new();
     let mut indexes: HashMap<String, usize> = HashMap::new();
     for (at, file) in review.report.files.iter().enumerate() {
-        for finding in file.findings.iter().filter(concerned) {
+        for finding in file.findings().filter(concerned) {
             let mut message = to_message(finding, (at > 0).then_some(file));
             if let Some(help) = quorum_help(finding, &sources) {
                 message.help = Some(help);

@@ -152,10 +152,9 @@ fn check(xml: &str) -> (Vec<ReportedFinding>, FencingReport) {
     let source = [SourceFile::new("cib.xml", xml)];
     let report = Linter::new(Config::default()).review(&source).report;
     let errors = report
-        .files
-        .into_iter()
-        .flat_map(|file| file.findings)
-        .filter(|it| it.severity == Severity::Error);
+        .findings()
+        .filter(|it| it.severity == Severity::Error)
+        .cloned();
     let fencing = FencingCheck::new(&source, &Config::standard())
         .unwrap()
         .report;

@@ -4,7 +4,6 @@ use std::slice;
 
 use cib_model::SourceFile;
 use cib_model::diff::Harm;
-use cib_model::internal::StableSort as _;
 use cib_rules::Subject;
 use cib_rules::finding::Finding;
 use cib_rules::internal::{CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE};
@@ -13,7 +12,7 @@ use crate::compare::DiffReport;
 use crate::compare::services::Outage;
 use crate::linter::Linter;
 use crate::linter::allow::describe_entry;
-use crate::linter::review::{Allowed, FileInfo, Review};
+use crate::linter::review::{FileInfo, Review};
 use crate::report::FileReport;
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::objects::quoted_names;
@@ -110,40 +109,23 @@ impl Review {
     /// `harms`, and that in the report.
     pub(crate) fn add_harms(&mut self, main_file: usize, harms: Self) -> Vec<(usize, usize)> {
         let mut inserted = Vec::new();
-        let mut indexes = Vec::new();
-        for (file, file_info) in harms.report.files.into_iter().zip(harms.file_infos) {
+        for (part, file) in harms.report.files.into_iter().enumerate() {
             let mut files = self.report.files.iter().zip(&self.file_infos);
             let known =
                 files.position(|(own, info)| info.main_file == main_file && own.name == file.name);
             // The settings files stay last.
             let index = known.unwrap_or(self.file_infos.len());
             if known.is_none() {
-                inserted.push((indexes.len(), index));
-                self.report.files.insert(
-                    index,
-                    FileReport {
-                        name: file.name,
-                        findings: Vec::new(),
-                    },
-                );
+                inserted.push((part, index));
+                self.report.files.insert(index, FileReport::new(&file.name));
                 self.file_infos.push(FileInfo::new(main_file));
             }
-            indexes.push(index);
 
-            self.file_infos[index]
-                .records
-                .extend(file_info.records.iter().cloned());
-            let findings = &mut self.report.files[index].findings;
-            findings.extend(file.findings);
-            findings.stable_sort_by_key(|finding| (finding.primary.span, finding.rule.id));
+            let own = &mut self.report.files[index];
+            own.all_findings.extend(file.all_findings);
+            own.sort();
         }
 
-        for allowed in harms.allowed {
-            self.allowed.push(Allowed {
-                file: indexes[allowed.file],
-                ..allowed
-            });
-        }
         for warning in harms.not_checked {
             self.not_checked.push(NotChecked {
                 main_file: Some(main_file),

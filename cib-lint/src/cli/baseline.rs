@@ -144,7 +144,7 @@ fn apply(
         .enumerate()
     {
         let is_new = file_info.past.as_ref().is_some_and(|past| !past.is_paired);
-        if is_new && is_wanted(at) && !file.findings.is_empty() {
+        if is_new && is_wanted(at) && file.has_findings() {
             output::print_message(&format_args!(
                 "the baseline {name} does not have the cluster of {}: all its findings are new",
                 plain(&file.name)

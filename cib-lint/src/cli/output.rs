@@ -18,7 +18,7 @@ pub(super) use super::stream::Stream;
 use crate::change::Predictions;
 use crate::fix::Fixed;
 use crate::linter::review::Review;
-use crate::render::{self, HtmlOptions, TerminalOptions, TerminalView};
+use crate::render::{self, HtmlOptions, TerminalOptions, TextOptions};
 use crate::system::atomic_write::{self, Privacy, WriteError};
 use crate::system::{privacy, terminal};
 use crate::text::sanitize::plain;
@@ -65,24 +65,20 @@ pub(super) fn write_report(
     args: &LintArgs,
     color: Color,
 ) -> Result<(), OutputError> {
-    let ReportData {
-        review, sources, ..
-    } = reported;
+    let review = &reported.review;
     let look = terminal_options(stream, color);
     print(stream, |out| match args.stream_format(stream) {
         _ if args.statistics && args.quiet => render::statistics(review, out),
         _ if args.statistics => render::statistics_review(review, out),
-        Format::Fancy => {
-            let mut view =
-                TerminalView::new(&review.report, &review.file_infos, look, args.verbose);
-            view.omits_read_errors = true;
-            if args.quiet {
-                view.write_findings(sources, out)
-            } else {
-                view.write(review, sources, out)
-            }
+        format => {
+            let options = TextOptions {
+                terminal: look,
+                is_verbose: args.verbose,
+                is_quiet: args.quiet,
+                omits_read_errors: true,
+            };
+            write_as(format, reported, options, out)
         }
-        format => write_as(format, reported, look, args.verbose, out),
     })
 }
 
@@ -94,7 +90,11 @@ pub(super) fn write_file(
     args: &LintArgs,
 ) -> Result<(), OutputError> {
     write_atomically(path, Access::LikeInputs, |look, out| {
-        write_as(format, reported, look, args.verbose, out)
+        let options = TextOptions {
+            is_verbose: args.verbose,
+            ..look.into()
+        };
+        write_as(format, reported, options, out)
     })
 }
 
@@ -151,23 +151,21 @@ fn put(path: &Path, bytes: &[u8], access: Access) -> Result<(), WriteError> {
 fn write_as(
     format: Format,
     reported: &ReportData,
-    look: TerminalOptions,
-    is_verbose: bool,
+    text_options: TextOptions,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let review = &reported.review;
     let sources = &reported.sources;
     match format {
-        Format::Fancy => TerminalView::new(&review.report, &review.file_infos, look, is_verbose)
-            .write(review, sources, out),
+        Format::Fancy => render::fancy_review(review, sources, text_options, out),
         Format::Concise => render::concise_review(review, out),
         Format::Json => render::json_with_fixes(review, reported.fixes.as_deref(), out),
         Format::Sarif | Format::Github | Format::Gitlab => {
             let checkout = Checkout::find();
             let review = &checkout.review_from_root(review);
             match format {
-                Format::Github => render::github_review_in(Some(&checkout.root), review, out),
-                Format::Gitlab => render::gitlab_review_in(Some(&checkout.root), review, out),
+                Format::Github => render::github_review(review, Some(&checkout.root), out),
+                Format::Gitlab => render::gitlab_review(review, Some(&checkout.root), out),
                 _ => render::sarif_review(review, sources, out),
             }
         }

@@ -10,13 +10,11 @@ use crate::linter::review::Review;
 use crate::report::ReportedFinding;
 use crate::report::mistake::Renames;
 use crate::report::objects::{FencingGaps, with_open_objects};
-use crate::report::record::Record;
 
 /// A finding without a counterpart.
 pub(super) struct Unmatched<'r> {
     pub(super) finding: &'r ReportedFinding,
     pub(super) novelty: Novelty,
-    record: Option<&'r Record>,
 }
 
 /// Returns the findings of `review` that the `other` one lacks, or has only in a milder form or for other objects.
@@ -30,21 +28,17 @@ pub(super) fn only_in<'r>(
 ) -> Vec<Unmatched<'r>> {
     let mut known = KnownFindings::new(Form::Values);
     for (file, file_info) in other.report.files.iter().zip(&other.file_infos) {
-        known.add_file(&file.findings, Some(file_info));
+        known.add_file(file, Some(file_info));
     }
     known.rename(renames);
     known.set_gaps(gaps);
 
     let mut only = Vec::new();
     for (file, file_info) in review.report.files.iter().zip(&review.file_infos) {
-        let results = known.compare(&file.findings, Some(file_info));
-        for (finding, novelty) in file.findings.iter().zip(results) {
+        let results = known.compare(file, Some(file_info));
+        for (finding, novelty) in file.findings().zip(results) {
             if novelty != Novelty::Known {
-                only.push(Unmatched {
-                    finding,
-                    novelty,
-                    record: file_info.records.of(finding),
-                });
+                only.push(Unmatched { finding, novelty });
             }
         }
     }
@@ -63,17 +57,17 @@ impl Unmatched<'_> {
     /// Returns whether the other side has the finding for some of its objects.
     pub(super) fn is_partly_known(&self) -> bool {
         let objects = self.objects();
-        let all = self.record.map_or(0, |record| record.affected.len());
+        let all = self.finding.objects.affected.len();
         !objects.is_empty() && objects.len() < all
     }
 
     /// Describes the finding, with the objects that the other side lacks if it has the rest.
     pub(super) fn describe(&self) -> Consequence {
         let mut described = describe_finding(self.finding);
-        if let (Some(record), objects @ [first, ..]) = (self.record, self.objects())
+        if let objects @ [first, ..] = self.objects()
             && self.is_partly_known()
         {
-            let own = record.location_of(first);
+            let own = self.finding.objects.location_of(first);
             let message = own.map_or(&described.message, |location| &location.text);
             described.message = with_open_objects(message, "changed for", objects);
         }

@@ -184,7 +184,7 @@ impl<'r> Annotation<'r> {
             sign,
             words,
         };
-        report.findings.iter().flat_map(move |finding| {
+        report.findings().flat_map(move |finding| {
             let primary = mark(&finding.primary, '^', &*finding.message);
             let related = finding
                 .related

@@ -40,11 +40,8 @@ pub(super) fn candidates<'r>(
 ) -> Vec<Candidate<'r>> {
     let selected = &original.linter.config().selected;
     let mut candidates = Vec::new();
-    for finding in &review.report.files[0].findings {
-        let Some(record) = review.file_infos[0].records.of(finding) else {
-            continue;
-        };
-        let Some(proposal) = &record.proposal else {
+    for finding in review.report.files[0].findings() {
+        let Some(proposal) = &finding.proposal else {
             continue;
         };
         let (Document::Xml | Document::Translated, Some(fix)) = (proposal.document, &proposal.fix)
@@ -60,7 +57,7 @@ pub(super) fn candidates<'r>(
             .any(|selector| selector.names_directly(finding.rule));
         let purpose = if finding.severity == Severity::Info && !is_named {
             Purpose::Tidying
-        } else if record.classification.effect.disputes_fencing()
+        } else if finding.core.classification.effect.disputes_fencing()
             || corrects_agent(original.cluster, finding, fix)
         {
             Purpose::Revival

@@ -10,10 +10,9 @@ use super::related_files;
 use super::rounds::Rounds;
 use crate::linter::Linter;
 use crate::linter::review::Review;
-use crate::report::ReportedFinding;
 use crate::report::effect::Effect;
-use crate::report::record::Record;
 use crate::report::suggestion::Suggestion;
+use crate::report::{FileReport, ReportedFinding};
 
 impl Linter {
     /// Counts the unsafe fixes that remain after the safe ones. `None` if that needs over a quarter of a budget.
@@ -50,7 +49,7 @@ impl Linter {
         source: &SourceFile,
         cluster: &[SourceFile],
     ) -> Option<Refusals> {
-        let findings = review.report.files.get(file)?.findings.iter();
+        let findings = review.report.files.get(file)?.findings();
         findings
             .filter(|finding| self.shows_fix(finding.severity))
             .find(|finding| {
@@ -89,24 +88,18 @@ impl Refusals {
         )
     }
 
-    pub(crate) fn mark(&self, review: &mut Review, file: usize) {
-        let findings = review.report.files[file].findings.iter_mut();
-        for finding in findings.filter(|finding| finding.fix.is_some()) {
+    pub(crate) fn mark(&self, file: &mut FileReport) {
+        for finding in file.findings_mut().filter(|finding| finding.fix.is_some()) {
             let Some((reason, outage)) = self.0.get(&Problem::of(finding)) else {
                 continue;
             };
-            let record = review.file_infos[file].records.of_mut(finding);
             match (reason, &mut finding.fix) {
                 (FixRejection::Disruptive, _) | (_, None) => {}
-                (FixRejection::NotVerified, _) => {
-                    if let Some(record) = record {
-                        record.is_fix_unverified = true;
-                    }
-                }
+                (FixRejection::NotVerified, _) => finding.is_fix_unverified = true,
                 (_, Some(fix)) => {
                     fix.safety = Safety::Manual;
-                    if let (Some(record), Some(outage)) = (record, outage) {
-                        warn_of_outage(finding, record, outage);
+                    if let Some(outage) = outage {
+                        warn_of_outage(finding, outage);
                     }
                 }
             }
@@ -115,13 +108,13 @@ impl Refusals {
 }
 
 /// Adds the outage to a help that has no command, and so no preview. The user can still make the edit by hand.
-fn warn_of_outage(finding: &mut ReportedFinding, record: &mut Record, outage: &Effect) {
-    if record.suggestion.is_some() {
+fn warn_of_outage(finding: &mut ReportedFinding, outage: &Effect) {
+    if finding.suggestion.is_some() {
         return;
     }
     if let Some(help) = &mut finding.help {
         let suggestion = Suggestion::new(help.clone(), None, Language::Xml, Some(outage.clone()));
         *help = suggestion.help();
-        record.suggestion = Some(Box::new(suggestion));
+        finding.suggestion = Some(Box::new(suggestion));
     }
 }

@@ -81,15 +81,13 @@ impl<'r> Rounds<'r> {
             let review = self.linter.open_findings(&files);
 
             // Without a fix to try, the text need not be parsed again.
-            let records = &review.file_infos[0].records;
             let mut tried = review.report.files[0]
-                .findings
-                .iter()
+                .findings()
                 .filter(|finding| finding.severity >= self.mildest);
             if !tried.any(|finding| {
-                records
-                    .of(finding)
-                    .and_then(|record| record.proposal.as_ref())
+                finding
+                    .proposal
+                    .as_ref()
                     .is_some_and(|proposal| proposal.fix.is_some())
             }) {
                 outcome.refused.clear();

@@ -204,7 +204,7 @@ impl FixVerifier<'_, '_> {
             .collect();
         let is_caused = |new: &Diagnostic| match fixes[0].purpose {
             // Only a device that claims success, or stops the wrong machine, is worse than one that fails.
-            Purpose::Revival => new.record.classification.effect == FencingEffect::FalseSuccess,
+            Purpose::Revival => new.core.classification.effect == FencingEffect::FalseSuccess,
             // A resource with a wrong colocation and a wrong order gets the second finding once the first is fixed.
             _ if new.finding.fix.is_some() && fixed_elsewhere.contains(&new.finding.subject.id) => {
                 false
@@ -215,7 +215,7 @@ impl FixVerifier<'_, '_> {
         };
         if let Some(new) = trial.further_finding(is_caused) {
             let effect = format!("leads to: {}", new.finding.message);
-            return Err(FixRejection::MoreFindings(new.rule().id).with_effect(Some(effect)));
+            return Err(FixRejection::MoreFindings(new.rule.id).with_effect(Some(effect)));
         }
 
         // The setting may be years old, and has never had an effect.
@@ -354,7 +354,7 @@ fn completes_corrected_option(
 ) -> bool {
     let name = &new.finding.subject.id;
     let mut edits = fixes.iter().flat_map(|candidate| &candidate.fix.edits);
-    new.rule().category == Category::Correctness
+    new.rule.category == Category::Correctness
         && new.severity() < Severity::Error
         && new.finding.fix.is_some()
         && result.option(name).is_some()
@@ -399,11 +399,11 @@ fn findings_of<'f>(fixes: &[Candidate<'_>], all: &'f [Diagnostic]) -> Vec<&'f Di
         .iter()
         .map(|it| (it.finding.rule.id, &it.fix.title, spans(&it.fix.edits)))
         .collect();
-    let is_fixed = |Diagnostic { finding, record }: &&Diagnostic| {
+    let is_fixed = |Diagnostic { rule, finding, .. }: &&Diagnostic| {
         finding
             .fix
             .as_ref()
-            .is_some_and(|fix| keys.contains(&(record.rule.id, &fix.title, spans(&fix.edits))))
+            .is_some_and(|fix| keys.contains(&(rule.id, &fix.title, spans(&fix.edits))))
     };
     all.iter().filter(is_fixed).collect()
 }

@@ -37,9 +37,9 @@ impl Linter {
         let related = RelatedFiles::of_alternatives(translation);
 
         for (index, alternative) in translation.alternatives().iter().enumerate() {
-            for Diagnostic { finding, record } in &found[known..] {
-                spans.insert((record.rule.id, finding.primary.span));
-                messages.insert((record.rule.id, finding.message.clone()));
+            for Diagnostic { rule, finding, .. } in &found[known..] {
+                spans.insert((rule.id, finding.primary.span));
+                messages.insert((rule.id, finding.message.clone()));
             }
 
             known = found.len();
@@ -60,16 +60,16 @@ impl Linter {
                 &mut CibInfo::default(),
                 |span| alternative.original(span),
             );
-            let new = own.into_iter().filter(|Diagnostic { finding, record }| {
-                !spans.contains(&(record.rule.id, finding.primary.span))
-                    && !messages.contains(&(record.rule.id, finding.message.clone()))
+            let new = own.into_iter().filter(|Diagnostic { rule, finding, .. }| {
+                !spans.contains(&(rule.id, finding.primary.span))
+                    && !messages.contains(&(rule.id, finding.message.clone()))
             });
             let mut lowered = Vec::new();
             for mut diagnostic in new {
                 let tasks = omitted_changes(alternative, &diagnostic.finding.subject.id);
                 if !tasks.is_empty() {
                     // The next alternative has the same message without the assumption.
-                    lowered.push((diagnostic.rule().id, diagnostic.finding.message.clone()));
+                    lowered.push((diagnostic.rule.id, diagnostic.finding.message.clone()));
                     leave_checks_open(&diagnostic, info);
                     lower(&mut diagnostic, &plays::places(source, &tasks));
                     open_tasks.extend(tasks);
@@ -84,7 +84,7 @@ impl Linter {
 }
 
 /// Turns a finding into an info, because the task at one of these places may undo its cause.
-fn lower(Diagnostic { finding, record }: &mut Diagnostic, places: &BTreeSet<String>) {
+fn lower(Diagnostic { finding, core, .. }: &mut Diagnostic, places: &BTreeSet<String>) {
     const MAX_PLACES: usize = 3;
     let list = truncated_list(places.iter().cloned(), MAX_PLACES);
     let assumption = if places.len() == 1 {
@@ -94,9 +94,8 @@ fn lower(Diagnostic { finding, record }: &mut Diagnostic, places: &BTreeSet<Stri
     };
     finding.message = format!("{} (if {assumption})", finding.message);
     finding.severity = Some(Severity::Info);
-    record.severity = Severity::Info;
-    record.classification = Classification::NOT_CORE;
-    record.node_harm = None;
+    core.classification = Classification::NOT_CORE;
+    core.node_harm = None;
 }
 
 /// Takes the pass from each core check that a finding would decide.
@@ -104,8 +103,8 @@ fn leave_checks_open(found: &Diagnostic, info: &mut CibInfo) {
     let outcomes = info.core.iter_mut().flat_map(|outcomes| &mut outcomes.0);
     for (check, outcome) in CoreCheck::ALL.into_iter().zip(outcomes) {
         // No node is fenced in maintenance mode.
-        let is_concerned = found.record.classification.concerns(check)
-            || (check == CoreCheck::Fencing && found.rule().id == ids::MAINTENANCE_MODE_LEFT_ON);
+        let is_concerned = found.core.classification.concerns(check)
+            || (check == CoreCheck::Fencing && found.rule.id == ids::MAINTENANCE_MODE_LEFT_ON);
         let seems_sound = matches!(outcome.status, Status::Passed | Status::NotApplicable)
             || outcome.lacks_only_votes();
         if is_concerned && seems_sound {
@@ -118,7 +117,7 @@ fn leave_checks_open(found: &Diagnostic, info: &mut CibInfo) {
 pub(super) fn is_between_branches(found: &Diagnostic, translation: &Translation) -> bool {
     let finding = &found.finding;
     let mut related = finding.related.iter().filter(|it| it.file == FileId::Cib);
-    traits(found.rule()).reports_conflict
+    traits(found.rule).reports_conflict
         && related.any(|it| translation.may_exclude(finding.primary.span, it.span))
 }
 

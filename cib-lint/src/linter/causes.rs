@@ -18,7 +18,7 @@ use super::Diagnostics;
 use super::diagnostic::Diagnostic;
 use super::selector::is_own_id;
 use super::trial::{Original, Trial};
-use crate::report::record::FindingId;
+use crate::report::state::FindingId;
 
 type FindingRef<'f> = &'f Diagnostic;
 /// The cause of each consequence. There are no cycles.
@@ -32,7 +32,7 @@ pub(super) fn link_causes(
 ) {
     let causes = Trials { original, found }.causes(budget);
     for consequence in found.iter_mut().flatten() {
-        consequence.record.cause = causes.get(&consequence.record.id).copied();
+        consequence.cause = causes.get(&consequence.id).copied();
     }
 }
 
@@ -60,9 +60,7 @@ impl<'f> Trials<'f, '_> {
 
             let others: Vec<_> = by_rule
                 .iter()
-                .filter(|it| {
-                    it[0].rule().id != own[0].rule().id && !traits(it[0].rule()).has_no_cause
-                })
+                .filter(|it| it[0].rule.id != own[0].rule.id && !traits(it[0].rule).has_no_cause)
                 .copied()
                 .flatten()
                 .collect();
@@ -103,7 +101,7 @@ impl<'f> Trials<'f, '_> {
         causes: &[FindingRef<'_>],
         candidates: &[FindingRef<'f>],
     ) -> Option<Vec<FindingRef<'f>>> {
-        let mut rules: Vec<_> = candidates.iter().map(|found| found.rule()).collect();
+        let mut rules: Vec<_> = candidates.iter().map(|found| found.rule).collect();
         rules.dedup_by_key(|rule| rule.id);
         let after = trial.findings(&rules);
         let before: HashSet<_> = self
@@ -114,10 +112,10 @@ impl<'f> Trials<'f, '_> {
             .collect();
         let is_new = |it: &FindingRef<'_>| !before.contains(&it.rule_and_subject());
         // A finding that only moves to another object is not resolved.
-        let moved: HashSet<_> = after.iter().filter(is_new).map(|it| it.rule().id).collect();
+        let moved: HashSet<_> = after.iter().filter(is_new).map(|it| it.rule.id).collect();
         let remaining: HashSet<_> = after.iter().map(Diagnostic::rule_and_subject).collect();
         let is_resolved = |it: &FindingRef<'_>| {
-            !remaining.contains(&it.rule_and_subject()) && !moved.contains(it.rule().id)
+            !remaining.contains(&it.rule_and_subject()) && !moved.contains(it.rule.id)
         };
         let mut resolved: Vec<_> = candidates.iter().copied().filter(is_resolved).collect();
 
@@ -179,7 +177,7 @@ impl<'f> Trials<'f, '_> {
 
 /// Returns the core check that a finding fails, and the kind and id of its subject.
 fn failure(found: FindingRef<'_>) -> Option<(CoreCheck, &str, &str)> {
-    let classification = found.record.classification;
+    let classification = found.core.classification;
     let (_, kind, id) = found.rule_and_subject();
     (classification.impact == Impact::Fails).then_some((classification.core_check?, kind, id))
 }
@@ -206,15 +204,13 @@ fn record(links: &mut Causes, cause: FindingRef<'_>, resolved: &[FindingRef<'_>]
             continue;
         }
 
-        let mut chain = successors(Some(cause.record.id), |id| links.get(id).copied());
-        if chain.all(|id| id != consequence.record.id) {
-            links
-                .entry(consequence.record.id)
-                .or_insert(cause.record.id);
+        let mut chain = successors(Some(cause.id), |id| links.get(id).copied());
+        if chain.all(|id| id != consequence.id) {
+            links.entry(consequence.id).or_insert(cause.id);
         }
     }
 }
 
 fn endangers_data(found: FindingRef<'_>) -> bool {
-    found.rule().category == Category::Safety && found.severity() == Severity::Error
+    found.rule.category == Category::Safety && found.severity() == Severity::Error
 }

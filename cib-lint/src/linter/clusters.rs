@@ -1,7 +1,5 @@
 //! Sorts the sources into clusters, lints each, and collects the findings by file.
 
-use std::collections::BTreeMap;
-
 use cib_model::SourceFile;
 use cib_model::input::{FileId, FileKind};
 use cib_model::internal::StableSort as _;
@@ -19,10 +17,9 @@ use super::review::{FileInfo, Review};
 use super::run_options::RunOptions;
 use super::running::Found;
 use super::survey::CibInfo;
+use crate::report::FileReport;
 use crate::report::core_outcome::CoreOutcomes;
 use crate::report::not_checked::{syntax, unjudged};
-use crate::report::record::State;
-use crate::report::{FileReport, ReportedFinding};
 
 impl Linter {
     /// Returns all findings, accepted or not, and the record of what was not checked.
@@ -78,8 +75,7 @@ impl Linter {
         ));
 
         for file in &mut review.report.files {
-            file.findings
-                .sort_by_cached_key(|finding| (finding.primary.span, finding.rule.id));
+            file.sort();
         }
         review
     }
@@ -113,11 +109,8 @@ impl Linter {
 
         // The comments for all other rules seem to have no effect here.
         let mut review = self.apply_allows(review, sources);
-        review
-            .allowed
-            .retain(|allowed| rules.contains(&allowed.finding.rule));
         for file in &mut review.report.files {
-            file.findings
+            file.all_findings
                 .retain(|finding| rules.contains(&finding.rule));
         }
         review
@@ -128,17 +121,13 @@ impl Linter {
         review.report.rules.clone_from(&self.config.rules);
         for source in sources {
             review.file_infos.push(FileInfo::new(main_file));
-            review.report.files.push(FileReport {
-                name: source.name().to_owned(),
-                findings: Vec::new(),
-            });
+            review.report.files.push(FileReport::new(source.name()));
         }
         review
     }
 }
 
-/// Adds the findings of one cluster to the report of each file, and their records to its [`FileInfo`]. `cib` is the index of
-/// the CIB, or `None` if related files are checked without one.
+/// Adds the findings of one cluster to their files. `cib` is the index of the CIB, or `None` if related files are checked without one.
 fn add_findings(
     mut found: Found,
     cib: Option<usize>,
@@ -153,55 +142,21 @@ fn add_findings(
 
     let files = &mut review.report.files;
     if let Some(cib) = cib {
-        files[cib].findings.reserve(found.len());
+        files[cib].all_findings.reserve(found.len());
     }
 
-    let causes: HashSet<_> = found
-        .iter_mut()
-        .filter_map(|found| found.record.cause)
-        .collect();
-    let mut records: BTreeMap<usize, Vec<_>> = BTreeMap::new();
-    for Diagnostic {
-        mut finding,
-        mut record,
-    } in found.into_iter()
-    {
-        let Some(file) = index_of(finding.primary.file) else {
+    let causes: HashSet<_> = found.iter_mut().filter_map(|found| found.cause).collect();
+    for mut found in found.into_iter() {
+        let Some(file) = index_of(found.finding.primary.file) else {
             continue;
         };
 
-        // A core check still has the help of these findings after an allow has accepted them.
-        if record.classification != Classification::NOT_CORE || causes.contains(&record.id) {
-            record.help.clone_from(&finding.help);
-            if let Some(help) = &mut record.help {
-                secrets.hide_in_message(help);
-            }
+        // Later steps add a command to the help of the finding.
+        if found.core.classification != Classification::NOT_CORE || causes.contains(&found.id) {
+            found.core.help.clone_from(&found.finding.help);
         }
-        if let Some(concerned) = &mut record.concerned {
-            concerned.redact(secrets);
-        }
-
-        // The finding of an ignored rule leaves only its record, for the core checks.
-        if record.state == State::Open {
-            record.take_affected(&mut finding, &sources[file], secrets);
-            record.mistake.redact(secrets);
-            record.plural = finding.plural.take();
-            if let Some(plural) = &mut record.plural
-                && !secrets.is_empty()
-            {
-                secrets.hide_in_message(plural.to_mut());
-            }
-
-            let source_of = |file| Some(&sources[index_of(file)?]);
-            let finding =
-                ReportedFinding::new(record.rule, finding, secrets, &sources[file], source_of);
-            record.attach_to(&finding);
-            files[file].findings.push(finding);
-        }
-        records.entry(file).or_default().push(record);
-    }
-
-    for (file, records) in records {
-        review.file_infos[file].records.extend(records);
+        let source_of = |file| Some(&sources[index_of(file)?]);
+        let finding = found.into_reported(secrets, &sources[file], source_of);
+        files[file].all_findings.push(finding);
     }
 }

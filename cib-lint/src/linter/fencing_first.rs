@@ -10,7 +10,6 @@ use cib_rules::internal::{
 };
 
 use super::core_checks::verdict::{Fenceability, Judge, NodeVerdict};
-use super::diagnostic::Diagnostic;
 use super::running::Found;
 use super::trial::Original;
 
@@ -55,8 +54,8 @@ fn verdicts(original: Original<'_, '_>, found: &mut Found) -> Vec<NodeVerdict> {
     let cluster = original.cluster;
     let companions = &original.related.companions;
     let mut judge = Judge::new(cluster, companions, &original.linter.config);
-    for Diagnostic { finding, record } in found.iter_mut() {
-        judge.add(record.rule, finding, record.classification);
+    for found in found.iter_mut() {
+        judge.add(found.rule, &found.finding, found.core.classification);
     }
 
     let nodes = cluster.fencing_nodes().unwrap_or_default().iter();

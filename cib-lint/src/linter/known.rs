@@ -18,10 +18,10 @@ use objects::KnownObjects;
 pub(crate) use wording::Wording;
 
 use super::review::FileInfo;
-use crate::report::ReportedFinding;
 use crate::report::mistake::Renames;
 use crate::report::objects::FencingGaps;
 use crate::report::period::Period;
+use crate::report::{FileReport, ReportedFinding};
 
 /// How a finding relates to the known ones.
 #[derive(Debug, PartialEq, Eq)]
@@ -58,8 +58,8 @@ impl KnownFindings {
     }
 
     /// Adds the findings of a file that this run has linted.
-    pub(crate) fn add_file(&mut self, findings: &[ReportedFinding], file_info: Option<&FileInfo>) {
-        for finding in findings {
+    pub(crate) fn add_file(&mut self, file: &FileReport, file_info: Option<&FileInfo>) {
+        for finding in file.findings() {
             self.add(KnownFinding::new(finding, file_info, self.form));
         }
     }
@@ -85,7 +85,7 @@ impl KnownFindings {
 
     fn insert(&mut self, finding: KnownFinding) {
         self.unmatched
-            .entry(finding.key(self.form))
+            .entry(finding.key())
             .or_default()
             .push_back(finding);
     }
@@ -117,21 +117,19 @@ impl KnownFindings {
     /// Compares the findings of one file. Each known finding matches only once: a second mistake of the same kind is new.
     pub(crate) fn compare(
         &mut self,
-        findings: &[ReportedFinding],
+        file: &FileReport,
         file_info: Option<&FileInfo>,
     ) -> Vec<Novelty> {
         let mut results = Vec::new();
         let mut open = Vec::new();
-        for (index, finding) in findings.iter().enumerate() {
-            let result = self
-                .compare_objects(finding, file_info)
-                .unwrap_or(Novelty::New);
+        for (index, finding) in file.findings().enumerate() {
+            let result = self.compare_objects(finding).unwrap_or(Novelty::New);
             // An operation can seem to be a new object only because it has another id.
             if result == Novelty::New
                 || (result != Novelty::Known && has_arbitrary_id(finding.subject.kind))
             {
                 let current = KnownFinding::new(finding, file_info, self.form);
-                open.push((index, current.key(self.form), current));
+                open.push((index, current.key(), current));
             }
             results.push(result);
         }
@@ -159,16 +157,8 @@ impl KnownFindings {
     }
 
     /// Returns `None` unless both the finding and the known ones list their objects.
-    fn compare_objects(
-        &self,
-        finding: &ReportedFinding,
-        file_info: Option<&FileInfo>,
-    ) -> Option<Novelty> {
-        let record = file_info?.records.of(finding)?;
-        let new = self
-            .objects
-            .as_ref()?
-            .new_objects(finding, record, &self.gaps)?;
+    fn compare_objects(&self, finding: &ReportedFinding) -> Option<Novelty> {
+        let new = self.objects.as_ref()?.new_objects(finding, &self.gaps)?;
         if !new.is_empty() {
             return Some(Novelty::NewFor(new));
         }
@@ -177,7 +167,7 @@ impl KnownFindings {
         let is_covered = periods.is_none_or(|known| {
             known
                 .iter()
-                .any(|period| period.covers(&record.mistake.period))
+                .any(|period| period.covers(&finding.mistake.period))
         });
         Some(if is_covered {
             Novelty::Known

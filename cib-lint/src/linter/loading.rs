@@ -160,12 +160,13 @@ impl Linter {
         let found = self.run_rules(parsed, || &validation, related, options, info, &is_written);
 
         let mut findings = Vec::new();
-        for Diagnostic { finding, record } in found.into_iter() {
+        for found in found.into_iter() {
             // A finding about what the text only implies is dropped, unless it comes from a team's own check.
-            let fallback = is_own_id(record.rule.id).then(|| Span::new(0, 0));
-            if let Some(finding) = map_to_original(finding, |span| original_span(span).or(fallback))
+            let fallback = is_own_id(found.rule.id).then(|| Span::new(0, 0));
+            if let Some(finding) =
+                map_to_original(found.finding, |span| original_span(span).or(fallback))
             {
-                findings.push(Diagnostic { finding, record });
+                findings.push(Diagnostic { finding, ..found });
             }
         }
         findings

@@ -14,7 +14,7 @@ use super::causes::link_causes;
 use super::diagnostic::Diagnostic;
 use super::trial::Original;
 use crate::report::period::Period;
-use crate::report::record::FindingId;
+use crate::report::state::FindingId;
 
 /// The number of a variant of the configuration. Periods in which the same date rules hold, such as all weekends, share one.
 type Variant = usize;
@@ -60,7 +60,7 @@ impl Original<'_, '_> {
                 if !period.is_always() {
                     let message = &mut finding.finding.message;
                     *message = format!("{message} ({period})");
-                    finding.record.mistake.period = period;
+                    finding.mistake.period = period;
                 }
             }
         }
@@ -101,16 +101,14 @@ impl Original<'_, '_> {
             for finding in by_rule.iter().flatten() {
                 variants.entry(key(finding)).or_default().insert(variant);
                 // A planned maintenance is no mistake.
-                let is_mistake = finding.rule().category != Category::State;
+                let is_mistake = finding.rule.category != Category::State;
                 if reported.insert(key(finding)) && variant != PRESENT && is_mistake {
-                    new.insert(finding.record.id);
+                    new.insert(finding.id);
                 }
             }
 
             for (later, all) in by_rule.into_iter().zip(&mut *found) {
-                let own = later
-                    .into_iter()
-                    .filter(|found| new.contains(&found.record.id));
+                let own = later.into_iter().filter(|found| new.contains(&found.id));
                 all.extend(own.map(|found| postponed(found, &new)));
             }
         }
@@ -123,8 +121,7 @@ impl Original<'_, '_> {
         for (possible, all) in self.core_findings_at(None, budget).into_iter().zip(found) {
             let reported: HashSet<_> = all.iter().map(key).collect();
             for finding in possible {
-                if !reported.contains(&key(&finding)) && finding.rule().category != Category::State
-                {
+                if !reported.contains(&key(&finding)) && finding.rule.category != Category::State {
                     all.push(postponed(finding, &HashSet::default()));
                 }
             }
@@ -153,7 +150,7 @@ impl Original<'_, '_> {
 
         let mut by_rule = Vec::new();
         for rule in &config.rules {
-            let own = findings.extract_if(.., |found| found.rule().id == rule.id);
+            let own = findings.extract_if(.., |found| found.rule.id == rule.id);
             by_rule.push(own.collect());
         }
         link_causes(then, &mut by_rule, budget);
@@ -164,7 +161,7 @@ impl Original<'_, '_> {
 fn key(found: &Diagnostic) -> Key {
     let finding = &found.finding;
     (
-        found.rule().id,
+        found.rule.id,
         finding.subject.id.clone(),
         finding.primary.span,
     )
@@ -180,13 +177,12 @@ fn postponed(mut found: Diagnostic, reported: &HashSet<FindingId>) -> Diagnostic
     let finding = &mut found.finding;
     (finding.fix, finding.correction, finding.changes) = (None, Vec::new(), Vec::new());
 
-    let record = &mut found.record;
-    record.cause = record.cause.filter(|cause| reported.contains(cause));
-    record.is_later = true;
-    record.classification = Classification {
+    found.cause = found.cause.filter(|cause| reported.contains(cause));
+    found.core.is_later = true;
+    found.core.classification = Classification {
         effect: FencingEffect::None,
         impact: Impact::Warns,
-        ..record.classification
+        ..found.core.classification
     };
     found
 }

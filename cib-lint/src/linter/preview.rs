@@ -14,7 +14,7 @@ use cib_model::internal::FailoverCheck;
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, Parsed, SourceFile};
 use cib_rules::finding::Finding;
-use cib_rules::{Category, Safety, Severity};
+use cib_rules::{Category, Safety};
 use foldhash::{HashMap, HashSet};
 use previewer::Previewer;
 
@@ -23,8 +23,9 @@ use super::project::cibs;
 use super::related::RelatedFiles;
 use super::review::Review;
 use super::{Diagnostics, Linter};
+use crate::report::ReportedFinding;
 use crate::report::effect::Effect;
-use crate::report::record::{FindingId, Record, State};
+use crate::report::state::FindingId;
 use crate::report::suggestion::{Document, Proposal, Suggestion};
 
 /// The suggestions that an output shows with their commands.
@@ -55,7 +56,7 @@ pub(super) fn add_proposals(found: &mut [Diagnostics], document: Document) {
         for (position, found) in own.iter_mut().enumerate() {
             let finding = &mut found.finding;
             if finding.fix.is_some() || !finding.changes.is_empty() {
-                found.record.proposal = Some(Box::new(Proposal {
+                found.proposal = Some(Box::new(Proposal {
                     document,
                     turn: (position, rule),
                     advice: finding.help.clone(),
@@ -63,7 +64,7 @@ pub(super) fn add_proposals(found: &mut [Diagnostics], document: Document) {
                     changes: std::mem::take(&mut finding.changes),
                     fix: finding.fix.clone(),
                     has_first_step: finding.has_first_step,
-                    is_rejected: found.record.rule.category == Category::Schema,
+                    is_rejected: found.rule.category == Category::Schema,
                 }));
             }
         }
@@ -88,18 +89,9 @@ impl Review {
     /// Completes the help of the findings that have a preview, and corrects the safety of their fixes.
     pub(crate) fn add_previews(&mut self, mut previews: HashMap<FindingId, Preview>) {
         for (file, file_info) in self.report.files.iter_mut().zip(&mut self.file_infos) {
-            for record in file_info.records.iter_mut() {
-                record.proposal = None;
-            }
-
-            for finding in &mut file.findings {
-                if previews.is_empty() {
-                    break;
-                }
-                let Some(record) = file_info.records.of_mut(finding) else {
-                    continue;
-                };
-                let Some(preview) = previews.remove(&record.id) else {
+            for finding in &mut file.all_findings {
+                finding.proposal = None;
+                let Some(preview) = previews.remove(&finding.id) else {
                     continue;
                 };
 
@@ -112,7 +104,7 @@ impl Review {
                 if let Some(suggestion) = preview.suggestion {
                     finding.help = Some(suggestion.help());
                     let has_parts = suggestion.command.is_some() || suggestion.effect.is_some();
-                    record.suggestion = has_parts.then(|| Box::new(suggestion));
+                    finding.suggestion = has_parts.then(|| Box::new(suggestion));
                 }
             }
         }
@@ -132,12 +124,12 @@ impl Linter {
             return previews;
         }
 
-        let mut by_cluster: BTreeMap<usize, Vec<&Record>> = BTreeMap::new();
-        for file_info in review.file_infos_of(first_file..first_file + sources.len()) {
-            let open = file_info
-                .records
-                .iter()
-                .filter(|record| record.state == State::Open);
+        let mut by_cluster: BTreeMap<usize, Vec<&ReportedFinding>> = BTreeMap::new();
+        for (file, file_info) in review.report.files.iter().zip(&review.file_infos) {
+            if !(first_file..first_file + sources.len()).contains(&file_info.main_file) {
+                continue;
+            }
+            let open = file.findings();
             by_cluster
                 .entry(file_info.main_file - first_file)
                 .or_default()
@@ -173,21 +165,16 @@ impl Linter {
     }
 
     /// Keeps those of the open findings of a cluster whose proposal the output shows.
-    fn retain_shown_proposals(&self, open: &mut Vec<&Record>) {
+    fn retain_shown_proposals(&self, open: &mut Vec<&ReportedFinding>) {
         let causes = open
             .iter()
-            .filter(|record| self.previews != Previews::All && !record.has_own_severity);
-        let causes: HashSet<_> = causes.map(|record| record.id).collect();
-        open.retain(|record| {
-            record.proposal.is_some()
-                && self.shows_remedy(self.severity_of(record))
-                && !record.cause.is_some_and(|cause| causes.contains(&cause))
+            .filter(|finding| self.previews != Previews::All && !finding.has_configured_severity);
+        let causes: HashSet<_> = causes.map(|finding| finding.id).collect();
+        open.retain(|finding| {
+            finding.proposal.is_some()
+                && self.shows_remedy(finding.severity)
+                && !finding.cause.is_some_and(|cause| causes.contains(&cause))
         });
-    }
-
-    fn severity_of(&self, record: &Record) -> Severity {
-        self.configured_severity(record.rule)
-            .unwrap_or(record.severity)
     }
 
     /// Previews the proposals of one cluster, whose earlier trials have done this `work`.
@@ -195,16 +182,16 @@ impl Linter {
         &self,
         source: &SourceFile,
         related: &RelatedFiles<'_>,
-        open: &[&Record],
+        open: &[&ReportedFinding],
         mut work: usize,
     ) -> Vec<(FindingId, Preview)> {
         let mut proposals: Vec<_> = open
             .iter()
-            .filter_map(|record| Some((*record, record.proposal.as_deref()?)))
+            .filter_map(|finding| Some((*finding, finding.proposal.as_deref()?)))
             .collect();
         // The rules take turns, the worst finding first, so that one rule cannot use up the budget.
-        proposals.sort_by_cached_key(|(record, Proposal { document, turn, .. })| {
-            (*document, turn.0, Reverse(self.severity_of(record)), turn.1)
+        proposals.sort_by_cached_key(|(finding, Proposal { document, turn, .. })| {
+            (*document, turn.0, Reverse(finding.severity), turn.1)
         });
         let translation = related.translate(source, &self.config);
 
@@ -219,10 +206,10 @@ impl Linter {
 
                 let budget = self.budget(&cluster, work);
                 let mut previewer = Previewer::new(self, &cluster, related, own, language, budget);
-                for (record, proposal) in own {
-                    let preview = previewer.suggest(record, proposal);
+                for (finding, proposal) in own {
+                    let preview = previewer.suggest(finding, proposal);
                     work += preview.work;
-                    previews.push((record.id, preview));
+                    previews.push((finding.id, preview));
                 }
             };
             with_document(

@@ -19,7 +19,7 @@ impl Original<'_, '_> {
     pub(super) fn reveal(self, found: &mut [Diagnostics], ignored: &[Diagnostic]) {
         let mut edits = Vec::new();
         for broken in found.iter().flatten().chain(ignored) {
-            let effect = broken.record.classification.effect;
+            let effect = broken.core.classification.effect;
             if matches!(
                 effect,
                 FencingEffect::DeviceFails | FencingEffect::FalseSuccess
@@ -44,7 +44,7 @@ impl Original<'_, '_> {
         }
         for (rule, own) in enabled.iter().zip(found) {
             let new: Vec<_> = revealed
-                .extract_if(.., |new| new.rule().id == rule.id)
+                .extract_if(.., |new| new.rule.id == rule.id)
                 .collect();
             let worst = |all: &[Diagnostic]| all.iter().map(Diagnostic::severity).max();
             if worst(&new) > worst(own) {

@@ -1,7 +1,4 @@
 //! The result of a lint.
-//!
-//! The types of [`Report`] are released, and can get no further fields. So each file has a private [`FileInfo`] beside it,
-//! and each finding a [`Record`] in that. The methods of [`Review`] join the two halves.
 
 mod file_info;
 mod gate;
@@ -15,31 +12,25 @@ use std::ops::Range;
 
 use cib_model::Span;
 use cib_model::internal::RollingUpgrade;
-use cib_rules::{Rule, Severity, Subject, reading};
+use cib_rules::{Rule, Severity, reading};
 pub(crate) use file_info::{Excuse, FileInfo, Past};
 use foldhash::HashSet;
 pub use gate::Gate;
 
 use super::core_checks::verdict::NodeVerdict;
-use crate::report::effect::Effect;
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
-use crate::report::record::Record;
-use crate::report::suggestion::Suggestion;
-use crate::report::{FileReport, Report, ReportedFinding, objects};
+use crate::report::state::State;
+use crate::report::{Counts, Report, ReportedFinding};
 
 /// The result of a lint: the open findings, the accepted ones, and the record of what was not checked.
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct Review {
-    /// The open findings.
+    /// The files, with their findings.
     pub report: Report,
-    /// The accepted findings, in report order.
-    pub(crate) allowed: Vec<Allowed>,
     /// The indexes in [`Config::allows`](crate::linter::Config::allows) of the entries that matched nothing, although
     /// their rules ran.
     pub(crate) unused: Vec<usize>,
-    /// The number of findings that a [baseline](crate::linter::suppress::baseline::Baseline) has removed.
-    pub known: usize,
     /// The number of findings that a baseline has, and that no longer occur.
     pub solved: usize,
     /// The parts of the input that were not checked, whichever rules ran and whichever findings are accepted.
@@ -56,18 +47,6 @@ pub struct Review {
     pub(crate) upgrades: BTreeSet<String>,
     /// Whether the clusters can be upgraded node by node, the worst answer first.
     pub(crate) rolling_upgrades: BTreeSet<RollingUpgrade>,
-}
-
-/// A finding that an allow accepts.
-#[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
-pub(crate) struct Allowed {
-    /// The index of its file in the report.
-    pub file: usize,
-    /// The accepted finding.
-    pub finding: ReportedFinding,
-    /// The reason for accepting the finding, with secrets redacted.
-    pub reason: String,
 }
 
 impl Review {
@@ -100,84 +79,67 @@ impl Review {
 
     /// Returns the setting or comment because of which the finding that a rule has made at `span` does not fail the run.
     pub(crate) fn excuse(&self, rule: &Rule, span: Span) -> Option<Excuse> {
-        let is_it =
-            |finding: &ReportedFinding| finding.rule == rule && finding.primary.span == span;
-        if let Some(open) = self.report.findings().find(|finding| is_it(finding)) {
-            return (open.severity == Severity::Info).then_some(Excuse::Severity);
+        let mut findings = self.report.all_findings();
+        match findings.find(|finding| finding.rule == rule && finding.primary.span == span) {
+            Some(finding) => Excuse::of(finding),
+            None => Some(Excuse::Ignore),
         }
-        let allowed = self.allowed.iter().find(|allowed| is_it(&allowed.finding));
-        Some(allowed.map_or(Excuse::Ignore, |allowed| {
-            Excuse::Allow(allowed.reason.clone())
-        }))
-    }
-
-    /// Returns every object that a finding affects. That is usually its subject, and nothing for the cluster as a whole.
-    pub fn affected_by<'r>(&'r self, finding: &'r ReportedFinding) -> Vec<&'r Subject> {
-        let objects = objects::affected(finding, self.record_of(finding));
-        objects.into_iter().map(|(object, _)| object).collect()
     }
 
     /// Returns the open finding whose correction also removes this one.
     pub fn cause_of(&self, finding: &ReportedFinding) -> Option<&ReportedFinding> {
-        let cause = self.record_of(finding)?.cause?;
-        let mut files = self.report.files.iter().zip(&self.file_infos);
-        files.find_map(|(file, file_info)| {
-            let is_cause = |other: &&_| {
-                file_info
-                    .records
-                    .of(other)
-                    .is_some_and(|record| record.id == cause)
-            };
-            file.findings.iter().find(is_cause)
-        })
+        let cause = finding.cause?;
+        self.report.findings().find(|other| other.id == cause)
     }
 
     /// Returns the crm or pcs command that removes a finding; see [`Config::commands`](crate::linter::Config::commands).
     pub fn command_of<'f>(&self, finding: &'f ReportedFinding) -> Option<&'f str> {
-        let command = self.suggestion_of(finding)?.command.as_deref()?;
-        // The result borrows from the finding, whose help has the command too.
-        finding.help.as_deref()?.rmatches(command).next()
+        finding.suggestion.as_ref()?.command.as_deref()
     }
 
     /// Returns what the suggestion for a finding does to the running cluster, such as "restarts `vip`". `None` if no
     /// effect is known.
-    pub fn effect_of(&self, finding: &ReportedFinding) -> Option<&str> {
-        self.suggestion_of(finding)?.effect_summary()
+    pub fn effect_of<'f>(&self, finding: &'f ReportedFinding) -> Option<&'f str> {
+        finding.suggestion.as_ref()?.effect_summary()
     }
 
-    /// Returns the values behind [`effect_of`](Self::effect_of). `None` if the suggestion was not tried, as is usual
-    /// for XML without [`Config::commands`](crate::linter::Config::commands).
-    pub fn predicted_effect(&self, finding: &ReportedFinding) -> Option<&Effect> {
-        self.suggestion_of(finding)?.effect.as_ref()
+    /// Returns each open finding with its [effective severity](ReportedFinding::effective_severity).
+    pub fn effective_severities(&self) -> Vec<(&ReportedFinding, Severity)> {
+        let findings = self.report.findings();
+        findings
+            .map(|finding| (finding, finding.effective_severity))
+            .collect()
     }
 
-    /// Returns whether the fix of a finding was not tried, because the budget was used up.
-    pub fn is_fix_unverified(&self, finding: &ReportedFinding) -> bool {
-        self.record_of(finding)
-            .is_some_and(|record| record.is_fix_unverified)
+    /// Counts the open findings by their [effective severity](ReportedFinding::effective_severity).
+    pub fn effective_counts(&self) -> Counts {
+        Counts::of(
+            self.report
+                .findings()
+                .map(ReportedFinding::effective_severity),
+        )
     }
 
-    fn suggestion_of(&self, finding: &ReportedFinding) -> Option<&Suggestion> {
-        self.record_of(finding)?.suggestion.as_deref()
+    /// Counts the findings that a [baseline](crate::Baseline) has set aside.
+    pub fn known(&self) -> usize {
+        let findings = self.report.all_findings();
+        findings
+            .filter(|finding| finding.state == State::Known)
+            .count()
     }
 
-    /// Returns the record of a finding, which is looked up by its content. Identical files have identical findings, so the
-    /// search starts with the file that the reference points into. A caller's clone points into none.
-    pub(crate) fn record_of(&self, finding: &ReportedFinding) -> Option<&Record> {
-        let has_it = |file: &FileReport| {
-            file.findings
-                .as_ptr_range()
-                .contains(&std::ptr::from_ref(finding))
-        };
-        let own = self
-            .report
-            .files
-            .iter()
-            .position(has_it)
-            .and_then(|file| self.file_infos.get(file));
-        own.into_iter()
-            .chain(&self.file_infos)
-            .find_map(|file_info| file_info.records.of(finding))
+    /// Takes the infos off the list that neither fail the run nor cause a worse finding.
+    #[cfg(feature = "cli")]
+    pub(crate) fn hide_infos(&mut self) {
+        for (file, gate) in self.report.files.iter_mut().zip(&self.gates) {
+            for finding in file.findings_mut() {
+                if finding.effective_severity == Severity::Info
+                    && gate.fail_on != Some(Severity::Info)
+                {
+                    finding.state = State::Unlisted;
+                }
+            }
+        }
     }
 
     /// Returns the name of the cluster with this main file, such as `cib.xml` or `site.yml with staging`.
@@ -226,7 +188,7 @@ impl Review {
     /// Returns the file and line of each error, and of each finding about a command that was not read.
     fn lines_about_reading(&self) -> HashSet<(&str, u32)> {
         let lines = self.report.files.iter().flat_map(|file| {
-            let findings = file.findings.iter().filter(|finding| {
+            let findings = file.findings().filter(|finding| {
                 finding.severity == Severity::Error || reading::LINE_UNREADABLE.covers(finding.rule)
             });
             findings.map(|finding| (&*file.name, finding.primary.start.line))
@@ -250,8 +212,7 @@ impl Review {
         let open: HashSet<_> = files
             .flat_map(|file| {
                 let findings = file
-                    .findings
-                    .iter()
+                    .findings()
                     .filter(|it| reading::LINE_UNREADABLE.covers(it.rule));
                 findings.map(|it| (&*file.name, Some(it.primary.start.line)))
             })
@@ -271,11 +232,6 @@ impl Review {
     /// Adds the review of another cluster. An allow stays unused only if it is unused in both.
     pub(crate) fn append(&mut self, other: Self) {
         let files = self.report.files.len();
-        self.allowed
-            .extend(other.allowed.into_iter().map(|allowed| Allowed {
-                file: allowed.file + files,
-                ..allowed
-            }));
         let unused: HashSet<_> = other.unused.into_iter().collect();
         self.unused.retain(|at| unused.contains(at));
 
@@ -293,7 +249,6 @@ impl Review {
 
         self.upgrades.extend(other.upgrades);
         self.rolling_upgrades.extend(other.rolling_upgrades);
-        self.known += other.known;
         self.solved += other.solved;
         self.report.append(other.report);
     }

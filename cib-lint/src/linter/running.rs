@@ -23,7 +23,7 @@ use super::survey::CibInfo;
 use super::trial::Original;
 use super::{Config, Diagnostics, Linter, checks, core_checks, threads};
 use crate::report::not_checked::unjudged;
-use crate::report::record::State;
+use crate::report::state::State;
 
 /// The rules that gave up, each with its reason.
 type Skips = Vec<(&'static Rule, Skip)>;
@@ -247,8 +247,8 @@ impl Linter {
             let (findings, own_skips) = run(rule, &mut context);
             skips.extend(own_skips);
             for mut found in findings {
-                found.record.state = State::Ignored;
-                if found.record.classification != Classification::NOT_CORE {
+                found.state = State::Ignored;
+                if found.core.classification != Classification::NOT_CORE {
                     all.push(found);
                 }
             }
@@ -359,7 +359,7 @@ pub(super) fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostic
         finding = lower_if_filtered(finding, rule, context.cluster);
 
         let mut diagnostic = Diagnostic::new(rule, finding);
-        diagnostic.record.classification = classify(context, rule, &diagnostic.finding);
+        diagnostic.core.classification = classify(context, rule, &diagnostic.finding);
         found.push(diagnostic);
     }
     let skips = context.take_skips().into_iter().map(|skip| (rule, skip));
@@ -373,8 +373,9 @@ fn is_small(cluster: &Cluster<'_>) -> bool {
 
 /// Frees what a brief report does not show. The fix of a warning or error stays, because it can cause or hide other findings.
 fn drop_details(findings: &mut Diagnostics) {
-    for Diagnostic { finding, record } in findings {
-        if record.severity == Severity::Info {
+    for found in findings {
+        if found.severity() == Severity::Info {
+            let finding = &mut found.finding;
             finding.help = None;
             finding.fix = None;
             finding.related = Vec::new();

@@ -28,9 +28,8 @@ impl Config {
             subjects.push(primitive.id());
 
             for findings in &mut *by_rule {
-                findings.retain(|Diagnostic { finding, record }| {
-                    !traits(record.rule).uses_agent_metadata
-                        || !subjects.contains(&&*finding.subject.id)
+                findings.retain(|Diagnostic { rule, finding, .. }| {
+                    !traits(rule).uses_agent_metadata || !subjects.contains(&&*finding.subject.id)
                 });
             }
 

@@ -164,7 +164,7 @@ fn keep_what_the_text_shows(
 ) {
     if let Some(generated) = generated_files(translation) {
         findings.retain_mut(|found| {
-            map_to_text(&mut found.finding, generated) || is_own_id(found.rule().id)
+            map_to_text(&mut found.finding, generated) || is_own_id(found.rule.id)
         });
     }
     findings.retain(|found| {
@@ -174,7 +174,7 @@ fn keep_what_the_text_shows(
 
 /// Identifies a finding by its rule and position, which stay the same if text is added to the ends of lines in `cib`.
 fn finding_key(found: &Diagnostic, cib: &SourceFile) -> (&'static str, u32, u32) {
-    let rule = found.rule();
+    let rule = found.rule;
     let finding = &found.finding;
     let start = finding.primary.span.start();
     match finding.primary.file {

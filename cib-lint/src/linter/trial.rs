@@ -171,16 +171,13 @@ impl Trial<'_, '_, '_> {
             return harm;
         }
         self.further_finding(|new| new.severity() > severity)
-            .map(|new| Objection::Findings(new.rule().id))
+            .map(|new| Objection::Findings(new.rule.id))
     }
 
     /// Like [`harm`](Self::harm), but ignores new findings.
     pub(crate) fn immediate_harm(&self, effect: Option<&Effect>) -> Option<Objection> {
         if let Some(found) = self.broken_fencing() {
-            return Some(Objection::BrokenFencing(
-                found.rule(),
-                found.finding.message,
-            ));
+            return Some(Objection::BrokenFencing(found.rule, found.finding.message));
         }
         effect?.unintended_outage.clone().map(Objection::Outage)
     }
@@ -210,8 +207,8 @@ impl Trial<'_, '_, '_> {
         }
 
         self.findings(cib_rules::ALL).into_iter().find(|found| {
-            let is_disabled = found.rule().id == ids::FENCING_DISABLED;
-            found.record.breaks_fencing() || (starts_ignoring && is_disabled)
+            let is_disabled = found.rule.id == ids::FENCING_DISABLED;
+            found.core.breaks_fencing(found.rule) || (starts_ignoring && is_disabled)
         })
     }
 
@@ -241,7 +238,7 @@ impl Trial<'_, '_, '_> {
         let group_by_rule = |findings: Diagnostics| {
             let mut by_rule = BTreeMap::<_, Diagnostics>::new();
             for found in findings.into_iter().filter(&counts) {
-                by_rule.entry(found.rule().id).or_default().push(found);
+                by_rule.entry(found.rule.id).or_default().push(found);
             }
             by_rule
         };

@@ -42,7 +42,7 @@ pub(crate) fn change_summary(
 ) -> io::Result<()> {
     // The key is the main file of a cluster. Settings and unreadable files have none.
     let mut findings: BTreeMap<Option<usize>, Vec<Problem<'_>>> = BTreeMap::new();
-    for problem in by_urgency(problems(&review.report, &review.file_infos)) {
+    for problem in by_urgency(problems(&review.report)) {
         let clusters = problem.first.clusters(&review.file_infos);
         for main_file in &clusters {
             findings

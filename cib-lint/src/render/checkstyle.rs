@@ -2,44 +2,24 @@
 
 use std::io::{self, Write};
 
-use cib_rules::Severity;
-
-use super::common::problems::with_effective_severities;
 use crate::linter::review::Review;
-use crate::report::Report;
-use crate::report::not_checked::NotChecked;
 use crate::text::xml;
 
 /// Writes the open findings as Checkstyle XML, and an item for each part that was not checked.
 pub fn checkstyle_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    write(
-        &with_effective_severities(&review.report, &review.file_infos),
-        &review.skipped(),
-        out,
-    )
-}
-
-fn write(report: &Report, not_checked: &[NotChecked], out: &mut dyn Write) -> io::Result<()> {
     let mut writer = xml::writer();
     writer.start_element("checkstyle");
     writer.write_attribute("version", "4.3");
 
-    for file in &report.files {
+    for file in &review.report.files {
         writer.start_element("file");
         writer.write_attribute("name", &xml::sanitize(&file.name));
-        for finding in &file.findings {
+        for finding in file.findings() {
             let start = finding.primary.start;
             writer.start_element("error");
             writer.write_attribute("line", &start.line);
             writer.write_attribute("column", &start.column);
-            writer.write_attribute(
-                "severity",
-                match finding.severity {
-                    Severity::Error => "error",
-                    Severity::Warning => "warning",
-                    Severity::Info => "info",
-                },
-            );
+            writer.write_attribute("severity", finding.effective_severity.name());
             let message = match &finding.help {
                 Some(help) => &format!("{} (help: {help})", finding.message),
                 None => &finding.message,
@@ -51,7 +31,7 @@ fn write(report: &Report, not_checked: &[NotChecked], out: &mut dyn Write) -> io
         writer.end_element();
     }
 
-    for entries in not_checked.chunk_by(|one, next| one.file == next.file) {
+    for entries in review.skipped().chunk_by(|one, next| one.file == next.file) {
         writer.start_element("file");
         writer.write_attribute("name", &xml::sanitize(&entries[0].file));
         for entry in entries {

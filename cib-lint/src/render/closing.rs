@@ -46,7 +46,7 @@ pub(crate) fn log_ending(review: &Review, follows_concise: bool) -> (Vec<String>
     let rows = core_rows::rows(review);
     let mut lines = Vec::new();
     if follows_concise {
-        let causes = by_urgency(causes(&review.report, &review.file_infos));
+        let causes = by_urgency(causes(&review.report));
         lines = help_lines(review, &causes);
     }
     if rows
@@ -71,20 +71,18 @@ fn help_lines(review: &Review, causes: &[Problem<'_>]) -> Vec<String> {
     let of_checks: HashSet<_> = of_checks.map(|cause| cause.id).collect();
     let (mut shown, mut others): (Vec<_>, Vec<_>) =
         causes.iter().map(|cause| cause.first).partition(|entry| {
-            let decides_check = entry
-                .record
-                .is_some_and(|record| of_checks.contains(&record.id));
-            entry.severity == Severity::Error || decides_check
+            let decides_check = of_checks.contains(&entry.finding.id);
+            entry.finding.effective_severity == Severity::Error || decides_check
         });
     if shown.is_empty() && review.stated_outcome() == Outcome::Failed {
-        others.retain(|entry| entry.severity > Severity::Info);
+        others.retain(|entry| entry.finding.effective_severity > Severity::Info);
         shown = others;
     }
 
     let mut seen = HashSet::default();
     let mut lines = Vec::new();
     for entry in shown {
-        if let Some(help) = entry.advice()
+        if let Some(help) = entry.finding.advice()
             && seen.insert((entry.file, help))
         {
             let line = entry.finding.primary.start.line;

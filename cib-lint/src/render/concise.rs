@@ -4,17 +4,15 @@ use foldhash::HashMap;
 
 use std::io::{self, Write};
 
-use super::common::problems::with_effective_severities;
-use crate::linter::review::{FileInfo, Review};
+use crate::linter::review::Review;
 use crate::report::Report;
-use crate::report::record::State;
 use crate::text::sanitize::plain;
 
 /// Writes `path:line:column: severity[rule] message` for every finding, with `(follows from RULE)` for a consequence.
 /// A cause has the severity of its worst consequence.
 /// Each of the [`Review::regressions`] follows as `warning[regression]`.
 pub fn concise_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    concise_with_causes(&review.report, &review.file_infos, out)?;
+    write_findings(&review.report, out)?;
     for entry in review.regressions() {
         let (line, column) = entry.position.map_or((1, 1), |at| (at.line, at.column));
         let (file, id) = (plain(&entry.file), entry.cause.rule_id());
@@ -27,48 +25,35 @@ pub fn concise_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn concise_with_causes(
-    report: &Report,
-    file_infos: &[FileInfo],
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    let report = with_effective_severities(report, file_infos);
+fn write_findings(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let mut rules = HashMap::default();
-    let records = || {
-        file_infos
-            .iter()
-            .flat_map(|file_info| file_info.records.iter())
-    };
-    if records().any(|record| record.cause.is_some()) {
-        let open = records().filter(|record| record.state == State::Open);
-        rules.extend(open.map(|record| (record.id, record.rule.id)));
+    if report.findings().any(|finding| finding.cause.is_some()) {
+        let open = report
+            .all_findings()
+            .filter(|finding| !finding.state.is_set_aside());
+        rules.extend(open.map(|finding| (finding.id, finding.rule.id)));
     }
 
     let mut line = Vec::new();
-    for (index, file) in report.files.iter().enumerate() {
+    for file in &report.files {
         let name = plain(&file.name);
-        for finding in &file.findings {
+        for finding in file.findings() {
             let start = finding.primary.start;
             line.clear();
             line.extend_from_slice(name.as_bytes());
             write!(line, ":{}:{}: ", start.line, start.column)?;
 
-            let severity = finding.severity.name();
+            let severity = finding.effective_severity.name();
             let message = plain(&finding.message);
             for part in [severity, "[", finding.rule.id, "] ", &message] {
                 line.extend_from_slice(part.as_bytes());
             }
 
-            let file_info = file_infos
-                .get(index)
-                .filter(|file_info| file_info.is_of_play || !rules.is_empty());
-            if let Some(record) = file_info.and_then(|file_info| file_info.records.of(finding)) {
-                if let Some(cause) = record.cause.and_then(|id| rules.get(&id)) {
-                    write!(line, " (follows from {cause})")?;
-                }
-                if let Some(shared) = &record.shared {
-                    write!(line, " (in {})", plain(&shared.titles))?;
-                }
+            if let Some(cause) = finding.cause.and_then(|id| rules.get(&id)) {
+                write!(line, " (follows from {cause})")?;
+            }
+            if let Some(shared) = &finding.shared {
+                write!(line, " (in {})", plain(&shared.titles))?;
             }
             line.push(b'\n');
             out.write_all(&line)?;

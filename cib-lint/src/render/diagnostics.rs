@@ -12,7 +12,8 @@ use crate::report::{Location, Report, ReportedFinding};
 use crate::text::mask::MaskedText;
 use crate::text::sanitize::plain;
 
-/// Returns a diagnostic for each finding, in the order of [`Report::findings`]. Its source has the secrets masked.
+/// Returns a diagnostic for each finding, in the order of [`Report::findings`]. It has the effective severity, and its
+/// source has the secrets masked.
 ///
 /// `sources` must be in the order of the report's files. Related locations in other files are left out.
 pub fn diagnostics(report: &Report, sources: &[SourceFile]) -> Vec<miette::Report> {
@@ -23,7 +24,7 @@ pub fn diagnostics(report: &Report, sources: &[SourceFile]) -> Vec<miette::Repor
             plain(source.name()),
             printable(masked.text()),
         ));
-        for finding in &file.findings {
+        for finding in file.findings() {
             all.push(
                 miette::Report::new(diagnostic(finding, source, &masked))
                     .with_source_code(Arc::clone(&code)),
@@ -47,7 +48,7 @@ fn diagnostic(
         }
     }
 
-    let severity = match finding.severity {
+    let severity = match finding.effective_severity {
         Severity::Error => miette::Severity::Error,
         Severity::Warning => miette::Severity::Warning,
         Severity::Info => miette::Severity::Advice,

@@ -16,8 +16,7 @@ use super::common::fleet;
 use super::common::problems::{MAX_LISTED, Problem, by_urgency, entries, merge_similar, problems};
 use super::common::result_line::result_line;
 use super::common::summary::{profile_notes, suppressed_note};
-use crate::linter::review::{FileInfo, Review};
-use crate::report::Report;
+use crate::linter::review::Review;
 use crate::report::hints::{DIFF, UNSAFE_FIXES};
 use crate::report::not_checked::{Cause, lines};
 use crate::system::terminal::wrap;
@@ -36,62 +35,72 @@ pub struct TerminalOptions {
     pub width: usize,
 }
 
+/// The form and the extent of the text report.
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub struct TextOptions {
+    /// The capabilities of the terminal.
+    pub terminal: TerminalOptions,
+    /// Whether every finding is shown on its own, and in full.
+    pub is_verbose: bool,
+    /// Whether only the findings are written.
+    pub is_quiet: bool,
+    /// Whether stderr has already said why files could not be read.
+    pub omits_read_errors: bool,
+}
+
+impl From<TerminalOptions> for TextOptions {
+    fn from(terminal: TerminalOptions) -> Self {
+        Self {
+            terminal,
+            is_verbose: false,
+            is_quiet: false,
+            omits_read_errors: false,
+        }
+    }
+}
+
 /// Writes the report for a terminal, the worst first: each cause with its consequences, the number of accepted findings, the
 /// results of the core checks, and what else was not checked. `sources` must be in the order of the report's files.
 pub fn fancy_review(
     review: &Review,
     sources: &[SourceFile],
-    look: TerminalOptions,
+    mut options: TextOptions,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    TerminalView::new(&review.report, &review.file_infos, look, false).write(review, sources, out)
+    options.terminal.width = options.terminal.width.max(MIN_WIDTH);
+    let problems = if options.is_verbose {
+        entries(&review.report)
+            .into_iter()
+            .map(Problem::new)
+            .collect()
+    } else {
+        merge_similar(problems(&review.report))
+    };
+    let view = TerminalView {
+        problems: by_urgency(problems),
+        options,
+    };
+
+    if options.is_quiet {
+        return view.write_findings(sources, out);
+    }
+    view.write_clusters(review, out)?;
+    view.write_findings(sources, out)?;
+    view.write_ending(review, out)
 }
 
 /// A report as the terminal shows it.
-pub(crate) struct TerminalView<'r> {
+struct TerminalView<'r> {
     problems: Vec<Problem<'r>>,
-    look: TerminalOptions,
-    /// Whether every finding is shown on its own, and in full.
-    is_verbose: bool,
-    /// Whether stderr has already said why files could not be read.
-    pub(crate) omits_read_errors: bool,
+    options: TextOptions,
 }
 
-impl<'r> TerminalView<'r> {
-    pub(crate) fn new(
-        report: &'r Report,
-        file_infos: &'r [FileInfo],
-        mut look: TerminalOptions,
-        is_verbose: bool,
-    ) -> Self {
-        look.width = look.width.max(MIN_WIDTH);
-        let problems = if is_verbose {
-            entries(report, file_infos)
-                .into_iter()
-                .map(Problem::new)
-                .collect()
-        } else {
-            merge_similar(problems(report, file_infos))
-        };
-        Self {
-            omits_read_errors: false,
-            problems: by_urgency(problems),
-            look,
-            is_verbose,
-        }
-    }
-
-    /// Writes the findings and the summary.
-    pub(crate) fn write(
-        &self,
-        review: &Review,
-        sources: &[SourceFile],
-        out: &mut dyn Write,
-    ) -> io::Result<()> {
-        self.write_clusters(review, out)?;
-        self.write_findings(sources, out)?;
+impl TerminalView<'_> {
+    /// Writes the notes, the core checks and the result.
+    fn write_ending(&self, review: &Review, out: &mut dyn Write) -> io::Result<()> {
         let mut unread = review.unreported();
-        unread.retain(|entry| !self.omits_read_errors || entry.cause != Cause::Input);
+        unread.retain(|entry| !self.options.omits_read_errors || entry.cause != Cause::Input);
         let mut notes = lines::unread_lines(unread);
         notes.extend(review.regressions().map(ToString::to_string));
         notes.extend(suppressed_note(review));
@@ -105,7 +114,11 @@ impl<'r> TerminalView<'r> {
             writeln!(out)?;
         }
 
-        for line in closing::check_lines(&rows, self.look.color, Some(self.look.width)) {
+        for line in closing::check_lines(
+            &rows,
+            self.options.terminal.color,
+            Some(self.options.terminal.width),
+        ) {
             writeln!(out, "{line}")?;
         }
         if !rows.is_empty() {
@@ -114,12 +127,12 @@ impl<'r> TerminalView<'r> {
         self.write_result(&result_line(review), out)
     }
 
-    pub(crate) fn write_findings(
-        &self,
-        sources: &[SourceFile],
-        out: &mut dyn Write,
-    ) -> io::Result<()> {
-        let excerpts = Excerpts::new(sources, self.look.color, self.look.width);
+    fn write_findings(&self, sources: &[SourceFile], out: &mut dyn Write) -> io::Result<()> {
+        let excerpts = Excerpts::new(
+            sources,
+            self.options.terminal.color,
+            self.options.terminal.width,
+        );
         let (full, mut brief): (Vec<_>, Vec<_>) =
             self.problems.iter().partition(|it| !self.is_brief(it));
         for problem in full {
@@ -137,7 +150,7 @@ impl<'r> TerminalView<'r> {
     }
 
     fn is_brief(&self, problem: &Problem<'_>) -> bool {
-        problem.severity == Severity::Info && !self.is_verbose
+        problem.severity == Severity::Info && !self.options.is_verbose
     }
 
     fn write_in_full(
@@ -161,8 +174,8 @@ impl<'r> TerminalView<'r> {
             writeln!(out, "{line}")?;
         }
 
-        // A report without its review has no suggestions. A command is then a further line of the help.
-        let mut lines = problem.first.advice().unwrap_or_default().lines();
+        // The advice of a rule can have further lines.
+        let mut lines = problem.first.finding.advice().unwrap_or_default().lines();
         let help = lines.next().map(|line| ("help", line.to_owned()));
         for (label, note) in problem.notes().into_iter().chain(help) {
             writeln!(out, "{}", self.wrap(2, &format!("{label}: {note}")))?;
@@ -174,7 +187,7 @@ impl<'r> TerminalView<'r> {
         let suggestions = problem
             .members()
             .take(MAX_LISTED)
-            .filter_map(|entry| entry.suggestion);
+            .filter_map(|entry| entry.finding.suggestion.as_ref());
         let mut steps: Vec<_> = suggestions
             .map(|suggestion| (suggestion.command.as_deref(), suggestion.effect_summary()))
             .collect();
@@ -198,7 +211,7 @@ impl<'r> TerminalView<'r> {
             }
         }
 
-        if !is_fixable && let Some(fix) = fix_line(&problem.first) {
+        if !is_fixable && let Some(fix) = fix_line(finding) {
             writeln!(out, "{}", self.wrap(2, &format!("fix: {fix}")))?;
         }
         writeln!(out)
@@ -268,7 +281,7 @@ impl<'r> TerminalView<'r> {
 
     /// Sanitizes and wraps a text, with a hanging indent.
     fn wrap(&self, indent: usize, text: &str) -> String {
-        " ".repeat(indent) + &wrap(&plain(text), indent + 2, self.look.width)
+        " ".repeat(indent) + &wrap(&plain(text), indent + 2, self.options.terminal.width)
     }
 
     fn paint(&self, severity: Severity, text: &str) -> String {
@@ -277,7 +290,7 @@ impl<'r> TerminalView<'r> {
             Severity::Warning => Style::Doubtful,
             Severity::Info => Style::Strong,
         };
-        style.paint(text, self.look.color)
+        style.paint(text, self.options.terminal.color)
     }
 }
 
@@ -285,7 +298,7 @@ impl<'r> TerminalView<'r> {
 fn offered_fix(problem: &Problem<'_>) -> Option<Safety> {
     let mut safeties = Vec::new();
     for entry in problem.members() {
-        if entry.finding.severity > Severity::Info && !entry.is_fix_unverified {
+        if entry.finding.severity > Severity::Info && !entry.finding.is_fix_unverified {
             safeties.extend(entry.finding.fix.as_ref().map(|fix| fix.safety));
         }
     }

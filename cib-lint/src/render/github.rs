@@ -11,36 +11,17 @@ use cib_rules::Severity;
 use super::common::fragments;
 use super::common::problems::{Problem, by_urgency, problems};
 use super::common::repository_path;
-use crate::linter::review::{FileInfo, Review};
-use crate::report::Report;
+use crate::linter::review::Review;
 use crate::text::sanitize::plain;
 
-fn write(
-    report: &Report,
-    file_infos: &[FileInfo],
-    root: Option<&Path>,
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    // GitHub shows only the first ten annotations of each level.
-    let problems = by_urgency(problems(report, file_infos));
-    problems
-        .iter()
-        .try_for_each(|it| writeln!(out, "{}", command(it, root)))
-}
-
 /// Writes a workflow command for each cause with its consequences, an error for input that could not be read, a warning
-/// for each of the [`Review::regressions`], and a notice for anything else that was not checked.
-pub fn github_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    github_review_in(None, review, out)
-}
-
-/// Like [`github_review`], but makes absolute paths below `root` relative to it.
-pub(crate) fn github_review_in(
-    root: Option<&Path>,
-    review: &Review,
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    write(&review.report, &review.file_infos, root, out)?;
+/// for each of the [`Review::regressions`], and a notice for anything else that was not checked. Absolute paths below the
+/// `root` of the repository become relative.
+pub fn github_review(review: &Review, root: Option<&Path>, out: &mut dyn Write) -> io::Result<()> {
+    // GitHub shows only the first ten annotations of each level.
+    for problem in by_urgency(problems(&review.report)) {
+        writeln!(out, "{}", command(&problem, root))?;
+    }
     for entry in fragments::skipped(review) {
         let level = level(entry.cause.severity());
         let title = entry.cause.rule_id();

@@ -13,9 +13,7 @@ use super::common::fingerprint::SubjectFingerprints;
 use super::common::fragments;
 use super::common::problems::problems;
 use super::common::repository_path;
-use crate::linter::review::{FileInfo, Review};
-use crate::report::Report;
-use crate::report::not_checked::NotChecked;
+use crate::linter::review::Review;
 
 #[derive(Serialize)]
 struct Issue<'a> {
@@ -37,33 +35,6 @@ struct Lines {
     begin: u32,
 }
 
-/// Writes GitLab's code quality JSON: each cause with its consequences, and an issue for each part that was not checked.
-pub fn gitlab_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    write(
-        &review.report,
-        &review.file_infos,
-        &fragments::skipped(review),
-        None,
-        out,
-    )
-}
-
-/// Like [`gitlab_review`], but makes absolute paths below `root` relative to it.
-#[cfg(feature = "cli")]
-pub(crate) fn gitlab_review_in(
-    root: Option<&Path>,
-    review: &Review,
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    write(
-        &review.report,
-        &review.file_infos,
-        &fragments::skipped(review),
-        root,
-        out,
-    )
-}
-
 fn level(severity: Severity) -> &'static str {
     match severity {
         Severity::Error => "critical",
@@ -72,16 +43,13 @@ fn level(severity: Severity) -> &'static str {
     }
 }
 
-fn write(
-    report: &Report,
-    file_infos: &[FileInfo],
-    not_checked: &[NotChecked],
-    root: Option<&Path>,
-    out: &mut dyn Write,
-) -> io::Result<()> {
+/// Writes GitLab's code quality JSON: each cause with its consequences, and an issue for each part that was not checked.
+/// Absolute paths below the `root` of the repository become relative.
+pub fn gitlab_review(review: &Review, root: Option<&Path>, out: &mut dyn Write) -> io::Result<()> {
+    let not_checked = fragments::skipped(review);
     let mut issues = Vec::new();
     let mut subjects: BTreeMap<&str, SubjectFingerprints> = BTreeMap::new();
-    for problem in problems(report, file_infos) {
+    for problem in problems(&review.report) {
         let name = problem.first.file_name;
         let finding = problem.first.finding;
         let subjects = subjects
@@ -102,7 +70,7 @@ fn write(
         });
     }
 
-    for entry in not_checked {
+    for entry in &not_checked {
         let subjects = subjects
             .entry(&entry.file)
             .or_insert_with(|| SubjectFingerprints::for_file(&entry.file));

@@ -65,7 +65,7 @@ pub fn html_review(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let clusters = overview::clusters(options);
-    let problems = by_urgency(problems(&review.report, &review.file_infos));
+    let problems = by_urgency(problems(&review.report));
     let body = body(review, &problems, sources, options, &clusters);
     if options.is_body_only {
         return out.write_all(body.into_string().as_bytes());

@@ -26,7 +26,7 @@ use crate::report::identity::Identity;
 use crate::report::mistake::SavedMistake;
 use crate::report::not_checked::NotChecked;
 use crate::report::outcome::Outcome;
-use crate::report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix, objects};
+use crate::report::{Counts, FileReport, Location, Report, ReportedFinding};
 use crate::text::sanitize::TOOL;
 
 /// Writes the report of the command as indented JSON. Its `outcome` is that of the default [`Gate`](crate::Gate).
@@ -71,7 +71,7 @@ impl Serialize for Report {
 }
 
 impl Serialize for ReportedFinding {
-    /// Serializes the finding as in the report, without what only the review knows: its file, cause, command and effect.
+    /// Serializes the finding as in the report, without what only the report knows: its file, and the position of its cause.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         JsonFinding {
             file: None,
@@ -269,7 +269,7 @@ fn findings<S: Serializer>(
     (report, file_infos): &(&Report, &[FileInfo]),
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
-    let entries = entries(report, file_infos);
+    let entries = entries(report);
     let main_files = Vec::from_iter(
         file_infos
             .iter()
@@ -288,21 +288,11 @@ fn findings<S: Serializer>(
             clusters: own
                 .filter_map(|file| main_files.binary_search(&file).ok())
                 .collect(),
-            effective_severity: Some(entry.severity.name()),
-            fix: entry.finding.fix.as_ref().map(|fix| JsonFix {
-                unverified: entry.has_untried_edits(),
-                ..JsonFix::new(fix)
-            }),
+            effective_severity: Some(entry.finding.effective_severity.name()),
             cause: entry.cause.map(|index| JsonCause {
                 rule: entries[index].finding.rule.id,
                 index,
             }),
-            command: entry
-                .suggestion
-                .and_then(|suggestion| suggestion.command.as_deref()),
-            effect: entry
-                .suggestion
-                .and_then(|suggestion| suggestion.effect.as_ref()),
             ..JsonFinding::new(entry.file_name, entry.finding, file_infos.get(entry.file))
         }
     }))
@@ -346,30 +336,25 @@ fn locations<S: Serializer>(locations: &[Location], serializer: S) -> Result<S::
 
 impl<'a> JsonReport<'a> {
     fn of_review(review: &'a Review) -> Self {
-        let allowed = review.allowed.iter().filter_map(|allowed| {
-            let file = review.report.files.get(allowed.file)?;
-            Some(JsonAllowed {
-                reason: &allowed.reason,
-                finding: JsonFinding {
-                    // Only the fixes of open findings are tried.
-                    fix: allowed.finding.fix.as_ref().map(|fix| JsonFix {
-                        unverified: fix.safety != Safety::Manual,
-                        ..JsonFix::new(fix)
-                    }),
-                    ..JsonFinding::new(
-                        &file.name,
-                        &allowed.finding,
-                        review.file_infos.get(allowed.file),
-                    )
-                },
-            })
-        });
+        let mut allowed = Vec::new();
+        for (file, finding, reason) in review.report.accepted() {
+            let index = review
+                .report
+                .files
+                .iter()
+                .position(|other| std::ptr::eq(other, file));
+            let file_info = index.and_then(|index| review.file_infos.get(index));
+            allowed.push(JsonAllowed {
+                reason,
+                finding: JsonFinding::new(&file.name, finding, file_info),
+            });
+        }
         let results = review.core_checks().into_iter();
         Self {
             outcome: Some(review.enforced_outcome()),
             effective_summary: Some(JsonCounts::new(review.effective_counts())),
             solved: (review.solved > 0).then_some(review.solved),
-            allowed: Some(allowed.collect()),
+            allowed: Some(allowed),
             not_checked: Some(&review.not_checked),
             core_checks: Some(
                 results
@@ -406,7 +391,7 @@ impl<'a> JsonFile<'a> {
     fn new(file: &'a FileReport) -> Self {
         Self {
             name: &file.name,
-            findings: file.findings.len(),
+            findings: file.findings().count(),
         }
     }
 }
@@ -423,11 +408,15 @@ impl<'a> JsonFinding<'a> {
             effective_severity: None,
             message: &finding.message,
             help: finding.help.as_deref(),
-            command: None,
-            effect: None,
+            command: finding
+                .suggestion
+                .as_ref()
+                .and_then(|it| it.command.as_deref()),
+            effect: finding.predicted_effect(),
             subject: JsonSubject::new(&finding.subject),
-            affected: file_info.map(|file_info| {
-                objects::affected(finding, file_info.records.of(finding))
+            affected: file_info.map(|_| {
+                finding
+                    .affected_with_degrees()
                     .into_iter()
                     .map(|(object, degree)| JsonSubject {
                         degree: NonZero::new(degree),
@@ -436,18 +425,13 @@ impl<'a> JsonFinding<'a> {
                     .collect()
             }),
             fingerprint: file_info.and_then(|it| it.fingerprint(finding)),
-            mistake: file_info.map(|file_info| {
-                let record = file_info.records.of(finding);
-                record
-                    .map(|record| record.mistake.to_saved())
-                    .unwrap_or_default()
-            }),
+            mistake: file_info.map(|_| finding.mistake.to_saved()),
             cause: None,
             primary: JsonLocation::new(&finding.primary),
             related: &finding.related,
             // The pages of the rules are not on the web yet.
             url: None,
-            fix: finding.fix.as_ref().map(JsonFix::new),
+            fix: JsonFix::of(finding),
         }
     }
 }
@@ -463,18 +447,21 @@ impl<'a> JsonSubject<'a> {
 }
 
 impl<'a> JsonFix<'a> {
-    fn new(fix: &'a ReportedFix) -> Self {
+    fn of(finding: &'a ReportedFinding) -> Option<Self> {
+        let fix = finding.fix.as_ref()?;
+        // Only the fixes of open findings are tried.
+        let is_untried = !finding.is_open() && fix.safety != Safety::Manual;
         let edits = fix.shown_edits().map(|(place, text)| JsonEdit {
             start: place.span.start(),
             end: place.span.end(),
             text,
         });
-        Self {
+        Some(Self {
             title: &fix.title,
             safety: fix.safety.name(),
-            unverified: false,
+            unverified: finding.is_fix_unverified || is_untried,
             edits: edits.collect(),
-        }
+        })
     }
 }
 

@@ -8,10 +8,9 @@ use std::io::{self, Write};
 use cib_rules::{Rule, Severity};
 use xmlwriter::XmlWriter;
 
-use super::common::problems::with_effective_severities;
 use crate::linter::review::Review;
 use crate::report::not_checked::NotChecked;
-use crate::report::{FileReport, Report, ReportedFinding};
+use crate::report::{FileReport, ReportedFinding};
 use crate::text::xml;
 
 /// The name of the suite for what was not checked.
@@ -20,14 +19,7 @@ const NOT_CHECKED: &str = "not-checked";
 /// Writes the open findings as JUnit XML, and a suite for what was not checked: a test with an error for input that
 /// could not be read, and a skipped test for anything else.
 pub fn junit_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    write(
-        &with_effective_severities(&review.report, &review.file_infos),
-        &review.skipped(),
-        out,
-    )
-}
-
-fn write(report: &Report, not_checked: &[NotChecked], out: &mut dyn Write) -> io::Result<()> {
+    let (report, not_checked) = (&review.report, review.skipped());
     let mut writer = xml::writer();
     writer.start_element("testsuites");
     writer.write_attribute("name", "cib-lint");
@@ -35,7 +27,7 @@ fn write(report: &Report, not_checked: &[NotChecked], out: &mut dyn Write) -> io
         suite(&mut writer, file, &report.rules);
     }
     if !not_checked.is_empty() {
-        not_checked_suite(&mut writer, not_checked);
+        not_checked_suite(&mut writer, &not_checked);
     }
     out.write_all(writer.end_document().as_bytes())
 }
@@ -67,11 +59,11 @@ fn not_checked_suite(writer: &mut XmlWriter, entries: &[NotChecked]) {
 
 fn suite(writer: &mut XmlWriter, file: &FileReport, rules: &[&'static Rule]) {
     let mut found: BTreeMap<&str, Vec<&ReportedFinding>> = BTreeMap::new();
-    for finding in &file.findings {
+    for finding in file.findings() {
         found.entry(finding.rule.id).or_default().push(finding);
     }
 
-    // A report that the caller built by hand may not list its rules.
+    // A baseline can add a finding of a rule that is not selected.
     let mut ids: Vec<&str> = rules.iter().map(|rule| rule.id).collect();
     ids.extend(
         found
@@ -97,7 +89,7 @@ fn suite(writer: &mut XmlWriter, file: &FileReport, rules: &[&'static Rule]) {
             findings.iter().partition(|it| fails(it));
         if let Some(first) = failures.first() {
             writer.start_element("failure");
-            writer.write_attribute("type", first.severity.name());
+            writer.write_attribute("type", first.effective_severity.name());
             writer.write_attribute("message", &xml::sanitize(&first.message));
             text(writer, file, &failures);
             writer.end_element();
@@ -113,7 +105,7 @@ fn suite(writer: &mut XmlWriter, file: &FileReport, rules: &[&'static Rule]) {
 }
 
 fn fails(finding: &ReportedFinding) -> bool {
-    finding.severity > Severity::Info
+    finding.effective_severity > Severity::Info
 }
 
 /// Writes one line for each finding, and one for its help.
@@ -123,7 +115,7 @@ fn text(writer: &mut XmlWriter, file: &FileReport, findings: &[&ReportedFinding]
         let start = finding.primary.start;
         lines.push(format!(
             "{}:{}:{}: {}: {}",
-            file.name, start.line, start.column, finding.severity, finding.message
+            file.name, start.line, start.column, finding.effective_severity, finding.message
         ));
         lines.extend(finding.help.iter().map(|help| format!("  help: {help}")));
     }

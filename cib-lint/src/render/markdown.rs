@@ -6,13 +6,13 @@ use super::common::fragments::Fragments;
 use super::common::problems::{Problem, by_urgency, problems};
 use super::common::result_line::result_line;
 use super::common::{core_rows, fleet};
-use crate::linter::review::{Allowed, Review};
+use crate::linter::review::Review;
 use crate::text::markdown::{MAX_COMMENT_BYTES, inline, shorten};
 
 /// Writes the outcome as a heading, a table with each cause and its consequences, and a list of the core checks and
 /// of what was not checked. The text is cut to the length of a comment on GitHub.
 pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    let problems = problems(&review.report, &review.file_infos);
+    let problems = problems(&review.report);
     let mut findings = Vec::new();
     write(
         &result_line(review),
@@ -59,20 +59,15 @@ fn write_ending(review: &Review, out: &mut dyn Write) -> io::Result<()> {
 }
 
 fn write_accepted(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    if !review.allowed.is_empty() {
+    let accepted = review.report.accepted();
+    if !accepted.is_empty() {
         writeln!(out, "\n| place | accepted risk | reason |\n|---|---|---|")?;
     }
-    for Allowed {
-        file,
-        finding,
-        reason,
-    } in &review.allowed
-    {
-        let name = review.report.files.get(*file).map_or("", |file| &file.name);
+    for (file, finding, reason) in accepted {
         writeln!(
             out,
             "| {}:{} | {} ({}) | {} |",
-            inline(name),
+            inline(&file.name),
             finding.primary.start.line,
             inline(&finding.message),
             finding.rule.id,

@@ -19,9 +19,9 @@ use serde::Serialize;
 
 use super::common::fingerprint::Fingerprints;
 use super::common::problems::{Problem, causes};
-use crate::linter::review::{FileInfo, Review};
+use crate::linter::review::Review;
 use crate::linter::selector::is_own_id;
-use crate::report::{FileReport, Location, Report};
+use crate::report::{FileReport, Location};
 use crate::text::markdown;
 use crate::text::sanitize::TOOL;
 
@@ -36,12 +36,7 @@ pub fn sarif_review(
     sources: &[SourceFile],
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let mut run = Run::new(&review.report, &review.file_infos, sources);
-    run.invocations.push(Invocation::new(review));
-    write_log(run, out)
-}
-
-fn write_log(run: Run<'_>, out: &mut dyn Write) -> io::Result<()> {
+    let run = Run::new(review, sources);
     let log = SarifLog {
         schema: SCHEMA,
         version: "2.1.0",
@@ -63,8 +58,7 @@ struct SarifLog<'a> {
 #[serde(rename_all = "camelCase")]
 struct Run<'a> {
     tool: Tool,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    invocations: Vec<Invocation>,
+    invocations: [Invocation; 1],
     column_kind: &'static str,
     results: Vec<SarifResult<'a>>,
 }
@@ -176,23 +170,24 @@ struct LogicalLocation<'a> {
 }
 
 impl<'a> Run<'a> {
-    fn new(report: &'a Report, file_infos: &'a [FileInfo], sources: &[SourceFile]) -> Self {
-        let mut problems = causes(report, file_infos).into_iter().peekable();
+    fn new(review: &'a Review, sources: &[SourceFile]) -> Self {
+        let report = &review.report;
+        let mut problems = causes(report).into_iter().peekable();
         let mut by_name = BTreeMap::new();
         let mut results = Vec::new();
         for (at, file) in report.files.iter().enumerate() {
-            if file.findings.is_empty() {
+            if !file.has_findings() {
                 continue;
             }
             // Several plays can have findings in one file.
             let fingerprints = by_name
                 .entry(&file.name)
                 .or_insert_with(|| Fingerprints::new(sources.get(at)));
-            for finding in &file.findings {
+            for finding in file.findings() {
                 // Consequences count too, so that a fingerprint does not depend on the causes of other findings.
                 let fingerprints = fingerprints.next(finding);
                 let Some(problem) =
-                    problems.next_if(|problem| std::ptr::eq(problem.first.finding, finding))
+                    problems.next_if(|problem| problem.first.finding.id == finding.id)
                 else {
                     continue;
                 };
@@ -212,7 +207,7 @@ impl<'a> Run<'a> {
         };
         Self {
             tool: Tool { driver },
-            invocations: Vec::new(),
+            invocations: [Invocation::new(review)],
             column_kind: "unicodeCodePoints",
             results,
         }
@@ -293,7 +288,7 @@ impl<'a> SarifResult<'a> {
             locations: [location],
             related_locations: related.collect(),
             partial_fingerprints,
-            fixes: SarifFix::from_entry(file, &problem.first),
+            fixes: SarifFix::of(file, finding),
             properties: help.map(|help| ResultProperties { help }),
         }
     }

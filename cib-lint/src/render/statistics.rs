@@ -7,7 +7,6 @@ use std::io::{self, Write};
 use cib_model::internal::StableSort as _;
 use cib_rules::Safety;
 
-use super::common::problems::with_effective_severities;
 use super::common::result_line::result_line;
 use super::common::summary::suppressed_note;
 use crate::linter::review::Review;
@@ -30,10 +29,9 @@ pub(crate) fn statistics_review(review: &Review, out: &mut dyn Write) -> io::Res
 
 /// Writes a row for each rule and severity, the most frequent first. Writes nothing if there are no findings.
 pub(crate) fn statistics(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    let report = with_effective_severities(&review.report, &review.file_infos);
     let mut counts: BTreeMap<_, (usize, usize)> = BTreeMap::new();
-    for finding in report.findings() {
-        let key = (Reverse(finding.severity), finding.rule.id);
+    for finding in review.report.findings() {
+        let key = (Reverse(finding.effective_severity), finding.rule.id);
         let (all, fixable) = counts.entry(key).or_default();
         *all += 1;
         let fix = finding.fix.as_ref();

@@ -7,7 +7,7 @@ use cib_model::text::{Edit, apply_edits};
 use cib_model::{SourceFile, Span};
 use cib_rules::{Fix, Safety};
 
-use super::Location;
+use super::location::Location;
 
 /// A fix for a finding.
 #[derive(Clone, PartialEq, Eq)]
@@ -37,7 +37,7 @@ impl fmt::Debug for ReportedFix {
 }
 
 impl ReportedFix {
-    pub(super) fn new(fix: Fix, source: &SourceFile, secrets: &Secrets<'_>) -> Self {
+    pub(crate) fn new(fix: Fix, source: &SourceFile, secrets: &Secrets<'_>) -> Self {
         let place = |edit: &Edit| Location::new(edit.span, String::new(), source);
         Self {
             places: fix.edits.iter().map(place).collect(),

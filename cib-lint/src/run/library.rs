@@ -23,7 +23,7 @@ impl Linter {
     ///
     /// The fixes are tried on a copy. One that [`fix_in_cluster`](Self::fix_in_cluster) would reject with any safety is
     /// [`Safety::Manual`](crate::Safety::Manual). That work is limited unless [`Config::drill`](crate::Config::drill) is set; see
-    /// [`Review::is_fix_unverified`].
+    /// [`ReportedFinding::is_fix_unverified`](crate::ReportedFinding::is_fix_unverified).
     pub fn review(&self, sources: &[SourceFile]) -> Review {
         run(sources, None, self).review
     }

@@ -82,7 +82,7 @@ fn assert_same(library: &Value, command: &Value) {
 fn rules_by_file(review: &Review) -> Vec<(&str, Vec<&str>)> {
     let files = review.report.files.iter();
     let rules = files.map(|file| {
-        let serious = file.findings.iter();
+        let serious = file.findings();
         let serious = serious.filter(|it| it.severity > cib_lint::Severity::Info);
         (&*file.name, serious.map(|it| it.rule.id).collect())
     });

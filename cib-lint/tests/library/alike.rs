@@ -35,7 +35,7 @@ fn fancy_report(rule: &str, text: String) -> String {
         width: 100,
     };
     let mut out = Vec::new();
-    render::fancy_review(&review, &sources, look, &mut out).unwrap();
+    render::fancy_review(&review, &sources, look.into(), &mut out).unwrap();
     String::from_utf8(out).unwrap()
 }
 

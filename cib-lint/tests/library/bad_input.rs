@@ -37,7 +37,7 @@ fn render_all(review: &Review, sources: &[SourceFile]) -> String {
         color: true,
         width: 80,
     };
-    render::fancy_review(review, sources, look, &mut out).unwrap();
+    render::fancy_review(review, sources, look.into(), &mut out).unwrap();
     render::concise_review(review, &mut out).unwrap();
     render::json_review(review, &mut out).unwrap();
     render::sarif_review(review, sources, &mut out).unwrap();

@@ -231,7 +231,7 @@ fn results_have_their_values() {
     let typo = findings
         .find(|finding| finding.rule.id == "parameter-unknown")
         .unwrap();
-    let effect = review.predicted_effect(typo).unwrap();
+    let effect = typo.predicted_effect().unwrap();
     assert!(effect.is_simulated() && effect.fenced().is_empty());
     let action = &effect.actions()[0];
     assert_eq!((action.action, &*action.resource), ("restart", "vip"));

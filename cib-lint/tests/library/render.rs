@@ -114,7 +114,7 @@ fn fancy(source: SourceFile, review: &Review) -> String {
         color: false,
         width: 100,
     };
-    render::fancy_review(review, &[source], look, &mut out).unwrap();
+    render::fancy_review(review, &[source], look.into(), &mut out).unwrap();
     String::from_utf8(out).unwrap()
 }
 
@@ -456,7 +456,7 @@ fn uses_color_only_if_enabled() {
         let mut out = Vec::new();
         let look = TerminalOptions { color, width: 100 };
         let sources = [SourceFile::new(source.name(), source.text())];
-        render::fancy_review(&review, &sources, look, &mut out).unwrap();
+        render::fancy_review(&review, &sources, look.into(), &mut out).unwrap();
         out.contains(&0x1b)
     };
     assert!(colored(true) && !colored(false));

@@ -43,7 +43,7 @@ fn assert_sources_are_sound(sources: &[SourceFile]) {
 fn assert_spans_in_bounds(report: &Report, sources: &[SourceFile]) {
     for (file, source) in report.files.iter().zip(sources) {
         assert_eq!(masked_text(source).len(), source.text().len());
-        for finding in &file.findings {
+        for finding in file.findings() {
             let related = finding.related.iter();
             let here = related.filter(|location| location.elsewhere.is_none());
             for location in std::iter::once(&finding.primary).chain(here) {

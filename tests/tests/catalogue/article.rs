@@ -51,7 +51,7 @@ fn findings_by_file(folder: &str, names: &[&str]) -> Vec<(String, Vec<String>)> 
             let place = source.slice(finding.primary.span);
             format!("{} {} {place}", finding.severity, finding.rule.id)
         };
-        (file.name.clone(), file.findings.iter().map(line).collect())
+        (file.name.clone(), file.findings().map(line).collect())
     };
     files.map(in_file).collect()
 }

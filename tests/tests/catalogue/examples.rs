@@ -197,7 +197,7 @@ fn describe_mismatch(
     let places = report.files.iter().zip(&texts.sources).enumerate();
     let found: Vec<_> = places
         .flat_map(|(at, (file, source))| {
-            let findings = file.findings.iter();
+            let findings = file.findings();
             findings.map(move |finding| (at, finding.primary.span, source, &finding.message))
         })
         .collect();

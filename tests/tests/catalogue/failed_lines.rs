@@ -29,7 +29,7 @@ fn first_causes<'r>(review: &'r Review, result: &CoreResult) -> Vec<(usize, &'r 
     let causes = result.causes();
     let files = review.report.files.iter().enumerate();
     files
-        .flat_map(|(index, file)| file.findings.iter().map(move |finding| (index, finding)))
+        .flat_map(|(index, file)| file.findings().map(move |finding| (index, finding)))
         .filter(|(_, finding)| {
             causes.first() == Some(&finding.rule.id) && review.contributes_to(result, finding)
         })

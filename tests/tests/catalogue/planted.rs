@@ -87,7 +87,7 @@ fn report(text: &str) -> String {
         width: WIDTH,
     };
     let mut out = Vec::new();
-    render::fancy_review(&review, &sources, look, &mut out).unwrap();
+    render::fancy_review(&review, &sources, look.into(), &mut out).unwrap();
     let report = String::from_utf8(out).unwrap();
     for line in report.lines() {
         // Text in backticks may be a command, and is never broken.

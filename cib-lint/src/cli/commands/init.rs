@@ -14,9 +14,8 @@ use crate::cli::settings::{self, NAME};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, output, select};
 use crate::linter::review::Review;
 use crate::linter::{Config, Linter};
-use crate::report::ReportedFinding;
 use crate::report::not_checked::Cause;
-use crate::report::record::Record;
+use crate::report::{FileReport, ReportedFinding};
 use crate::system::atomic_write::{self, WriteError};
 use crate::text::sanitize::plain;
 
@@ -88,26 +87,20 @@ fn findings(
         let sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
         let review = linter.open_review(&sources);
         ensure_parsed(&review)?;
-        let files = review.report.files.iter().zip(&review.file_infos);
-        for (path, (file, file_info)) in paths.into_iter().zip(files) {
+        for (path, file) in paths.into_iter().zip(&review.report.files) {
             let own = findings.entry(path).or_default();
-            for finding in &file.findings {
-                own.extend(for_each_object(finding, file_info.records.of(finding)));
-            }
+            own.extend(file.findings().flat_map(for_each_object));
         }
     }
     Ok(findings)
 }
 
 /// Repeats a finding for each of its objects, so that the allows do not depend on which comes first.
-fn for_each_object(finding: &ReportedFinding, record: Option<&Record>) -> Vec<ReportedFinding> {
-    let Some(record) = record.filter(|record| record.has_arbitrary_subject(finding)) else {
+fn for_each_object(finding: &ReportedFinding) -> Vec<ReportedFinding> {
+    if !finding.has_arbitrary_subject() {
         return vec![finding.clone()];
-    };
-    let objects = record
-        .affected
-        .iter()
-        .map(|affected| affected.object.clone());
+    }
+    let objects = finding.affected().into_iter().cloned();
     objects
         .map(|subject| ReportedFinding {
             subject,
@@ -151,7 +144,7 @@ fn ensure_parsed(review: &Review) -> Result<(), InitError> {
         .files
         .iter()
         .filter(|it| it.name == entry.file);
-    let mut findings = files.flat_map(|file| &file.findings);
+    let mut findings = files.flat_map(FileReport::findings);
     let finding = findings.find(|it| Some(it.primary.start) == entry.position);
     Err(InitError::Unparsable {
         name: plain(&entry.file).into_owned(),

@@ -50,10 +50,7 @@ impl Checkout {
         let mut review = review.clone();
         for file in &mut review.report.files {
             self.rename(&mut file.name);
-            let related = file
-                .findings
-                .iter_mut()
-                .flat_map(|finding| &mut finding.related);
+            let related = file.findings_mut().flat_map(|finding| &mut finding.related);
             for name in related.filter_map(|location| location.elsewhere.as_mut()) {
                 self.rename(name);
             }

@@ -8,10 +8,10 @@ use cib_model::internal::StableSort as _;
 use cib_rules::internal::{CoreCheck, Fact, FencingEffect, ids, traits};
 use foldhash::{HashMap, HashSet};
 
+use crate::report::ReportedFinding;
 use crate::report::core_outcome::{CoreCause, CoreOutcome, Status};
 use crate::report::core_reason::Reason;
 use crate::report::not_checked::unjudged::list;
-use crate::report::record::Record;
 use crate::text::phrases::as_clause;
 
 /// Returns an outcome with this status, which the `deciding` findings explain. For a pass, they are its risks. `all` also
@@ -19,17 +19,18 @@ use crate::text::phrases::as_clause;
 pub(super) fn explained(
     mut outcome: CoreOutcome,
     (check, status): (CoreCheck, Status),
-    mut deciding: Vec<&Record>,
-    all: &[&Record],
+    mut deciding: Vec<&ReportedFinding>,
+    all: &[&ReportedFinding],
 ) -> CoreOutcome {
-    deciding.stable_sort_by_key(|record| {
+    deciding.stable_sort_by_key(|finding| {
         (
-            record.state,
-            record.is_later,
-            Reverse(record.node_harm),
+            finding.state.rank(),
+            finding.core.is_later,
+            Reverse(finding.core.node_harm),
             // A finding about a device says why its node cannot be fenced.
-            record.classification.effect == FencingEffect::NodeUnfenced && record.cause.is_none(),
-            Reverse(record.severity),
+            finding.core.classification.effect == FencingEffect::NodeUnfenced
+                && finding.cause.is_none(),
+            Reverse(finding.original_severity),
         )
     });
     let Some(first) = deciding.first() else {
@@ -40,11 +41,11 @@ pub(super) fn explained(
         outcome.status = status;
     }
 
-    let by_id: HashMap<_, _> = all.iter().map(|record| (record.id, *record)).collect();
+    let by_id: HashMap<_, _> = all.iter().map(|finding| (finding.id, *finding)).collect();
     // If the cause is accepted, the report shows the consequence on its own.
-    let cause_of = |record: &&Record| {
-        let cause = *by_id.get(&record.cause?)?;
-        (cause.state <= record.state).then_some(cause)
+    let cause_of = |finding: &&ReportedFinding| {
+        let cause = *by_id.get(&finding.cause?)?;
+        (cause.state.rank() <= finding.state.rank()).then_some(cause)
     };
 
     // The model's other reasons say more than a rule can, because they name all nodes: "`a` and `b` cannot be fenced".
@@ -54,22 +55,24 @@ pub(super) fn explained(
     let fact = fact_of(first, check, status);
     let mut devices = BTreeSet::new();
     let mut seen = HashSet::default();
-    for &record in &deciding {
+    for &finding in &deciding {
         let is_stated = match outcome.basis.reason {
-            Reason::Explained => fact_of(record, check, status) == fact,
-            Reason::FencingDisabled => record.rule.id == ids::FENCING_DISABLED,
-            _ => record.node_harm.is_some() || record.rule == first.rule,
+            Reason::Explained => fact_of(finding, check, status) == fact,
+            Reason::FencingDisabled => finding.rule.id == ids::FENCING_DISABLED,
+            _ => finding.core.node_harm.is_some() || finding.rule == first.rule,
         };
-        if is_stated && let Some(concerned) = &record.concerned {
+        if is_stated && let Some(concerned) = &finding.core.concerned {
             devices.extend(concerned.devices.iter().cloned());
         }
 
-        let root = successors(Some(record), cause_of).last().unwrap_or(record);
-        for concerned in record.concerned.iter().chain(&root.concerned) {
+        let root = successors(Some(finding), cause_of)
+            .last()
+            .unwrap_or(finding);
+        for concerned in finding.core.concerned.iter().chain(&root.core.concerned) {
             outcome.basis.concerned.add(concerned);
         }
         if seen.is_empty() && status != Status::Passed {
-            outcome.help.clone_from(&root.help);
+            outcome.help.clone_from(&root.core.help);
         }
         if seen.insert(root.id) {
             let (id, rule) = (root.id, root.rule.id);
@@ -89,7 +92,7 @@ pub(super) fn explained(
                 format!("{} {words}", list(&devices))
             }
         };
-        let when = if first.is_later {
+        let when = if first.core.is_later {
             "at a later time, "
         } else {
             ""
@@ -100,20 +103,20 @@ pub(super) fn explained(
     outcome
 }
 
-fn fact_of(record: &Record, check: CoreCheck, status: Status) -> Fact {
-    let is_own_check = record.classification.core_check == Some(check);
-    if is_own_check && let Some(fact) = traits(record.rule).fact {
+fn fact_of(finding: &ReportedFinding, check: CoreCheck, status: Status) -> Fact {
+    let is_own_check = finding.core.classification.core_check == Some(check);
+    if is_own_check && let Some(fact) = traits(finding.rule).fact {
         return fact;
     }
-    if record.classification.effect != FencingEffect::DeviceFails {
-        return Fact::Clause(record.rule.summary);
+    if finding.core.classification.effect != FencingEffect::DeviceFails {
+        return Fact::Clause(finding.rule.summary);
     }
     let words = match (check, status) {
         (CoreCheck::Connections, Status::Failed) if is_own_check => "cannot connect",
         (CoreCheck::Connections, Status::Failed) => "would connect to the wrong host",
         (CoreCheck::Connections, _) => "may be unable to connect",
         (CoreCheck::Fencing, Status::Passed) => "may fail, but every node can be fenced",
-        _ => return Fact::Clause(record.rule.summary),
+        _ => return Fact::Clause(finding.rule.summary),
     };
     Fact::OfDevices(words, words)
 }

@@ -56,9 +56,9 @@ impl NodeSummary {
         config: &Config,
         found: &mut Found,
     ) -> Self {
-        for Diagnostic { finding, record } in found.iter_mut() {
-            if record.classification != Classification::NOT_CORE {
-                record.concerned = Some(Box::new(concerned(cluster, finding)));
+        for Diagnostic { finding, core, .. } in found.iter_mut() {
+            if core.classification != Classification::NOT_CORE {
+                core.concerned = Some(Box::new(concerned(cluster, finding)));
             }
         }
 
@@ -68,8 +68,14 @@ impl NodeSummary {
         };
 
         let mut judge = Judge::new(cluster, companions, config);
-        for Diagnostic { finding, record } in found.iter_mut() {
-            judge.add(record.rule, finding, record.classification);
+        for Diagnostic {
+            rule,
+            finding,
+            core,
+            ..
+        } in found.iter_mut()
+        {
+            judge.add(rule, finding, core.classification);
         }
 
         let objects =
@@ -101,10 +107,16 @@ impl NodeSummary {
         }
 
         let no_node_lacks_device = !summary.is_partial && judge.no_node_lacks_device(&verdicts);
-        for Diagnostic { finding, record } in found.iter_mut() {
-            record.no_node_lacks_device = no_node_lacks_device;
-            if record.classification != Classification::NOT_CORE {
-                record.node_harm = judge.harm_of(record.rule, finding, record.classification);
+        for Diagnostic {
+            rule,
+            finding,
+            core,
+            ..
+        } in found.iter_mut()
+        {
+            core.no_node_lacks_device = no_node_lacks_device;
+            if core.classification != Classification::NOT_CORE {
+                core.node_harm = judge.harm_of(rule, finding, core.classification);
             }
         }
         for verdict in &verdicts {

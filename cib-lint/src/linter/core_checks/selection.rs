@@ -5,8 +5,9 @@ use cib_rules::internal::{CoreCheck, traits};
 use foldhash::HashSet;
 
 use crate::linter::Linter;
+use crate::linter::diagnostic::Diagnostic;
 use crate::linter::running::Found;
-use crate::report::record::{Record, State};
+use crate::report::state::State;
 
 impl Linter {
     /// Returns whether all findings of a rule are reported, and not only those about a selected core check.
@@ -23,19 +24,19 @@ impl Linter {
             return;
         }
 
-        let is_selected = |record: &Record| {
-            self.reports_all_of(record.rule)
+        let is_selected = |found: &Diagnostic| {
+            self.reports_all_of(found.rule)
                 || self.named_checks().any(|check| {
                     let stops_fencing =
-                        check == CoreCheck::Fencing && traits(record.rule).explains_lost_quorum;
-                    record.classification.concerns(check) || stops_fencing
+                        check == CoreCheck::Fencing && traits(found.rule).explains_lost_quorum;
+                    found.core.classification.concerns(check) || stops_fencing
                 })
         };
-        let selected = found.iter_mut().filter(|found| is_selected(&found.record));
-        let causes: HashSet<_> = selected.filter_map(|found| found.record.cause).collect();
+        let selected = found.iter_mut().filter(|found| is_selected(found));
+        let causes: HashSet<_> = selected.filter_map(|found| found.cause).collect();
         for found in found.iter_mut() {
-            if !is_selected(&found.record) && !causes.contains(&found.record.id) {
-                found.record.state = State::Ignored;
+            if !is_selected(found) && !causes.contains(&found.id) {
+                found.state = State::Ignored;
             }
         }
     }

@@ -11,8 +11,8 @@ use crate::linter::review::Review;
 use crate::report::ReportedFinding;
 use crate::report::core_outcome::{CoreOutcome, Status, Words};
 use crate::report::core_reason::Reason;
+use crate::report::core_role::NodeHarm;
 use crate::report::not_checked::{Cause, NotChecked};
-use crate::report::record::{NodeHarm, Record};
 
 /// The result of one core check for one cluster. See [`Review::core_checks`].
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
@@ -66,10 +66,11 @@ impl Review {
     /// assert_eq!(fencing.rules, ["fencing-disabled"]);
     /// ```
     pub fn core_checks(&self) -> Vec<CoreResult> {
-        let mut findings: HashMap<usize, Vec<&Record>> = HashMap::default();
-        for file_info in &self.file_infos {
-            let core = file_info.records.iter().filter(|record| {
-                record.classification != Classification::NOT_CORE || record.help.is_some()
+        let mut findings: HashMap<usize, Vec<&ReportedFinding>> = HashMap::default();
+        for (file, file_info) in self.report.files.iter().zip(&self.file_infos) {
+            let core = file.all_findings.iter().filter(|finding| {
+                finding.core.classification != Classification::NOT_CORE
+                    || finding.core.help.is_some()
             });
             findings
                 .entry(file_info.main_file)
@@ -93,8 +94,8 @@ impl Review {
             let outcomes = file_info.core.iter().flat_map(|outcomes| &outcomes.0);
             for (check, outcome) in CoreCheck::ALL.into_iter().zip(outcomes) {
                 let all = findings.get(&file).map_or(&[][..], Vec::as_slice);
-                let mut records = all.to_vec();
-                records.retain(|record| record.classification.concerns(check));
+                let mut concerned = all.to_vec();
+                concerned.retain(|finding| finding.core.classification.concerns(check));
                 let outcome = match outcome.status {
                     Status::NotSelected => outcome.clone(),
                     Status::Passed | Status::NotApplicable if incomplete.contains(&file) => {
@@ -106,7 +107,7 @@ impl Review {
                     file,
                     check,
                     outcome,
-                    rules: rule_ids(&records),
+                    rules: rule_ids(&concerned),
                 });
             }
         }
@@ -120,10 +121,8 @@ impl Review {
         let causes = &result.outcome.basis.causes;
         let can_fail =
             traits(finding.rule).core_check.is_some() || finding.severity == Severity::Error;
-        self.record_of(finding).is_some_and(|record| {
-            causes.iter().any(|cause| cause.id == record.id)
-                || (can_fail && record.classification.concerns(result.check))
-        })
+        causes.iter().any(|cause| cause.id == finding.id)
+            || (can_fail && finding.core.classification.concerns(result.check))
     }
 
     /// Returns all that was not checked and has no finding, for the formats without closing lines.
@@ -164,7 +163,7 @@ impl Review {
     }
 }
 
-impl Record {
+impl ReportedFinding {
     pub(crate) fn fails_a_check(&self) -> bool {
         let mut checks = CoreCheck::ALL.into_iter();
         checks.any(|check| self.impact_on(check) == Some(Impact::Fails))
@@ -172,12 +171,12 @@ impl Record {
 
     /// Returns what the finding does to a core check. `None` if it does not concern that check.
     pub(crate) fn impact_on(&self, check: CoreCheck) -> Option<Impact> {
-        self.classification.concerns(check).then(|| {
+        self.core.classification.concerns(check).then(|| {
             impact_on(
                 check,
                 self.rule,
-                self.classification,
-                self.no_node_lacks_device,
+                self.core.classification,
+                self.core.no_node_lacks_device,
             )
         })
     }
@@ -205,25 +204,33 @@ pub(super) fn impact_on(
 }
 
 /// Combines the outcome that a check has without findings with the worst of the cluster's findings about it.
-fn with_findings(outcome: CoreOutcome, check: CoreCheck, records: &[&Record]) -> CoreOutcome {
-    let impact = records
+fn with_findings(
+    outcome: CoreOutcome,
+    check: CoreCheck,
+    findings: &[&ReportedFinding],
+) -> CoreOutcome {
+    let impact = findings
         .iter()
-        .filter_map(|record| record.impact_on(check))
+        .filter_map(|finding| finding.impact_on(check))
         .max();
-    let mut worst = records.to_vec();
-    worst.retain(|record| impact.is_some() && record.impact_on(check) == impact);
+    let mut worst = findings.to_vec();
+    worst.retain(|finding| impact.is_some() && finding.impact_on(check) == impact);
 
     // The fencing of a node can also rest on a finding about the votes.
     let responsible_for = |harm| {
-        let records = records.iter().copied();
-        records.filter(move |record| check == CoreCheck::Fencing && record.node_harm == Some(harm))
+        let findings = findings.iter().copied();
+        findings.filter(move |finding| {
+            check == CoreCheck::Fencing && finding.core.node_harm == Some(harm)
+        })
     };
 
     let status = match (impact, outcome.status) {
         (Some(Impact::Fails), _) | (_, Status::Failed) => {
             if impact != Some(Impact::Fails) {
                 // A stale entry of the node list, for example, is uncertain until the votes are counted.
-                worst.retain(|record| check == CoreCheck::Quorum && record.node_harm.is_some());
+                worst.retain(|finding| {
+                    check == CoreCheck::Quorum && finding.core.node_harm.is_some()
+                });
             }
             worst.extend(responsible_for(NodeHarm::Broken));
             Status::Failed
@@ -236,10 +243,10 @@ fn with_findings(outcome: CoreOutcome, check: CoreCheck, records: &[&Record]) ->
         (Some(Impact::Warns), Status::Passed) => Status::Passed,
         _ => return outcome,
     };
-    explained(outcome, (check, status), worst, records)
+    explained(outcome, (check, status), worst, findings)
 }
 
-fn rule_ids(records: &[&Record]) -> Vec<&'static str> {
-    let ids: BTreeSet<_> = records.iter().map(|record| record.rule.id).collect();
+fn rule_ids(findings: &[&ReportedFinding]) -> Vec<&'static str> {
+    let ids: BTreeSet<_> = findings.iter().map(|finding| finding.rule.id).collect();
     ids.into_iter().collect()
 }

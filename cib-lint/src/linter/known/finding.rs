@@ -1,12 +1,11 @@
 //! Decides whether two findings of one rule about one object are the same.
 
-use cib_model::internal::has_arbitrary_id;
 use cib_rules::Severity;
 
 use super::wording::Wording;
 use crate::linter::review::FileInfo;
+use crate::report::ReportedFinding;
 use crate::report::mistake::{Mistake, Renames};
-use crate::report::{ReportedFinding, objects};
 
 /// The data by which a finding is recognized after a change.
 #[derive(Debug, Clone)]
@@ -30,8 +29,6 @@ pub(crate) enum Form {
     Values,
     /// The hashed values of a saved report.
     Hashes,
-    /// The messages of this version, which are all that a [`Report`](crate::Report) has.
-    Messages,
     /// The messages of a saved report without values. They may have been reworded since.
     OldMessages,
 }
@@ -61,31 +58,23 @@ impl Extent {
 
 impl KnownFinding {
     pub(super) fn new(finding: &ReportedFinding, file_info: Option<&FileInfo>, form: Form) -> Self {
-        let record = file_info.and_then(|file_info| file_info.records.of(finding));
-        let mistake = record
-            .map(|record| record.mistake.clone())
-            .unwrap_or_default();
         Self {
             rule: finding.rule.id.to_owned(),
             kind: finding.subject.kind.to_owned(),
             id: finding.subject.id.clone(),
             fingerprint: file_info.and_then(|it| it.fingerprint(finding)),
             content: match form {
-                Form::Values => Content::Values(mistake),
-                Form::Hashes => Content::Values(mistake.hashed()),
-                Form::Messages | Form::OldMessages => {
-                    Content::Message(Wording::of_current(finding, &mistake))
-                }
+                Form::Values => Content::Values(finding.mistake.clone()),
+                Form::Hashes => Content::Values(finding.mistake.clone().hashed()),
+                Form::OldMessages => Content::Message(Wording::of_current(finding)),
             },
-            extent: file_info.map(|_| {
-                let objects = objects::affected(finding, record);
-                Extent {
-                    severity: finding.severity,
-                    objects: objects
-                        .iter()
-                        .map(|(object, degree)| (object.id.clone(), *degree))
-                        .collect(),
-                }
+            extent: Some(Extent {
+                severity: finding.severity,
+                objects: finding
+                    .affected_with_degrees()
+                    .into_iter()
+                    .map(|(object, degree)| (object.id.clone(), degree))
+                    .collect(),
             }),
         }
     }
@@ -96,15 +85,12 @@ impl KnownFinding {
     }
 
     /// Returns what two findings must share to be compared: the rule, and the kind and name of the subject.
-    pub(super) fn key(&self, form: Form) -> [String; 3] {
+    pub(super) fn key(&self) -> [String; 3] {
         let name = match &self.content {
             Content::Values(Mistake {
                 element: Some(name),
                 ..
             }) => name.clone(),
-            Content::Message(wording) if form == Form::Messages && has_arbitrary_id(&self.kind) => {
-                wording.values().collect()
-            }
             _ => self.id.clone(),
         };
         [self.original_rule().to_owned(), self.kind.clone(), name]

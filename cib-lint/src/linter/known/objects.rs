@@ -10,7 +10,6 @@ use foldhash::HashMap;
 use crate::report::ReportedFinding;
 use crate::report::mistake::Renames;
 use crate::report::objects::FencingGaps;
-use crate::report::record::Record;
 
 /// The objects that the findings of one cluster affect, by rule and id.
 #[derive(Debug, Clone, Default)]
@@ -82,7 +81,6 @@ impl KnownObjects {
     pub(super) fn new_objects(
         &self,
         finding: &ReportedFinding,
-        record: &Record,
         gaps: &FencingGaps,
     ) -> Option<Vec<String>> {
         // The first fence device is an improvement, even if it covers only some nodes.
@@ -90,10 +88,13 @@ impl KnownObjects {
         {
             return Some(Vec::new());
         }
-        if record.affected.is_empty() {
+        if finding.objects.affected.is_empty() {
             return None;
         }
-        let owner = record.subject_owns_affected.then_some(&*finding.subject.id);
+        let owner = finding
+            .objects
+            .belong_to_subject
+            .then_some(&*finding.subject.id);
         // Weak fencing is better than none, and its severity is only an estimate until every device works.
         let is_weak_point = traits(finding.rule).needs_working_devices;
         // A race can take both nodes down, which is worse than a missing device.
@@ -109,7 +110,8 @@ impl KnownObjects {
                 None => is_better_than_gap && (had_gap(id) || affected.aliases.iter().any(had_gap)),
             }
         };
-        let new = record
+        let new = finding
+            .objects
             .affected
             .iter()
             .filter(|affected| !is_known(affected));

@@ -1,9 +1,8 @@
-//! Matches findings by their messages, for reports that have no [`Mistake`]. No other comparison reads a message.
+//! Matches findings by their messages, for reports that have no [`Mistake`](crate::report::mistake::Mistake). No other comparison reads a message.
 
 use std::collections::BTreeSet;
 
 use crate::report::ReportedFinding;
-use crate::report::mistake::Mistake;
 
 /// Words that change with the length of a list, while the sentence stays the same.
 const VARIABLE_WORDS: [&str; 14] = [
@@ -17,8 +16,6 @@ pub(crate) struct Wording {
     sentence: String,
     /// The names in backticks, and the numbers with a unit. A bare number counts other objects, and changes with them.
     values: BTreeSet<String>,
-    /// The times at which the finding applies, such as `until 2027-01-03 01:00:00Z`. `None` if it always does.
-    period: Option<String>,
     /// The length of the wrong value in bytes.
     length: Option<u32>,
     /// The values that are faults, such as missing parameters. `None` for a saved message.
@@ -29,7 +26,8 @@ pub(crate) struct Wording {
 
 impl Wording {
     pub(crate) fn parse(message: &str, length: Option<u32>) -> Self {
-        let (message, period) = split_period(message);
+        // The periods of a saved report have passed, and are not compared.
+        let message = without_period(message);
         let quoted = message.split('`').skip(1).step_by(2);
         let mut values: BTreeSet<_> = quoted.map(str::to_owned).collect();
         let mut sentence = String::new();
@@ -46,16 +44,15 @@ impl Wording {
         Self {
             sentence,
             values,
-            period: period.map(str::to_owned),
             length,
             faults: None,
             has_all_values: false,
         }
     }
 
-    pub(super) fn of_current(finding: &ReportedFinding, mistake: &Mistake) -> Self {
+    pub(super) fn of_current(finding: &ReportedFinding) -> Self {
         let mut wording = Self::parse(&finding.message, Some(finding.primary.span.len()));
-        let faults = mistake.faults.iter().map(|(name, _)| name);
+        let faults = finding.mistake.faults.iter().map(|(name, _)| name);
         wording.faults = Some(
             faults
                 .filter(|name| wording.values.contains(*name))
@@ -65,24 +62,14 @@ impl Wording {
         wording
     }
 
-    pub(super) fn values(&self) -> impl Iterator<Item = &str> {
-        self.values.iter().map(String::as_str)
-    }
-
     pub(super) fn is_same(&self, other: &Self) -> bool {
         self.sentence == other.sentence && self.values == other.values
     }
 
-    /// Returns whether a current finding is the same mistake. `same_text` tells whether the fingerprints are equal.
+    /// Returns whether a current finding is the mistake of this saved one. `same_text` tells whether the fingerprints are equal.
     pub(super) fn covers(&self, current: &Self, same_text: Option<bool>) -> bool {
-        // The periods of a saved report have passed, and are not compared.
-        let is_saved = self.faults.is_none();
-        if !is_saved && self.period.is_some() && self.period != current.period {
-            return false;
-        }
-
         let has_same_values = self.values == current.values;
-        if !is_saved || self.sentence == current.sentence {
+        if self.sentence == current.sentence {
             return same_text != Some(false) && has_same_values;
         }
 
@@ -112,8 +99,8 @@ impl Wording {
     }
 }
 
-/// Splits a message from the period at its end.
-fn split_period(message: &str) -> (&str, Option<&str>) {
+/// Removes the period from the end of a message, such as `(until 2027-01-03 01:00:00Z)`.
+fn without_period(message: &str) -> &str {
     let parts = message
         .strip_suffix(')')
         .and_then(|rest| rest.rsplit_once(" ("));
@@ -122,8 +109,8 @@ fn split_period(message: &str) -> (&str, Option<&str>) {
         date.is_some_and(|date| date.starts_with(|c: char| c.is_ascii_digit()))
     };
     match parts {
-        Some((rest, period)) if is_period(period) => (rest, Some(period)),
-        _ => (message, None),
+        Some((rest, period)) if is_period(period) => rest,
+        _ => message,
     }
 }
 

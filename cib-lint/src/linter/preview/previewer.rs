@@ -13,8 +13,9 @@ use super::{Preview, with_disturbance};
 use crate::linter::Linter;
 use crate::linter::related::RelatedFiles;
 use crate::linter::trial::{Original, Trial};
+use crate::report::ReportedFinding;
 use crate::report::effect::Effect;
-use crate::report::record::{FindingId, Record};
+use crate::report::state::FindingId;
 use crate::report::suggestion::{Proposal, Suggestion};
 
 const INCOMPLETE: &str = "the configuration is not complete";
@@ -25,7 +26,7 @@ pub(super) struct Previewer<'p, 'c> {
     linter: &'p Linter,
     cluster: &'p Cluster<'c>,
     related: &'p RelatedFiles<'p>,
-    proposals: &'p [(&'p Record, &'p Proposal)],
+    proposals: &'p [(&'p ReportedFinding, &'p Proposal)],
     commands: Commands<'p, 'c>,
     budget: Budget,
     /// For each rule whose manual changes were tried together: the findings that need no trial of their own.
@@ -37,7 +38,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
         linter: &'p Linter,
         cluster: &'p Cluster<'c>,
         related: &'p RelatedFiles<'p>,
-        proposals: &'p [(&'p Record, &'p Proposal)],
+        proposals: &'p [(&'p ReportedFinding, &'p Proposal)],
         language: Language,
         budget: Budget,
     ) -> Self {
@@ -53,7 +54,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
     }
 
     /// Returns the preview for one of the proposals.
-    pub(super) fn suggest(&mut self, record: &Record, proposal: &Proposal) -> Preview {
+    pub(super) fn suggest(&mut self, finding: &ReportedFinding, proposal: &Proposal) -> Preview {
         let language = self.commands.language();
         let safe_fix = proposal.fix.as_ref().filter(|it| it.safety == Safety::Safe);
         let changes = match &proposal.fix {
@@ -71,9 +72,9 @@ impl<'p, 'c> Previewer<'p, 'c> {
         command.take_if(|command| command.contains(char::REPLACEMENT_CHARACTER));
         let is_runnable = command.is_some() && language != Language::Xml;
         let mut effect = match safe_fix {
-            _ if is_runnable => Some(self.preview(&changes, None, Some(record.severity))),
+            _ if is_runnable => Some(self.preview(&changes, None, Some(finding.original_severity))),
             Some(fix) => Some(self.preview(&changes, Some(&fix.edits), None)),
-            None => self.outage(record, proposal),
+            None => self.outage(finding, proposal),
         };
         let mut is_unsafe = false;
         if safe_fix.is_some() {

@@ -6,14 +6,14 @@ use cib_model::internal::ReleaseOrigin;
 use cib_model::secrets::{Secrets, masked_text};
 use cib_model::text::{Language, quote_value};
 use cib_model::{SourceFile, Span, Version};
-use cib_rules::{Area, CoreCheck};
+use cib_rules::{Area, CoreCheck, Severity};
 
 use crate::linter::core_checks::changes::Decline;
 use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::report::ReportedFinding;
 use crate::report::core_outcome::{CoreOutcomes, Status};
 use crate::report::identity::Identity;
-use crate::report::record::Records;
+use crate::report::state::State;
 use crate::text::stable_hash;
 
 /// The maximum number of bytes of a span that are hashed.
@@ -32,8 +32,6 @@ pub(crate) struct FileInfo {
     pub(crate) language: Option<Language>,
     /// Whether the file is a part of an Ansible play, so that other clusters can have it too.
     pub(crate) is_of_play: bool,
-    /// The records of all findings in this file, open or not.
-    pub(crate) records: Records,
     /// The results of the core checks, apart from the findings. `None` unless it is the main file.
     pub(crate) core: Option<CoreOutcomes>,
     /// The verdict on each node. Empty unless it is the main file, and the nodes are listed or named.
@@ -68,6 +66,15 @@ pub(crate) enum Excuse {
 }
 
 impl Excuse {
+    /// Returns `None` for a warning or error that is open, or that a baseline has.
+    pub(crate) fn of(finding: &ReportedFinding) -> Option<Self> {
+        match &finding.state {
+            State::Accepted { reason } => Some(Self::Allow(reason.clone())),
+            State::Ignored => Some(Self::Ignore),
+            _ => (finding.severity == Severity::Info).then_some(Self::Severity),
+        }
+    }
+
     /// Returns a clause that names the entry.
     pub(crate) fn describe(&self, rule: &str) -> String {
         match self {
@@ -127,12 +134,18 @@ impl FileInfo {
         source: &SourceFile,
         secrets: &Secrets<'_>,
     ) {
-        if findings.is_empty() {
+        if findings
+            .iter()
+            .all(|finding| finding.state == State::Ignored)
+        {
             return;
         }
 
         let text = masked_text(source);
-        let values = findings.iter().map(|finding| {
+        let located = findings
+            .iter()
+            .filter(|finding| finding.state != State::Ignored);
+        let values = located.map(|finding| {
             let span = finding.primary.span;
             let value = text.get(span.range()).unwrap_or_default();
             let value = value.char_indices();

@@ -58,11 +58,7 @@ impl Review {
         }
 
         let has_failed = self.report.files.iter().enumerate().any(|(index, file)| {
-            let severity = |finding: &ReportedFinding| match self.file_infos.get(index) {
-                Some(file_info) => file_info.records.severity_of(finding),
-                None => finding.severity,
-            };
-            let worst = file.findings.iter().map(severity).max();
+            let worst = file.findings().map(ReportedFinding::direct_severity).max();
             gate_of(index)
                 .fail_on
                 .is_some_and(|lowest| worst >= Some(lowest))

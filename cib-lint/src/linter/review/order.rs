@@ -29,10 +29,6 @@ impl Review {
         for entry in &mut self.not_checked {
             entry.main_file = entry.main_file.map(|file| new_index[file]);
         }
-        for allowed in &mut self.allowed {
-            allowed.file = new_index[allowed.file];
-        }
-        self.allowed.stable_sort_by_key(|allowed| allowed.file);
         new_index
     }
 
@@ -41,10 +37,7 @@ impl Review {
             let play = Play::of(source).filter(|play| play.is_crm);
             for (name, _) in play.iter().flat_map(|play| &play.files) {
                 if self.report.files.iter().all(|file| file.name != *name) {
-                    self.report.files.push(FileReport {
-                        name: name.clone(),
-                        findings: Vec::new(),
-                    });
+                    self.report.files.push(FileReport::new(name));
                     self.file_infos.push(FileInfo::new(main_file));
                 }
             }

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use cib_model::internal::{Play, StableSort as _, part_of};
+use cib_model::internal::{Play, part_of};
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
 use cib_rules::reading::ALLOW_WITHOUT_EFFECT;
@@ -10,6 +10,7 @@ use foldhash::HashMap;
 
 use super::{FileInfo, Review};
 use crate::report::not_checked::NotChecked;
+use crate::report::state::State;
 use crate::report::{FileReport, Location, ReportedFinding};
 
 struct Splitter<'s, 'l> {
@@ -49,8 +50,8 @@ impl Review {
         let files = plays.iter().flat_map(|play| &play.files);
         let mut counts: HashMap<_, usize> = HashMap::default();
         for file in &mut self.report.files {
-            file.findings.retain(|finding| {
-                if finding.rule.id != ALLOW_WITHOUT_EFFECT.id {
+            file.all_findings.retain(|finding| {
+                if finding.rule.id != ALLOW_WITHOUT_EFFECT.id || !finding.is_open() {
                     return true;
                 }
                 let count = counts
@@ -76,29 +77,18 @@ impl Review {
             first_added: sources.len(),
             sources,
         };
-        let mut findings = std::mem::take(&mut self.report.files[owner].findings);
-        let records = &mut self.file_infos[owner].records;
-        let records: Vec<_> = findings
-            .iter()
-            .map(|finding| records.take(finding))
-            .collect();
+        let mut findings = std::mem::take(&mut self.report.files[owner].all_findings);
+        // The files with open findings come first in the report.
+        findings.sort_by_cached_key(|finding| finding.state.rank());
         let homes: Vec<_> = findings
             .iter_mut()
             .map(|finding| splitter.move_finding(finding))
             .collect();
 
-        for allowed in self
-            .allowed
-            .iter_mut()
-            .filter(|allowed| allowed.file == owner)
-        {
-            allowed.file = splitter.move_finding(&mut allowed.finding);
-        }
-
         // A finding in `corosync.conf` can point at a crm file.
         let files = self.report.files.iter_mut().zip(&self.file_infos);
         for (file, _) in files.filter(|(_, file_info)| file_info.main_file == owner) {
-            let findings = file.findings.iter_mut();
+            let findings = file.findings_mut();
             for location in findings.flat_map(|finding| &mut finding.related) {
                 if location.elsewhere.as_deref() == Some(joined.name()) {
                     let home = splitter.move_location(location);
@@ -108,39 +98,31 @@ impl Review {
         }
 
         for source in &sources[self.report.files.len()..] {
-            self.report.files.push(FileReport {
-                name: source.name().to_owned(),
-                findings: Vec::new(),
-            });
+            self.report.files.push(FileReport::new(source.name()));
             let mut file_info = FileInfo::new(owner);
             file_info.is_of_play = !play.is_crm;
             self.file_infos.push(file_info);
         }
         self.file_infos[owner].is_of_play = !play.is_crm;
 
-        for ((finding, record), home) in findings.into_iter().zip(records).zip(&homes) {
+        for (mut finding, home) in findings.into_iter().zip(&homes) {
             // A task can give the same finding for each host.
-            let known = &mut self.report.files[*home].findings;
-            let is_repeated = known.iter().any(|other| {
+            let file = &mut self.report.files[*home];
+            let is_repeated = |other: &ReportedFinding| {
                 other.primary.span == finding.primary.span && other.message == finding.message
-            });
-            if let Some(mut record) = record {
-                record.attach_to(&finding);
-                // Their places are in the joined text.
-                record.object_messages.clear();
-                self.file_infos[*home].records.extend([record]);
+            };
+            if finding.is_open() && file.findings().any(is_repeated) {
+                finding.state = State::Unlisted;
             }
-            if !is_repeated {
-                known.push(finding);
-            }
+            file.all_findings.push(finding);
         }
 
         let secrets = Secrets::of([joined]);
         for home in std::collections::BTreeSet::from_iter(homes) {
-            let findings = &mut self.report.files[home].findings;
-            findings.stable_sort_by_key(|finding| (finding.primary.span, finding.rule.id));
+            let file = &mut self.report.files[home];
+            file.sort();
             self.file_infos[home].language = self.file_infos[owner].language;
-            self.file_infos[home].hash_values(findings, &sources[home], &secrets);
+            self.file_infos[home].hash_values(&file.all_findings, &sources[home], &secrets);
         }
     }
 }
@@ -164,6 +146,13 @@ pub(crate) fn locate_in_parts(entries: &mut [NotChecked], joined: &SourceFile) {
 impl Splitter<'_, '_> {
     /// Returns the index of the file that has the finding.
     fn move_finding(&mut self, finding: &mut ReportedFinding) -> usize {
+        // No report locates it, so it must not add a file.
+        if finding.state == State::Ignored {
+            return self.owner;
+        }
+
+        // These are in the joined text.
+        finding.objects.locations.clear();
         let own = finding.primary.span;
         for (expression, definition) in &self.play.definitions {
             if own.contains(*expression) {

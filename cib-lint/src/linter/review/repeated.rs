@@ -11,7 +11,8 @@ use foldhash::{HashMap, HashSet};
 
 use super::Review;
 use crate::report::ReportedFinding;
-use crate::report::record::SharedBy;
+use crate::report::finding::SharedBy;
+use crate::report::state::State;
 
 /// The maximum number of clusters that a finding names.
 const MAX_TITLES: usize = 3;
@@ -20,13 +21,12 @@ const MAX_TITLES: usize = 3;
 type Place = (usize, usize);
 
 impl Review {
-    /// Keeps the first of the findings that are the same in several plays. Their records stay, for the core checks.
+    /// Lists only the first of the findings that are the same in several plays.
     pub(crate) fn merge_repeated_findings<'p>(&mut self, plays: impl Iterator<Item = &'p Play>) {
         let mut seen = HashSet::default();
         let names = plays.flat_map(|play| &play.files).map(|(name, _)| name);
         let shared: HashSet<_> = names.filter(|name| !seen.insert(*name)).collect();
 
-        let mut repeated = Vec::new();
         for copies in self.equal_findings() {
             let (file, index) = copies[0];
             if !shared.contains(&self.report.files[file].name) {
@@ -46,21 +46,16 @@ impl Review {
                 .flat_map(|copy| self.finding_at(*copy).related.clone())
                 .collect();
 
-            let finding = &mut self.report.files[file].findings[index];
+            let finding = &mut self.report.files[file].all_findings[index];
             for location in related {
                 if !finding.related.contains(&location) {
                     finding.related.push(location);
                 }
             }
-            if let Some(record) = self.file_infos[file].records.of_mut(finding) {
-                record.shared = Some(Box::new(SharedBy { clusters, titles }));
+            finding.shared = Some(Box::new(SharedBy { clusters, titles }));
+            for &(file, index) in &copies[1..] {
+                self.report.files[file].all_findings[index].state = State::Unlisted;
             }
-            repeated.extend_from_slice(&copies[1..]);
-        }
-
-        repeated.sort_unstable();
-        for (file, index) in repeated.into_iter().rev() {
-            self.report.files[file].findings.remove(index);
         }
     }
 
@@ -71,10 +66,7 @@ impl Review {
             (
                 (&self.report.files[file].name, finding.primary.span),
                 (finding.rule.id, &finding.message, &finding.help),
-                (
-                    self.file_infos[file].records.severity_of(finding),
-                    self.gate_of(file).fail_on,
-                ),
+                (finding.direct_severity(), self.gate_of(file).fail_on),
             )
         };
         let mut equal: BTreeMap<Vec<_>, Vec<Vec<Place>>> = BTreeMap::new();
@@ -96,12 +88,11 @@ impl Review {
         let mut places = HashMap::default();
         let mut causes = BTreeMap::new();
         let files = self.report.files.iter().zip(&self.file_infos).enumerate();
-        for (file, (report, file_info)) in files.filter(|(_, (_, file_info))| file_info.is_of_play)
-        {
-            for (index, finding) in report.findings.iter().enumerate() {
-                if let Some(record) = file_info.records.of(finding) {
-                    places.insert(record.id, (file, index));
-                    causes.insert((file, index), record.cause);
+        for (file, (report, _)) in files.filter(|(_, (_, file_info))| file_info.is_of_play) {
+            for (index, finding) in report.all_findings.iter().enumerate() {
+                if finding.is_open() {
+                    places.insert(finding.id, (file, index));
+                    causes.insert((file, index), finding.cause);
                 }
             }
         }
@@ -118,6 +109,6 @@ impl Review {
     }
 
     fn finding_at(&self, (file, index): Place) -> &ReportedFinding {
-        &self.report.files[file].findings[index]
+        &self.report.files[file].all_findings[index]
     }
 }

@@ -1,11 +1,10 @@
-//! Separates open findings from those that the user accepts.
+//! Marks the findings that an allow accepts, and reports the allows that accept nothing.
 
 mod index;
 
 use std::collections::BTreeSet;
 
 use cib_model::SourceFile;
-use cib_model::internal::StableSort as _;
 use cib_model::secrets::Secrets;
 use cib_model::text::quote_value;
 use cib_rules::finding::{Affected, Finding};
@@ -17,11 +16,12 @@ use index::{CommentSweep, SettingsIndex};
 use crate::linter::Linter;
 use crate::linter::allow::{Allow, Directives};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
-use crate::linter::review::{Allowed, Excuse, Review};
+use crate::linter::diagnostic::Diagnostic;
+use crate::linter::review::{Excuse, Review};
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::report::objects::quoted_names;
-use crate::report::record::{Records, State};
-use crate::report::{FileReport, Report, ReportedFinding};
+use crate::report::state::State;
+use crate::report::{FileReport, ReportedFinding};
 use crate::text::mask::MaskedText;
 
 impl Review {
@@ -31,7 +31,7 @@ impl Review {
         let secrets = Secrets::of(std::slice::from_ref(settings));
         let mut subjects: HashMap<_, BTreeSet<_>> = HashMap::default();
         for finding in self.report.findings().filter(|_| !self.unused.is_empty()) {
-            let objects = self.affected_by(finding).into_iter();
+            let objects = finding.affected().into_iter();
             subjects
                 .entry(finding.rule.id)
                 .or_default()
@@ -43,16 +43,14 @@ impl Review {
         let findings: Vec<_> = allows
             .filter_map(|allow| {
                 let finding = allow.unused_finding(subjects.get(allow.rule.id))?;
-                let mut finding = ReportedFinding::new(rule, finding, &secrets, settings, |_| None);
-                linter.override_severity(&mut finding);
-                Some(finding)
+                Some(linter.report_ineffective_allow(finding, settings, &secrets))
             })
             .filter(|_| linter.is_enabled(rule.id))
             .collect();
         if !findings.is_empty() {
             self.report.files.push(FileReport {
-                name: settings.name().to_owned(),
-                findings,
+                all_findings: findings,
+                ..FileReport::new(settings.name())
             });
         }
     }
@@ -65,24 +63,16 @@ impl Linter {
         mut review: Review,
         sources: &[SourceFile],
     ) -> Review {
-        let report = &mut review.report;
-        for finding in report.files.iter_mut().flat_map(|file| &mut file.findings) {
-            self.override_severity(finding);
-        }
-
         let mut filter = AllowFilter::new(&self.config().allows, Secrets::of(sources));
-        for (at, (source, file_info)) in sources.iter().zip(&mut review.file_infos).enumerate() {
-            if let Some(file) = report.files.get(at).filter(|_| !self.is_brief()) {
-                file_info.hash_values(&file.findings, source, &filter.secrets);
+        let files = review.report.files.iter_mut().zip(&mut review.file_infos);
+        for (source, (file, file_info)) in sources.iter().zip(files) {
+            for finding in &mut file.all_findings {
+                self.override_severity(finding);
             }
-            for record in file_info.records.iter_mut() {
-                record.has_own_severity = self.configured_severity(record.rule).is_some();
+            if !self.is_brief() {
+                file_info.hash_values(&file.all_findings, source, &filter.secrets);
             }
-            let before = filter.allowed.len();
-            filter.filter_file(at, source, report, &mut file_info.records, self);
-            for allowed in &filter.allowed[before..] {
-                file_info.records.close(&allowed.finding, State::Accepted);
-            }
+            filter.mark_accepted(file, source, self);
             file_info.excused_nodes = filter.excuse_nodes(&file_info.verdicts, self);
         }
         review.not_checked.append(&mut filter.notes);
@@ -96,7 +86,7 @@ impl Linter {
             .enumerate()
             .filter(|(_, (allow, used))| !**used && runs(allow));
         review.unused = unused.map(|(at, _)| at).collect();
-        review.allowed = filter.allowed;
+        review.report.update_effective_severities();
         review.accept_unread_commands();
         review
     }
@@ -109,25 +99,39 @@ impl Linter {
 
     /// Applies the configured severity override to a finding.
     fn override_severity(&self, finding: &mut ReportedFinding) {
-        finding.severity = self
-            .configured_severity(finding.rule)
-            .unwrap_or(finding.severity);
+        if let Some(severity) = self.configured_severity(finding.rule) {
+            finding.severity = severity;
+            finding.effective_severity = severity;
+            finding.has_configured_severity = true;
+        }
+    }
+
+    /// Completes the finding about an allow in `source` that is malformed, or accepts nothing.
+    fn report_ineffective_allow(
+        &self,
+        finding: Finding,
+        source: &SourceFile,
+        secrets: &Secrets<'_>,
+    ) -> ReportedFinding {
+        let found = Diagnostic::new(reading::ALLOW_WITHOUT_EFFECT, finding);
+        let mut finding = found.into_reported(secrets, source, |_| None);
+        self.override_severity(&mut finding);
+        finding
     }
 
     /// Returns the severity that the settings give to all findings of a rule.
-    pub(in crate::linter) fn configured_severity(&self, rule: &Rule) -> Option<Severity> {
+    fn configured_severity(&self, rule: &Rule) -> Option<Severity> {
         let mut overrides = self.config().severities.iter().rev();
         Some(overrides.find(|(choice, _)| choice.covers(rule))?.1)
     }
 }
 
-/// Moves accepted findings out of a report.
+/// Matches the findings of one cluster with the allows.
 struct AllowFilter<'c> {
     allows: &'c [Allow],
     index: SettingsIndex<'c>,
     /// Whether each of `allows` has matched a finding.
     used: Vec<bool>,
-    allowed: Vec<Allowed>,
     /// The entries about allows that accept more objects than they name.
     notes: Vec<NotChecked>,
     /// The secrets of all files.
@@ -140,43 +144,32 @@ impl<'c> AllowFilter<'c> {
             allows,
             index: SettingsIndex::new(allows),
             used: vec![false; allows.len()],
-            allowed: Vec::new(),
             notes: Vec::new(),
             secrets,
         }
     }
 
-    fn filter_file(
-        &mut self,
-        file: usize,
-        source: &SourceFile,
-        report: &mut Report,
-        records: &mut Records,
-        linter: &Linter,
-    ) {
+    /// Marks the findings that a comment or the settings accept, and adds a finding for each comment that has no effect.
+    fn mark_accepted(&mut self, file: &mut FileReport, source: &SourceFile, linter: &Linter) {
         let Directives {
             allows: comment_allows,
             mistakes,
         } = Directives::parse(source, &linter.config().known_rules());
-        let Some(report) = report.files.get_mut(file) else {
-            return;
-        };
 
         let mut used_comments = vec![false; comment_allows.len()];
         if !comment_allows.is_empty() || !self.allows.is_empty() {
-            let found = std::mem::take(&mut report.findings).into_iter();
             let mut comments = CommentSweep::new(&comment_allows);
-            let to_do = found.filter_map(|mut finding| {
-                let comment = mark_used(comments.covering(&finding), &mut used_comments);
-                let setting = self.reason(&finding, records);
+            for finding in file.findings_mut() {
+                let comment = mark_used(comments.covering(finding), &mut used_comments);
+                let setting = self.reason(finding);
                 if setting.is_some() && comment.is_none() {
-                    self.note_unnamed_objects(source, &finding, records);
+                    self.note_unnamed_objects(source, finding);
                 }
                 let reason = comment.map(|at| &*comment_allows[at].reason).or(setting);
-                let reason = reason.or_else(|| self.accept_objects(&mut finding, records));
-                self.accept_or_return(file, finding, reason)
-            });
-            report.findings = to_do.collect();
+                if let Some(reason) = reason.or_else(|| self.accept_objects(finding)) {
+                    self.accept(finding, reason);
+                }
+            }
         }
         let unused = comment_allows
             .iter()
@@ -188,43 +181,25 @@ impl<'c> AllowFilter<'c> {
             .into_iter()
             .chain(unused.map(|(allow, _)| allow.unused_finding()))
             .collect();
-        let rule = reading::ALLOW_WITHOUT_EFFECT;
-        if !linter.is_enabled(rule.id) {
+        if !linter.is_enabled(reading::ALLOW_WITHOUT_EFFECT.id) {
             mistakes.clear();
         }
 
         for mistake in mistakes {
-            let mut finding = ReportedFinding::new(rule, mistake, &self.secrets, source, |_| None);
-            linter.override_severity(&mut finding);
-            let reason = self.reason(&finding, records);
-            let to_do = self.accept_or_return(file, finding, reason);
-            report.findings.extend(to_do);
+            let mut finding = linter.report_ineffective_allow(mistake, source, &self.secrets);
+            if let Some(reason) = self.reason(&finding) {
+                self.accept(&mut finding, reason);
+            }
+            file.all_findings.push(finding);
         }
 
         // A finding can have moved to the object that is not accepted.
-        report
-            .findings
-            .stable_sort_by_key(|finding| (finding.primary.span, finding.rule.id));
+        file.sort();
     }
 
-    /// Records the finding as accepted if there is a reason. Otherwise returns it.
-    fn accept_or_return(
-        &mut self,
-        file: usize,
-        finding: ReportedFinding,
-        reason: Option<&str>,
-    ) -> Option<ReportedFinding> {
-        let Some(reason) = reason else {
-            return Some(finding);
-        };
-
+    fn accept(&self, finding: &mut ReportedFinding, reason: &str) {
         let reason = self.redact(reason);
-        self.allowed.push(Allowed {
-            file,
-            finding,
-            reason,
-        });
-        None
+        finding.state = State::Accepted { reason };
     }
 
     /// A handwritten reason may contain a password, including one from the file.
@@ -262,21 +237,13 @@ impl<'c> AllowFilter<'c> {
     }
 
     /// An allow for the first object of a finding accepts all its objects. Records those that no allow names.
-    fn note_unnamed_objects(
-        &mut self,
-        source: &SourceFile,
-        finding: &ReportedFinding,
-        records: &Records,
-    ) {
-        let Some(record) = records.of(finding) else {
-            return;
-        };
-        if !record.has_arbitrary_subject(finding) {
+    fn note_unnamed_objects(&mut self, source: &SourceFile, finding: &ReportedFinding) {
+        if !finding.has_arbitrary_subject() {
             return;
         }
 
         let mut unnamed = Vec::new();
-        for affected in &record.affected {
+        for affected in &finding.objects.affected {
             if mark_used(self.covering(finding.rule, affected), &mut self.used).is_none() {
                 unnamed.push(affected.object.id.clone());
             }
@@ -305,14 +272,9 @@ impl<'c> AllowFilter<'c> {
     }
 
     /// Accepts single objects of a finding that stands for several. Returns a reason if none of them remains.
-    fn accept_objects(
-        &mut self,
-        finding: &mut ReportedFinding,
-        records: &mut Records,
-    ) -> Option<&'c str> {
-        let record = records.of_mut(finding)?;
+    fn accept_objects(&mut self, finding: &mut ReportedFinding) -> Option<&'c str> {
         let mut covering = Vec::new();
-        let mut open = record.affected.clone();
+        let mut open = finding.objects.affected.clone();
         open.retain(|affected| {
             let before = covering.len();
             covering.extend(self.covering(finding.rule, affected));
@@ -327,18 +289,15 @@ impl<'c> AllowFilter<'c> {
             .iter()
             .map(|affected| affected.object.id.clone())
             .collect();
-        record.affected = open;
-        records.name_open_objects(finding, "not accepted for", &ids);
+        finding.objects.affected = open;
+        finding.name_open_objects("not accepted for", &ids);
         None
     }
 
     /// Returns the reason for which the settings accept a finding.
-    fn reason(&mut self, finding: &ReportedFinding, records: &Records) -> Option<&'c str> {
+    fn reason(&mut self, finding: &ReportedFinding) -> Option<&'c str> {
         let mut covering = self.index.covering(finding.rule, &finding.subject);
-        if let Some(owner) = records
-            .of(finding)
-            .and_then(|record| record.owner.as_deref())
-        {
+        if let Some(owner) = finding.owner.as_deref() {
             covering.extend(
                 self.index
                     .covering(finding.rule, &Subject::new("primitive", owner)),

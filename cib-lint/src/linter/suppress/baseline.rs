@@ -19,7 +19,6 @@ mod worse;
 use std::collections::BTreeMap;
 
 use cib_model::SourceFile;
-use cib_model::internal::StableSort as _;
 use cib_rules::internal::ids;
 use foldhash::{HashMap, HashSet};
 
@@ -28,11 +27,11 @@ use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::linter::known::{KnownFinding, KnownFindings, Novelty};
 use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
 use crate::linter::review::{Past, Review};
+use crate::report::FileReport;
 use crate::report::core_outcome::Status;
 use crate::report::identity::Identity;
 use crate::report::not_checked::{Cause, NotChecked};
-use crate::report::record::State;
-use crate::report::{FileReport, ReportedFinding, objects};
+use crate::report::state::State;
 
 /// The findings of an earlier run. They are recognized even if they have moved in the file.
 #[derive(Debug, Clone, Default)]
@@ -126,14 +125,14 @@ impl Baseline {
         file: &FileReport,
         cluster: Option<usize>,
     ) -> Option<&mut KnownFindings> {
-        let first = file.findings.first()?;
+        let first = file.findings().next()?;
         if is_about_settings(first.rule.id, first.subject.kind) {
             return Some(&mut self.of_settings);
         }
         Some(&mut self.clusters[cluster?].findings)
     }
 
-    /// Removes the known findings from a review. Each baseline entry removes only one: a second mistake of the same
+    /// Sets the known findings of a review aside. Each baseline entry matches only one: a second mistake of the same
     /// kind is new.
     ///
     /// A finding is known if its cluster, its rule, its object and the offending value are the same, and it is not more severe.
@@ -171,22 +170,17 @@ impl Baseline {
         self.find_gaps(review, &pairs);
 
         // The findings that match are set aside, and come back if a node or a check is worse.
-        let mut known = BTreeMap::new();
+        let results = review.core_checks();
         for &file in &wanted {
-            known.insert(file, self.take_known(review, file, clusters[file]));
+            self.mark_known(review, file, clusters[file]);
         }
-        let declined = worse::report(&self, review, &pairs, &mut known);
-        for (file, findings) in known {
-            review.known += findings.len();
-            let open = &mut review.report.files[file].findings;
-            open.stable_sort_by_key(|finding| (finding.primary.span, finding.rule.id));
-            if let Some(file_info) = review.file_infos.get_mut(file) {
-                for finding in &findings {
-                    file_info.records.close(finding, State::Known);
-                }
-            }
-            planned::offer_allows(review, file);
+        let declined = worse::report(&self, review, &pairs, &results);
+        for &file in &wanted {
+            let file = &mut review.report.files[file];
+            file.sort();
+            planned::offer_allows(file);
         }
+        review.report.update_effective_severities();
         worse::report_ambiguous(&self, review, &main_files, &clusters);
         // A cluster that has another baseline is not paired, but still there.
         if self.side == OldSide::Revision && wanted.len() == clusters.len() {
@@ -307,52 +301,35 @@ impl Baseline {
         }
     }
 
-    /// Takes the findings that the baseline has out of one file, and says for which objects the others are new.
-    fn take_known(
-        &mut self,
-        review: &mut Review,
-        at: usize,
-        cluster: Option<usize>,
-    ) -> Vec<ReportedFinding> {
+    /// Marks the findings of one file that the baseline has, and says for which objects the others are new.
+    fn mark_known(&mut self, review: &mut Review, at: usize, cluster: Option<usize>) {
         let file = &mut review.report.files[at];
-        let Some(findings) = self.findings_for(file, cluster) else {
-            return Vec::new();
+        let Some(known) = self.findings_for(file, cluster) else {
+            return;
         };
-        let results = findings.compare(&file.findings, review.file_infos.get(at));
-        let mut file_info = review.file_infos.get_mut(at);
+        let results = known.compare(file, review.file_infos.get(at));
 
-        let mut known = Vec::new();
-        for (mut finding, result) in std::mem::take(&mut file.findings).into_iter().zip(results) {
-            if let (Novelty::NewFor(new), Some(file_info)) = (&result, &mut file_info)
-                && new.len() < objects::affected(&finding, file_info.records.of(&finding)).len()
-            {
-                file_info
-                    .records
-                    .name_open_objects(&mut finding, "new for", new);
-            }
-            if result == Novelty::Known {
-                known.push(finding);
-            } else {
-                file.findings.push(finding);
+        let mut known_ids = HashSet::default();
+        for (finding, result) in file.findings_mut().zip(results) {
+            match result {
+                Novelty::Known => {
+                    finding.state = State::Known;
+                    known_ids.insert(finding.id);
+                }
+                Novelty::NewFor(new) if new.len() < finding.affected().len() => {
+                    finding.name_open_objects("new for", &new);
+                }
+                _ => {}
             }
         }
 
-        if self.lacks_consequences
-            && let Some(file_info) = file_info
-        {
-            let records = known
-                .iter()
-                .filter_map(|finding| file_info.records.of(finding));
-            let causes: HashSet<_> = records.map(|record| record.id).collect();
-            known.extend(file.findings.extract_if(.., |finding| {
-                let cause = file_info
-                    .records
-                    .of(finding)
-                    .and_then(|record| record.cause);
-                ONCE_IMPLIED.contains(&finding.rule.id)
-                    && cause.is_some_and(|id| causes.contains(&id))
-            }));
+        if self.lacks_consequences {
+            for finding in file.findings_mut() {
+                let has_known_cause = finding.cause.is_some_and(|id| known_ids.contains(&id));
+                if has_known_cause && ONCE_IMPLIED.contains(&finding.rule.id) {
+                    finding.state = State::Known;
+                }
+            }
         }
-        known
     }
 }

@@ -11,7 +11,7 @@ use crate::linter::core_checks::CoreResult;
 use crate::linter::review::Review;
 use crate::report::core_outcome::{CoreOutcome, Status, Words};
 use crate::report::core_reason::Reason;
-use crate::report::record::State;
+use crate::report::state::State;
 use crate::text::sanitize::plain;
 
 /// The maximum number of files that a row names.
@@ -171,17 +171,19 @@ fn locate_causes(review: &Review, outcome: &CoreOutcome) -> String {
         .map(|cause| (cause.id, cause))
         .collect();
     let (mut stated, mut others, mut hidden) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
-    for (file, file_info) in review.report.files.iter().zip(&review.file_infos) {
-        for record in file_info.records.iter() {
-            match (causes.get(&record.id), record.state) {
+    for file in &review.report.files {
+        for finding in &file.all_findings {
+            match (causes.get(&finding.id), &finding.state) {
                 (None, _) => continue,
-                (Some(cause), State::Open) if cause.is_stated => {
-                    stated.insert((&file.name, record.line))
+                (Some(cause), State::Open | State::Unlisted) if cause.is_stated => {
+                    stated.insert((&file.name, finding.primary.start.line))
                 }
-                (_, State::Open) => others.insert((&file.name, record.line)),
-                (_, State::Accepted) => hidden.insert(("accepted", record.rule.id)),
-                (_, State::Known) => hidden.insert(("in the baseline", record.rule.id)),
-                (_, State::Ignored) => hidden.insert(("ignored", record.rule.id)),
+                (_, State::Open | State::Unlisted) => {
+                    others.insert((&file.name, finding.primary.start.line))
+                }
+                (_, State::Accepted { .. }) => hidden.insert(("accepted", finding.rule.id)),
+                (_, State::Known) => hidden.insert(("in the baseline", finding.rule.id)),
+                (_, State::Ignored) => hidden.insert(("ignored", finding.rule.id)),
             };
         }
     }

@@ -2,21 +2,22 @@
 
 use cib_rules::Safety;
 
-use super::problems::Entry;
+use crate::report::ReportedFinding;
 use crate::report::hints::{FIX, UNSAFE_FIXES};
 
 /// Returns the title of the fix, and how to apply it. `None` if the finding has said all that the title does.
-pub(crate) fn fix_line(entry: &Entry<'_>) -> Option<String> {
-    let fix = entry.finding.fix.as_ref()?;
-    let has_command = entry
+pub(crate) fn fix_line(finding: &ReportedFinding) -> Option<String> {
+    let fix = finding.fix.as_ref()?;
+    let has_command = finding
         .suggestion
+        .as_ref()
         .is_some_and(|suggestion| suggestion.command.is_some());
-    if has_command || says_all_names(entry, &fix.title) {
+    if has_command || says_all_names(finding, &fix.title) {
         return None;
     }
 
     let how = match fix.safety {
-        _ if entry.is_fix_unverified => "not verified".to_owned(),
+        _ if finding.is_fix_unverified => "not verified".to_owned(),
         Safety::Safe => format!("--{FIX} applies this"),
         Safety::Unsafe => format!("changes the cluster's behaviour; needs --{UNSAFE_FIXES}"),
         Safety::Manual => format!("your decision; --{FIX} does not apply this"),
@@ -25,11 +26,11 @@ pub(crate) fn fix_line(entry: &Entry<'_>) -> Option<String> {
 }
 
 /// Returns whether a finding has advice, and quotes each name of this title there or in its message.
-fn says_all_names(entry: &Entry<'_>, title: &str) -> bool {
-    let Some(advice) = entry.advice() else {
+fn says_all_names(finding: &ReportedFinding, title: &str) -> bool {
+    let Some(advice) = finding.advice() else {
         return false;
     };
-    let texts = [&*entry.finding.message, advice];
+    let texts = [&*finding.message, advice];
     title.split('`').skip(1).step_by(2).all(|name| {
         ["`", "\""].into_iter().any(|quote| {
             let quoted = [quote, name, quote].concat();

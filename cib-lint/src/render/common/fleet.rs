@@ -29,7 +29,7 @@ pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
 
     let mut by_cluster: Vec<Vec<Problem<'_>>> =
         review.file_infos.iter().map(|_| Vec::new()).collect();
-    for problem in problems(&review.report, &review.file_infos) {
+    for problem in problems(&review.report) {
         for main_file in problem.first.clusters(&review.file_infos) {
             by_cluster[main_file].push(problem.clone());
         }

@@ -6,18 +6,16 @@ use std::iter;
 
 use cib_model::internal::StableSort as _;
 use cib_model::text::truncated_list;
+use cib_rules::Severity;
 use cib_rules::internal::ids;
-use cib_rules::{Safety, Severity};
 use foldhash::HashMap;
 
 use super::consequence::Consequence;
 use super::group::{merge_by_key, names, wording};
-use crate::linter::review::{FileInfo, Review};
+use crate::linter::review::FileInfo;
 #[cfg(feature = "cli")]
 use crate::report::effect::Effect;
-use crate::report::record::{Record, SharedBy};
-use crate::report::suggestion::Suggestion;
-use crate::report::{Counts, Report, ReportedFinding};
+use crate::report::{Report, ReportedFinding};
 use crate::text::phrases::{count, first_clause};
 
 /// The maximum number of objects that a problem lists.
@@ -28,7 +26,7 @@ const MAX_EFFECTS: usize = 2;
 pub(crate) const CAUSE: &str = "cause";
 const LEADS_TO: &str = "leads to";
 
-/// A finding, with its file.
+/// An open finding, with its file and the root of its causes.
 #[derive(Clone, Copy)]
 pub(crate) struct Entry<'r> {
     /// The index of the file in the report.
@@ -37,166 +35,35 @@ pub(crate) struct Entry<'r> {
     pub(crate) finding: &'r ReportedFinding,
     /// The index of the entry that this one follows from, directly or not. That entry has no cause itself.
     pub(crate) cause: Option<usize>,
-    /// The severity without the consequences. It is an error if the finding leaves a node broken.
-    direct_severity: Severity,
-    /// The worst severity of the finding and its open consequences, unless the user has set one.
-    pub(crate) severity: Severity,
-    pub(crate) is_fix_unverified: bool,
-    plural: Option<&'r str>,
-    pub(crate) record: Option<&'r Record>,
-    pub(crate) suggestion: Option<&'r Suggestion>,
-    shared: Option<&'r SharedBy>,
 }
 
-impl Review {
-    /// Returns each open finding with the severity that the reports show. A warning counts as an error if it leaves a
-    /// node broken, and a cause has the severity of its worst consequence.
-    pub fn effective_severities(&self) -> Vec<(&ReportedFinding, Severity)> {
-        let entries = entries(&self.report, &self.file_infos).into_iter();
-        entries
-            .map(|entry| (entry.finding, entry.severity))
-            .collect()
-    }
-
-    /// Removes the infos that neither fail the run nor cause a worse finding.
-    #[cfg(feature = "cli")]
-    pub(crate) fn hide_infos(&mut self) {
-        let is_shown = |entry: &Entry<'_>| {
-            entry.severity > Severity::Info
-                || self.gate_of(entry.file).fail_on == Some(Severity::Info)
-        };
-        let shown: Vec<_> = entries(&self.report, &self.file_infos)
-            .iter()
-            .map(is_shown)
-            .collect();
-        let mut shown = shown.into_iter();
-        for file in &mut self.report.files {
-            file.findings.retain(|_| shown.next() == Some(true));
-        }
-    }
-
-    /// Counts the open findings by their [effective severity](Self::effective_severities).
-    pub fn effective_counts(&self) -> Counts {
-        Counts::of(
-            self.effective_severities()
-                .into_iter()
-                .map(|(_, severity)| severity),
-        )
-    }
-}
-
-/// Returns the findings of a report in order. A finding has no cause if that is not in the report, because it is accepted.
-pub(crate) fn entries<'r>(report: &'r Report, file_infos: &'r [FileInfo]) -> Vec<Entry<'r>> {
+/// Returns the open findings of a report, in order.
+pub(crate) fn entries(report: &Report) -> Vec<Entry<'_>> {
+    let causes = report.cause_positions();
     let mut entries = Vec::new();
-    let mut causes = Vec::new();
-    let mut index = HashMap::default();
-    for (at, file) in report.files.iter().enumerate() {
-        for finding in &file.findings {
-            let records = file_infos.get(at).map(|file_info| &file_info.records);
-            let record = records.and_then(|records| records.of(finding));
-            let severity = records.map_or(finding.severity, |records| records.severity_of(finding));
-            if let Some(record) = record {
-                index.entry(record.id).or_insert(entries.len());
-            }
-            causes.push(record.and_then(|record| record.cause));
+    for (index, file) in report.files.iter().enumerate() {
+        for finding in file.findings() {
             entries.push(Entry {
-                file: at,
+                file: index,
                 file_name: &file.name,
                 finding,
-                cause: None,
-                direct_severity: severity,
-                severity,
-                is_fix_unverified: record.is_some_and(|record| record.is_fix_unverified),
-                record,
-                suggestion: record.and_then(|record| record.suggestion.as_deref()),
-                shared: record.and_then(|record| record.shared.as_deref()),
-                plural: record.and_then(|record| record.plural.as_deref()),
+                cause: iter::successors(causes[entries.len()], |cause| causes[*cause]).last(),
             });
         }
     }
-
-    let cause_of = |at: &usize| index.get(&causes[*at]?).copied();
-    for at in 0..entries.len() {
-        for cause in iter::successors(cause_of(&at), cause_of) {
-            entries[at].cause = Some(cause);
-            let record = entries[cause].record;
-            if !record.is_some_and(|record| record.has_own_severity) {
-                entries[cause].severity = entries[cause].severity.max(entries[at].direct_severity);
-            }
-        }
-    }
-
-    // One setting can give a finding for each of several objects, of which only one is recorded as the cause.
-    let setting = |entry: &Entry<'r>| {
-        (
-            entry.file,
-            entry.finding.primary.span,
-            entry.finding.rule.id,
-        )
-    };
-    let raised = entries
-        .iter()
-        .filter(|entry| entry.severity > entry.direct_severity);
-    let raised: HashMap<_, _> = raised
-        .map(|entry| (setting(entry), entry.severity))
-        .collect();
-    for entry in &mut entries {
-        entry.severity = raised
-            .get(&setting(entry))
-            .copied()
-            .unwrap_or(entry.severity);
-    }
     entries
-}
-
-/// Returns the report with the [severity](Entry::severity) that all formats show for each finding.
-pub(crate) fn with_effective_severities<'r>(
-    report: &'r Report,
-    file_infos: &[FileInfo],
-) -> Cow<'r, Report> {
-    let mut records = file_infos
-        .iter()
-        .flat_map(|file_info| file_info.records.iter());
-    if records.all(|record| record.cause.is_none() && !record.is_raised_to_error()) {
-        return Cow::Borrowed(report);
-    }
-
-    let mut copy = report.clone();
-    let findings = copy.files.iter_mut().flat_map(|file| &mut file.findings);
-    for (finding, entry) in findings.zip(entries(report, file_infos)) {
-        finding.severity = entry.severity;
-    }
-    Cow::Owned(copy)
 }
 
 impl<'r> Entry<'r> {
     /// Returns the main file of each cluster that has the finding. A finding about the settings has none.
     pub(crate) fn clusters(&self, file_infos: &[FileInfo]) -> Vec<usize> {
-        match self.shared {
+        match &self.finding.shared {
             Some(shared) => shared.clusters.clone(),
             None => Vec::from_iter(
                 file_infos
                     .get(self.file)
                     .map(|file_info| file_info.main_file),
             ),
-        }
-    }
-
-    /// Returns whether the edits of the fix may not have been tried. For an unsafe one, a report without its review does not tell.
-    pub(crate) fn has_untried_edits(&self) -> bool {
-        let is_unsafe = self
-            .finding
-            .fix
-            .as_ref()
-            .is_some_and(|fix| fix.safety == Safety::Unsafe);
-        self.is_fix_unverified || (is_unsafe && self.record.is_none())
-    }
-
-    /// Returns the help without the command and the effect of its suggestion.
-    pub(crate) fn advice(&self) -> Option<&'r str> {
-        match self.suggestion {
-            Some(suggestion) => Some(&suggestion.advice),
-            None => self.finding.help.as_deref(),
         }
     }
 
@@ -209,11 +76,13 @@ impl<'r> Entry<'r> {
     /// Returns a text that is the same for findings that differ only in their object. `None` if the message names none.
     fn wording(&self) -> Option<(Option<&'r str>, String)> {
         let object = self.object()?;
-        let text = match self.plural {
-            Some(_) => wording("", self.advice(), |_| true),
-            None => wording(&self.finding.message, self.advice(), |name| name == object),
+        let text = match self.finding.plural {
+            Some(_) => wording("", self.finding.advice(), |_| true),
+            None => wording(&self.finding.message, self.finding.advice(), |name| {
+                name == object
+            }),
         };
-        Some((self.plural, text))
+        Some((self.finding.plural.as_deref(), text))
     }
 
     /// Returns the first name in the message that differs from the other's, else the object.
@@ -236,12 +105,12 @@ pub(crate) struct Problem<'r> {
 }
 
 /// Returns each finding that follows from no other, with its consequences, in report order.
-pub(crate) fn causes<'r>(report: &'r Report, file_infos: &'r [FileInfo]) -> Vec<Problem<'r>> {
-    let entries = entries(report, file_infos);
+pub(crate) fn causes(report: &Report) -> Vec<Problem<'_>> {
+    let entries = entries(report);
     let mut problems: Vec<_> = entries.iter().copied().map(Problem::new).collect();
     for (at, entry) in entries.into_iter().enumerate() {
         match entry.cause {
-            Some(cause) if entry.severity <= problems[cause].severity => {
+            Some(cause) if entry.finding.effective_severity <= problems[cause].severity => {
                 problems[cause].consequences.push(entry);
             }
             // A cause that the user has made milder must not hide its consequence.
@@ -253,18 +122,18 @@ pub(crate) fn causes<'r>(report: &'r Report, file_infos: &'r [FileInfo]) -> Vec<
 }
 
 /// Returns the problems in report order. One setting that affects several objects is one problem.
-pub(crate) fn problems<'r>(report: &'r Report, file_infos: &'r [FileInfo]) -> Vec<Problem<'r>> {
+pub(crate) fn problems<'r>(report: &'r Report) -> Vec<Problem<'r>> {
     let setting = |Problem { first, .. }: &Problem<'r>| {
         let ReportedFinding { rule, primary, .. } = first.finding;
         Some((
             first.file,
-            first.shared,
+            first.finding.shared.as_deref(),
             primary.span,
             rule.id,
             first.wording()?,
         ))
     };
-    merge_by_key(causes(report, file_infos), 2, setting, Problem::merge)
+    merge_by_key(causes(report), 2, setting, Problem::merge)
 }
 
 /// Also merges the problems that are alike, but in different places.
@@ -273,10 +142,16 @@ pub(crate) fn merge_similar<'r>(problems: Vec<Problem<'r>>) -> Vec<Problem<'r>> 
     /// The list of a group shows only one name for each finding, so findings that differ in more are merged only if
     /// there are many.
     const MIN_LOOSE_GROUP: usize = 50;
-    let kind = |it: &Problem<'r>| (it.first.finding.rule.id, it.severity, it.first.shared);
+    let kind = |it: &Problem<'r>| {
+        (
+            it.first.finding.rule.id,
+            it.severity,
+            it.first.finding.shared.as_deref(),
+        )
+    };
     // A group shows only the effect of its first suggestion, which must not hide the outage of another.
     let stops_service = |it: &Problem<'r>| {
-        let effect = it.first.suggestion.and_then(|it| it.effect.as_ref());
+        let effect = it.first.finding.predicted_effect();
         effect.and_then(Effect::of_stopped_services).is_some()
     };
     let problems = merge_by_key(
@@ -291,7 +166,7 @@ pub(crate) fn merge_similar<'r>(problems: Vec<Problem<'r>>) -> Vec<Problem<'r>> 
             (
                 kind(problem),
                 stops_service(problem),
-                wording(&finding.message, problem.first.advice(), |_| true),
+                wording(&finding.message, problem.first.finding.advice(), |_| true),
             )
         })
     };
@@ -305,7 +180,7 @@ pub(crate) fn merge_similar<'r>(problems: Vec<Problem<'r>>) -> Vec<Problem<'r>> 
 /// stay together, and broken fence devices come before the advice to enable fencing.
 pub(crate) fn by_urgency(mut problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
     problems.sort_by_cached_key(|problem| {
-        let fails_a_check = problem.first.record.is_some_and(Record::fails_a_check);
+        let fails_a_check = problem.first.finding.fails_a_check();
         (problem.urgency(), !fails_a_check)
     });
     let value = |problem: &Problem<'_>| {
@@ -337,7 +212,7 @@ impl<'r> Problem<'r> {
             first,
             others: Vec::new(),
             consequences: Vec::new(),
-            severity: first.severity,
+            severity: first.finding.effective_severity,
         }
     }
 
@@ -346,7 +221,7 @@ impl<'r> Problem<'r> {
         let worst = self
             .members()
             .chain(&self.consequences)
-            .filter(|it| it.direct_severity == self.severity);
+            .filter(|it| it.finding.direct_severity() == self.severity);
         let consequence = worst
             .map(|entry| match entry.finding.rule.id {
                 // The root of a hand-typed document matters less than its fencing.
@@ -362,8 +237,9 @@ impl<'r> Problem<'r> {
 
     fn breaks_fencing(&self) -> bool {
         let entries = self.members().chain(&self.consequences);
-        let mut records = entries.filter_map(|entry| entry.record);
-        self.first.finding.subject.kind != "option" && records.any(Record::breaks_fencing)
+        let mut findings = entries.map(|entry| entry.finding);
+        self.first.finding.subject.kind != "option"
+            && findings.any(|finding| finding.core.breaks_fencing(finding.rule))
     }
 
     fn merge(&mut self, other: Self) {
@@ -379,9 +255,10 @@ impl<'r> Problem<'r> {
 
     /// Returns the message for all members, if their rule has one.
     fn plural(&self) -> Option<&'r str> {
+        let plural = &self.first.finding.plural;
         let is_shared =
-            !self.others.is_empty() && self.others.iter().all(|it| it.plural == self.first.plural);
-        self.first.plural.filter(|_| is_shared)
+            !self.others.is_empty() && self.others.iter().all(|it| it.finding.plural == *plural);
+        plural.as_deref().filter(|_| is_shared)
     }
 
     /// Returns the message, such as "3 fence devices are disabled".
@@ -407,7 +284,7 @@ impl<'r> Problem<'r> {
     pub(crate) fn by_consequence(&self) -> (String, Vec<(&'static str, String)>) {
         let message = self.message().into_owned();
         let mut notes = self.notes();
-        let is_severe = |entry: &Entry<'_>| entry.direct_severity == self.severity;
+        let is_severe = |entry: &Entry<'_>| entry.finding.direct_severity() == self.severity;
         if self.unnamed_consequences().any(is_severe)
             && let Some(worst) = notes.iter().position(|(label, _)| *label == LEADS_TO)
         {
@@ -433,7 +310,9 @@ impl<'r> Problem<'r> {
         let effects = self.effects().into_iter().map(|it| (LEADS_TO, it));
         let clusters = self
             .first
+            .finding
             .shared
+            .as_ref()
             .map(|shared| ("in", shared.titles.clone()));
         objects.into_iter().chain(effects).chain(clusters).collect()
     }

@@ -74,7 +74,7 @@ fn describe_success(
     let caveat = failing_checks(review, rows)
         .or_else(|| open_question(review, rows))
         .or_else(|| has_regression.then(|| "there is a warning about the change".to_owned()));
-    let set_aside = review.allowed.len() + review.known;
+    let set_aside = review.report.accepted().len() + review.known();
 
     if caveat.is_none() && outcome == Outcome::Passed {
         let mut counts = Vec::from_iter(totals.worst().map(|_| totals.describe()));

@@ -39,17 +39,17 @@ impl Totals {
             problems
                 .iter()
                 .flat_map(Problem::members)
-                .map(|it| it.severity),
+                .map(|it| it.finding.effective_severity),
         )
     }
 
     /// Counts the causes of a review, and in parentheses the errors and warnings that follow from them. Together, these are all
     /// its errors and warnings.
     pub(crate) fn of_review(review: &Review) -> Self {
-        let causes = causes(&review.report, &review.file_infos);
+        let causes = causes(&review.report);
         let consequences = causes.iter().flat_map(|cause| &cause.consequences);
         let number = consequences
-            .filter(|entry| entry.severity > Severity::Info)
+            .filter(|entry| entry.finding.effective_severity > Severity::Info)
             .count();
         let alarms = causes
             .iter()
@@ -70,7 +70,13 @@ impl Totals {
             severities
                 .get_mut(problem.first.file)
                 .into_iter()
-                .for_each(|it| it.extend(problem.members().map(|entry| entry.severity)));
+                .for_each(|it| {
+                    it.extend(
+                        problem
+                            .members()
+                            .map(|entry| entry.finding.effective_severity),
+                    )
+                });
         }
         severities
             .into_iter()
@@ -138,10 +144,10 @@ pub(crate) fn scope(review: &Review) -> String {
 /// Returns a note such as "not shown: 5 accepted, 12 known from the baseline". `None` if nothing was suppressed.
 #[cfg(feature = "html")]
 pub(crate) fn suppressed_note(review: &Review) -> Option<String> {
-    let allowed = review.allowed.len();
+    let allowed = review.report.accepted().len();
     let counted = [
         (allowed, "accepted"),
-        (review.known, "known from the baseline"),
+        (review.known(), "known from the baseline"),
     ];
     let counted: Vec<String> = counted
         .iter()

@@ -22,8 +22,8 @@ pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Mar
             h3 { b { (severity) } " " span { (inline_markup(&heading)) } }
             @for (label, note) in notes { p data-note=(label) { b { (label) ":" } " " span { (inline_markup(&note)) } } }
             (files.excerpt(file_index, finding))
-            @if let Some(text) = problem.first.advice() { p { (advice(rule, text)) } }
-            @if let Some(suggestion) = problem.first.suggestion {
+            @if let Some(text) = problem.first.finding.advice() { p { (advice(rule, text)) } }
+            @if let Some(suggestion) = &finding.suggestion {
                 @if let Some(command) = &suggestion.command { pre { (command) } }
                 @if let Some(effect) = suggestion.effect_summary() { p { b { "effect:" } " " (inline_markup(effect)) } }
             }
@@ -41,7 +41,7 @@ pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Mar
                     @if !place.text.is_empty() { ": " (inline_markup(&place.text)) }
                 }
             }
-            @if let Some(fix) = fix_line(&problem.first) {
+            @if let Some(fix) = fix_line(finding) {
                 p.place { "fix: " (inline_markup(&fix)) }
             }
             footer {

@@ -52,7 +52,7 @@ impl<'r> Files<'r> {
             files: files.collect(),
         };
         for (at, file) in report.files.iter().enumerate() {
-            for place in file.findings.iter().flat_map(|finding| &finding.related) {
+            for place in file.findings().flat_map(|finding| &finding.related) {
                 if let Some(file) = files
                     .file_index_of(place, at)
                     .and_then(|at| files.files.get_mut(at))
@@ -112,7 +112,7 @@ impl<'r> Files<'r> {
         let size: usize = self.files.iter().map(|file| file.source.text().len()).sum();
         html! {
             @for file in &self.files {
-                @let is_full = size <= MAX_FULL_BYTES && !(file.report.findings.is_empty() && file.targets.is_empty());
+                @let is_full = size <= MAX_FULL_BYTES && (file.report.has_findings() || !file.targets.is_empty());
                 @let lines = file.shown_lines(is_full);
                 @let title = html! { b { (plain(&file.report.name)) } " " (counts(&totals[file.at])) };
                 section.file id={ "file-" (file.at) } {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use cib_rules::reading::ALLOW_WITHOUT_EFFECT;
 use cib_rules::{Area, Severity};
 use maud::{Markup, html};
 
@@ -39,21 +40,20 @@ pub(super) fn core_checks(review: &Review) -> Markup {
 
 /// Lists the accepted findings with their reasons.
 pub(super) fn accepted(review: &Review) -> Markup {
+    let accepted = review.report.accepted();
     html! {
-        @if !review.allowed.is_empty() {
+        @if !accepted.is_empty() {
             section.drill #accepted {
                 h2 { "Accepted risks" }
                 table {
                     tr { th scope="col" { "Finding" } th scope="col" { "Reason" } }
-                    @for allowed in &review.allowed {
-                        @let finding = &allowed.finding;
-                        @let file = review.report.files.get(allowed.file).map_or("", |file| &file.name);
+                    @for (file, finding, reason) in accepted {
                         tr {
                             td {
                                 (inline_markup(&finding.message)) " "
-                                span.place { "(" (finding.rule.id) ", " (plain(file)) ":" (finding.primary.start.line) ")" }
+                                span.place { "(" (finding.rule.id) ", " (plain(&file.name)) ":" (finding.primary.start.line) ")" }
                             }
-                            td { (plain(&allowed.reason)) }
+                            td { (plain(reason)) }
                         }
                     }
                 }
@@ -74,13 +74,10 @@ pub(super) fn areas(review: &Review) -> Markup {
         );
     }
 
-    for record in review
-        .file_infos
-        .iter()
-        .flat_map(|file_info| file_info.records.iter())
-    {
-        if record.severity > Severity::Info {
-            areas.remove(&record.rule.area);
+    // An allow is no part of the cluster.
+    for finding in review.report.all_findings() {
+        if finding.original_severity > Severity::Info && finding.rule != ALLOW_WITHOUT_EFFECT {
+            areas.remove(&finding.rule.area);
         }
     }
 

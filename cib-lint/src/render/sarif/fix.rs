@@ -4,8 +4,7 @@ use cib_rules::Safety;
 use serde::Serialize;
 
 use super::{ArtifactLocation, Message, Region, message};
-use crate::render::common::problems::Entry;
-use crate::report::FileReport;
+use crate::report::{FileReport, ReportedFinding};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -43,8 +42,8 @@ struct FixProperties {
 
 impl<'a> SarifFix<'a> {
     /// Returns the fix of a finding if an editor may apply it: it contains no secret, and needs no manual decision.
-    pub(super) fn from_entry(file: &FileReport, entry: &Entry<'a>) -> Vec<Self> {
-        let fix = entry.finding.fix.iter();
+    pub(super) fn of(file: &FileReport, finding: &'a ReportedFinding) -> Vec<Self> {
+        let fix = finding.fix.iter();
         let fix = fix.filter(|fix| fix.safety != Safety::Manual);
         let fixes = fix.map(|fix| {
             let replacements = fix.shown_edits().map(|(place, text)| Replacement {
@@ -56,7 +55,7 @@ impl<'a> SarifFix<'a> {
                 replacements: replacements.collect(),
             };
             // An editor shows only the description.
-            let remark = if entry.has_untried_edits() {
+            let remark = if finding.is_fix_unverified {
                 " (not verified: this may disturb a service)"
             } else {
                 ""
@@ -66,7 +65,7 @@ impl<'a> SarifFix<'a> {
                 artifact_changes: [change],
                 properties: FixProperties {
                     safety: fix.safety.name(),
-                    unverified: entry.has_untried_edits(),
+                    unverified: finding.is_fix_unverified,
                 },
             }
         });

@@ -33,7 +33,7 @@ pub(super) fn render_all(linter: &Linter, sources: &[SourceFile]) -> Vec<(&'stat
             width,
         };
         add("fancy", &|out| {
-            render::fancy_review(&review, sources, look, out)
+            render::fancy_review(&review, sources, look.into(), out)
         });
     }
     if let Ok(check) = FencingCheck::new(sources, &Config::standard()) {

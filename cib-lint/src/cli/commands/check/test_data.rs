@@ -26,13 +26,13 @@ pub(super) fn hint(report: &Report, paths: &[PathBuf]) -> Option<String> {
     let searched: Vec<_> = paths.iter().filter(|path| path.is_dir()).collect();
     let mut folders = BTreeSet::new();
     let mut in_tests = 0;
-    for file in report.files.iter().filter(|file| !file.findings.is_empty()) {
+    for file in report.files.iter().filter(|file| file.has_findings()) {
         if let Some(folder) = searched
             .iter()
             .find_map(|top| test_folder(Path::new(&file.name), top))
         {
             folders.insert(folder);
-            in_tests += file.findings.len();
+            in_tests += file.findings().count();
         }
     }
 

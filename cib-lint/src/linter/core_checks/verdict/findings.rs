@@ -207,7 +207,7 @@ fn run_rules(
     let all = std::slice::from_mut(&mut found);
     config.excuse_shipped_agents(context.cluster, all, &mut CibInfo::default());
 
-    let parts = |Diagnostic { finding, record }| (record.rule, finding, record.classification);
+    let parts = |found: Diagnostic| (found.rule, found.finding, found.core.classification);
     found.into_iter().map(parts).collect()
 }
 

@@ -18,7 +18,7 @@ use crate::linter::Config;
 use crate::linter::config::FencerAnswer;
 use crate::report::core_outcome::CoreOutcome;
 use crate::report::core_reason::Reason;
-use crate::report::record::NodeHarm;
+use crate::report::core_role::NodeHarm;
 
 /// The votes and the findings of a cluster, from which the verdict on each node follows.
 ///

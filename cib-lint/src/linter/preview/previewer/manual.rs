@@ -5,8 +5,9 @@ use cib_rules::{Safety, Severity};
 use foldhash::HashSet;
 
 use super::{OVER_BUDGET, Previewer};
+use crate::report::ReportedFinding;
 use crate::report::effect::Effect;
-use crate::report::record::{FindingId, Record};
+use crate::report::state::FindingId;
 use crate::report::suggestion::Proposal;
 
 /// From this number on, the manual changes of one rule are first tried together.
@@ -14,11 +15,15 @@ const MIN_BATCH: usize = 5;
 
 impl Previewer<'_, '_> {
     /// Returns the services that a proposal without a command would stop. Beyond the budget, returns what it could do.
-    pub(super) fn outage(&mut self, record: &Record, proposal: &Proposal) -> Option<Effect> {
-        let changes = self.risky_manual_changes(record, proposal)?;
+    pub(super) fn outage(
+        &mut self,
+        finding: &ReportedFinding,
+        proposal: &Proposal,
+    ) -> Option<Effect> {
+        let changes = self.risky_manual_changes(finding, proposal)?;
         if self
-            .harmless_in_batches(record.rule.id)
-            .contains(&record.id)
+            .harmless_in_batches(finding.rule.id)
+            .contains(&finding.id)
         {
             return None;
         }
@@ -32,9 +37,13 @@ impl Previewer<'_, '_> {
     }
 
     /// Returns the changes of a proposal, if the user makes them by hand and they can stop a service.
-    fn risky_manual_changes(&self, record: &Record, proposal: &Proposal) -> Option<Vec<Change>> {
+    fn risky_manual_changes(
+        &self,
+        finding: &ReportedFinding,
+        proposal: &Proposal,
+    ) -> Option<Vec<Change>> {
         // An info is not worth a simulation.
-        if proposal.is_rejected || record.severity == Severity::Info {
+        if proposal.is_rejected || finding.original_severity == Severity::Info {
             return None;
         }
         let changes = match &proposal.fix {
@@ -57,10 +66,10 @@ impl Previewer<'_, '_> {
             let batch: Vec<_> = self
                 .proposals
                 .iter()
-                .filter(|(record, _)| record.rule.id == rule)
-                .filter_map(|(record, proposal)| {
-                    let changes = self.risky_manual_changes(record, proposal)?;
-                    (!self.asks_for_stop(&changes)).then_some((record.id, changes))
+                .filter(|(finding, _)| finding.rule.id == rule)
+                .filter_map(|(finding, proposal)| {
+                    let changes = self.risky_manual_changes(finding, proposal)?;
+                    (!self.asks_for_stop(&changes)).then_some((finding.id, changes))
                 })
                 .collect();
             let harmless = if batch.len() < MIN_BATCH || self.linter.config.drill {

@@ -7,8 +7,7 @@ use cib_rules::Severity;
 use cib_rules::internal::ids;
 
 use crate::linter::allow::describe_entry;
-use crate::linter::review::Review;
-use crate::report::ReportedFinding;
+use crate::report::{FileReport, ReportedFinding};
 
 const RULES: [&str; 6] = [
     ids::ALL_RESOURCES_STOPPED,
@@ -20,8 +19,8 @@ const RULES: [&str; 6] = [
 ];
 
 /// Extends the help of the open findings in a file.
-pub(super) fn offer_allows(review: &mut Review, file: usize) {
-    for finding in &mut review.report.files[file].findings {
+pub(super) fn offer_allows(file: &mut FileReport) {
+    for finding in file.findings_mut() {
         let Some(help) = finding.help.as_ref().filter(|_| may_be_planned(finding)) else {
             continue;
         };
@@ -29,9 +28,7 @@ pub(super) fn offer_allows(review: &mut Review, file: usize) {
         let entry = describe_entry(finding.rule, &finding.subject.id);
         let help = format!("to accept this, add {entry}; {help}");
 
-        let file_info = review.file_infos.get_mut(file);
-        let record = file_info.and_then(|file_info| file_info.records.of_mut(finding));
-        if let Some(proposal) = record.and_then(|record| record.proposal.as_mut()) {
+        if let Some(proposal) = &mut finding.proposal {
             proposal.advice = Some(help.clone());
         }
         finding.help = Some(help);

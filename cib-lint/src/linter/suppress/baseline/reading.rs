@@ -12,6 +12,7 @@ use crate::linter::review::{FileInfo, Review};
 use crate::linter::{Linter, whole};
 use crate::report::Report;
 use crate::report::not_checked::Cause;
+use crate::report::state::State;
 use crate::text::sanitize::plain;
 
 impl Baseline {
@@ -24,7 +25,7 @@ impl Baseline {
     /// let linter = Linter::new(Config::standard());
     /// let mut review = linter.review(&[SourceFile::new("cib.crm", format!("# moved down\n{old}"))]);
     /// Baseline::read(&[SourceFile::new("cib.crm", old)], &linter)?.apply(&mut review);
-    /// assert_eq!((review.report.worst(), review.known), (None, 1));
+    /// assert_eq!((review.report.worst(), review.known()), (None, 1));
     /// # Ok::<(), cib_lint::InvalidBaseline>(())
     /// ```
     pub fn read(files: &[SourceFile], linter: &Linter) -> Result<Self, InvalidBaseline> {
@@ -72,12 +73,14 @@ impl Baseline {
         let sources: Vec<_> = all.map(|file| file.with_text(file.text())).collect();
         let mut review = linter.open_review(&sources);
         // The findings in the related files still decide the core checks.
-        let records: Vec<_> = review.file_infos[1..]
-            .iter()
-            .flat_map(|file_info| file_info.records.iter().cloned())
-            .collect();
-        review.file_infos[0].records.extend(records);
-        review.report.files.truncate(1);
+        for mut file in review.report.files.split_off(1) {
+            for finding in file.findings_mut() {
+                finding.state = State::Unlisted;
+            }
+            review.report.files[0]
+                .all_findings
+                .extend(file.all_findings);
+        }
         review.file_infos.truncate(1);
         review
     }
@@ -151,11 +154,6 @@ impl Baseline {
     }
 
     fn from_files(report: &Report, file_infos: &[FileInfo]) -> Self {
-        let form = if file_infos.is_empty() {
-            Form::Messages
-        } else {
-            Form::Values
-        };
         let mut baseline = Self {
             side: OldSide::Files,
             ..Self::default()
@@ -169,7 +167,7 @@ impl Baseline {
                 let identity = file_infos.get(main_file).map(|it| it.identity.clone());
                 baseline.clusters.push(SavedCluster {
                     identity: identity.unwrap_or_default(),
-                    findings: KnownFindings::new(form),
+                    findings: KnownFindings::new(Form::Values),
                     ..SavedCluster::default()
                 });
                 baseline.clusters.len() - 1
@@ -177,7 +175,7 @@ impl Baseline {
             baseline.clusters[cluster].files.push(file.name.clone());
 
             if let Some(known) = baseline.findings_for(file, Some(cluster)) {
-                known.add_file(&file.findings, file_info);
+                known.add_file(file, file_info);
             }
         }
         baseline

@@ -7,7 +7,7 @@ use foldhash::HashMap;
 
 use super::Baseline;
 use crate::linter::review::Review;
-use crate::report::record::State;
+use crate::report::state::State;
 
 /// Returns how many fewer findings each rule has, in total for each cluster of the baseline. A finding that only changes, that
 /// is accepted, or whose resource is removed, is not solved.
@@ -41,14 +41,15 @@ pub(super) fn count(
     }
 
     let files = review.report.files.iter().enumerate();
-    let open =
-        files.flat_map(|(index, file)| file.findings.iter().map(move |finding| (index, finding)));
-    let allowed = review
-        .allowed
-        .iter()
-        .map(|allowed| (allowed.file, &allowed.finding));
+    let findings = files
+        .flat_map(|(index, file)| {
+            file.all_findings
+                .iter()
+                .map(move |finding| (index, finding))
+        })
+        .filter(|(_, finding)| matches!(finding.state, State::Open | State::Accepted { .. }));
     let mut worst_new: HashMap<_, Severity> = HashMap::default();
-    for (file, finding) in open.chain(allowed) {
+    for (file, finding) in findings {
         let cluster = clusters.get(file).copied().flatten();
         if let Some((count, _)) = surplus.get_mut(&(cluster, finding.rule.original_id())) {
             *count = count.saturating_sub(1);
@@ -68,13 +69,9 @@ pub(super) fn count(
         .iter()
         .map(|rule| (rule.original_id(), rule.area))
         .collect();
-    for record in review
-        .file_infos
-        .iter()
-        .flat_map(|file_info| file_info.records.iter())
-    {
-        if record.state == State::Ignored {
-            areas.remove(record.rule.original_id());
+    for finding in review.report.all_findings() {
+        if finding.state == State::Ignored {
+            areas.remove(finding.rule.original_id());
         }
     }
     let mut files = vec![0; baseline.clusters.len()];

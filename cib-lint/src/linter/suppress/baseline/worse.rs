@@ -13,7 +13,7 @@ mod candidates;
 
 use std::collections::BTreeMap;
 
-use candidates::{Candidate, Candidates, Cover, Known, Standing};
+use candidates::{Candidate, Candidates, Cover, Standing};
 use cib_model::secrets::Secrets;
 use cib_model::text::{prose_list, quote_value};
 use cib_model::{SourceFile, Span};
@@ -25,13 +25,14 @@ use foldhash::{HashMap, HashSet};
 use super::{Baseline, SavedCluster};
 use crate::linter::core_checks::CoreResult;
 use crate::linter::core_checks::changes::{VerdictChanges, WorseNode};
+use crate::linter::diagnostic::Diagnostic;
 use crate::linter::project::cibs;
 use crate::linter::review::{Excuse, Review};
 use crate::report::ReportedFinding;
 use crate::report::core_outcome::Status;
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 use crate::report::objects::{quoted_names, with_open_objects};
-use crate::report::record::FindingId;
+use crate::report::state::{FindingId, State};
 use crate::text::sanitize::plain;
 
 /// What one cluster adds to the review.
@@ -53,9 +54,8 @@ pub(super) fn report(
     baseline: &Baseline,
     review: &mut Review,
     pairs: &[(usize, usize)],
-    known: &mut Known,
+    results: &[CoreResult],
 ) -> HashSet<usize> {
-    let results = review.core_checks();
     let results: HashMap<_, _> = results
         .chunk_by(|one, next| one.file == next.file)
         .map(|own| (own[0].file, own))
@@ -72,7 +72,7 @@ pub(super) fn report(
         let mut comparison = Comparison {
             review,
             main_file,
-            candidates: Candidates::new(review, main_file, known),
+            candidates: Candidates::new(review, main_file),
             additions: Additions::default(),
         };
         let has_worse_node = comparison.compare_nodes(&changes, results);
@@ -80,7 +80,7 @@ pub(super) fn report(
         if has_worse_node || has_worse_check {
             declined.insert(index);
             let additions = comparison.additions;
-            additions.add_to(review, main_file, known);
+            additions.add_to(review, main_file);
         }
     }
     declined
@@ -196,9 +196,9 @@ impl Comparison<'_> {
         let causes = self.candidates.causes(node.new);
         let mut is_reported = false;
         for cause in &causes {
-            let id = cause.record.id;
+            let id = cause.finding.id;
             match cause.standing {
-                Standing::New if cause.record.rule.id == ids::NODE_WITHOUT_FENCING => {
+                Standing::New if cause.finding.rule.id == ids::NODE_WITHOUT_FENCING => {
                     self.additions.lost_devices.insert(id, node.lost_devices());
                 }
                 Standing::New => {}
@@ -300,7 +300,7 @@ impl Comparison<'_> {
         let known = causes
             .iter()
             .filter(|cause| cause.standing == Standing::Known);
-        let known: Vec<_> = known.map(|cause| cause.record.id).collect();
+        let known: Vec<_> = known.map(|cause| cause.finding.id).collect();
         let cover = causes.into_iter().find_map(Candidate::cover);
         // A worse node may have been reported with the same finding.
         let is_reported = !known.is_empty()
@@ -363,41 +363,29 @@ fn finding_for(node: &WorseNode<'_>) -> Finding {
 }
 
 impl Additions {
-    fn add_to(mut self, review: &mut Review, main_file: usize, known: &mut Known) {
-        for (file, file_info) in review.file_infos.iter_mut().enumerate() {
+    fn add_to(mut self, review: &mut Review, main_file: usize) {
+        for (file, file_info) in review.report.files.iter_mut().zip(&review.file_infos) {
             if file_info.main_file != main_file {
                 continue;
             }
-            let records = &mut file_info.records;
-            let open = &mut review.report.files[file].findings;
-            if let Some(known) = known.get_mut(&file) {
-                open.extend(known.extract_if(.., |finding| {
-                    records
-                        .of(finding)
-                        .is_some_and(|record| self.reopened.contains_key(&record.id))
-                }));
-            }
-
-            for finding in open {
-                let Some(id) = records.of(finding).map(|record| record.id) else {
-                    continue;
-                };
+            for finding in &mut file.all_findings {
+                let id = finding.id;
+                if self.reopened.contains_key(&id) {
+                    finding.state = State::Open;
+                }
                 for (label, names) in [
                     ("new for", self.reopened.get(&id)),
                     ("the node loses", self.lost_devices.get(&id)),
                 ] {
                     if let Some(names) = names.filter(|names| !names.is_empty()) {
-                        records.edit(finding, |finding| {
-                            finding.message = with_open_objects(&finding.message, label, names);
-                        });
+                        finding.message = with_open_objects(&finding.message, label, names);
                     }
                 }
             }
         }
 
         if let Some(rule) = cib_rules::find(ids::NODE_WITHOUT_FENCING) {
-            let open = &mut review.report.files[main_file].findings;
-            open.extend(
+            review.report.files[main_file].all_findings.extend(
                 self.findings
                     .into_iter()
                     .map(|finding| at_start(rule, finding)),
@@ -409,11 +397,6 @@ impl Additions {
 
 /// Resolves a finding at the start of a file. Its names come from verdicts, which have no secrets.
 fn at_start(rule: &'static Rule, finding: Finding) -> ReportedFinding {
-    ReportedFinding::new(
-        rule,
-        finding,
-        &Secrets::of([]),
-        &SourceFile::new("", ""),
-        |_| None,
-    )
+    Diagnostic::new(rule, finding)
+        .into_reported(&Secrets::of([]), &SourceFile::new("", ""), |_| None)
 }

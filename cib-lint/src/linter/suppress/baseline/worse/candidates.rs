@@ -8,17 +8,14 @@ use cib_rules::internal::{CoreCheck, Impact, ids};
 
 use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::linter::review::{Excuse, Review};
-use crate::report::record::{Record, State};
-use crate::report::{ReportedFinding, objects};
-
-/// The findings that match the baseline, by the index of their file.
-pub(super) type Known = BTreeMap<usize, Vec<ReportedFinding>>;
+use crate::report::ReportedFinding;
+use crate::report::state::State;
 
 /// A finding of the cluster, whether or not the report shows it.
 pub(super) struct Candidate<'r> {
-    pub(super) record: &'r Record,
-    /// The index of its file, and the finding. `None` if its rule is ignored.
-    finding: Option<(usize, &'r ReportedFinding)>,
+    pub(super) finding: &'r ReportedFinding,
+    /// The index of its file.
+    file: usize,
     pub(super) standing: Standing,
 }
 
@@ -40,57 +37,35 @@ pub(super) struct Cover {
 pub(super) struct Candidates<'r>(BTreeMap<&'static str, Vec<Candidate<'r>>>);
 
 impl<'r> Candidates<'r> {
-    pub(super) fn new(review: &'r Review, main_file: usize, known: &'r Known) -> Self {
+    pub(super) fn new(review: &'r Review, main_file: usize) -> Self {
         let mut candidates: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        let mut add = |record: Option<&'r Record>, finding, standing| {
-            if let Some(record) =
-                record.filter(|record| record.severity > Severity::Info && !record.is_later)
-            {
-                let own = candidates.entry(record.rule.id).or_default();
-                own.push(Candidate {
-                    record,
-                    finding,
-                    standing,
-                });
+        let files = review.report.files.iter().zip(&review.file_infos);
+        for (index, (file, file_info)) in files.enumerate() {
+            if file_info.main_file != main_file {
+                continue;
             }
-        };
-
-        let file_infos = review.file_infos.iter().enumerate();
-        for (file, file_info) in
-            file_infos.filter(|(_, file_info)| file_info.main_file == main_file)
-        {
-            let records = &file_info.records;
-            let open = review.report.files[file]
-                .findings
-                .iter()
-                .map(|finding| (finding, Standing::New));
-            let known = known
-                .get(&file)
-                .into_iter()
-                .flatten()
-                .map(|finding| (finding, Standing::Known));
-            for (finding, mut standing) in open.chain(known) {
-                if finding.severity == Severity::Info {
-                    standing = Standing::Excused(Excuse::Severity);
+            for finding in &file.all_findings {
+                if finding.original_severity == Severity::Info
+                    || finding.core.is_later
+                    || finding.state == State::Unlisted
+                {
+                    continue;
                 }
-                add(records.of(finding), Some((file, finding)), standing);
-            }
-            for allowed in review.allowed.iter().filter(|allowed| allowed.file == file) {
-                let standing = Standing::Excused(Excuse::Allow(allowed.reason.clone()));
-                add(
-                    records.of(&allowed.finding),
-                    Some((file, &allowed.finding)),
-                    standing,
-                );
-            }
-            for record in records
-                .iter()
-                .filter(|record| record.state == State::Ignored)
-            {
-                add(Some(record), None, Standing::Excused(Excuse::Ignore));
+                let standing = match Excuse::of(finding) {
+                    Some(excuse) => Standing::Excused(excuse),
+                    None if finding.state == State::Known => Standing::Known,
+                    None => Standing::New,
+                };
+                candidates
+                    .entry(finding.rule.id)
+                    .or_default()
+                    .push(Candidate {
+                        finding,
+                        file: index,
+                        standing,
+                    });
             }
         }
-
         Self(candidates)
     }
 
@@ -101,7 +76,7 @@ impl<'r> Candidates<'r> {
         impact: Impact,
     ) -> impl Iterator<Item = &Candidate<'r>> {
         let all = self.0.values().flatten();
-        all.filter(move |candidate| candidate.record.impact_on(check) == Some(impact))
+        all.filter(move |candidate| candidate.finding.impact_on(check) == Some(impact))
     }
 
     /// Returns the findings that explain the verdict on a node.
@@ -135,12 +110,13 @@ impl<'r> Candidates<'r> {
 
 impl Candidate<'_> {
     fn concerns(&self, node: &NodeVerdict) -> bool {
-        let Some((_, finding)) = self.finding else {
-            return true;
-        };
-        let objects = objects::affected(finding, Some(self.record));
-        node.involves(&finding.subject.id)
-            || objects.iter().any(|(object, _)| node.involves(&object.id))
+        let finding = self.finding;
+        finding.state == State::Ignored
+            || node.involves(&finding.subject.id)
+            || finding
+                .affected()
+                .iter()
+                .any(|object| node.involves(&object.id))
     }
 
     pub(super) fn cover(&self) -> Option<Cover> {
@@ -148,11 +124,9 @@ impl Candidate<'_> {
             return None;
         };
         Some(Cover {
-            rule: self.record.rule.id,
+            rule: self.finding.rule.id,
             excuse: excuse.clone(),
-            place: self
-                .finding
-                .map(|(file, finding)| (file, finding.primary.start)),
+            place: (*excuse != Excuse::Ignore).then_some((self.file, self.finding.primary.start)),
         })
     }
 }

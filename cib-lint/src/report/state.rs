@@ -1,0 +1,47 @@
+//! The identity of a finding, and whether the report lists it.
+
+use std::sync::atomic::{AtomicU64, Ordering};
+
+/// Identifies a finding. Ids are unique in the process, so they stay valid when reviews are joined. No output has them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) struct FindingId(u64);
+
+impl FindingId {
+    pub(crate) fn new() -> Self {
+        static NEXT: AtomicU64 = AtomicU64::new(0);
+        Self(NEXT.fetch_add(1, Ordering::Relaxed))
+    }
+}
+
+/// Whether a finding is reported, or why not. The core checks read the findings of all states.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum State {
+    Open,
+    /// The finding is open, but not listed: it repeats another one, or is an info under `--hide-infos`.
+    Unlisted,
+    /// An allow accepts the finding. The reason has its secrets redacted.
+    Accepted {
+        reason: String,
+    },
+    /// A baseline has the finding.
+    Known,
+    /// The rule is not selected, and ran only for its core check.
+    Ignored,
+}
+
+impl State {
+    /// Returns whether an allow, a baseline or the selection of rules has set the finding aside.
+    pub(crate) fn is_set_aside(&self) -> bool {
+        self.rank() > 0
+    }
+
+    /// Returns a sort key that puts the findings that the user sees first.
+    pub(crate) fn rank(&self) -> u8 {
+        match self {
+            Self::Open | Self::Unlisted => 0,
+            Self::Accepted { .. } => 1,
+            Self::Known => 2,
+            Self::Ignored => 3,
+        }
+    }
+}
