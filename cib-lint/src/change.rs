@@ -11,9 +11,10 @@ use cib_model::input::FileKind;
 use crate::compare::DiffReport;
 use crate::linter::Linter;
 use crate::linter::project::have_same_texts;
+use crate::report::ids::ClusterId;
 
-/// The comparison of each cluster whose files have changed, by the index of its main file.
-pub(crate) type Predictions = BTreeMap<usize, DiffReport>;
+/// The comparison of each cluster whose files have changed.
+pub(crate) type Predictions = BTreeMap<ClusterId, DiffReport>;
 
 /// Compares the files of a cluster with its old ones. `None` if there are no old ones, or if they are the same.
 pub(crate) fn predict(

@@ -1,15 +1,19 @@
-//! The lint report: findings with their lines and columns.
+//! The files and findings of a lint. A [`Report`] has a [`FileReport`] for each file, and that has its [`ReportedFinding`]s.
 
 mod causes;
 pub(crate) mod core_outcome;
 pub(crate) mod core_reason;
 pub(crate) mod core_role;
 pub(crate) mod effect;
+mod file;
 pub(crate) mod finding;
+mod fingerprints;
 mod fix;
+pub(crate) mod gate;
 #[cfg(feature = "html")]
 pub(crate) mod hints;
 pub(crate) mod identity;
+pub(crate) mod ids;
 mod location;
 pub(crate) mod mistake;
 pub(crate) mod not_checked;
@@ -21,8 +25,10 @@ pub(crate) mod state;
 pub(crate) mod suggestion;
 
 use cib_rules::{Rule, Severity};
+pub use file::FileReport;
 pub use finding::ReportedFinding;
 pub use fix::ReportedFix;
+use ids::ClusterId;
 pub use location::Location;
 use state::State;
 
@@ -33,47 +39,6 @@ pub struct Report {
     pub files: Vec<FileReport>,
     /// The rules that ran.
     pub rules: Vec<&'static Rule>,
-}
-
-/// The findings for one file.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct FileReport {
-    /// The name of the source.
-    pub name: String,
-    /// The findings in every [`State`]. Most code needs only the open [`findings`](Self::findings).
-    pub(crate) all_findings: Vec<ReportedFinding>,
-}
-
-impl FileReport {
-    pub(crate) fn new(name: &str) -> Self {
-        Self {
-            name: name.to_owned(),
-            all_findings: Vec::new(),
-        }
-    }
-
-    /// Returns the open findings, sorted by span, then by rule.
-    pub fn findings(&self) -> impl Iterator<Item = &ReportedFinding> + Clone {
-        self.all_findings.iter().filter(|finding| finding.is_open())
-    }
-
-    pub(crate) fn findings_mut(&mut self) -> impl Iterator<Item = &mut ReportedFinding> {
-        self.all_findings
-            .iter_mut()
-            .filter(|finding| finding.is_open())
-    }
-
-    pub(crate) fn has_findings(&self) -> bool {
-        self.findings().next().is_some()
-    }
-
-    /// Restores the order after findings were added or moved. No report locates an ignored finding, so those keep the order
-    /// of their rules.
-    pub(crate) fn sort(&mut self) {
-        self.all_findings.sort_by_cached_key(|finding| {
-            (finding.state != State::Ignored).then_some((finding.primary.span, finding.rule.id))
-        });
-    }
 }
 
 /// The number of findings for each severity.
@@ -133,6 +98,13 @@ impl Report {
     /// Counts the findings by severity.
     pub fn counts(&self) -> Counts {
         Counts::of(self.findings().map(|finding| finding.severity))
+    }
+
+    /// Returns the files of one cluster.
+    pub(crate) fn files_of(&self, cluster: ClusterId) -> impl Iterator<Item = &FileReport> {
+        self.files
+            .iter()
+            .filter(move |file| file.cluster == Some(cluster))
     }
 
     /// Adds the files of another report.

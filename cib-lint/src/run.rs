@@ -70,6 +70,9 @@ impl<'r, W: Workers> Run<'r, W> {
             for source in job.sources {
                 locate_in_parts(&mut own.not_checked, source);
             }
+            for file in &mut own.report.files {
+                file.gate = scopes[job.scope].gate;
+            }
             review.append(own);
         }
 
@@ -78,7 +81,8 @@ impl<'r, W: Workers> Run<'r, W> {
             review.unused = unused.unwrap_or_default();
             if let Some(settings) = scope.settings {
                 review.report_unused(scope.linter, settings);
-                if review.report.files.len() > files.list().len() {
+                if let Some(file) = review.report.files.get_mut(files.list().len()) {
+                    file.gate = scope.gate;
                     files.push_settings(settings, index);
                 }
             }
@@ -115,7 +119,7 @@ impl<'r, W: Workers> Run<'r, W> {
     ) {
         let new_files = NewFiles {
             names,
-            sources: &|main_file| self.files.cluster(main_file),
+            sources: &|cluster| self.files.sources_of(cluster),
         };
         let mut old_files = baseline.apply_to(&mut self.review, &new_files);
         self.old_files
@@ -129,9 +133,6 @@ impl<'r, W: Workers> Run<'r, W> {
         self.verify_fixes();
         let predictions = self.old_files.take().map(|old| self.predict(old));
 
-        // Each file is judged by the gate of its own settings.
-        let files = self.files.list().iter();
-        self.review.gates = files.map(|file| self.files.scope(file).gate).collect();
         self.review.merge_repeated_findings(self.files.plays());
         self.review.report.update_effective_severities();
         Finished {
@@ -173,25 +174,24 @@ impl<'r, W: Workers> Run<'r, W> {
     /// Predicts what the change does to each cluster whose files differ, and adds its harms to the review.
     fn predict(&mut self, old_files: OldFiles) -> Predictions {
         let old_files = Vec::from_iter(old_files);
-        let reports = self
-            .workers
-            .map(Step::Predict, &old_files, |(main_file, old)| {
-                let new = self.files.cluster(*main_file);
-                let linter = self.files.linter_of(*main_file);
-                Some((*main_file, predict(old, &new, linter)?))
-            });
+        let reports = self.workers.map(Step::Predict, &old_files, |(id, old)| {
+            let new = self.files.sources_of(*id);
+            let linter = self.files.linter_of(self.review.cluster(*id).main_file);
+            Some((*id, predict(old, &new, linter)?))
+        });
         let predictions: Predictions = reports.into_iter().flatten().collect();
 
         let unpredicted = omission::without_old_files(&self.review);
         self.review.not_checked.extend(unpredicted);
-        for (&main_file, prediction) in &predictions {
-            let omitted = omission::entries(prediction, &self.review, main_file);
+        for (&id, prediction) in &predictions {
+            let omitted = omission::entries(prediction, &self.review, id);
             self.review.not_checked.extend(omitted);
 
-            let sources = self.files.cluster(main_file);
+            let main_file = self.review.cluster(id).main_file;
+            let sources = self.files.sources_of(id);
             let mut harms = harms::review(prediction, &sources, self.files.linter_of(main_file));
             let parts = harms.split_plays(&Vec::from_iter(&sources));
-            for (part, index) in self.review.add_harms(main_file, harms) {
+            for (part, index) in self.review.add_harms(id, harms) {
                 let source = SourceFile::clone(&parts[part]);
                 self.files.insert_part(index, source, main_file);
             }

@@ -26,9 +26,9 @@ use crate::linter::Config;
 use crate::linter::allow::Allow;
 use crate::linter::checks::Check;
 use crate::linter::config::system_time;
-use crate::linter::review::Gate;
 use crate::linter::selector::RuleSelection;
 use crate::linter::selector::{OWN, RuleSelector};
+use crate::report::gate::Gate;
 use crate::text::sanitize::plain;
 
 /// A `cib-lint.toml`, with the own checks that it defines or names.

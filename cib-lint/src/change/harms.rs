@@ -12,8 +12,8 @@ use crate::compare::DiffReport;
 use crate::compare::services::Outage;
 use crate::linter::Linter;
 use crate::linter::allow::describe_entry;
-use crate::linter::review::{FileInfo, Review};
-use crate::report::FileReport;
+use crate::linter::review::Review;
+use crate::report::ids::ClusterId;
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::objects::quoted_names;
 
@@ -103,23 +103,26 @@ fn help(outage: &Outage) -> String {
 }
 
 impl Review {
-    /// Adds the [`review`] of the harms to the cluster with this main file.
+    /// Adds the [`review`] of the harms to a cluster.
     ///
     /// Of several crm files, the report has only those with findings. For each file that is inserted, returns its index in
     /// `harms`, and that in the report.
-    pub(crate) fn add_harms(&mut self, main_file: usize, harms: Self) -> Vec<(usize, usize)> {
+    pub(crate) fn add_harms(&mut self, cluster: ClusterId, harms: Self) -> Vec<(usize, usize)> {
         let mut inserted = Vec::new();
         for (part, file) in harms.report.files.into_iter().enumerate() {
-            let mut files = self.report.files.iter().zip(&self.file_infos);
-            let known =
-                files.position(|(own, info)| info.main_file == main_file && own.name == file.name);
-            // The settings files stay last.
-            let index = known.unwrap_or(self.file_infos.len());
-            if known.is_none() {
+            let mut files = self.report.files.iter();
+            let known = files.position(|own| own.cluster == Some(cluster) && own.name == file.name);
+            let index = known.unwrap_or_else(|| {
+                // The settings files stay last.
+                let index = self
+                    .report
+                    .files
+                    .partition_point(|own| own.cluster.is_some());
+                let new = self.main_file(cluster).sibling(&file.name);
+                self.report.files.insert(index, new);
                 inserted.push((part, index));
-                self.report.files.insert(index, FileReport::new(&file.name));
-                self.file_infos.push(FileInfo::new(main_file));
-            }
+                index
+            });
 
             let own = &mut self.report.files[index];
             own.all_findings.extend(file.all_findings);
@@ -128,7 +131,7 @@ impl Review {
 
         for warning in harms.not_checked {
             self.not_checked.push(NotChecked {
-                main_file: Some(main_file),
+                cluster: Some(cluster),
                 ..warning
             });
         }

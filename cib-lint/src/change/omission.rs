@@ -4,21 +4,18 @@ use crate::compare::DiffReport;
 use crate::compare::obstacle::Obstacle;
 use crate::linter::review::Review;
 use crate::report::core_reason::{QUERY, Reason};
+use crate::report::ids::ClusterId;
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 
 const ACCEPT: &str = "if this line does not change the cluster, write `# cib-lint: allow(command-not-checked) REASON` above it";
 const LIFT_BUDGET: &str = "add `--drill` to predict it anyway";
 
-/// Returns the gaps in the prediction for the cluster with this main file.
-pub(crate) fn entries(
-    prediction: &DiffReport,
-    review: &Review,
-    main_file: usize,
-) -> Vec<NotChecked> {
+/// Returns the gaps in the prediction for a cluster.
+pub(crate) fn entries(prediction: &DiffReport, review: &Review, id: ClusterId) -> Vec<NotChecked> {
     let mut entries: Vec<_> = prediction.gaps().cloned().collect();
     for entry in &mut entries {
-        entry.file.clone_from(&review.report.files[main_file].name);
-        entry.main_file = Some(main_file);
+        entry.file.clone_from(&review.main_file(id).name);
+        entry.cluster = Some(id);
         if entry.omission() != Some(Omission::Prediction) {
             continue;
         }
@@ -33,7 +30,7 @@ pub(crate) fn entries(
                 entry.help = Some(ACCEPT.to_owned());
             }
             Some(Obstacle::HiddenAttributes) => entry.help = Some(QUERY.to_owned()),
-            Some(Obstacle::Other) => entry.help = help_for_missing_parts(review, main_file),
+            Some(Obstacle::Other) => entry.help = help_for_missing_parts(review, id),
             None => {
                 entry.topic = Topic::Unpredicted;
                 "the effects of changing a related file".clone_into(&mut entry.message);
@@ -47,22 +44,21 @@ pub(crate) fn entries(
 /// Returns an entry for each cluster whose baseline is a saved report, and for each new script that changes a cluster.
 pub(crate) fn without_old_files(review: &Review) -> Vec<NotChecked> {
     let mut entries = Vec::new();
-    for (main_file, file_info) in review.file_infos.iter().enumerate() {
-        let (topic, message) = match &file_info.past {
-            _ if file_info.core.is_none() => continue,
+    for (id, cluster) in review.clusters_with_ids() {
+        let (topic, message) = match &cluster.past {
             Some(past) if past.is_saved => (
                 Topic::SavedBaseline,
                 "the effect of a change, because the baseline is a saved report",
             ),
-            Some(past) if !past.is_paired && file_info.verdicts.is_empty() => (
+            Some(past) if !past.is_paired && cluster.verdicts.is_empty() => (
                 Topic::Unpredicted,
                 "the effect of this new file on a running cluster",
             ),
             _ => continue,
         };
-        let file = &review.report.files[main_file].name;
+        let file = &review.main_file(id).name;
         entries.push(NotChecked {
-            main_file: Some(main_file),
+            cluster: Some(id),
             ..NotChecked::new(Cause::Rule, file, message).about(topic)
         });
     }
@@ -70,8 +66,8 @@ pub(crate) fn without_old_files(review: &Review) -> Vec<NotChecked> {
 }
 
 /// Returns the advice of a core check that lacks a part of the configuration too, such as to set `whole-cluster`.
-fn help_for_missing_parts(review: &Review, main_file: usize) -> Option<String> {
-    let outcomes = &review.file_infos[main_file].core.as_ref()?.0;
+fn help_for_missing_parts(review: &Review, id: ClusterId) -> Option<String> {
+    let outcomes = &review.cluster(id).core.as_ref()?.0;
     let incomplete = outcomes.iter().find(|outcome| {
         outcome.is_excerpt() || matches!(outcome.basis.reason, Reason::UnlistedNodes { .. })
     });

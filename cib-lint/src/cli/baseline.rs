@@ -77,7 +77,7 @@ fn apply(
     let is_wanted = |file: usize| wanted[file];
     let current = files
         .iter()
-        .filter(|file| uses[file.scope] && file.main_file.is_some())
+        .filter(|file| uses[file.scope] && file.cluster.is_some())
         .map(|file| &*file.source)
         .collect();
 
@@ -136,15 +136,10 @@ fn apply(
     });
 
     let review = run.review();
-    for (at, (file, file_info)) in review
-        .report
-        .files
-        .iter()
-        .zip(&review.file_infos)
-        .enumerate()
-    {
-        let is_new = file_info.past.as_ref().is_some_and(|past| !past.is_paired);
-        if is_new && is_wanted(at) && file.has_findings() {
+    for (id, cluster) in review.clusters_with_ids() {
+        let file = review.main_file(id);
+        let is_new = cluster.past.as_ref().is_some_and(|past| !past.is_paired);
+        if is_new && is_wanted(cluster.main_file) && file.has_findings() {
             output::print_message(&format_args!(
                 "the baseline {name} does not have the cluster of {}: all its findings are new",
                 plain(&file.name)

@@ -27,15 +27,15 @@ pub(super) fn only_in<'r>(
     gaps: Option<FencingGaps>,
 ) -> Vec<Unmatched<'r>> {
     let mut known = KnownFindings::new(Form::Values);
-    for (file, file_info) in other.report.files.iter().zip(&other.file_infos) {
-        known.add_file(file, Some(file_info));
+    for file in &other.report.files {
+        known.add_file(file);
     }
     known.rename(renames);
     known.set_gaps(gaps);
 
     let mut only = Vec::new();
-    for (file, file_info) in review.report.files.iter().zip(&review.file_infos) {
-        let results = known.compare(file, Some(file_info));
+    for file in &review.report.files {
+        let results = known.compare(file);
         for (finding, novelty) in file.findings().zip(results) {
             if novelty != Novelty::Known {
                 only.push(Unmatched { finding, novelty });

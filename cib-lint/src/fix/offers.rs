@@ -49,8 +49,8 @@ impl Linter {
         source: &SourceFile,
         cluster: &[SourceFile],
     ) -> Option<Refusals> {
-        let findings = review.report.files.get(file)?.findings();
-        findings
+        let file = review.report.files.get(file)?;
+        file.findings()
             .filter(|finding| self.shows_fix(finding.severity))
             .find(|finding| {
                 finding
@@ -65,7 +65,7 @@ impl Linter {
         };
 
         let related = related_files(source, cluster);
-        let work = review.work_in(review.file_infos.get(file)?.main_file);
+        let work = review.cluster(file.cluster?).work;
         let budget = |cluster: &Cluster<'_>| self.budget(cluster, work);
         let rounds =
             Rounds::new(self, source, &related, Safety::Unsafe).limited_to(mildest, &budget);

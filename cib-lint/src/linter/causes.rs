@@ -18,7 +18,7 @@ use super::Diagnostics;
 use super::diagnostic::Diagnostic;
 use super::selector::is_own_id;
 use super::trial::{Original, Trial};
-use crate::report::state::FindingId;
+use crate::report::ids::FindingId;
 
 type FindingRef<'f> = &'f Diagnostic;
 /// The cause of each consequence. There are no cycles.

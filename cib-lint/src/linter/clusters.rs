@@ -1,5 +1,7 @@
 //! Sorts the sources into clusters, lints each, and collects the findings by file.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use cib_model::SourceFile;
 use cib_model::input::{FileId, FileKind};
 use cib_model::internal::StableSort as _;
@@ -13,12 +15,13 @@ use super::Linter;
 use super::diagnostic::Diagnostic;
 use super::document::placeholder_cib;
 use super::related::RelatedFiles;
-use super::review::{FileInfo, Review};
+use super::review::{ClusterResult, Review};
 use super::run_options::RunOptions;
 use super::running::Found;
 use super::survey::CibInfo;
 use crate::report::FileReport;
 use crate::report::core_outcome::CoreOutcomes;
+use crate::report::ids::ClusterId;
 use crate::report::not_checked::{syntax, unjudged};
 
 impl Linter {
@@ -26,16 +29,20 @@ impl Linter {
     pub(super) fn find_all(&self, sources: &[SourceFile], options: RunOptions) -> Review {
         let (cibs, others): (Vec<_>, Vec<_>) =
             (0..sources.len()).partition(|index| FileKind::is_read_as_cib(&sources[*index]));
-        // The file under which the report keeps what concerns the whole cluster.
+        // With one CIB, all files are one cluster. Otherwise each CIB is one, and the other files are a further one.
         let main_file = match cibs[..] {
             [cib] => cib,
             _ => others.first().copied().unwrap_or_default(),
         };
+        let mut main_files = vec![main_file; sources.len()];
+        for &cib in &cibs {
+            main_files[cib] = cib;
+        }
 
         let related = RelatedFiles::read(sources);
         let secrets = Secrets::of(sources);
         let placeholder = placeholder_cib();
-        let mut review = self.empty_review(sources, main_file);
+        let mut review = self.empty_review(sources, &main_files);
 
         let mut lint = |cib: Option<usize>, related: &RelatedFiles<'_>| {
             let source = cib.map_or(&placeholder, |index| &sources[index]);
@@ -87,7 +94,7 @@ impl Linter {
         sources: &[SourceFile],
     ) -> Review {
         let cib = sources.iter().position(FileKind::is_read_as_cib);
-        let mut review = self.empty_review(sources, cib.unwrap_or_default());
+        let mut review = self.empty_review(sources, &vec![cib.unwrap_or_default(); sources.len()]);
         findings.retain(|(rule, _)| self.reports_all_of(rule));
         if findings.is_empty() {
             return review;
@@ -116,12 +123,24 @@ impl Linter {
         review
     }
 
-    fn empty_review(&self, sources: &[SourceFile], main_file: usize) -> Review {
+    /// Returns a review with a file for each source. `main_files` has the main file of the cluster of each.
+    fn empty_review(&self, sources: &[SourceFile], main_files: &[usize]) -> Review {
         let mut review = Review::default();
         review.report.rules.clone_from(&self.config.rules);
-        for source in sources {
-            review.file_infos.push(FileInfo::new(main_file));
-            review.report.files.push(FileReport::new(source.name()));
+
+        let mut ids = BTreeMap::new();
+        for main_file in BTreeSet::from_iter(main_files.iter().copied()) {
+            ids.insert(main_file, ClusterId(review.clusters.len()));
+            review.clusters.push(ClusterResult {
+                main_file,
+                ..ClusterResult::default()
+            });
+        }
+        for (source, main_file) in sources.iter().zip(main_files) {
+            review
+                .report
+                .files
+                .push(FileReport::new(source.name(), Some(ids[main_file])));
         }
         review
     }

@@ -12,9 +12,10 @@ use cib_rules::{Rule, Severity, Subject};
 use foldhash::HashMap;
 
 use crate::report::core_role::CoreRole;
+use crate::report::ids::FindingId;
 use crate::report::mistake::Mistake;
 use crate::report::objects::Objects;
-use crate::report::state::{FindingId, State};
+use crate::report::state::State;
 use crate::report::suggestion::Proposal;
 use crate::report::{Location, ReportedFinding, ReportedFix};
 

@@ -17,7 +17,6 @@ pub(crate) use finding::{Content, Extent, Form, KnownFinding};
 use objects::KnownObjects;
 pub(crate) use wording::Wording;
 
-use super::review::FileInfo;
 use crate::report::mistake::Renames;
 use crate::report::objects::FencingGaps;
 use crate::report::period::Period;
@@ -58,9 +57,9 @@ impl KnownFindings {
     }
 
     /// Adds the findings of a file that this run has linted.
-    pub(crate) fn add_file(&mut self, file: &FileReport, file_info: Option<&FileInfo>) {
+    pub(crate) fn add_file(&mut self, file: &FileReport) {
         for finding in file.findings() {
-            self.add(KnownFinding::new(finding, file_info, self.form));
+            self.add(KnownFinding::new(finding, file, self.form));
         }
     }
 
@@ -115,11 +114,7 @@ impl KnownFindings {
     }
 
     /// Compares the findings of one file. Each known finding matches only once: a second mistake of the same kind is new.
-    pub(crate) fn compare(
-        &mut self,
-        file: &FileReport,
-        file_info: Option<&FileInfo>,
-    ) -> Vec<Novelty> {
+    pub(crate) fn compare(&mut self, file: &FileReport) -> Vec<Novelty> {
         let mut results = Vec::new();
         let mut open = Vec::new();
         for (index, finding) in file.findings().enumerate() {
@@ -128,7 +123,7 @@ impl KnownFindings {
             if result == Novelty::New
                 || (result != Novelty::Known && has_arbitrary_id(finding.subject.kind))
             {
-                let current = KnownFinding::new(finding, file_info, self.form);
+                let current = KnownFinding::new(finding, file, self.form);
                 open.push((index, current.key(), current));
             }
             results.push(result);

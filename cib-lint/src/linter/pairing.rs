@@ -18,7 +18,7 @@ pub(crate) struct NewFile<'f> {
     pub(crate) names: Vec<String>,
     /// The index of the main file of its cluster.
     pub(crate) main_file: usize,
-    /// The cluster that it configures, if it is a CIB.
+    /// The identity of that cluster.
     pub(crate) identity: &'f Identity,
     /// Whether the file is a part of an Ansible play, so that other clusters can have it too.
     pub(crate) is_of_play: bool,

@@ -13,8 +13,8 @@ use super::Diagnostics;
 use super::causes::link_causes;
 use super::diagnostic::Diagnostic;
 use super::trial::Original;
+use crate::report::ids::FindingId;
 use crate::report::period::Period;
-use crate::report::state::FindingId;
 
 /// The number of a variant of the configuration. Periods in which the same date rules hold, such as all weekends, share one.
 type Variant = usize;

@@ -25,7 +25,7 @@ use super::review::Review;
 use super::{Diagnostics, Linter};
 use crate::report::ReportedFinding;
 use crate::report::effect::Effect;
-use crate::report::state::FindingId;
+use crate::report::ids::{ClusterId, FindingId};
 use crate::report::suggestion::{Document, Proposal, Suggestion};
 
 /// The suggestions that an output shows with their commands.
@@ -88,14 +88,16 @@ fn with_disturbance(advice: String, disturbance: Option<&str>) -> String {
 impl Review {
     /// Completes the help of the findings that have a preview, and corrects the safety of their fixes.
     pub(crate) fn add_previews(&mut self, mut previews: HashMap<FindingId, Preview>) {
-        for (file, file_info) in self.report.files.iter_mut().zip(&mut self.file_infos) {
+        for file in &mut self.report.files {
             for finding in &mut file.all_findings {
                 finding.proposal = None;
                 let Some(preview) = previews.remove(&finding.id) else {
                     continue;
                 };
 
-                file_info.work += preview.work;
+                if let Some(cluster) = file.cluster {
+                    self.clusters[cluster.0].work += preview.work;
+                }
                 if let Some(fix) = &mut finding.fix
                     && preview.is_unsafe
                 {
@@ -124,16 +126,14 @@ impl Linter {
             return previews;
         }
 
-        let mut by_cluster: BTreeMap<usize, Vec<&ReportedFinding>> = BTreeMap::new();
-        for (file, file_info) in review.report.files.iter().zip(&review.file_infos) {
-            if !(first_file..first_file + sources.len()).contains(&file_info.main_file) {
-                continue;
+        let own_files = first_file..first_file + sources.len();
+        let mut by_cluster: BTreeMap<ClusterId, Vec<&ReportedFinding>> = BTreeMap::new();
+        for file in &review.report.files {
+            if let Some(id) = file.cluster
+                && own_files.contains(&review.cluster(id).main_file)
+            {
+                by_cluster.entry(id).or_default().extend(file.findings());
             }
-            let open = file.findings();
-            by_cluster
-                .entry(file_info.main_file - first_file)
-                .or_default()
-                .extend(open);
         }
 
         for open in by_cluster.values_mut() {
@@ -149,12 +149,12 @@ impl Linter {
         let secrets = Secrets::of(sources);
         let has_several_cibs = cibs(sources).nth(1).is_some();
 
-        for (main_file, open) in by_cluster {
-            let source = &sources[main_file];
+        for (cluster, open) in by_cluster {
+            let cluster = review.cluster(cluster);
+            let source = &sources[cluster.main_file - first_file];
             let is_alone = has_several_cibs && FileKind::is_read_as_cib(source);
             let related = if is_alone { &none } else { &related };
-            let work = review.work_in(first_file + main_file);
-            for (id, mut preview) in self.preview_cluster(source, related, &open, work) {
+            for (id, mut preview) in self.preview_cluster(source, related, &open, cluster.work) {
                 preview.suggestion = preview
                     .suggestion
                     .map(|suggestion| suggestion.redacted(&secrets));

@@ -1,28 +1,29 @@
-//! The result of a lint.
+//! The result of a lint: the files with their findings, and the clusters with their verdicts.
 
-mod file_info;
-mod gate;
+mod cluster;
+mod excuse;
 mod order;
+mod outcome;
 pub(crate) mod plays;
 mod repeated;
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
-use std::ops::Range;
 
 use cib_model::Span;
 use cib_model::internal::RollingUpgrade;
 use cib_rules::{Rule, Severity, reading};
-pub(crate) use file_info::{Excuse, FileInfo, Past};
+pub(crate) use cluster::{ClusterResult, Past};
+pub(crate) use excuse::Excuse;
 use foldhash::HashSet;
-pub use gate::Gate;
 
 use super::core_checks::verdict::NodeVerdict;
+use crate::report::ids::ClusterId;
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 use crate::report::state::State;
-use crate::report::{Counts, Report, ReportedFinding};
+use crate::report::{Counts, FileReport, Report, ReportedFinding};
 
-/// The result of a lint: the open findings, the accepted ones, and the record of what was not checked.
+/// The result of a lint: the findings, the verdicts on each cluster, and the record of what was not checked.
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct Review {
@@ -35,10 +36,8 @@ pub struct Review {
     pub solved: usize,
     /// The parts of the input that were not checked, whichever rules ran and whichever findings are accepted.
     pub not_checked: Vec<NotChecked>,
-    /// The private data of each file, at the index that it has in `report.files`. Settings files come last there, and have none.
-    pub(crate) file_infos: Vec<FileInfo>,
-    /// The gate of each file, from its settings.
-    pub(crate) gates: Vec<Gate>,
+    /// The clusters, each at the position of its [`ClusterId`].
+    pub(crate) clusters: Vec<ClusterResult>,
     /// Whether no finding fails the run, as with `--exit-zero`.
     pub(crate) is_tolerated: bool,
     /// Whether the CIB of the running cluster is among the files.
@@ -59,9 +58,8 @@ impl Review {
     /// Returns the verdict on each node of the cluster that a file of the report belongs to. Empty if the files neither list
     /// nor name the nodes.
     pub fn verdicts(&self, file: usize) -> &[NodeVerdict] {
-        let file_info = self.file_infos.get(file);
-        let main = file_info.and_then(|file_info| self.file_infos.get(file_info.main_file));
-        main.map_or(&[], |file_info| &file_info.verdicts)
+        let cluster = self.report.files.get(file).and_then(|file| file.cluster);
+        cluster.map_or(&[], |id| &self.cluster(id).verdicts)
     }
 
     /// Returns the warnings about what has become worse or unknown since a baseline, although no open finding reports it.
@@ -131,7 +129,8 @@ impl Review {
     /// Takes the infos off the list that neither fail the run nor cause a worse finding.
     #[cfg(feature = "cli")]
     pub(crate) fn hide_infos(&mut self) {
-        for (file, gate) in self.report.files.iter_mut().zip(&self.gates) {
+        for file in &mut self.report.files {
+            let gate = file.gate;
             for finding in file.findings_mut() {
                 if finding.effective_severity == Severity::Info
                     && gate.fail_on != Some(Severity::Info)
@@ -142,28 +141,26 @@ impl Review {
         }
     }
 
-    /// Returns the name of the cluster with this main file, such as `cib.xml` or `site.yml with staging`.
-    pub(crate) fn cluster_title(&self, main_file: usize) -> String {
-        self.file_infos[main_file]
-            .identity
-            .title(&self.report.files[main_file].name)
+    pub(crate) fn cluster(&self, id: ClusterId) -> &ClusterResult {
+        &self.clusters[id.0]
     }
 
-    /// Returns the data of all files whose cluster has its main file in this range.
-    pub(crate) fn file_infos_of(
-        &self,
-        main_files: Range<usize>,
-    ) -> impl Iterator<Item = &FileInfo> {
-        self.file_infos
-            .iter()
-            .filter(move |file_info| main_files.contains(&file_info.main_file))
+    pub(crate) fn cluster_mut(&mut self, id: ClusterId) -> &mut ClusterResult {
+        &mut self.clusters[id.0]
     }
 
-    /// Returns the part of a cluster's budget that trials have used.
-    pub(crate) fn work_in(&self, main_file: usize) -> usize {
-        self.file_infos_of(main_file..main_file + 1)
-            .map(|file_info| file_info.work)
-            .sum()
+    pub(crate) fn clusters_with_ids(&self) -> impl Iterator<Item = (ClusterId, &ClusterResult)> {
+        (0..).map(ClusterId).zip(&self.clusters)
+    }
+
+    /// Returns the file that stands for a cluster: its CIB, if it has one.
+    pub(crate) fn main_file(&self, id: ClusterId) -> &FileReport {
+        &self.report.files[self.cluster(id).main_file]
+    }
+
+    /// Returns the name of a cluster for people, such as `cib.xml` or `site.yml with staging`.
+    pub(crate) fn cluster_title(&self, id: ClusterId) -> String {
+        self.cluster(id).identity.title(&self.main_file(id).name)
     }
 
     /// Returns the `not_checked` entries that the report does not already show as a finding.
@@ -229,27 +226,22 @@ impl Review {
         }
     }
 
-    /// Adds the review of another cluster. An allow stays unused only if it is unused in both.
-    pub(crate) fn append(&mut self, other: Self) {
-        let files = self.report.files.len();
-        let unused: HashSet<_> = other.unused.into_iter().collect();
-        self.unused.retain(|at| unused.contains(at));
-
-        for mut entry in other.not_checked {
-            entry.main_file = entry.main_file.map(|file| file + files);
-            self.not_checked.push(entry);
+    /// Adds the files and clusters of another review, to which no baseline is applied yet.
+    pub(crate) fn append(&mut self, mut other: Self) {
+        let (files, clusters) = (self.report.files.len(), self.clusters.len());
+        let of_files = other.report.files.iter_mut().map(|file| &mut file.cluster);
+        let of_entries = other.not_checked.iter_mut().map(|entry| &mut entry.cluster);
+        for id in of_files.chain(of_entries).flatten() {
+            id.0 += clusters;
+        }
+        for cluster in &mut other.clusters {
+            cluster.main_file += files;
         }
 
-        self.file_infos
-            .extend((self.file_infos.len()..files).map(FileInfo::new));
-        for mut file_info in other.file_infos {
-            file_info.main_file += files;
-            self.file_infos.push(file_info);
-        }
-
+        self.clusters.extend(other.clusters);
+        self.not_checked.extend(other.not_checked);
         self.upgrades.extend(other.upgrades);
         self.rolling_upgrades.extend(other.rolling_upgrades);
-        self.solved += other.solved;
         self.report.append(other.report);
     }
 }

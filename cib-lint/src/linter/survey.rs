@@ -151,8 +151,11 @@ impl CibInfo {
         source: &SourceFile,
         secrets: &Secrets<'_>,
     ) {
+        let Some(id) = review.report.files[main_file].cluster else {
+            return;
+        };
         for mut entry in self.entries(source, secrets) {
-            entry.main_file = Some(main_file);
+            entry.cluster = Some(id);
             review.not_checked.push(entry);
         }
 
@@ -161,28 +164,28 @@ impl CibInfo {
             review.upgrades.extend(self.upgrade);
             review.rolling_upgrades.extend(self.rolling_upgrade);
         }
-        let Some(file_info) = review.file_infos.get_mut(main_file) else {
-            return;
-        };
+        if has_cib {
+            review.report.files[main_file].fingerprints.language = self.language;
+        }
+
+        let result = review.cluster_mut(id);
 
         if let Some(core) = self.core {
-            file_info.core = Some(core.redacted(secrets));
-            file_info.verdicts = self.verdicts;
-            for verdict in &mut file_info.verdicts {
+            result.core = Some(core.redacted(secrets));
+            result.verdicts = self.verdicts;
+            for verdict in &mut result.verdicts {
                 verdict.redact(secrets);
             }
-            file_info.areas = self.areas;
-            file_info.work = self.work;
+            result.areas = self.areas;
+            result.work = self.work;
         }
         if has_cib {
-            file_info.main_file = main_file;
-            file_info.identity = self.identity.redacted(secrets).with_inventory_of(source);
-            file_info.release = self.release;
-            file_info.profile_note = self.profile_note;
-            file_info.language = self.language;
-            file_info.offline_nodes = self.offline_nodes;
-            file_info.last_written = self.last_written;
-            if let Some(time) = &mut file_info.last_written {
+            result.identity = self.identity.redacted(secrets).with_inventory_of(source);
+            result.release = self.release;
+            result.profile_note = self.profile_note;
+            result.offline_nodes = self.offline_nodes;
+            result.last_written = self.last_written;
+            if let Some(time) = &mut result.last_written {
                 secrets.hide_in_value(time);
             }
         }

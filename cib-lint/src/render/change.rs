@@ -14,8 +14,10 @@ use crate::change::Predictions;
 use crate::compare::DiffReport;
 use crate::compare::markdown::{folded_changes, labelled};
 use crate::linter::core_checks::CoreResult;
-use crate::linter::review::{FileInfo, Gate, Past, Review};
+use crate::linter::review::{ClusterResult, Past, Review};
 use crate::report::core_outcome::{Status, Words};
+use crate::report::gate::Gate;
+use crate::report::ids::ClusterId;
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::outcome::Outcome;
 use crate::run::ReviewedChange;
@@ -40,43 +42,37 @@ pub(crate) fn change_summary(
     outcome: Outcome,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    // The key is the main file of a cluster. Settings and unreadable files have none.
-    let mut findings: BTreeMap<Option<usize>, Vec<Problem<'_>>> = BTreeMap::new();
+    // Settings and unreadable files have no cluster.
+    let mut findings: BTreeMap<Option<ClusterId>, Vec<Problem<'_>>> = BTreeMap::new();
     for problem in by_urgency(problems(&review.report)) {
-        let clusters = problem.first.clusters(&review.file_infos);
-        for main_file in &clusters {
-            findings
-                .entry(Some(*main_file))
-                .or_default()
-                .push(problem.clone());
+        let clusters = problem.first.clusters();
+        for id in clusters {
+            findings.entry(Some(*id)).or_default().push(problem.clone());
         }
         if clusters.is_empty() {
             findings.entry(None).or_default().push(problem);
         }
     }
-    let mut entries: BTreeMap<Option<usize>, Vec<&NotChecked>> = BTreeMap::new();
+    let mut entries: BTreeMap<Option<ClusterId>, Vec<&NotChecked>> = BTreeMap::new();
     for entry in review.unreported() {
         if entry.cause.severity() > Severity::Info || is_gap(entry) {
-            entries.entry(entry.main_file).or_default().push(entry);
+            entries.entry(entry.cluster).or_default().push(entry);
         }
     }
 
     let results = review.core_checks();
     let mut sections = Vec::new();
-    for results in results.chunk_by(|one, next| one.file == next.file) {
-        let main_file = results[0].file;
-        let own = entries
-            .remove(&Some(main_file))
-            .unwrap_or_default()
-            .into_iter();
+    for results in results.chunk_by(|one, next| one.cluster == next.cluster) {
+        let id = results[0].cluster;
+        let own = entries.remove(&Some(id)).unwrap_or_default().into_iter();
         let (omissions, own) = own.partition(|entry| is_gap(entry));
         let section = Section {
             review,
             results,
-            problems: findings.remove(&Some(main_file)).unwrap_or_default(),
+            problems: findings.remove(&Some(id)).unwrap_or_default(),
             entries: own,
             omissions,
-            prediction: predictions.get(&main_file),
+            prediction: predictions.get(&id),
         };
         if section.is_touched() {
             sections.push(section);
@@ -157,17 +153,17 @@ struct Section<'r> {
 }
 
 impl Section<'_> {
-    fn file_info(&self) -> &FileInfo {
-        &self.review.file_infos[self.results[0].file]
+    fn cluster(&self) -> &ClusterResult {
+        self.review.cluster(self.results[0].cluster)
     }
 
     fn file(&self) -> &str {
-        repository_path(&self.review.report.files[self.results[0].file].name, None)
+        repository_path(&self.review.main_file(self.results[0].cluster).name, None)
     }
 
     /// Returns what the baseline says about the cluster, if it has it.
     fn past(&self) -> Option<&Past> {
-        self.file_info().past.as_ref().filter(|past| past.is_paired)
+        self.cluster().past.as_ref().filter(|past| past.is_paired)
     }
 
     fn before(&self, result: &CoreResult) -> Option<Status> {
@@ -185,7 +181,7 @@ impl Section<'_> {
             || !self.problems.is_empty()
             || !self.entries.is_empty()
             || self
-                .file_info()
+                .cluster()
                 .past
                 .as_ref()
                 .is_some_and(|past| !past.is_paired || past.solved > 0)
@@ -193,7 +189,7 @@ impl Section<'_> {
     }
 
     fn write(&self, out: &mut dyn Write) -> io::Result<()> {
-        let identity = &self.file_info().identity;
+        let identity = &self.cluster().identity;
         let mut title = identity.title(self.file());
         if let Some(name) = identity.name() {
             title = format!("{name} ({title})");

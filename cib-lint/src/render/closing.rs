@@ -170,9 +170,10 @@ fn first_notes(review: &Review, lines: &[String]) -> Vec<String> {
 
 /// Returns the name of the main file of each cluster.
 fn main_files(review: &Review) -> Vec<&str> {
-    let files = review.report.files.iter().zip(&review.file_infos);
-    let main = files.filter(|(_, file_info)| file_info.core.is_some());
-    main.map(|(file, _)| file.name.as_str()).collect()
+    let clusters = review.clusters_with_ids();
+    clusters
+        .map(|(id, _)| review.main_file(id).name.as_str())
+        .collect()
 }
 
 /// Returns one line for rows with the same text.
@@ -202,12 +203,10 @@ fn note_lines(review: &Review, rows: &[Row], fragments: &Fragments) -> Vec<Strin
         if main_files != [&note.entry.file] {
             let cluster = note
                 .entry
-                .main_file
-                .filter(|file| review.report.files[*file].name == note.entry.file);
-            let place = cluster.map_or_else(
-                || note.entry.file.clone(),
-                |file| review.cluster_title(file),
-            );
+                .cluster
+                .filter(|id| review.main_file(*id).name == note.entry.file);
+            let place =
+                cluster.map_or_else(|| note.entry.file.clone(), |id| review.cluster_title(id));
             text = format!("{}: {text}", plain(&place));
         }
         lines.push(format!(

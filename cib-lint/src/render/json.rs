@@ -5,7 +5,7 @@
 
 mod fixed;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::io::{self, BufWriter, Write};
 use std::num::NonZero;
 
@@ -19,7 +19,7 @@ use super::common::problems::entries;
 use crate::fix::Fixed;
 use crate::linter::core_checks::CoreResult;
 use crate::linter::core_checks::verdict::NodeVerdict;
-use crate::linter::review::{FileInfo, Review};
+use crate::linter::review::Review;
 use crate::report::core_outcome::Words;
 use crate::report::effect::Effect;
 use crate::report::identity::Identity;
@@ -66,18 +66,14 @@ impl Serialize for Review {
 impl Serialize for Report {
     /// Serializes version 1 of the report, as `docs/reference/schemas/report-v1.schema.json` describes it.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        JsonReport::new(self, &[]).serialize(serializer)
+        JsonReport::new(self).serialize(serializer)
     }
 }
 
 impl Serialize for ReportedFinding {
     /// Serializes the finding as in the report, without what only the report knows: its file, and the position of its cause.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        JsonFinding {
-            file: None,
-            ..JsonFinding::new("", self, None)
-        }
-        .serialize(serializer)
+        JsonFinding::new(self).serialize(serializer)
     }
 }
 
@@ -91,7 +87,7 @@ struct JsonReport<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     clusters: Vec<JsonCluster<'a>>,
     #[serde(serialize_with = "findings")]
-    findings: (&'a Report, &'a [FileInfo]),
+    findings: &'a Report,
     summary: JsonCounts,
     #[serde(skip_serializing_if = "Option::is_none")]
     effective_summary: Option<JsonCounts>,
@@ -126,7 +122,7 @@ impl<'a> JsonCoreCheck<'a> {
     fn new(result: CoreResult, review: &'a Review) -> Self {
         Self {
             file: &review.report.files[result.file].name,
-            inventory: review.file_infos[result.file].identity.inventory.as_deref(),
+            inventory: review.cluster(result.cluster).identity.inventory.as_deref(),
             check: Words::of(result.check).id,
             result: result.outcome.status.name(),
             causes: result.causes(),
@@ -265,69 +261,44 @@ struct JsonCounts {
 }
 
 /// Serializes the findings one by one: converting all at once would take as much memory as the report.
-fn findings<S: Serializer>(
-    (report, file_infos): &(&Report, &[FileInfo]),
-    serializer: S,
-) -> Result<S::Ok, S::Error> {
+fn findings<S: Serializer>(report: &Report, serializer: S) -> Result<S::Ok, S::Error> {
     let entries = entries(report);
-    let main_files = Vec::from_iter(
-        file_infos
-            .iter()
-            .map(|file_info| file_info.main_file)
-            .collect::<BTreeSet<_>>(),
-    );
     serializer.collect_seq(entries.iter().map(|entry| {
-        let is_of_play = file_infos
-            .get(entry.file)
-            .is_some_and(|file_info| file_info.is_of_play);
-        let own = is_of_play
-            .then(|| entry.clusters(file_infos))
-            .into_iter()
-            .flatten();
+        let file = &report.files[entry.file];
+        let clusters = entry.clusters().iter().filter(|_| file.is_of_play);
         JsonFinding {
-            clusters: own
-                .filter_map(|file| main_files.binary_search(&file).ok())
-                .collect(),
+            clusters: clusters.map(|id| id.0).collect(),
             effective_severity: Some(entry.finding.effective_severity.name()),
             cause: entry.cause.map(|index| JsonCause {
                 rule: entries[index].finding.rule.id,
                 index,
             }),
-            ..JsonFinding::new(entry.file_name, entry.finding, file_infos.get(entry.file))
+            ..JsonFinding::in_file(entry.finding, file)
         }
     }))
 }
 
-fn clusters<'a>(report: &'a Report, file_infos: &'a [FileInfo]) -> Vec<JsonCluster<'a>> {
-    let mut files: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
-    for (file, file_info) in report.files.iter().zip(file_infos) {
-        files
-            .entry(file_info.main_file)
-            .or_default()
-            .push(&file.name);
+fn clusters(review: &Review) -> Vec<JsonCluster<'_>> {
+    let mut clusters = Vec::new();
+    for cluster in &review.clusters {
+        let verdicts = cluster.verdicts.iter().map(|verdict| JsonVerdict {
+            verdict,
+            devices: &verdict.devices,
+        });
+        clusters.push(JsonCluster {
+            identity: &cluster.identity,
+            files: Vec::new(),
+            pacemaker: cluster.release.map(|(release, _)| release.to_string()),
+            pacemaker_origin: cluster.release.map(|(_, origin)| origin.name()),
+            verdicts: verdicts.collect(),
+        });
     }
-    let clusters = files.into_iter().filter_map(|(main_file, files)| {
-        let FileInfo {
-            identity,
-            release,
-            verdicts,
-            ..
-        } = file_infos.get(main_file)?;
-        Some(JsonCluster {
-            identity,
-            files,
-            pacemaker: release.map(|(release, _)| release.to_string()),
-            pacemaker_origin: release.map(|(_, origin)| origin.name()),
-            verdicts: verdicts
-                .iter()
-                .map(|verdict| JsonVerdict {
-                    verdict,
-                    devices: &verdict.devices,
-                })
-                .collect(),
-        })
-    });
-    clusters.collect()
+    for file in &review.report.files {
+        if let Some(id) = file.cluster {
+            clusters[id.0].files.push(&file.name);
+        }
+    }
+    clusters
 }
 
 fn locations<S: Serializer>(locations: &[Location], serializer: S) -> Result<S::Ok, S::Error> {
@@ -338,15 +309,9 @@ impl<'a> JsonReport<'a> {
     fn of_review(review: &'a Review) -> Self {
         let mut allowed = Vec::new();
         for (file, finding, reason) in review.report.accepted() {
-            let index = review
-                .report
-                .files
-                .iter()
-                .position(|other| std::ptr::eq(other, file));
-            let file_info = index.and_then(|index| review.file_infos.get(index));
             allowed.push(JsonAllowed {
                 reason,
-                finding: JsonFinding::new(&file.name, finding, file_info),
+                finding: JsonFinding::in_file(finding, file),
             });
         }
         let results = review.core_checks().into_iter();
@@ -361,11 +326,12 @@ impl<'a> JsonReport<'a> {
                     .map(|result| JsonCoreCheck::new(result, review))
                     .collect(),
             ),
-            ..Self::new(&review.report, &review.file_infos)
+            clusters: clusters(review),
+            ..Self::new(&review.report)
         }
     }
 
-    fn new(report: &'a Report, file_infos: &'a [FileInfo]) -> Self {
+    fn new(report: &'a Report) -> Self {
         Self {
             schema: 1,
             tool: JsonTool {
@@ -373,8 +339,8 @@ impl<'a> JsonReport<'a> {
                 version: TOOL.1,
             },
             files: report.files.iter().map(JsonFile::new).collect(),
-            clusters: clusters(report, file_infos),
-            findings: (report, file_infos),
+            clusters: Vec::new(),
+            findings: report,
             summary: JsonCounts::new(report.counts()),
             outcome: None,
             effective_summary: None,
@@ -397,9 +363,26 @@ impl<'a> JsonFile<'a> {
 }
 
 impl<'a> JsonFinding<'a> {
-    fn new(file: &'a str, finding: &'a ReportedFinding, file_info: Option<&'a FileInfo>) -> Self {
+    /// Adds the file, and what a baseline compares. It compares the findings in a settings file by their subject.
+    fn in_file(finding: &'a ReportedFinding, file: &'a FileReport) -> Self {
+        let mut json = Self::new(finding);
+        json.file = Some(&file.name);
+        if file.cluster.is_some() {
+            let objects = finding.affected_with_degrees().into_iter();
+            let objects = objects.map(|(object, degree)| JsonSubject {
+                degree: NonZero::new(degree),
+                ..JsonSubject::new(object)
+            });
+            json.affected = Some(objects.collect());
+            json.fingerprint = file.fingerprints.at(finding.primary.span);
+            json.mistake = Some(finding.mistake.to_saved());
+        }
+        json
+    }
+
+    fn new(finding: &'a ReportedFinding) -> Self {
         Self {
-            file: Some(file),
+            file: None,
             clusters: Vec::new(),
             rule: finding.rule.id,
             area: finding.rule.area.name(),
@@ -414,18 +397,9 @@ impl<'a> JsonFinding<'a> {
                 .and_then(|it| it.command.as_deref()),
             effect: finding.predicted_effect(),
             subject: JsonSubject::new(&finding.subject),
-            affected: file_info.map(|_| {
-                finding
-                    .affected_with_degrees()
-                    .into_iter()
-                    .map(|(object, degree)| JsonSubject {
-                        degree: NonZero::new(degree),
-                        ..JsonSubject::new(object)
-                    })
-                    .collect()
-            }),
-            fingerprint: file_info.and_then(|it| it.fingerprint(finding)),
-            mistake: file_info.map(|_| finding.mistake.to_saved()),
+            affected: None,
+            fingerprint: None,
+            mistake: None,
             cause: None,
             primary: JsonLocation::new(&finding.primary),
             related: &finding.related,

@@ -7,7 +7,7 @@ use cib_rules::internal::CoreCheck;
 pub(crate) use cib_rules::internal::Words;
 
 use super::core_reason::{Concerned, DECLARE, Reason};
-use super::state::FindingId;
+use super::ids::FindingId;
 
 /// The result of a core check, in the order of the reports.
 #[derive(

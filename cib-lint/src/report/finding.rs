@@ -8,10 +8,11 @@ use cib_rules::{Rule, Severity, Subject};
 use super::core_role::{CoreRole, NodeHarm};
 use super::effect::Effect;
 use super::fix::ReportedFix;
+use super::ids::{ClusterId, FindingId};
 use super::location::Location;
 use super::mistake::Mistake;
 use super::objects::{Objects, with_open_objects};
-use super::state::{FindingId, State};
+use super::state::State;
 use super::suggestion::{Proposal, Suggestion};
 
 /// A finding with resolved positions and redacted secrets.
@@ -64,8 +65,7 @@ pub struct ReportedFinding {
 /// The clusters that have a finding in a file that several plays use.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(crate) struct SharedBy {
-    /// The main file of each.
-    pub(crate) clusters: Vec<usize>,
+    pub(crate) clusters: Vec<ClusterId>,
     /// Their names, for people.
     pub(crate) titles: String,
 }

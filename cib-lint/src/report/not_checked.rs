@@ -11,6 +11,7 @@ use cib_model::text::Position;
 use cib_rules::Severity;
 use serde::{Serialize, Serializer};
 
+use super::ids::ClusterId;
 use crate::text::sanitize::plain;
 
 /// A part of the input that was not checked.
@@ -35,8 +36,8 @@ pub struct NotChecked {
     pub rule: Option<&'static str>,
     /// Entries with the same cause and topic differ only in names, so a terminal shows one of them.
     pub(crate) topic: Topic,
-    /// The index of the CIB in the report, if the entry is about one.
-    pub(crate) main_file: Option<usize>,
+    /// The cluster that the entry is about, if any.
+    pub(crate) cluster: Option<ClusterId>,
     /// The reason why rules gave up, which the result of their core check repeats.
     pub(crate) skip_reason: Option<String>,
 }
@@ -211,7 +212,7 @@ impl NotChecked {
             nodes: Vec::new(),
             rule: None,
             topic: Topic::General,
-            main_file: None,
+            cluster: None,
             skip_reason: None,
         }
     }

@@ -1,17 +1,4 @@
-//! The identity of a finding, and whether the report lists it.
-
-use std::sync::atomic::{AtomicU64, Ordering};
-
-/// Identifies a finding. Ids are unique in the process, so they stay valid when reviews are joined. No output has them.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) struct FindingId(u64);
-
-impl FindingId {
-    pub(crate) fn new() -> Self {
-        static NEXT: AtomicU64 = AtomicU64::new(0);
-        Self(NEXT.fetch_add(1, Ordering::Relaxed))
-    }
-}
+//! Whether the report lists a finding.
 
 /// Whether a finding is reported, or why not. The core checks read the findings of all states.
 #[derive(Debug, Clone, PartialEq, Eq)]

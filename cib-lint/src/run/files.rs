@@ -9,7 +9,9 @@ use cib_model::SourceFile;
 use cib_model::internal::Play;
 
 use crate::linter::Linter;
-use crate::linter::review::{Gate, Review};
+use crate::linter::review::Review;
+use crate::report::gate::Gate;
+use crate::report::ids::ClusterId;
 
 /// The settings that some of the clusters share.
 pub(crate) struct Scope<'r> {
@@ -44,8 +46,8 @@ pub(crate) struct RunFile<'r> {
     pub(crate) source: Cow<'r, SourceFile>,
     /// The index of its scope.
     pub(crate) scope: usize,
-    /// The index of the main file of its cluster. `None` for a settings file.
-    pub(crate) main_file: Option<usize>,
+    /// `None` for a settings file.
+    pub(crate) cluster: Option<ClusterId>,
     /// The source that the rules saw at this index. `None` for a file that was added to the report later.
     linted: Option<&'r SourceFile>,
 }
@@ -67,11 +69,12 @@ impl<'r> RunFiles<'r> {
             .unzip();
         let mut list = Vec::new();
         for (index, source) in review.split_plays(&linted).into_iter().enumerate() {
-            let main_file = review.file_infos[index].main_file;
+            let cluster = review.report.files[index].cluster;
+            let main_file = cluster.map_or(index, |id| review.cluster(id).main_file);
             list.push(RunFile {
                 source,
                 scope: scope_of_linted[main_file],
-                main_file: Some(main_file),
+                cluster,
                 linted: linted.get(index).copied(),
             });
         }
@@ -89,12 +92,8 @@ impl<'r> RunFiles<'r> {
         files.map(|file| file.source.into_owned()).collect()
     }
 
-    pub(super) fn scope(&self, file: &RunFile<'_>) -> &'r Scope<'r> {
-        &self.scopes[file.scope]
-    }
-
     pub(super) fn linter_of(&self, file: usize) -> &'r Linter {
-        self.scope(&self.list[file]).linter
+        self.scopes[self.list[file].scope].linter
     }
 
     pub(super) fn jobs(&self) -> Vec<PlacedJob<'r>> {
@@ -111,11 +110,11 @@ impl<'r> RunFiles<'r> {
         jobs
     }
 
-    /// Returns the sources that were linted as the cluster with this main file.
-    pub(super) fn cluster(&self, main_file: usize) -> Vec<SourceFile> {
+    /// Returns the sources that were linted as one cluster.
+    pub(super) fn sources_of(&self, cluster: ClusterId) -> Vec<SourceFile> {
         let files = self.list.iter();
         files
-            .filter(|file| file.main_file == Some(main_file))
+            .filter(|file| file.cluster == Some(cluster))
             .filter_map(|file| file.linted)
             .map(|source| source.with_text(source.text()))
             .collect()
@@ -130,7 +129,7 @@ impl<'r> RunFiles<'r> {
         self.list.push(RunFile {
             source: Cow::Borrowed(settings),
             scope,
-            main_file: None,
+            cluster: None,
             linted: None,
         });
     }
@@ -140,7 +139,7 @@ impl<'r> RunFiles<'r> {
         let file = RunFile {
             source: Cow::Owned(source),
             scope: self.list[main_file].scope,
-            main_file: Some(main_file),
+            cluster: self.list[main_file].cluster,
             linted: None,
         };
         self.list.insert(index, file);

@@ -6,9 +6,10 @@ use super::workers::InTurn;
 use super::{Finished, Job, Run, Scope};
 use crate::change::Predictions;
 use crate::compare::DiffReport;
-use crate::linter::review::{Gate, Review};
+use crate::linter::review::Review;
 use crate::linter::suppress::baseline::{Baseline, InvalidBaseline};
 use crate::linter::{Linter, whole};
+use crate::report::gate::Gate;
 
 impl Linter {
     /// Lints the files of one cluster: its CIB and related files, in any order. They are identified by content
@@ -95,17 +96,11 @@ fn run(sources: &[SourceFile], baseline: Option<Baseline>, linter: &Linter) -> R
         predictions,
         ..
     } = run.finish();
-    let mut predictions = predictions.unwrap_or_default();
-
     if linted.len() < sources.len() {
-        let new_index = review.order_like(sources, &linted);
-        let entries = predictions.into_iter();
-        predictions = entries
-            .map(|(file, report)| (new_index[file], report))
-            .collect();
+        review.order_like(sources, &linted);
     }
     ReviewedChange {
         review,
-        predictions,
+        predictions: predictions.unwrap_or_default(),
     }
 }

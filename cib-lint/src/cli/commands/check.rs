@@ -21,7 +21,7 @@ use crate::cli::parallel::Parallel;
 use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline};
 use crate::input::{Note, multiple_cibs_note};
-use crate::linter::review::Gate;
+use crate::report::gate::Gate;
 use crate::report::not_checked::NotChecked;
 use crate::run::{Finished, Job, Run, Scope};
 
@@ -82,8 +82,8 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
 
     // Add what only the command knows. A file that was only found in a folder may have commands that cannot be read.
     coverage.excuse_unread_commands(&scopes, files.list(), &mut review);
-    for (file_info, summary) in review.file_infos.iter_mut().zip(summaries) {
-        file_info.release_and_fencing = summary;
+    for cluster in &mut review.clusters {
+        cluster.release_and_fencing = summaries.get(cluster.main_file).cloned().flatten();
     }
     review.is_live = is_live;
     review.is_tolerated = args.report.exit_zero;

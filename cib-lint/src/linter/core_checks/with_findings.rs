@@ -12,6 +12,7 @@ use crate::report::ReportedFinding;
 use crate::report::core_outcome::{CoreOutcome, Status, Words};
 use crate::report::core_reason::Reason;
 use crate::report::core_role::NodeHarm;
+use crate::report::ids::ClusterId;
 use crate::report::not_checked::{Cause, NotChecked};
 
 /// The result of one core check for one cluster. See [`Review::core_checks`].
@@ -20,6 +21,8 @@ use crate::report::not_checked::{Cause, NotChecked};
 pub struct CoreResult {
     /// The index of the main file of the cluster, in the files of the report.
     pub file: usize,
+    #[serde(skip)]
+    pub(crate) cluster: ClusterId,
     /// The question.
     pub check: CoreCheck,
     /// The answer.
@@ -66,45 +69,38 @@ impl Review {
     /// assert_eq!(fencing.rules, ["fencing-disabled"]);
     /// ```
     pub fn core_checks(&self) -> Vec<CoreResult> {
-        let mut findings: HashMap<usize, Vec<&ReportedFinding>> = HashMap::default();
-        for (file, file_info) in self.report.files.iter().zip(&self.file_infos) {
+        let mut findings: HashMap<_, Vec<&ReportedFinding>> = HashMap::default();
+        for file in &self.report.files {
             let core = file.all_findings.iter().filter(|finding| {
                 finding.core.classification != Classification::NOT_CORE
                     || finding.core.help.is_some()
             });
-            findings
-                .entry(file_info.main_file)
-                .or_default()
-                .extend(core);
+            findings.entry(file.cluster).or_default().extend(core);
         }
 
         let open = self
             .not_checked
             .iter()
             .filter(|entry| entry.leaves_cluster_open());
-        let incomplete: HashSet<_> = open.filter_map(|entry| entry.main_file).collect();
+        let incomplete: HashSet<_> = open.filter_map(|entry| entry.cluster).collect();
 
         let mut results = Vec::new();
-        for (file, file_info) in self
-            .file_infos
-            .iter()
-            .enumerate()
-            .take(self.report.files.len())
-        {
-            let outcomes = file_info.core.iter().flat_map(|outcomes| &outcomes.0);
+        for (id, cluster) in self.clusters_with_ids() {
+            let outcomes = cluster.core.iter().flat_map(|outcomes| &outcomes.0);
             for (check, outcome) in CoreCheck::ALL.into_iter().zip(outcomes) {
-                let all = findings.get(&file).map_or(&[][..], Vec::as_slice);
+                let all = findings.get(&Some(id)).map_or(&[][..], Vec::as_slice);
                 let mut concerned = all.to_vec();
                 concerned.retain(|finding| finding.core.classification.concerns(check));
                 let outcome = match outcome.status {
                     Status::NotSelected => outcome.clone(),
-                    Status::Passed | Status::NotApplicable if incomplete.contains(&file) => {
+                    Status::Passed | Status::NotApplicable if incomplete.contains(&id) => {
                         with_findings(Reason::Unread.into(), check, all)
                     }
                     _ => with_findings(outcome.clone(), check, all),
                 };
                 results.push(CoreResult {
-                    file,
+                    file: cluster.main_file,
+                    cluster: id,
                     check,
                     outcome,
                     rules: rule_ids(&concerned),
@@ -142,7 +138,7 @@ impl Review {
         results.retain(|result| result.outcome.is_undecided());
 
         let mut entries = Vec::new();
-        for of_cluster in results.chunk_by(|one, next| one.file == next.file) {
+        for of_cluster in results.chunk_by(|one, next| one.cluster == next.cluster) {
             let mut parts = Vec::new();
             for alike in of_cluster.chunk_by(|one, next| one.outcome == next.outcome) {
                 let names: Vec<_> = alike
@@ -156,7 +152,7 @@ impl Review {
                 ));
             }
 
-            let file = &self.report.files[of_cluster[0].file].name;
+            let file = &self.main_file(of_cluster[0].cluster).name;
             entries.push(NotChecked::new(Cause::Excerpt, file, parts.join(" | ")));
         }
         entries

@@ -3,9 +3,8 @@
 use cib_rules::Severity;
 
 use super::wording::Wording;
-use crate::linter::review::FileInfo;
-use crate::report::ReportedFinding;
 use crate::report::mistake::{Mistake, Renames};
+use crate::report::{FileReport, ReportedFinding};
 
 /// The data by which a finding is recognized after a change.
 #[derive(Debug, Clone)]
@@ -15,7 +14,7 @@ pub(crate) struct KnownFinding {
     pub(crate) kind: String,
     /// The id of the subject.
     pub(crate) id: String,
-    /// See [`FileInfo::fingerprint`]. The oldest reports have none.
+    /// The fingerprint of the wrong value. The oldest reports have none.
     pub(crate) fingerprint: Option<String>,
     /// `None` in a report of a version that did not list the affected objects, which matches as it did then.
     pub(crate) extent: Option<Extent>,
@@ -57,12 +56,12 @@ impl Extent {
 }
 
 impl KnownFinding {
-    pub(super) fn new(finding: &ReportedFinding, file_info: Option<&FileInfo>, form: Form) -> Self {
+    pub(super) fn new(finding: &ReportedFinding, file: &FileReport, form: Form) -> Self {
         Self {
             rule: finding.rule.id.to_owned(),
             kind: finding.subject.kind.to_owned(),
             id: finding.subject.id.clone(),
-            fingerprint: file_info.and_then(|it| it.fingerprint(finding)),
+            fingerprint: file.fingerprints.at(finding.primary.span),
             content: match form {
                 Form::Values => Content::Values(finding.mistake.clone()),
                 Form::Hashes => Content::Values(finding.mistake.clone().hashed()),

@@ -15,7 +15,7 @@ use crate::linter::related::RelatedFiles;
 use crate::linter::trial::{Original, Trial};
 use crate::report::ReportedFinding;
 use crate::report::effect::Effect;
-use crate::report::state::FindingId;
+use crate::report::ids::FindingId;
 use crate::report::suggestion::{Proposal, Suggestion};
 
 const INCOMPLETE: &str = "the configuration is not complete";

@@ -3,14 +3,12 @@
 use cib_model::SourceFile;
 use cib_model::internal::{Play, StableSort as _};
 
-use super::{FileInfo, Review};
+use super::Review;
 use crate::linter::whole;
-use crate::report::FileReport;
 
 impl Review {
-    /// Puts the files into the order of the `given` sources, from which the `linted` ones were joined. Returns the new index
-    /// of each file.
-    pub(crate) fn order_like(&mut self, given: &[SourceFile], linted: &[SourceFile]) -> Vec<usize> {
+    /// Puts the files into the order of the `given` sources, from which the `linted` ones were joined.
+    pub(crate) fn order_like(&mut self, given: &[SourceFile], linted: &[SourceFile]) {
         self.add_parts_without_findings(linted);
 
         let names = self.report.files.iter().map(|file| &*file.name);
@@ -21,32 +19,28 @@ impl Review {
             }
         }
 
-        reorder(&mut self.report.files, &new_index);
-        reorder(&mut self.file_infos, &new_index);
-        for file_info in &mut self.file_infos {
-            file_info.main_file = new_index[file_info.main_file];
+        for cluster in &mut self.clusters {
+            cluster.main_file = new_index[cluster.main_file];
         }
-        for entry in &mut self.not_checked {
-            entry.main_file = entry.main_file.map(|file| new_index[file]);
-        }
-        new_index
+        let mut files: Vec<_> = new_index
+            .into_iter()
+            .zip(self.report.files.drain(..))
+            .collect();
+        files.stable_sort_by_key(|(index, _)| *index);
+        self.report
+            .files
+            .extend(files.into_iter().map(|(_, file)| file));
     }
 
     fn add_parts_without_findings(&mut self, linted: &[SourceFile]) {
-        for (main_file, source) in linted.iter().enumerate() {
+        for (index, source) in linted.iter().enumerate() {
             let play = Play::of(source).filter(|play| play.is_crm);
             for (name, _) in play.iter().flat_map(|play| &play.files) {
                 if self.report.files.iter().all(|file| file.name != *name) {
-                    self.report.files.push(FileReport::new(name));
-                    self.file_infos.push(FileInfo::new(main_file));
+                    let part = self.report.files[index].sibling(name);
+                    self.report.files.push(part);
                 }
             }
         }
     }
-}
-
-fn reorder<T>(items: &mut Vec<T>, new_index: &[usize]) {
-    let mut indexed: Vec<_> = new_index.iter().zip(items.drain(..)).collect();
-    indexed.stable_sort_by_key(|(index, _)| **index);
-    items.extend(indexed.into_iter().map(|(_, item)| item));
 }

@@ -8,10 +8,10 @@ use cib_model::{SourceFile, Span};
 use cib_rules::reading::ALLOW_WITHOUT_EFFECT;
 use foldhash::HashMap;
 
-use super::{FileInfo, Review};
+use super::Review;
 use crate::report::not_checked::NotChecked;
 use crate::report::state::State;
-use crate::report::{FileReport, Location, ReportedFinding};
+use crate::report::{Location, ReportedFinding};
 
 struct Splitter<'s, 'l> {
     joined: &'s SourceFile,
@@ -86,8 +86,13 @@ impl Review {
             .collect();
 
         // A finding in `corosync.conf` can point at a crm file.
-        let files = self.report.files.iter_mut().zip(&self.file_infos);
-        for (file, _) in files.filter(|(_, file_info)| file_info.main_file == owner) {
+        let cluster = self.report.files[owner].cluster;
+        for file in self
+            .report
+            .files
+            .iter_mut()
+            .filter(|file| file.cluster == cluster)
+        {
             let findings = file.findings_mut();
             for location in findings.flat_map(|finding| &mut finding.related) {
                 if location.elsewhere.as_deref() == Some(joined.name()) {
@@ -97,13 +102,13 @@ impl Review {
             }
         }
 
+        self.report.files[owner].is_of_play = !play.is_crm;
         for source in &sources[self.report.files.len()..] {
-            self.report.files.push(FileReport::new(source.name()));
-            let mut file_info = FileInfo::new(owner);
-            file_info.is_of_play = !play.is_crm;
-            self.file_infos.push(file_info);
+            let mut part = self.report.files[owner].sibling(source.name());
+            part.is_of_play = !play.is_crm;
+            part.fingerprints.language = self.report.files[owner].fingerprints.language;
+            self.report.files.push(part);
         }
-        self.file_infos[owner].is_of_play = !play.is_crm;
 
         for (mut finding, home) in findings.into_iter().zip(&homes) {
             // A task can give the same finding for each host.
@@ -121,8 +126,7 @@ impl Review {
         for home in std::collections::BTreeSet::from_iter(homes) {
             let file = &mut self.report.files[home];
             file.sort();
-            self.file_infos[home].language = self.file_infos[owner].language;
-            self.file_infos[home].hash_values(&file.all_findings, &sources[home], &secrets);
+            file.compute_fingerprints(&sources[home], &secrets);
         }
     }
 }

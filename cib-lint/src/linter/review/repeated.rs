@@ -34,10 +34,10 @@ impl Review {
             }
             let clusters: Vec<_> = copies
                 .iter()
-                .map(|(file, _)| self.file_infos[*file].main_file)
+                .filter_map(|(file, _)| self.report.files[*file].cluster)
                 .collect();
             let titles = truncated_list(
-                clusters.iter().map(|file| self.cluster_title(*file)),
+                clusters.iter().map(|id| self.cluster_title(*id)),
                 MAX_TITLES,
             );
             // Each cluster can define the variable elsewhere.
@@ -66,7 +66,10 @@ impl Review {
             (
                 (&self.report.files[file].name, finding.primary.span),
                 (finding.rule.id, &finding.message, &finding.help),
-                (finding.direct_severity(), self.gate_of(file).fail_on),
+                (
+                    finding.direct_severity(),
+                    self.report.files[file].gate.fail_on,
+                ),
             )
         };
         let mut equal: BTreeMap<Vec<_>, Vec<Vec<Place>>> = BTreeMap::new();
@@ -87,8 +90,8 @@ impl Review {
     fn findings_by_cause(&self) -> BTreeMap<Place, Vec<Place>> {
         let mut places = HashMap::default();
         let mut causes = BTreeMap::new();
-        let files = self.report.files.iter().zip(&self.file_infos).enumerate();
-        for (file, (report, _)) in files.filter(|(_, (_, file_info))| file_info.is_of_play) {
+        let files = self.report.files.iter().enumerate();
+        for (file, report) in files.filter(|(_, report)| report.is_of_play) {
             for (index, finding) in report.all_findings.iter().enumerate() {
                 if finding.is_open() {
                     places.insert(finding.id, (file, index));

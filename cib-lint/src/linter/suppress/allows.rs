@@ -50,7 +50,7 @@ impl Review {
         if !findings.is_empty() {
             self.report.files.push(FileReport {
                 all_findings: findings,
-                ..FileReport::new(settings.name())
+                ..FileReport::new(settings.name(), None)
             });
         }
     }
@@ -64,16 +64,17 @@ impl Linter {
         sources: &[SourceFile],
     ) -> Review {
         let mut filter = AllowFilter::new(&self.config().allows, Secrets::of(sources));
-        let files = review.report.files.iter_mut().zip(&mut review.file_infos);
-        for (source, (file, file_info)) in sources.iter().zip(files) {
+        for (source, file) in sources.iter().zip(&mut review.report.files) {
             for finding in &mut file.all_findings {
                 self.override_severity(finding);
             }
             if !self.is_brief() {
-                file_info.hash_values(&file.all_findings, source, &filter.secrets);
+                file.compute_fingerprints(source, &filter.secrets);
             }
             filter.mark_accepted(file, source, self);
-            file_info.excused_nodes = filter.excuse_nodes(&file_info.verdicts, self);
+        }
+        for cluster in &mut review.clusters {
+            cluster.excused_nodes = filter.excuse_nodes(&cluster.verdicts, self);
         }
         review.not_checked.append(&mut filter.notes);
 

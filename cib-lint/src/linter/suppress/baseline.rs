@@ -26,10 +26,11 @@ use crate::linter::core_checks::changes::VerdictChanges;
 use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::linter::known::{KnownFinding, KnownFindings, Novelty};
 use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
-use crate::linter::review::{Past, Review};
+use crate::linter::review::{ClusterResult, Past, Review};
 use crate::report::FileReport;
 use crate::report::core_outcome::Status;
 use crate::report::identity::Identity;
+use crate::report::ids::ClusterId;
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::state::State;
 
@@ -77,12 +78,12 @@ pub(crate) struct NewFiles<'r> {
     /// Returns the names that the baseline may have for the file with this index and name. Empty for a file that has
     /// another baseline.
     pub(crate) names: &'r dyn Fn(usize, &str) -> Vec<String>,
-    /// Returns the files of the cluster with this main file, if they are at hand.
-    pub(crate) sources: &'r dyn Fn(usize) -> Vec<SourceFile>,
+    /// Returns the files of a cluster, if they are at hand.
+    pub(crate) sources: &'r dyn Fn(ClusterId) -> Vec<SourceFile>,
 }
 
-/// The old files of each cluster that a baseline has, by the index of its main file. Empty for a saved report.
-pub(crate) type OldFiles = BTreeMap<usize, Vec<SourceFile>>;
+/// The old files of each cluster that a baseline has. Empty for a saved report.
+pub(crate) type OldFiles = BTreeMap<ClusterId, Vec<SourceFile>>;
 
 fn is_about_settings(rule: &str, kind: &str) -> bool {
     rule == cib_rules::reading::ALLOW_WITHOUT_EFFECT.id && kind == "setting"
@@ -151,18 +152,20 @@ impl Baseline {
     /// Applies the baseline to the files of a review for which `new` has names.
     pub(crate) fn apply_to(mut self, review: &mut Review, new: &NewFiles<'_>) -> OldFiles {
         let (wanted, clusters) = self.pair(review, new);
-        let is_main = |file: &&usize| {
-            let file_info = review.file_infos.get(**file);
-            file_info.is_some_and(|file_info| file_info.main_file == **file)
-        };
-        let main_files: Vec<_> = wanted.iter().filter(is_main).copied().collect();
-        let pairs: Vec<_> = main_files
+        // Each cluster that the baseline applies to, with its index in the baseline.
+        let mut own_clusters = Vec::new();
+        for (id, cluster) in review.clusters_with_ids() {
+            if wanted.binary_search(&cluster.main_file).is_ok() {
+                own_clusters.push((id, clusters[cluster.main_file]));
+            }
+        }
+        let pairs: Vec<_> = own_clusters
             .iter()
-            .filter_map(|file| Some((*file, clusters[*file]?)))
+            .filter_map(|&(id, index)| Some((id, index?)))
             .collect();
-        for &(main_file, index) in &pairs {
+        for &(id, index) in &pairs {
             if !self.clusters[index].sources.is_empty() {
-                renames::follow(&mut self.clusters[index], &(new.sources)(main_file));
+                renames::follow(&mut self.clusters[index], &(new.sources)(id));
             }
         }
         let mut solved = solved::count(&self, review, &clusters);
@@ -181,7 +184,7 @@ impl Baseline {
             planned::offer_allows(file);
         }
         review.report.update_effective_severities();
-        worse::report_ambiguous(&self, review, &main_files, &clusters);
+        worse::report_ambiguous(&self, review, &own_clusters, &clusters);
         // A cluster that has another baseline is not paired, but still there.
         if self.side == OldSide::Revision && wanted.len() == clusters.len() {
             worse::report_removed(&self, review, &clusters);
@@ -190,32 +193,38 @@ impl Baseline {
         // A finding can disappear because something worse hides it.
         solved.retain(|index, _| !declined.contains(index));
         review.solved += solved.values().sum::<usize>();
-        for file in main_files {
-            let old = clusters[file].and_then(|index| self.clusters[index].verdicts.as_deref());
-            let mut worse_nodes: BTreeMap<_, Vec<_>> = BTreeMap::new();
-            for node in VerdictChanges::new(old.unwrap_or_default(), review.verdicts(file)).worse()
-            {
-                worse_nodes
-                    .entry(node.decline)
-                    .or_default()
-                    .push(node.new.node.clone());
-            }
-            review.file_infos[file].past = Some(Past {
-                worse_nodes,
-                is_paired: clusters[file].is_some(),
-                is_saved: self.side == OldSide::Report,
-                checks: clusters[file].and_then(|index| self.clusters[index].checks),
-                solved: clusters[file]
-                    .and_then(|index| solved.remove(&index))
-                    .unwrap_or_default(),
-            });
+        for (id, index) in own_clusters {
+            let cluster = review.cluster_mut(id);
+            let solved = index.and_then(|index| solved.remove(&index));
+            cluster.past = Some(self.past(cluster, index, solved.unwrap_or_default()));
         }
         review.accept_unread_commands();
 
         // Two clusters can have the same earlier version.
         let with_sources =
-            |(file, index): (usize, usize)| (file, self.clusters[index].sources.clone());
+            |(id, index): (ClusterId, usize)| (id, self.clusters[index].sources.clone());
         pairs.into_iter().map(with_sources).collect()
+    }
+
+    /// Returns what the baseline says about a cluster, which has this `index` in it.
+    fn past(&self, cluster: &ClusterResult, index: Option<usize>, solved: usize) -> Past {
+        let old = index.map(|index| &self.clusters[index]);
+        let old_verdicts = old.and_then(|old| old.verdicts.as_deref());
+        let mut worse_nodes: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for node in VerdictChanges::new(old_verdicts.unwrap_or_default(), &cluster.verdicts).worse()
+        {
+            worse_nodes
+                .entry(node.decline)
+                .or_default()
+                .push(node.new.node.clone());
+        }
+        Past {
+            is_paired: old.is_some(),
+            is_saved: self.side == OldSide::Report,
+            checks: old.and_then(|old| old.checks),
+            solved,
+            worse_nodes,
+        }
     }
 
     /// Returns the indexes of the files that the baseline applies to, and its cluster for each file of the review.
@@ -223,12 +232,12 @@ impl Baseline {
         let unknown = Identity::default();
         let mut files = Vec::new();
         for (at, file) in review.report.files.iter().enumerate() {
-            let file_info = review.file_infos.get(at);
+            let cluster = file.cluster.map(|id| review.cluster(id));
             files.push(NewFile {
                 names: (new.names)(at, &file.name),
-                main_file: file_info.map_or(0, |file_info| file_info.main_file),
-                identity: file_info.map_or(&unknown, |file_info| &file_info.identity),
-                is_of_play: file_info.is_some_and(|file_info| file_info.is_of_play),
+                main_file: cluster.map_or(0, |cluster| cluster.main_file),
+                identity: cluster.map_or(&unknown, |cluster| &cluster.identity),
+                is_of_play: file.is_of_play,
             });
         }
 
@@ -252,13 +261,8 @@ impl Baseline {
     ) {
         let unassigned = std::mem::take(&mut self.unassigned);
         let mut ambiguous = None;
-        let files = review
-            .report
-            .files
-            .iter()
-            .zip(&review.file_infos)
-            .enumerate();
-        for (at, (file, _)) in files.filter(|(_, (_, file_info))| file_info.is_of_play) {
+        let files = review.report.files.iter().enumerate();
+        for (at, file) in files.filter(|(_, file)| file.is_of_play) {
             let names = (new.names)(at, &file.name);
             let saved = names
                 .iter()
@@ -274,9 +278,8 @@ impl Baseline {
         }
 
         let plays = review
-            .file_infos
-            .iter()
-            .filter(|file_info| file_info.is_of_play && file_info.core.is_some());
+            .clusters_with_ids()
+            .filter(|(id, _)| review.main_file(*id).is_of_play);
         if let Some(file) = ambiguous
             && plays.count() > 1
         {
@@ -288,15 +291,15 @@ impl Baseline {
         }
     }
 
-    /// Records where the fencing of each cluster did not work. Each pair has a main file and the index of its cluster.
-    fn find_gaps(&mut self, review: &Review, pairs: &[(usize, usize)]) {
+    /// Records where the fencing of each cluster did not work. Each pair has a cluster and its index in the baseline.
+    fn find_gaps(&mut self, review: &Review, pairs: &[(ClusterId, usize)]) {
         for cluster in &mut self.clusters {
             cluster.findings.set_gaps(None);
         }
-        for &(main_file, index) in pairs {
+        for &(id, index) in pairs {
             let cluster = &mut self.clusters[index];
             let old = cluster.verdicts.as_deref().unwrap_or_default();
-            let gaps = VerdictChanges::new(old, review.verdicts(main_file)).gaps();
+            let gaps = VerdictChanges::new(old, &review.cluster(id).verdicts).gaps();
             cluster.findings.set_gaps(gaps);
         }
     }
@@ -307,7 +310,7 @@ impl Baseline {
         let Some(known) = self.findings_for(file, cluster) else {
             return;
         };
-        let results = known.compare(file, review.file_infos.get(at));
+        let results = known.compare(file);
 
         let mut known_ids = HashSet::default();
         for (finding, result) in file.findings_mut().zip(results) {

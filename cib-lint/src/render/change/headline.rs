@@ -72,10 +72,7 @@ pub(super) fn headline(
     let mut clauses = limited(news.into_iter().filter_map(|(_, text)| text).collect());
     if is_harmless {
         // Without its old files, a cluster may have changed although it has no section.
-        let mut clusters = review
-            .file_infos
-            .iter()
-            .filter(|file_info| file_info.core.is_some());
+        let mut clusters = review.clusters.iter();
         let has_old_files =
             clusters.all(|cluster| cluster.past.as_ref().is_some_and(|past| !past.is_saved));
         let effect = if has_old_files {
@@ -154,7 +151,7 @@ impl Section<'_> {
     }
 
     fn main_news(&self) -> (Rank, Option<String>) {
-        let identity = &self.file_info().identity;
+        let identity = &self.cluster().identity;
         let name = quote_value(identity.name().unwrap_or(&identity.title(self.file())));
         let in_cluster = |rank, text: String| (rank, Some(format!("{text} in {name}")));
 
@@ -185,10 +182,10 @@ impl Section<'_> {
         let mut clauses = Vec::from_iter(self.telling_info());
         clauses.push(format!("effects not predicted for {name}"));
         let not_predicted = (Rank::NotPredicted, Some(clauses.join("; ")));
-        let past = match &self.file_info().past {
+        let past = match &self.cluster().past {
             Some(past) if !past.is_paired && self.has_omission() => return not_predicted,
             // A script that changes a cluster does not list its nodes.
-            Some(past) if !past.is_paired && self.file_info().verdicts.is_empty() => {
+            Some(past) if !past.is_paired && self.cluster().verdicts.is_empty() => {
                 let text = format!("adds {name}, whose effects are not predicted");
                 return (Rank::NotPredicted, Some(text));
             }

@@ -61,11 +61,11 @@ pub(crate) fn rows_of(review: &Review, results: &[CoreResult]) -> Vec<Row> {
 fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row> {
     // Beside a cluster, a template or a lone related file counts only if it fails the check.
     let clusters = review
-        .file_infos
+        .clusters
         .iter()
-        .filter(|file_info| file_info.is_cluster())
+        .filter(|cluster| !cluster.is_only_a_part())
         .count();
-    let is_cluster = |result: &CoreResult| review.file_infos[result.file].is_cluster();
+    let is_cluster = |result: &CoreResult| !review.cluster(result.cluster).is_only_a_part();
     let own = results.iter().filter(|result| {
         result.check == check
             && (clusters == 0 || is_cluster(result) || result.outcome.status == Status::Failed)
@@ -78,7 +78,7 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
         .collect();
 
     let failed_before = |result: &&CoreResult| {
-        let past = review.file_infos[result.file].past.as_ref();
+        let past = review.cluster(result.cluster).past.as_ref();
         past.is_none_or(|past| {
             past.is_paired && past.status(check).is_none_or(|old| old == Status::Failed)
         })
@@ -112,9 +112,14 @@ fn row(review: &Review, check: CoreCheck, results: &[CoreResult]) -> Option<Row>
     if clusters > 1 && is_cluster(worst[0]) {
         let worst: Vec<_> = worst.iter().filter(|result| is_cluster(result)).collect();
         let share = format!("in {} of {clusters} clusters", worst.len());
-        let files = worst.iter().map(|result| review.cluster_title(result.file));
+        let files = worst
+            .iter()
+            .map(|result| review.cluster_title(result.cluster));
         let place = if !is_plain_pass && worst.iter().any(|result| result.outcome != outcome) {
-            format!("{share}, such as {}", review.cluster_title(worst[0].file))
+            format!(
+                "{share}, such as {}",
+                review.cluster_title(worst[0].cluster)
+            )
         } else if worst.len() == clusters {
             share
         } else if is_plain_pass {

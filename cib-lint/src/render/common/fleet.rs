@@ -2,6 +2,8 @@
 
 use std::cmp::Reverse;
 
+use foldhash::HashMap;
+
 use super::problems::{Problem, by_urgency, problems};
 use super::summary::Totals;
 use crate::linter::review::Review;
@@ -21,26 +23,24 @@ pub(crate) const FILE_COLUMN: usize = 1;
 
 /// Returns the rows, worst first, or none for a single cluster.
 pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
-    let is_cluster = |at: &usize| review.file_infos[*at].identity.label().is_some();
-    let clusters: Vec<_> = (0..review.file_infos.len()).filter(is_cluster).collect();
+    let mut clusters: Vec<_> = review.clusters_with_ids().collect();
+    clusters.retain(|(_, cluster)| cluster.identity.label().is_some());
     if clusters.len() < 2 {
         return Vec::new();
     }
 
-    let mut by_cluster: Vec<Vec<Problem<'_>>> =
-        review.file_infos.iter().map(|_| Vec::new()).collect();
+    let mut by_cluster: HashMap<_, Vec<Problem<'_>>> = HashMap::default();
     for problem in problems(&review.report) {
-        for main_file in problem.first.clusters(&review.file_infos) {
-            by_cluster[main_file].push(problem.clone());
+        for id in problem.first.clusters() {
+            by_cluster.entry(*id).or_default().push(problem.clone());
         }
     }
 
     let mut rows = Vec::new();
-    for at in clusters {
-        let file_info = &review.file_infos[at];
-        let problems = by_urgency(std::mem::take(&mut by_cluster[at]));
+    for (id, cluster) in clusters {
+        let problems = by_urgency(by_cluster.remove(&id).unwrap_or_default());
         let totals = Totals::of(&problems);
-        let [release, fencing] = file_info
+        let [release, fencing] = cluster
             .release_and_fencing
             .clone()
             .unwrap_or_else(|| ["not known"; 2].map(str::to_owned));
@@ -49,8 +49,8 @@ pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
             .map(|problem| problem.by_consequence().0)
             .unwrap_or_default();
         let row = [
-            file_info.identity.label().unwrap_or_default().to_owned(),
-            review.cluster_title(at),
+            cluster.identity.label().unwrap_or_default().to_owned(),
+            review.cluster_title(id),
             release,
             fencing,
             totals.describe(),

@@ -7,14 +7,15 @@ use cib_model::text::truncated_list;
 use crate::linter::core_checks::CoreResult;
 use crate::linter::review::Review;
 use crate::report::core_reason::{DECLARE, QUERY};
+use crate::report::ids::ClusterId;
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 
 /// The maximum number of files that the summary names.
 const MAX_FILES: usize = 2;
 
-/// The indexes of the files that define only a part of a cluster. Empty unless there are several.
+/// The clusters whose files define only a part of them. Empty unless there are several.
 #[derive(Default)]
-pub(crate) struct Fragments(BTreeSet<usize>);
+pub(crate) struct Fragments(BTreeSet<ClusterId>);
 
 impl Fragments {
     pub(crate) fn of(review: &Review) -> Self {
@@ -22,37 +23,34 @@ impl Fragments {
             .not_checked
             .iter()
             .filter(|entry| is_about_missing_part(entry));
-        let mut files: BTreeSet<_> = entries.filter_map(|entry| entry.main_file).collect();
+        let mut clusters: BTreeSet<_> = entries.filter_map(|entry| entry.cluster).collect();
 
         let results = review.core_checks().into_iter();
-        files.extend(
+        clusters.extend(
             results
                 .filter(|result| result.outcome.is_excerpt())
-                .map(|result| result.file),
+                .map(|result| result.cluster),
         );
 
-        if files.len() < 2 {
+        if clusters.len() < 2 {
             return Self::default();
         }
-        Self(files)
+        Self(clusters)
     }
 
     /// Returns whether the summary replaces an entry.
     pub(crate) fn cover_entry(&self, entry: &NotChecked) -> bool {
-        is_about_missing_part(entry) && entry.main_file.is_some_and(|file| self.0.contains(&file))
+        is_about_missing_part(entry) && entry.cluster.is_some_and(|id| self.0.contains(&id))
     }
 
     /// Returns whether the summary replaces the result of a core check.
     pub(crate) fn cover_result(&self, result: &CoreResult) -> bool {
-        self.0.contains(&result.file) && result.outcome.is_undecided()
+        self.0.contains(&result.cluster) && result.outcome.is_undecided()
     }
 
     /// Returns the one entry for all fragments, located in the first.
     pub(crate) fn summary(&self, review: &Review) -> Option<NotChecked> {
-        let files = self
-            .0
-            .iter()
-            .filter_map(|file| review.report.files.get(*file));
+        let files = self.0.iter().map(|id| review.main_file(*id));
         let names: Vec<_> = files.map(|file| file.name.as_str()).collect();
         let first = *names.first()?;
         let message = format!(

@@ -12,9 +12,9 @@ use foldhash::HashMap;
 
 use super::consequence::Consequence;
 use super::group::{merge_by_key, names, wording};
-use crate::linter::review::FileInfo;
 #[cfg(feature = "cli")]
 use crate::report::effect::Effect;
+use crate::report::ids::ClusterId;
 use crate::report::{Report, ReportedFinding};
 use crate::text::phrases::{count, first_clause};
 
@@ -32,6 +32,7 @@ pub(crate) struct Entry<'r> {
     /// The index of the file in the report.
     pub(crate) file: usize,
     pub(crate) file_name: &'r str,
+    cluster: Option<ClusterId>,
     pub(crate) finding: &'r ReportedFinding,
     /// The index of the entry that this one follows from, directly or not. That entry has no cause itself.
     pub(crate) cause: Option<usize>,
@@ -46,6 +47,7 @@ pub(crate) fn entries(report: &Report) -> Vec<Entry<'_>> {
             entries.push(Entry {
                 file: index,
                 file_name: &file.name,
+                cluster: file.cluster,
                 finding,
                 cause: iter::successors(causes[entries.len()], |cause| causes[*cause]).last(),
             });
@@ -55,15 +57,11 @@ pub(crate) fn entries(report: &Report) -> Vec<Entry<'_>> {
 }
 
 impl<'r> Entry<'r> {
-    /// Returns the main file of each cluster that has the finding. A finding about the settings has none.
-    pub(crate) fn clusters(&self, file_infos: &[FileInfo]) -> Vec<usize> {
+    /// Returns the clusters that have the finding. A finding about the settings has none.
+    pub(crate) fn clusters(&self) -> &[ClusterId] {
         match &self.finding.shared {
-            Some(shared) => shared.clusters.clone(),
-            None => Vec::from_iter(
-                file_infos
-                    .get(self.file)
-                    .map(|file_info| file_info.main_file),
-            ),
+            Some(shared) => &shared.clusters,
+            None => self.cluster.as_slice(),
         }
     }
 

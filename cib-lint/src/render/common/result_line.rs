@@ -23,9 +23,9 @@ pub(crate) fn result_line(review: &Review) -> String {
     let rows = core_rows::rows(review);
     let found = format!("{} in {place}", describe_worst(totals));
     let offline = review
-        .file_infos
+        .clusters
         .iter()
-        .flat_map(|file_info| file_info.offline_nodes.iter().cloned());
+        .flat_map(|cluster| cluster.offline_nodes.iter().cloned());
     let status = unjudged::status_caveat(&review.not_checked, &offline.collect());
 
     let outcome = review.stated_outcome();
@@ -139,11 +139,7 @@ fn failing_checks(review: &Review, rows: &[Row]) -> Option<String> {
     };
     Some(if rows.iter().any(|row| row.is_new_failure) {
         format!("{clause} after this change")
-    } else if review
-        .file_infos
-        .iter()
-        .any(|file_info| file_info.past.is_some())
-    {
+    } else if review.clusters.iter().any(|cluster| cluster.past.is_some()) {
         format!("{clause}, as before")
     } else {
         clause
@@ -180,14 +176,14 @@ fn open_question(review: &Review, rows: &[Row]) -> Option<String> {
         });
     // The row of a check that fails in one cluster hides that it was not made in another.
     let hidden = || {
-        let (file, _) = *review.undecided().first()?;
-        Some(if review.file_infos[file].is_cluster() {
-            "a check was not made in every cluster".to_owned()
-        } else {
+        let (id, _) = *review.undecided().first()?;
+        Some(if review.cluster(id).is_only_a_part() {
             format!(
                 "{} was checked without its cluster",
-                review.cluster_title(file)
+                review.cluster_title(id)
             )
+        } else {
+            "a check was not made in every cluster".to_owned()
         })
     };
 

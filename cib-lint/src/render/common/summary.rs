@@ -125,11 +125,7 @@ fn files(report: &Report) -> String {
 
 /// Returns what was checked: the files or the running cluster, and with `--target` both ends of the upgrade.
 pub(crate) fn scope(review: &Review) -> String {
-    let clusters = review
-        .file_infos
-        .iter()
-        .filter(|file_info| file_info.core.is_some());
-    let files = if review.is_live && clusters.count() == 1 {
+    let files = if review.is_live && review.clusters.len() == 1 {
         "the running cluster".to_owned()
     } else {
         files(&review.report)
@@ -169,8 +165,8 @@ pub(crate) fn solved_note(review: &Review) -> Option<String> {
 #[cfg(feature = "html")]
 pub(crate) fn profile_notes(review: &Review) -> std::collections::BTreeSet<String> {
     review
-        .file_infos
+        .clusters
         .iter()
-        .filter_map(|file_info| file_info.profile_note.clone())
+        .filter_map(|cluster| cluster.profile_note.clone())
         .collect()
 }

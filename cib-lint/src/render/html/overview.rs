@@ -10,7 +10,7 @@ use super::card::advice;
 use super::{HtmlOptions, counts, passed};
 use crate::drill;
 use crate::fencing::{self, Timeouts};
-use crate::linter::review::{FileInfo, Review};
+use crate::linter::review::{ClusterResult, Review};
 use crate::render::common::fleet;
 use crate::render::common::problems::{CAUSE, Problem};
 use crate::render::common::result_line::result_line;
@@ -110,7 +110,6 @@ pub(super) fn head(
     clusters: &[ClusterView<'_>],
     options: &HtmlOptions<'_>,
 ) -> Markup {
-    let report = &review.report;
     let only = clusters.first().filter(|_| clusters.len() == 1);
     let advice = match totals.worst() {
         Some(Severity::Error) => Some("Fix the errors before you rely on this configuration."),
@@ -137,9 +136,9 @@ pub(super) fn head(
                 @if let Some(author) = options.author { p { "Author: " (plain(author)) } }
                 // The table of several clusters has their dates.
                 @if fleet::rows(review).is_empty() {
-                    @for (file, file_info) in report.files.iter().zip(&review.file_infos) {
-                        @if file_info.last_written.is_some() {
-                            p { (plain(&file.name)) " " (date(file_info)) }
+                    @for (id, cluster) in review.clusters_with_ids() {
+                        @if cluster.last_written.is_some() {
+                            p { (plain(&review.main_file(id).name)) " " (date(cluster)) }
                         }
                     }
                 }
@@ -165,8 +164,8 @@ pub(super) fn head(
 }
 
 /// Returns a phrase with the date of a CIB, to follow its file name. The output of crm and pcs has no date.
-fn date(file_info: &FileInfo) -> String {
-    match &file_info.last_written {
+fn date(cluster: &ClusterResult) -> String {
+    match &cluster.last_written {
         Some(time) => format!("was last written on {}", name(time)),
         None => "has no date".to_owned(),
     }
@@ -272,8 +271,10 @@ pub(super) fn sections(report: &Report, clusters: &[ClusterView<'_>]) -> Markup 
 /// Renders the table of several clusters, with the date of each.
 pub(super) fn fleet(review: &Review) -> Markup {
     let rows = fleet::rows(review);
-    let names = review.report.files.iter().map(|file| &file.name);
-    let file_infos: HashMap<_, _> = names.zip(&review.file_infos).collect();
+    let clusters = review.clusters_with_ids();
+    let by_file: HashMap<_, _> = clusters
+        .map(|(id, cluster)| (&review.main_file(id).name, cluster))
+        .collect();
     html! {
         @if !rows.is_empty() {
             section.drill {
@@ -285,8 +286,8 @@ pub(super) fn fleet(review: &Review) -> Markup {
                             @for (column, cell) in row.iter().enumerate() {
                                 td {
                                     (inline_markup(cell))
-                                    @if let Some(file_info) = file_infos.get(cell).filter(|_| column == fleet::FILE_COLUMN) {
-                                        " " span.place { (date(file_info)) }
+                                    @if let Some(cluster) = by_file.get(cell).filter(|_| column == fleet::FILE_COLUMN) {
+                                        " " span.place { (date(cluster)) }
                                     }
                                 }
                             }

@@ -66,12 +66,7 @@ pub(super) fn accepted(review: &Review) -> Markup {
 pub(super) fn areas(review: &Review) -> Markup {
     let mut areas = BTreeSet::<Area>::new();
     if review.is_complete() {
-        areas.extend(
-            review
-                .file_infos
-                .iter()
-                .flat_map(|file_info| &file_info.areas),
-        );
+        areas.extend(review.clusters.iter().flat_map(|cluster| &cluster.areas));
     }
 
     // An allow is no part of the cluster.

@@ -11,7 +11,7 @@ use crate::text::sanitize::plain;
 
 /// Describes the first check that was not decided in a cluster with `--strict` or its setting.
 fn describe_strict_failure(review: &Review) -> Option<String> {
-    let failures = review.strict_failures(|file| review.gate_of(file));
+    let failures = review.strict_failures(|file| file.gate);
     let first = failures.first()?;
     let checks = count(failures.len(), "undecided check");
     Some(format!("--strict fails with {checks}; {}", plain(first)))

@@ -7,7 +7,7 @@ use foldhash::HashSet;
 use super::{OVER_BUDGET, Previewer};
 use crate::report::ReportedFinding;
 use crate::report::effect::Effect;
-use crate::report::state::FindingId;
+use crate::report::ids::FindingId;
 use crate::report::suggestion::Proposal;
 
 /// From this number on, the manual changes of one rule are first tried together.

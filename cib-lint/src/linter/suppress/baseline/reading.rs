@@ -3,14 +3,12 @@
 use cib_model::SourceFile;
 use cib_model::input::{FileKind, Translation};
 use cib_model::internal::Play;
-use foldhash::{HashMap, HashSet};
 
 use super::{Baseline, BaselineError, InvalidBaseline, SavedCluster, saved};
 use crate::linter::known::{Form, KnownFindings};
 use crate::linter::pairing::OldSide;
-use crate::linter::review::{FileInfo, Review};
+use crate::linter::review::Review;
 use crate::linter::{Linter, whole};
-use crate::report::Report;
 use crate::report::not_checked::Cause;
 use crate::report::state::State;
 use crate::text::sanitize::plain;
@@ -81,7 +79,6 @@ impl Baseline {
                 .all_findings
                 .extend(file.all_findings);
         }
-        review.file_infos.truncate(1);
         review
     }
 
@@ -109,31 +106,35 @@ impl Baseline {
 
     /// Creates a baseline from the review of an earlier configuration of one or several clusters.
     pub fn from_review(review: &Review) -> Self {
-        let mut baseline = Self::from_files(&review.report, &review.file_infos);
-        let main_files = review
-            .file_infos
-            .iter()
-            .map(|file_info| file_info.main_file);
-        let mut seen = HashSet::default();
-        let main_files = main_files.filter(|file| seen.insert(*file));
+        let mut baseline = Self {
+            side: OldSide::Files,
+            ..Self::default()
+        };
+        for cluster in &review.clusters {
+            baseline.clusters.push(SavedCluster {
+                identity: cluster.identity.clone(),
+                findings: KnownFindings::new(Form::Values),
+                verdicts: Some(cluster.verdicts.clone()),
+                ..SavedCluster::default()
+            });
+        }
 
-        let results = review.core_checks();
-        let statuses: HashMap<_, _> = results
-            .chunk_by(|one, next| one.file == next.file)
-            .map(|own| {
-                (
-                    own[0].file,
-                    own.iter()
-                        .map(|result| result.outcome.status)
-                        .collect::<Vec<_>>(),
-                )
-            })
-            .collect();
-        for (cluster, main_file) in baseline.clusters.iter_mut().zip(main_files) {
-            cluster.checks = statuses
-                .get(&main_file)
-                .and_then(|own| own[..].try_into().ok());
-            cluster.verdicts = Some(review.verdicts(main_file).to_vec());
+        for results in review
+            .core_checks()
+            .chunk_by(|one, next| one.cluster == next.cluster)
+        {
+            let statuses: Vec<_> = results.iter().map(|result| result.outcome.status).collect();
+            baseline.clusters[results[0].cluster.0].checks = statuses.try_into().ok();
+        }
+
+        for file in &review.report.files {
+            let index = file.cluster.map(|id| id.0);
+            if let Some(index) = index {
+                baseline.clusters[index].files.push(file.name.clone());
+            }
+            if let Some(known) = baseline.findings_for(file, index) {
+                known.add_file(file);
+            }
         }
         baseline
     }
@@ -144,38 +145,9 @@ impl Baseline {
             side,
             ..Self::from_review(review)
         };
-        let mut indexes = HashMap::default();
-        for (source, file_info) in sources.into_iter().zip(&review.file_infos) {
-            let next = indexes.len();
-            let index = *indexes.entry(file_info.main_file).or_insert(next);
-            baseline.clusters[index].sources.push(source);
-        }
-        baseline
-    }
-
-    fn from_files(report: &Report, file_infos: &[FileInfo]) -> Self {
-        let mut baseline = Self {
-            side: OldSide::Files,
-            ..Self::default()
-        };
-
-        let mut by_main_file = HashMap::default();
-        for (at, file) in report.files.iter().enumerate() {
-            let file_info = file_infos.get(at);
-            let main_file = file_info.map_or(0, |it| it.main_file);
-            let cluster = *by_main_file.entry(main_file).or_insert_with(|| {
-                let identity = file_infos.get(main_file).map(|it| it.identity.clone());
-                baseline.clusters.push(SavedCluster {
-                    identity: identity.unwrap_or_default(),
-                    findings: KnownFindings::new(Form::Values),
-                    ..SavedCluster::default()
-                });
-                baseline.clusters.len() - 1
-            });
-            baseline.clusters[cluster].files.push(file.name.clone());
-
-            if let Some(known) = baseline.findings_for(file, Some(cluster)) {
-                known.add_file(file, file_info);
+        for (source, file) in sources.into_iter().zip(&review.report.files) {
+            if let Some(id) = file.cluster {
+                baseline.clusters[id.0].sources.push(source);
             }
         }
         baseline

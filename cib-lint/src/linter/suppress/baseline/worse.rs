@@ -30,9 +30,10 @@ use crate::linter::project::cibs;
 use crate::linter::review::{Excuse, Review};
 use crate::report::ReportedFinding;
 use crate::report::core_outcome::Status;
+use crate::report::ids::{ClusterId, FindingId};
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 use crate::report::objects::{quoted_names, with_open_objects};
-use crate::report::state::{FindingId, State};
+use crate::report::state::State;
 use crate::text::sanitize::plain;
 
 /// What one cluster adds to the review.
@@ -48,31 +49,31 @@ struct Additions {
     warnings: Vec<NotChecked>,
 }
 
-/// Compares each cluster, given as its main file and its index in the baseline. Returns the indexes of those in which
+/// Compares each cluster, given as its id and its index in the baseline. Returns the indexes of those in which
 /// something is worse or has become unknown.
 pub(super) fn report(
     baseline: &Baseline,
     review: &mut Review,
-    pairs: &[(usize, usize)],
+    pairs: &[(ClusterId, usize)],
     results: &[CoreResult],
 ) -> HashSet<usize> {
     let results: HashMap<_, _> = results
-        .chunk_by(|one, next| one.file == next.file)
-        .map(|own| (own[0].file, own))
+        .chunk_by(|one, next| one.cluster == next.cluster)
+        .map(|own| (own[0].cluster, own))
         .collect();
 
     let mut declined = HashSet::default();
-    for &(main_file, index) in pairs {
+    for &(cluster, index) in pairs {
         let old = &baseline.clusters[index];
-        let (Some(verdicts), Some(results)) = (&old.verdicts, results.get(&main_file)) else {
+        let (Some(verdicts), Some(results)) = (&old.verdicts, results.get(&cluster)) else {
             continue;
         };
 
-        let changes = VerdictChanges::new(verdicts, review.verdicts(main_file));
+        let changes = VerdictChanges::new(verdicts, &review.cluster(cluster).verdicts);
         let mut comparison = Comparison {
             review,
-            main_file,
-            candidates: Candidates::new(review, main_file),
+            cluster,
+            candidates: Candidates::new(review, cluster),
             additions: Additions::default(),
         };
         let has_worse_node = comparison.compare_nodes(&changes, results);
@@ -80,7 +81,7 @@ pub(super) fn report(
         if has_worse_node || has_worse_check {
             declined.insert(index);
             let additions = comparison.additions;
-            additions.add_to(review, main_file);
+            additions.add_to(review, cluster);
         }
     }
     declined
@@ -110,7 +111,7 @@ pub(super) fn report_removed(baseline: &Baseline, review: &mut Review, clusters:
 pub(super) fn report_ambiguous(
     baseline: &Baseline,
     review: &mut Review,
-    main_files: &[usize],
+    own_clusters: &[(ClusterId, Option<usize>)],
     clusters: &[Option<usize>],
 ) {
     let paired: HashSet<_> = clusters.iter().flatten().collect();
@@ -122,20 +123,20 @@ pub(super) fn report_ambiguous(
         }
     }
 
-    for &main_file in main_files {
-        let file_info = &review.file_infos[main_file];
+    for &(id, index) in own_clusters {
+        let cluster = review.cluster(id);
         let may_be_old = candidates
             .iter()
-            .any(|old| !file_info.identity.differs_from(old));
-        if clusters[main_file].is_none() && !file_info.verdicts.is_empty() && may_be_old {
-            let file = &review.report.files[main_file].name;
+            .any(|old| !cluster.identity.differs_from(old));
+        if index.is_none() && !cluster.verdicts.is_empty() && may_be_old {
+            let file = &review.main_file(id).name;
             let message =
                 "the effect of this change, because the old and the new files cannot be paired";
             review.not_checked.push(NotChecked {
                 help: Some(
                     "pass only one CIB of each cluster, or keep the names of the files".to_owned(),
                 ),
-                main_file: Some(main_file),
+                cluster: Some(id),
                 ..NotChecked::new(Cause::Rule, file, message)
                     .about(Topic::Omitted(Omission::Prediction))
             });
@@ -145,18 +146,18 @@ pub(super) fn report_ambiguous(
 
 struct Comparison<'r> {
     review: &'r Review,
-    main_file: usize,
+    cluster: ClusterId,
     candidates: Candidates<'r>,
     additions: Additions,
 }
 
-impl Comparison<'_> {
+impl<'r> Comparison<'r> {
     /// Returns whether any node is worse, or has become unknown.
     fn compare_nodes(&mut self, changes: &VerdictChanges<'_>, results: &[CoreResult]) -> bool {
         let is_selected = results[0].outcome.status != Status::NotSelected;
         let worse = changes.worse();
         // One entry can cover many nodes.
-        let mut covered: BTreeMap<_, (Cover, Vec<String>)> = BTreeMap::new();
+        let mut covered: BTreeMap<_, (Cover<'r>, Vec<String>)> = BTreeMap::new();
         for node in &worse {
             if let Some(cover) = self.report_node(node, is_selected) {
                 let key = (node.decline, cover.rule, cover.excuse.clone());
@@ -173,9 +174,7 @@ impl Comparison<'_> {
             self.warn(message, names, Some(cover), None);
         }
 
-        let lists_nodes = self.review.file_infos[self.main_file]
-            .identity
-            .lists_nodes();
+        let lists_nodes = self.review.cluster(self.cluster).identity.lists_nodes();
         let unknown = changes.unknown(lists_nodes);
         if !unknown.is_empty() {
             let message = format!(
@@ -192,7 +191,7 @@ impl Comparison<'_> {
     }
 
     /// Makes sure that an open finding reports a node. Otherwise returns the entry that prevents that.
-    fn report_node(&mut self, node: &WorseNode<'_>, is_selected: bool) -> Option<Cover> {
+    fn report_node(&mut self, node: &WorseNode<'_>, is_selected: bool) -> Option<Cover<'r>> {
         let causes = self.candidates.causes(node.new);
         let mut is_reported = false;
         for cause in &causes {
@@ -219,7 +218,7 @@ impl Comparison<'_> {
             return Some(cover);
         }
 
-        let mut excused = self.review.file_infos[self.main_file].excused_nodes.iter();
+        let mut excused = self.review.cluster(self.cluster).excused_nodes.iter();
         let excuse = match excused.find(|(name, _)| *name == node.new.node) {
             Some((_, excuse)) => excuse.clone(),
             None if !is_selected => Excuse::Ignore,
@@ -242,13 +241,10 @@ impl Comparison<'_> {
         results: &[CoreResult],
         has_worse_node: bool,
     ) -> bool {
-        let file_info = &self.review.file_infos[self.main_file];
-        let files = self
-            .review
-            .file_infos_of(self.main_file..self.main_file + 1)
-            .count();
-        let has_less_input = files < old.files.len()
-            || (old.identity.lists_nodes() && !file_info.identity.lists_nodes());
+        let new = self.review.cluster(self.cluster);
+        let files = self.review.report.files_of(self.cluster).count();
+        let has_less_input =
+            files < old.files.len() || (old.identity.lists_nodes() && !new.identity.lists_nodes());
 
         let mut is_worse = false;
         let mut unknown: Vec<&CoreResult> = Vec::new();
@@ -324,7 +320,7 @@ impl Comparison<'_> {
         &mut self,
         mut message: String,
         nodes: Vec<String>,
-        cover: Option<Cover>,
+        cover: Option<Cover<'r>>,
         help: Option<String>,
     ) {
         let place = cover.as_ref().and_then(|cover| cover.place);
@@ -334,10 +330,10 @@ impl Comparison<'_> {
             message = format!("{message}; {}", excuse.describe(rule));
         }
 
-        let file = &self.review.report.files[place.map_or(self.main_file, |(file, _)| file)];
+        let file = place.map_or(self.review.main_file(self.cluster), |(file, _)| file);
         self.additions.warnings.push(NotChecked {
             position: place.map(|(_, position)| position),
-            main_file: Some(self.main_file),
+            cluster: Some(self.cluster),
             help,
             nodes,
             rule,
@@ -363,9 +359,9 @@ fn finding_for(node: &WorseNode<'_>) -> Finding {
 }
 
 impl Additions {
-    fn add_to(mut self, review: &mut Review, main_file: usize) {
-        for (file, file_info) in review.report.files.iter_mut().zip(&review.file_infos) {
-            if file_info.main_file != main_file {
+    fn add_to(mut self, review: &mut Review, cluster: ClusterId) {
+        for file in &mut review.report.files {
+            if file.cluster != Some(cluster) {
                 continue;
             }
             for finding in &mut file.all_findings {
@@ -385,6 +381,7 @@ impl Additions {
         }
 
         if let Some(rule) = cib_rules::find(ids::NODE_WITHOUT_FENCING) {
+            let main_file = review.cluster(cluster).main_file;
             review.report.files[main_file].all_findings.extend(
                 self.findings
                     .into_iter()

@@ -8,14 +8,14 @@ use cib_rules::internal::{CoreCheck, Impact, ids};
 
 use crate::linter::core_checks::verdict::NodeVerdict;
 use crate::linter::review::{Excuse, Review};
-use crate::report::ReportedFinding;
+use crate::report::ids::ClusterId;
 use crate::report::state::State;
+use crate::report::{FileReport, ReportedFinding};
 
 /// A finding of the cluster, whether or not the report shows it.
 pub(super) struct Candidate<'r> {
     pub(super) finding: &'r ReportedFinding,
-    /// The index of its file.
-    file: usize,
+    file: &'r FileReport,
     pub(super) standing: Standing,
 }
 
@@ -27,23 +27,19 @@ pub(super) enum Standing {
 }
 
 /// The entry because of which a regression does not fail the run, and where its finding is.
-pub(super) struct Cover {
+pub(super) struct Cover<'r> {
     pub(super) rule: &'static str,
     pub(super) excuse: Excuse,
-    pub(super) place: Option<(usize, Position)>,
+    pub(super) place: Option<(&'r FileReport, Position)>,
 }
 
 /// The warnings and errors of a cluster about the present, by rule.
 pub(super) struct Candidates<'r>(BTreeMap<&'static str, Vec<Candidate<'r>>>);
 
 impl<'r> Candidates<'r> {
-    pub(super) fn new(review: &'r Review, main_file: usize) -> Self {
+    pub(super) fn new(review: &'r Review, cluster: ClusterId) -> Self {
         let mut candidates: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        let files = review.report.files.iter().zip(&review.file_infos);
-        for (index, (file, file_info)) in files.enumerate() {
-            if file_info.main_file != main_file {
-                continue;
-            }
+        for file in review.report.files_of(cluster) {
             for finding in &file.all_findings {
                 if finding.original_severity == Severity::Info
                     || finding.core.is_later
@@ -61,7 +57,7 @@ impl<'r> Candidates<'r> {
                     .or_default()
                     .push(Candidate {
                         finding,
-                        file: index,
+                        file,
                         standing,
                     });
             }
@@ -108,7 +104,7 @@ impl<'r> Candidates<'r> {
     }
 }
 
-impl Candidate<'_> {
+impl<'r> Candidate<'r> {
     fn concerns(&self, node: &NodeVerdict) -> bool {
         let finding = self.finding;
         finding.state == State::Ignored
@@ -119,7 +115,7 @@ impl Candidate<'_> {
                 .any(|object| node.involves(&object.id))
     }
 
-    pub(super) fn cover(&self) -> Option<Cover> {
+    pub(super) fn cover(&self) -> Option<Cover<'r>> {
         let Standing::Excused(excuse) = &self.standing else {
             return None;
         };

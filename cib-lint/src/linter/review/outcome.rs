@@ -1,31 +1,12 @@
 //! Decides whether a lint has passed.
 
-use cib_rules::Severity;
-
 use super::Review;
-use crate::report::ReportedFinding;
 use crate::report::core_outcome::{Status, Words};
+use crate::report::gate::Gate;
+use crate::report::ids::ClusterId;
 use crate::report::not_checked::{Cause, Topic};
 use crate::report::outcome::Outcome;
-
-/// The conditions under which a lint fails. The default has those of the command.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Gate {
-    /// The lowest effective severity that fails, like `--fail-on`. With `None`, no finding fails, like `--exit-zero`.
-    pub fail_on: Option<Severity>,
-    /// Whether an undecided check makes the lint incomplete, like `--strict`.
-    pub strict: bool,
-}
-
-impl Default for Gate {
-    fn default() -> Self {
-        Self {
-            fail_on: Some(Severity::Warning),
-            strict: false,
-        }
-    }
-}
+use crate::report::{FileReport, ReportedFinding};
 
 impl Review {
     /// Returns the answer of the command, from which its exit status follows.
@@ -33,33 +14,28 @@ impl Review {
         self.outcome_by_file(|_| gate)
     }
 
-    /// Returns the outcome for the [gate of each file](Self::gate_of), whether or not the run tolerates a failure.
+    /// Returns the outcome for the gate of each file, whether or not the run tolerates a failure.
     pub(crate) fn enforced_outcome(&self) -> Outcome {
-        self.outcome_by_file(|file| self.gate_of(file))
+        self.outcome_by_file(|file| file.gate)
     }
 
     /// Returns the outcome from which the exit status follows.
     pub(crate) fn stated_outcome(&self) -> Outcome {
         self.outcome_by_file(|file| {
-            let gate = self.gate_of(file);
+            let gate = file.gate;
             let fail_on = gate.fail_on.filter(|_| !self.is_tolerated);
             Gate { fail_on, ..gate }
         })
     }
 
-    /// Returns the gate that the settings give a file, or else the default.
-    pub(crate) fn gate_of(&self, file: usize) -> Gate {
-        self.gates.get(file).copied().unwrap_or_default()
-    }
-
-    fn outcome_by_file(&self, gate_of: impl Fn(usize) -> Gate) -> Outcome {
+    fn outcome_by_file(&self, gate_of: impl Fn(&FileReport) -> Gate) -> Outcome {
         if !self.strict_failures(&gate_of).is_empty() {
             return Outcome::Incomplete;
         }
 
-        let has_failed = self.report.files.iter().enumerate().any(|(index, file)| {
+        let has_failed = self.report.files.iter().any(|file| {
             let worst = file.findings().map(ReportedFinding::direct_severity).max();
-            gate_of(index)
+            gate_of(file)
                 .fail_on
                 .is_some_and(|lowest| worst >= Some(lowest))
         });
@@ -83,43 +59,44 @@ impl Review {
     }
 
     /// Describes each undecided check and omission for which a strict gate fails.
-    pub(crate) fn strict_failures(&self, gate_of: impl Fn(usize) -> Gate) -> Vec<String> {
-        if !(0..self.report.files.len()).any(|file| gate_of(file).strict) {
+    pub(crate) fn strict_failures(&self, gate_of: impl Fn(&FileReport) -> Gate) -> Vec<String> {
+        if !self.report.files.iter().any(|file| gate_of(file).strict) {
             return Vec::new();
         }
 
+        let is_strict = |cluster| gate_of(self.main_file(cluster)).strict;
         let mut failures = self.undecided();
-        failures.retain(|(file, _)| gate_of(*file).strict);
+        failures.retain(|(cluster, _)| is_strict(*cluster));
         let mut failures: Vec<_> = failures.into_iter().map(|(_, text)| text).collect();
         for (entry, omission) in self.omissions() {
             // A skipped file can belong to any cluster.
-            if omission.fails_strict() && entry.main_file.is_none_or(|file| gate_of(file).strict) {
+            if omission.fails_strict() && entry.cluster.is_none_or(is_strict) {
                 failures.push(entry.to_string());
             }
         }
         failures
     }
 
-    /// Describes each check that was not decided, with the index of its cluster's main file.
-    pub(crate) fn undecided(&self) -> Vec<(usize, String)> {
+    /// Describes each check that was not decided, with its cluster.
+    pub(crate) fn undecided(&self) -> Vec<(ClusterId, String)> {
         let mut undecided = Vec::new();
         for result in self.core_checks() {
             if result.outcome.status == Status::NotChecked {
-                let name = self.cluster_title(result.file);
+                let name = self.cluster_title(result.cluster);
                 let check = Words::of(result.check).id;
                 undecided.push((
-                    result.file,
+                    result.cluster,
                     format!("{name}: not checked: {check}: {}", result.outcome.details()),
                 ));
             }
         }
 
         for entry in &self.not_checked {
-            if let Some(file) = entry.main_file
+            if let Some(cluster) = entry.cluster
                 && (entry.cause == Cause::Check
                     || matches!(entry.topic, Topic::NewerRelease | Topic::Limit))
             {
-                undecided.push((file, entry.to_string()));
+                undecided.push((cluster, entry.to_string()));
             }
         }
         undecided
