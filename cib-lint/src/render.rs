@@ -56,7 +56,7 @@ pub use fancy::{TerminalOptions, TextOptions, fancy_review};
 pub use github::github_review;
 pub use gitlab::gitlab_review;
 #[cfg(feature = "html")]
-pub use html::{HtmlOptions, html_review, html_status};
+pub use html::{ClusterReports, HtmlOptions, html_review, html_status};
 pub use json::json_review;
 #[cfg(feature = "cli")]
 pub(crate) use json::json_with_fixes;

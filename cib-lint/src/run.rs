@@ -2,15 +2,15 @@
 //!
 //! 1. [`Run::lint`] runs the rules, and applies the allows.
 //! 2. [`Run::apply_baseline`] sets the known findings aside. Without a baseline, the caller skips this step.
-//! 3. [`Run::finish`] previews the suggestions, verifies the fixes, and predicts the outages of the change.
+//! 3. [`Run::finish`] previews the suggestions, verifies the fixes, and predicts the outages of the change. Its
+//!    result is final: the caller only writes it.
 
+mod cluster_table;
 mod files;
 mod library;
 mod workers;
 
 use cib_model::SourceFile;
-#[cfg(feature = "cli")]
-pub(crate) use files::RunFile;
 pub(crate) use files::{Job, RunFiles, Scope};
 pub use library::ReviewedChange;
 pub(crate) use workers::{Step, Workers};
@@ -28,6 +28,19 @@ pub(crate) struct Run<'r, W> {
     /// `None` until a baseline is applied.
     old_files: Option<OldFiles>,
     workers: W,
+}
+
+/// What the command knows about a run as a whole. A library call uses the default.
+#[derive(Debug, Clone, Copy, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent flags")]
+pub(crate) struct ReportOptions {
+    /// Whether the CIB of the running cluster is among the files.
+    pub(crate) is_live: bool,
+    /// Whether no finding fails the run, as with `--exit-zero`.
+    pub(crate) is_tolerated: bool,
+    pub(crate) hides_infos: bool,
+    /// Whether a format shows the release and the fencing of each cluster in a table.
+    pub(crate) has_cluster_table: bool,
 }
 
 /// The result of a [`Run`].
@@ -100,7 +113,7 @@ impl<'r, W: Workers> Run<'r, W> {
         &self.review
     }
 
-    /// Returns the record of what was not checked, for what the caller learns about its input from a baseline.
+    /// Returns the record of what was not checked, for what only the caller knows about its input.
     #[cfg(feature = "cli")]
     pub(crate) fn not_checked_mut(&mut self) -> &mut Vec<NotChecked> {
         &mut self.review.not_checked
@@ -128,13 +141,23 @@ impl<'r, W: Workers> Run<'r, W> {
     }
 
     /// Runs the steps that are only worth their cost for the findings that are still open.
-    pub(crate) fn finish(mut self) -> Finished<'r> {
+    pub(crate) fn finish(mut self, options: ReportOptions) -> Finished<'r> {
         self.add_previews();
         self.verify_fixes();
         let predictions = self.old_files.take().map(|old| self.predict(old));
 
-        self.review.merge_repeated_findings(self.files.plays());
-        self.review.report.update_effective_severities();
+        if options.has_cluster_table {
+            self.describe_clusters();
+        }
+
+        let review = &mut self.review;
+        review.is_live = options.is_live;
+        review.is_tolerated = options.is_tolerated;
+        review.merge_repeated_findings(self.files.plays());
+        review.report.update_effective_severities();
+        if options.hides_infos {
+            review.hide_infos();
+        }
         Finished {
             review: self.review,
             files: self.files,
@@ -168,6 +191,19 @@ impl<'r, W: Workers> Run<'r, W> {
         });
         for (file, refusals) in refusals.into_iter().flatten() {
             refusals.mark(&mut self.review.report.files[file]);
+        }
+    }
+
+    fn describe_clusters(&mut self) {
+        let mut by_file = Vec::new();
+        for job in self.files.jobs() {
+            by_file.extend(cluster_table::releases_and_fencing(
+                job.sources,
+                job.linter.config(),
+            ));
+        }
+        for cluster in &mut self.review.clusters {
+            cluster.release_and_fencing = by_file[cluster.main_file].take();
         }
     }
 

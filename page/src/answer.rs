@@ -79,20 +79,26 @@ pub(crate) fn about(files: Vec<(String, Vec<u8>)>, now: DateTime) -> (Vec<Source
         config.now = Some(now);
         let mut review = Linter::new(config.clone()).review(&sources);
         review.not_checked.splice(..0, not_checked);
-        let fencing = Project::load_each(&sources, &config, FencingReport::of_project);
+        let mut clusters = Project::load_each(&sources, &config, |project| {
+            let mut reports = render::ClusterReports::new(FencingReport::of_project(project)?);
+            reports.overview = Some(Overview::of(project));
+            reports.timeouts = Some(Timeouts::new(
+                project.cluster,
+                project.companions,
+                project.hosts,
+            ));
+            Some(reports)
+        });
         let statuses = Project::load_each(&sources, &Config::default(), |project| {
             StatusReport::of_project(project, &StatusOptions::at(now)).ok()
         });
-        let overviews =
-            Project::load_each(&sources, &config, |project| Some(Overview::of(project)));
-        let timeouts = Project::load_each(&sources, &config, |it| {
-            Some(Timeouts::new(it.cluster, it.companions, it.hosts))
-        });
+        for (reports, status) in clusters.iter_mut().zip(statuses) {
+            if let Some(reports) = reports {
+                reports.status = status;
+            }
+        }
         let mut options = render::HtmlOptions::default();
-        options.overviews = &overviews;
-        options.timeouts = &timeouts;
-        options.fencing = &fencing;
-        options.statuses = &statuses;
+        options.clusters = &clusters;
         options.is_body_only = true;
         Report {
             html: text(|out| render::html_review(&review, &sources, &options, out)),

@@ -1,7 +1,6 @@
 //! Writes reports and error messages.
 
 mod checkout;
-pub(super) mod cluster_reports;
 pub(super) mod overwrite;
 
 use std::env;
@@ -18,7 +17,7 @@ pub(super) use super::stream::Stream;
 use crate::change::Predictions;
 use crate::fix::Fixed;
 use crate::linter::review::Review;
-use crate::render::{self, HtmlOptions, TerminalOptions, TextOptions};
+use crate::render::{self, ClusterReports, HtmlOptions, TerminalOptions, TextOptions};
 use crate::system::atomic_write::{self, Privacy, WriteError};
 use crate::system::{privacy, terminal};
 use crate::text::sanitize::plain;
@@ -49,7 +48,7 @@ pub(super) struct ReportData {
     /// The sources of the report's files, in their order.
     pub(super) sources: Vec<SourceFile>,
     /// Empty unless a format shows them.
-    pub(super) clusters: cluster_reports::ClusterReports,
+    pub(super) clusters: Vec<Option<ClusterReports>>,
     /// What each change does. `None` unless there is a baseline, and a format shows it.
     pub(super) predictions: Option<Predictions>,
     /// The files for which `--fix` has applied or refused a fix. `None` without that flag.
@@ -181,7 +180,9 @@ fn write_as(
             let options = HtmlOptions {
                 title: reported.title.as_deref(),
                 author: reported.author.as_deref(),
-                ..reported.clusters.html_options()
+                clusters: &reported.clusters,
+                shows_drills: true,
+                is_body_only: false,
             };
             render::html_review(review, sources, &options, out)
         }

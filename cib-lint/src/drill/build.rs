@@ -26,8 +26,6 @@ use super::{
     Assumed, AssumedQuorum, Conditions, DrillReport, EventKind, PlacedInstance, PlayedEvent,
     Service, UnknownEvent, query,
 };
-#[cfg(feature = "cli")]
-use crate::linter::Config;
 use crate::linter::core_checks::verdict::FencingFindings;
 use crate::linter::project::Project;
 use crate::linter::threads;
@@ -87,9 +85,10 @@ impl DrillReport {
         Some(report)
     }
 
-    /// Like [`new`](Self::new), but also returns `None` beyond the budget of a report, which `clusters` clusters share.
+    /// Like [`of_project`](Self::of_project), but also returns `None` beyond the budget of a report, which `clusters` clusters share.
     #[cfg(feature = "cli")]
-    pub(crate) fn quick(cluster: &Cluster<'_>, clusters: usize, config: &Config) -> Option<Self> {
+    pub(crate) fn within_budget(project: &Project<'_>, clusters: usize) -> Option<Self> {
+        let cluster = project.cluster;
         let report = Self::empty(cluster)?;
         let nodes = report.nodes.len();
         let instances = report
@@ -101,11 +100,11 @@ impl DrillReport {
         let events = events
             .saturating_mul(repetitions)
             .saturating_mul(clusters.max(1));
-        if !config.drill && !cib_model::internal::Budget::admits_events(cluster, events) {
+        if !project.config.drill && !cib_model::internal::Budget::admits_events(cluster, events) {
             log::debug!("limit: the drill is too large to accompany the report");
             return None;
         }
-        Self::with_placements(cluster, Placements::Complete, None)
+        Self::of_project(project)
     }
 
     /// Simulates the events that match a query such as `node web1 fails`.

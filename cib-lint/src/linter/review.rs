@@ -127,7 +127,6 @@ impl Review {
     }
 
     /// Takes the infos off the list that neither fail the run nor cause a worse finding.
-    #[cfg(feature = "cli")]
     pub(crate) fn hide_infos(&mut self) {
         for file in &mut self.report.files {
             let gate = file.gate;

@@ -32,22 +32,43 @@ use crate::text::sanitize::{TOOL, plain};
 const STYLE: &str = include_str!("html/report.css");
 const SCRIPT: &str = include_str!("html/report.js");
 
-/// The optional parts and the form of the HTML report. Each slice is in the order of the report's files, as
-/// [`Project::load_each`](crate::Project::load_each) returns it.
+/// The reports about one cluster that accompany its findings.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct ClusterReports {
+    /// The result of [`FencingReport::of_project`].
+    pub fencing: FencingReport,
+    /// The result of [`DrillReport::of_project`].
+    pub drill: Option<DrillReport>,
+    /// The result of [`StatusReport::of_project`].
+    pub status: Option<StatusReport>,
+    /// The result of [`Overview::of`].
+    pub overview: Option<Overview>,
+    /// The result of [`Timeouts::new`].
+    pub timeouts: Option<Timeouts>,
+}
+
+impl ClusterReports {
+    /// Starts with the fencing, which the page needs for every cluster.
+    pub fn new(fencing: FencingReport) -> Self {
+        Self {
+            fencing,
+            drill: None,
+            status: None,
+            overview: None,
+            timeouts: None,
+        }
+    }
+}
+
+/// The optional parts and the form of the HTML report.
 #[derive(Debug, Clone, Copy, Default)]
 #[non_exhaustive]
 pub struct HtmlOptions<'r> {
-    /// The results of [`FencingReport::of_project`]. A file without a fencing report shows no picture,
-    /// drill or status.
-    pub fencing: &'r [Option<FencingReport>],
-    /// The results of [`DrillReport::of_project`]. For `None`, the page refers to `cib-lint drill`.
-    pub drills: &'r [Option<DrillReport>],
-    /// The results of [`StatusReport::of_project`].
-    pub statuses: &'r [Option<StatusReport>],
-    /// The results of [`Overview::of`].
-    pub overviews: &'r [Option<Overview>],
-    /// The results of [`Timeouts::new`].
-    pub timeouts: &'r [Option<Timeouts>],
+    /// One entry for each file of the report, as [`Project::load_each`](crate::Project::load_each) returns them.
+    pub clusters: &'r [Option<ClusterReports>],
+    /// Whether each cluster has a section for its drill. Without a drill, that refers to `cib-lint drill`.
+    pub shows_drills: bool,
     /// Whether to write only the body, for a page that already has the styles and the script.
     pub is_body_only: bool,
     /// A title for the first page, as plain text.
@@ -142,7 +163,7 @@ fn body(
             (overview::sections(report, clusters))
             h2 #findings { "Findings" }
             div.columns {
-                (side::sidebar(report, problems, options.fencing))
+                (side::sidebar(report, problems, options.clusters))
                 div {
                     @for (problem, rank) in problems.iter().zip(1..) { (card::card(problem, rank, &files)) }
                     (files.sections(problems))

@@ -3,7 +3,7 @@
 use cib_model::SourceFile;
 
 use super::workers::InTurn;
-use super::{Finished, Job, Run, Scope};
+use super::{Finished, Job, ReportOptions, Run, Scope};
 use crate::change::Predictions;
 use crate::compare::DiffReport;
 use crate::linter::review::Review;
@@ -95,7 +95,7 @@ fn run(sources: &[SourceFile], baseline: Option<Baseline>, linter: &Linter) -> R
         mut review,
         predictions,
         ..
-    } = run.finish();
+    } = run.finish(ReportOptions::default());
     if linted.len() < sources.len() {
         review.order_like(sources, &linted);
     }

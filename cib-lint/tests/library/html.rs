@@ -20,9 +20,11 @@ fn report(files: &[(&str, &str)]) -> String {
         .map(|(name, text)| SourceFile::new(*name, *text))
         .collect();
     let review = Linter::new(Config::default()).review(&sources);
-    let fencing = Project::load_each(&sources, &Config::standard(), FencingReport::of_project);
+    let clusters = Project::load_each(&sources, &Config::standard(), |project| {
+        FencingReport::of_project(project).map(render::ClusterReports::new)
+    });
     let mut options = render::HtmlOptions::default();
-    options.fencing = &fencing;
+    options.clusters = &clusters;
     let mut out = Vec::new();
     render::html_review(&review, &sources, &options, &mut out).unwrap();
     String::from_utf8(out).unwrap()
@@ -132,9 +134,11 @@ fn includes_fencing_diagram_for_each_cluster() {
 fn html_body_is_part_of_full_report() {
     let sources = [SourceFile::new("cib.xml", cluster(1, "\n"))];
     let review = Linter::new(Config::default()).review(&sources);
-    let fencing = Project::load_each(&sources, &Config::standard(), FencingReport::of_project);
+    let clusters = Project::load_each(&sources, &Config::standard(), |project| {
+        FencingReport::of_project(project).map(render::ClusterReports::new)
+    });
     let mut options = render::HtmlOptions::default();
-    options.fencing = &fencing;
+    options.clusters = &clusters;
     options.is_body_only = true;
     let mut out = Vec::new();
     render::html_review(&review, &sources, &options, &mut out).unwrap();

@@ -10,7 +10,7 @@ use cib_model::SourceFile;
 use ending::print_ending;
 use fixing::prepare_sources;
 use incomplete::print_not_checked;
-use reports::{cluster_reports, write_reports};
+use reports::{cluster_reports, has_cluster_table, write_reports};
 
 use super::coverage::Coverage;
 use super::fix;
@@ -23,7 +23,7 @@ use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline}
 use crate::input::{Note, multiple_cibs_note};
 use crate::report::gate::Gate;
 use crate::report::not_checked::NotChecked;
-use crate::run::{Finished, Job, Run, Scope};
+use crate::run::{Finished, Job, ReportOptions, Run, Scope};
 
 pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     args.check_title_and_author()?;
@@ -69,28 +69,23 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     }
 
     // Lint all clusters.
-    let (clusters, summaries) = cluster_reports(&args, stream, &scopes, &jobs);
+    let clusters = cluster_reports(&args, stream, &scopes, &jobs);
     let run_scopes: Vec<_> = scopes.iter().map(run_scope).collect();
     let run_jobs = run_jobs(&jobs);
     let mut run = Run::lint(&run_scopes, &run_jobs, not_checked, Parallel);
     baseline::apply_all(&scopes, &copies, &mut run)?;
+    coverage.excuse_unread_commands(&scopes, &mut run);
     let Finished {
-        mut review,
+        review,
         files,
         predictions,
-    } = run.finish();
-
-    // Add what only the command knows. A file that was only found in a folder may have commands that cannot be read.
-    coverage.excuse_unread_commands(&scopes, files.list(), &mut review);
-    for cluster in &mut review.clusters {
-        cluster.release_and_fencing = summaries.get(cluster.main_file).cloned().flatten();
-    }
-    review.is_live = is_live;
-    review.is_tolerated = args.report.exit_zero;
+    } = run.finish(ReportOptions {
+        is_live,
+        is_tolerated: args.report.exit_zero,
+        hides_infos: args.hide_infos,
+        has_cluster_table: has_cluster_table(&args, stream, &jobs),
+    });
     let status = review.stated_outcome().exit_status();
-    if args.hide_infos {
-        review.hide_infos();
-    }
 
     // Write the reports, and on stderr what they leave out.
     let data = ReportData {

@@ -7,12 +7,13 @@ use cib_rules::reading;
 
 use crate::cli::input::plays::file_names;
 use crate::cli::input::{Input, InputFile, Inputs};
+use crate::cli::parallel::Parallel;
 use crate::cli::settings::scope::SettingsScope;
 use crate::input::Note;
 use crate::linter::review::Review;
 use crate::linter::selector::RuleSelector;
 use crate::report::not_checked::{Cause, Topic};
-use crate::run::RunFile;
+use crate::run::Run;
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
@@ -56,24 +57,25 @@ impl Coverage {
     pub(super) fn excuse_unread_commands(
         &self,
         scopes: &[SettingsScope],
-        files: &[RunFile<'_>],
-        review: &mut Review,
+        run: &mut Run<'_, Parallel>,
     ) {
         let is_ignored = |scope: &SettingsScope| {
             let mut ignored = scope.args.ignore.iter().chain(&scope.args.never);
             ignored.any(|it| matches!(it, RuleSelector::Rule(rule) if rule.covers(reading::COMMAND_NOT_CHECKED)))
         };
-        let ignoring: HashSet<_> = files
+        let ignoring: HashSet<_> = run
+            .files()
+            .list()
             .iter()
             .filter(|file| is_ignored(&scopes[file.scope]))
-            .map(|file| file.source.name())
+            .map(|file| file.source.name().to_owned())
             .collect();
 
-        for entry in &mut review.not_checked {
+        for entry in run.not_checked_mut() {
             if entry.cause != Cause::Command {
                 continue;
             }
-            if ignoring.contains(&*entry.file) {
+            if ignoring.contains(&entry.file) {
                 (entry.cause, entry.topic) = (Cause::Partial, Topic::Accepted);
             } else if self.found.contains(&entry.file) {
                 entry.cause = Cause::Partial;

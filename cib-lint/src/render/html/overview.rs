@@ -7,7 +7,7 @@ use foldhash::{HashMap, HashSet};
 use maud::{Markup, html};
 
 use super::card::advice;
-use super::{HtmlOptions, counts, passed};
+use super::{ClusterReports, HtmlOptions, counts, passed};
 use crate::drill;
 use crate::fencing::{self, Timeouts};
 use crate::linter::review::{ClusterResult, Review};
@@ -48,42 +48,49 @@ pub(super) struct ClusterView<'r> {
     outage_causes: Vec<u32>,
 }
 
-/// Returns a view for each file with a fencing report.
+/// Returns a view for each cluster that has reports.
 pub(super) fn clusters<'r>(options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
-    let HtmlOptions {
-        fencing,
-        drills,
-        statuses,
-        overviews,
-        timeouts,
-        ..
-    } = *options;
-    let clusters = fencing.iter().enumerate().filter_map(|(file, fencing)| {
-        let fencing = fencing.as_ref()?;
-        let status = statuses.get(file).and_then(Option::as_ref);
-        let timeouts = timeouts.get(file).and_then(Option::as_ref);
-        Some(ClusterView {
-            has_outage: status.is_some_and(StatusReport::has_alarm)
-                || fencing.gaps().next().is_some()
-                || drills.get(file).and_then(Option::as_ref).is_some_and(drill::predicts_outage),
-            outage_causes: drills.get(file).and_then(Option::as_ref).map(drill::outage_causes).unwrap_or_default(),
+    let mut views = Vec::new();
+    for (file, reports) in options.clusters.iter().enumerate() {
+        let Some(ClusterReports {
+            fencing,
+            drill,
+            status,
+            overview,
+            timeouts,
+        }) = reports
+        else {
+            continue;
+        };
+        let drill = drill.as_ref().filter(|_| options.shows_drills);
+        views.push(ClusterView {
             file,
-            overview: overviews.get(file).and_then(Option::as_ref).map(show::html::section),
-            timeouts: timeouts.map(Timeouts::html),
             name: fencing.cluster.as_deref(),
             nodes: fencing.nodes.len(),
-            status: status.map(|it| (status::section(it), it.has_alarm())),
-            fencing: fencing::verdict_and_picture(fencing, timeouts),
-            drill: drills.get(file).map(|drill| match drill {
-                Some(drill) => drill::verdict_and_table(drill),
-                None => (
-                    html! { "not simulated" },
-                    html! { p { "The configuration is too large or incomplete. Run " code { "cib-lint drill FILE" } "." } },
-                ),
-            }),
-        })
-    });
-    clusters.collect()
+            overview: overview.as_ref().map(show::html::section),
+            timeouts: timeouts.as_ref().map(Timeouts::html),
+            status: status
+                .as_ref()
+                .map(|it| (status::section(it), it.has_alarm())),
+            fencing: fencing::verdict_and_picture(fencing, timeouts.as_ref()),
+            drill: options
+                .shows_drills
+                .then(|| drill.map_or_else(not_simulated, drill::verdict_and_table)),
+            has_outage: status.as_ref().is_some_and(StatusReport::has_alarm)
+                || fencing.gaps().next().is_some()
+                || drill.is_some_and(drill::predicts_outage),
+            outage_causes: drill.map(drill::outage_causes).unwrap_or_default(),
+        });
+    }
+    views
+}
+
+/// Returns the verdict and the text that stand in for a drill.
+fn not_simulated() -> (Markup, Markup) {
+    (
+        html! { "not simulated" },
+        html! { p { "The configuration is too large or incomplete. Run " code { "cib-lint drill FILE" } "." } },
+    )
 }
 
 /// Returns the verdict on the findings. It is no all-clear if another part of the report shows an outage.

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use cib_rules::Severity;
 use maud::{Markup, html};
 
-use crate::fencing::FencingReport;
+use super::ClusterReports;
 use crate::render::common::problems::Problem;
 use crate::render::common::summary::Totals;
 use crate::report::Report;
@@ -15,7 +15,7 @@ use crate::text::sanitize::plain;
 pub(crate) fn sidebar(
     report: &Report,
     problems: &[Problem<'_>],
-    fencing: &[Option<FencingReport>],
+    clusters: &[Option<ClusterReports>],
 ) -> Markup {
     let totals = Totals::by_file(problems, report.files.len());
     html! {
@@ -42,7 +42,7 @@ pub(crate) fn sidebar(
                             span { (plain(&file.name)) }
                             small { (totals[at].counts.iter().map(|it| it.1).sum::<usize>()) }
                         } }
-                        @if fencing.get(at).is_some_and(Option::is_some) {
+                        @if clusters.get(at).is_some_and(Option::is_some) {
                             li.below { a.row href={ "#fencing-" (at) } { span { "fencing" } } }
                         }
                     }

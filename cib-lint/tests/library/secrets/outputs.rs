@@ -21,9 +21,11 @@ pub(super) fn render_all(linter: &Linter, sources: &[SourceFile]) -> Vec<(&'stat
     add("concise", &|out| render::concise_review(&review, out));
     add("json", &|out| render::json_review(&review, out));
     add("sarif", &|out| render::sarif_review(&review, sources, out));
-    let fencing = Project::load_each(sources, &Config::standard(), FencingReport::of_project);
+    let clusters = Project::load_each(sources, &Config::standard(), |project| {
+        FencingReport::of_project(project).map(render::ClusterReports::new)
+    });
     let mut options = render::HtmlOptions::default();
-    options.fencing = &fencing;
+    options.clusters = &clusters;
     add("html", &|out| {
         render::html_review(&review, sources, &options, out)
     });

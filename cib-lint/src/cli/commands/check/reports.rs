@@ -5,37 +5,61 @@ use cib_model::internal::RollingUpgrade;
 
 use crate::cli::args::{Color, Format, LintArgs};
 use crate::cli::commands::status;
-use crate::cli::output::cluster_reports::{ClusterReports, releases_and_fencing};
 use crate::cli::output::{self, ReportData, Stream};
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
-use crate::linter::project;
-use crate::render;
+use crate::drill::DrillReport;
+use crate::fencing::{FencingReport, Timeouts};
+use crate::linter::project::{self, Project};
+use crate::render::{self, ClusterReports};
+use crate::show::Overview;
+use crate::status::StatusReport;
 
-/// Builds the reports that accompany the findings, and the release and fencing of each file, as far as a format shows them.
+/// Builds the reports that accompany the findings in HTML, with one entry for each file. Empty for the other formats.
 pub(super) fn cluster_reports(
     args: &LintArgs,
     stream: Stream,
     scopes: &[SettingsScope],
     jobs: &[ClusterJob<SourceFile>],
-) -> (ClusterReports, Vec<Option<[String; 2]>>) {
-    let mut clusters = ClusterReports::default();
-    let mut summaries = Vec::new();
-    let count = jobs
-        .iter()
-        .flat_map(|job| project::cibs(&job.files))
-        .count();
-    let is_written_as = |formats: &[Format]| args.formats(stream).any(|it| formats.contains(&it));
+) -> Vec<Option<ClusterReports>> {
+    let mut all = Vec::new();
+    if !args.formats(stream).any(|format| format == Format::Html) {
+        return all;
+    }
 
+    let clusters = count_cibs(jobs);
     for job in jobs {
         let config = scopes[job.scope].linter.config();
-        if is_written_as(&[Format::Html]) {
-            clusters.add(&job.files, config, &status::options(config), count);
-        }
-        if count > 1 && is_written_as(&[Format::Fancy, Format::Markdown, Format::Html]) {
-            summaries.extend(releases_and_fencing(&job.files, config));
-        }
+        let options = status::options(config);
+        all.extend(Project::load_each(&job.files, config, |project| {
+            Some(ClusterReports {
+                fencing: FencingReport::of_project_for_display(project)?,
+                drill: DrillReport::within_budget(project, clusters),
+                status: StatusReport::of_project(project, &options).ok(),
+                overview: Some(Overview::of(project)),
+                timeouts: Some(Timeouts::new(
+                    project.cluster,
+                    project.companions,
+                    project.hosts,
+                )),
+            })
+        }));
     }
-    (clusters, summaries)
+    all
+}
+
+pub(super) fn has_cluster_table(
+    args: &LintArgs,
+    stream: Stream,
+    jobs: &[ClusterJob<SourceFile>],
+) -> bool {
+    let has_table = |format| matches!(format, Format::Fancy | Format::Markdown | Format::Html);
+    args.formats(stream).any(has_table) && count_cibs(jobs) > 1
+}
+
+fn count_cibs(jobs: &[ClusterJob<SourceFile>]) -> usize {
+    jobs.iter()
+        .flat_map(|job| project::cibs(&job.files))
+        .count()
 }
 
 /// Writes all reports, and returns whether that succeeded.
