@@ -3,16 +3,14 @@
 //! [`DrillReport`] is plain data. Each output format has its own file, which only renders that data.
 //!
 //! ```
-//! use cib_lint::Outcome;
 //! use cib_lint::drill::{self, DrillGate, DrillReport};
-//! use cib_model::{Cluster, SourceFile, parse};
+//! use cib_lint::{Config, Outcome, Project, SourceFile};
 //!
 //! let source = SourceFile::new(
 //!     "cib.xml",
 //!     r#"<configuration><nodes><node id="1" uname="node1"/></nodes><resources/><constraints/></configuration>"#,
 //! );
-//! let parsed = parse(&source)?;
-//! let report = DrillReport::new(&Cluster::new(&parsed, None)).ok_or("no nodes")?;
+//! let report = Project::load(&[source], &Config::standard(), DrillReport::of_project)?.ok_or("no nodes")?;
 //! assert_ne!(report.outcome(DrillGate::default()), Outcome::Failed);
 //! let mut out = Vec::new();
 //! drill::json(&report, &[], &mut out)?;

@@ -20,7 +20,7 @@
 //! ```
 //! use cib_lint::status::{StatusOptions, StatusReport};
 //! use cib_model::value::DateTime;
-//! use cib_model::{Cluster, SourceFile, parse};
+//! use cib_lint::{Config, Project, SourceFile};
 //!
 //! let source = SourceFile::new(
 //!     "cib.xml",
@@ -30,9 +30,8 @@
 //!          <resources><primitive id="web" class="systemd" type="nginx"/></resources>
 //!        </configuration><status><node_state id="1" uname="a" in_ccm="false"/></status></cib>"#,
 //! );
-//! let parsed = parse(&source)?;
 //! let options = StatusOptions::at(DateTime::utc(2026, 7, 1));
-//! let report = StatusReport::new(&Cluster::new(&parsed, None), &options)?;
+//! let report = Project::load(&[source], &Config::live(), |project| StatusReport::of_project(project, &options))??;
 //! assert_eq!(report.problems[0].message, "`a` is offline");
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```

@@ -60,7 +60,7 @@ pub(super) fn fencing_report(
     let companions = Companions::read(related);
     let hosts = HostFiles::read(related);
     let report = |cluster: Cluster<'_>| {
-        FencingReport::with_verdicts(&cluster.with_hosts(&hosts), &companions)
+        FencingReport::with_verdicts(&cluster.with_hosts(&hosts), &companions, HostFiles::NONE)
     };
     let parsed = parse(result).ok()?;
     let cluster = Cluster::new(&parsed, Some(plan.version)).at(now);

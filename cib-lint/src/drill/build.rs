@@ -11,7 +11,7 @@ use cib_model::Cluster;
 use cib_model::analysis;
 use cib_model::cluster::{ClusterResource, NodeKind, ResourceElement};
 use cib_model::drill::{Drill, Event, NotKnown};
-use cib_model::input::Companions;
+use cib_model::input::{Companions, HostFiles};
 use cib_model::internal::{
     Judgement, acts_without, assumes_votes, assumption, hides_node_attributes,
 };
@@ -26,6 +26,7 @@ use super::{
     Assumed, AssumedQuorum, Conditions, DrillReport, EventKind, PlacedInstance, PlayedEvent,
     Service, UnknownEvent, query,
 };
+use crate::linter::Config;
 use crate::linter::core_checks::verdict::FencingFindings;
 use crate::linter::project::Project;
 use crate::linter::threads;
@@ -59,18 +60,22 @@ fn drill_at<'v, 'c>(cluster: &'v Cluster<'c>, now: Option<DateTime>) -> Drill<'v
 impl DrillReport {
     /// Simulates every event. Returns `None` if the document lacks the nodes, resources or constraints.
     ///
-    /// The fencing is judged by the CIB alone. [`of_project`](Self::of_project) also uses the related files.
+    /// This does not see the files of libvirt or of the nodes. [`of_project`](Self::of_project) gives the command's answer.
     pub fn new(cluster: &Cluster<'_>) -> Option<Self> {
-        Some(Self::with_placements(cluster, Placements::Complete, None)?.with_verdicts_of(cluster))
+        let mut report = Self::with_placements(cluster, Placements::Complete, None)?;
+        let (companions, config) = (Companions::default(), Config::for_saved_cib(None));
+        let findings = FencingFindings::new(cluster, &companions, HostFiles::NONE, &config);
+        fencing::add_verdicts(&mut report.events, &findings.verdicts);
+        Some(report)
     }
 
-    /// Like [`new`](Self::new), with the lines of the causes, and with what the related files show about the fencing.
+    /// Simulates every event, as `cib-lint drill` does. Returns `None` if the CIB lacks the nodes, resources or constraints.
     pub fn of_project(project: &Project<'_>) -> Option<Self> {
         let report = Self::with_placements(project.cluster, Placements::Complete, None)?;
-        Some(report.with_lines(project))
+        Some(report.with_files(project))
     }
 
-    /// Like [`new`](Self::new), but leaves the verdicts to [`with_lines`](Self::with_lines), and can leave out what only the JSON
+    /// Like [`new`](Self::new), but leaves the verdicts to [`with_files`](Self::with_files), and can leave out what only the JSON
     /// format shows.
     pub(crate) fn with_placements(
         cluster: &Cluster<'_>,
@@ -112,18 +117,12 @@ impl DrillReport {
     /// The report includes the scores that place `resource` after the first event; without a resource, those of all
     /// resources that the event moves. Returns `None` like [`new`](Self::new).
     pub fn asked(
-        cluster: &Cluster<'_>,
+        project: &Project<'_>,
         event: &str,
         resource: Option<&str>,
     ) -> Result<Option<Self>, UnknownEvent> {
-        let report = Self::asked_at(cluster, event, resource, None)?;
-        Ok(report.map(|report| report.with_verdicts_of(cluster)))
-    }
-
-    fn with_verdicts_of(mut self, cluster: &Cluster<'_>) -> Self {
-        let findings = FencingFindings::of_cluster(cluster, &Companions::default());
-        fencing::add_verdicts(&mut self.events, &findings.verdicts);
-        self
+        let report = Self::asked_at(project.cluster, event, resource, None)?;
+        Ok(report.map(|report| report.with_files(project)))
     }
 
     pub(crate) fn asked_at(
@@ -175,7 +174,7 @@ impl DrillReport {
     ///
     /// `project` must be the one that the report is about.
     #[must_use]
-    pub(crate) fn with_lines(mut self, project: &Project<'_>) -> Self {
+    pub(crate) fn with_files(mut self, project: &Project<'_>) -> Self {
         self.is_read_in_part = project.unread.iter().any(NotChecked::leaves_cluster_open)
             || project.cluster.is_filtered();
         fencing::add_verdicts(

@@ -12,7 +12,7 @@ use cib_model::cluster::{
     Partition, SplitOutcome, StepDevice, TargetCondition, Targets, Weakness as ModelWeakness,
 };
 use cib_model::facts::Through;
-use cib_model::input::Companions;
+use cib_model::input::{Companions, HostFiles};
 use cib_model::internal::{Quorum, QuorumAid, cannot_join, voting_members, with_priorities};
 use cib_model::secrets::password_in_uri;
 use cib_model::value::Duration;
@@ -27,39 +27,27 @@ use super::{
     Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
     Outcome, Split, Tie, Way, Weakness,
 };
+use crate::linter::Config;
 use crate::linter::core_checks::verdict::{Fenceability, FencingFindings, NodeVerdict, list_rules};
 use crate::linter::project::Project;
 
 impl FencingReport {
-    /// Reports how each node of the cluster is fenced. Returns `None` if the document does not list the nodes.
-    ///
-    /// Of the related files, `corosync.conf` determines which partition keeps quorum in a split. The files of the
-    /// nodes, such as those of SBD, are not checked: [`FencingCheck`](super::FencingCheck) has the answer of the command.
-    pub fn new(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
-        cluster.nodes()?;
-        Self::build(
-            cluster,
-            companions,
-            &FencingFindings::of_cluster(cluster, companions),
-            ListDetail::Whole,
-        )
-    }
-
     /// Builds the report for a table or picture, and returns it with the verdict on each node. It shortens the lists of nodes
     /// that can run a device, which are quadratic in the size of the cluster.
     #[doc(hidden)]
     pub fn with_verdicts(
         cluster: &Cluster<'_>,
         companions: &Companions<'_>,
+        hosts: &HostFiles<'_>,
     ) -> Option<(Self, Vec<NodeVerdict>)> {
         cluster.nodes()?;
-        let findings = FencingFindings::of_cluster(cluster, companions);
+        let config = Config::for_saved_cib(None);
+        let findings = FencingFindings::new(cluster, companions, hosts, &config);
         let report = Self::build(cluster, companions, &findings, ListDetail::Short)?;
         Some((report, findings.verdicts))
     }
 
-    /// Like [`FencingReport::new`], but also uses the files of the nodes, and without a list, the nodes that the
-    /// document names.
+    /// Reports how each node is fenced. Returns `None` if the files neither list nor name the nodes.
     pub fn of_project(project: &Project<'_>) -> Option<Self> {
         Self::build(
             project.cluster,

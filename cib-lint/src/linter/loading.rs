@@ -155,7 +155,7 @@ impl Linter {
         info: &mut CibInfo,
         original_span: impl Fn(Span) -> Option<Span>,
     ) -> Diagnostics {
-        let validation = ValidationReport::new(parsed, self.config.schema, self.config.pacemaker);
+        let validation = self.config.validate(parsed);
         let is_written = |span| original_span(span).is_some();
         let found = self.run_rules(parsed, || &validation, related, options, info, &is_written);
 

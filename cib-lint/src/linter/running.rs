@@ -1,6 +1,7 @@
 //! Runs the rules and the own checks on a parsed CIB.
 
 use cib_model::analysis::Upgrade;
+use cib_model::input::{Companions, HostFiles};
 use cib_model::resolved::Model;
 use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
@@ -90,7 +91,9 @@ impl Linter {
         }
 
         // Run the selected rules.
-        let context = self.context(&cluster, validate(), related);
+        let context =
+            self.config
+                .context(&cluster, validate(), &related.companions, &related.hosts);
         let (mut by_rule, mut skips) = self.run_selected_rules(&context, options);
         info.add_skips(file, &skips);
         self.config
@@ -102,9 +105,7 @@ impl Linter {
         if options.answers_core_checks
             || rules.iter().any(|rule| traits(rule).needs_working_devices)
         {
-            ignored = self.run_ignored_core_rules(context.fork(), &mut skips);
-            self.config
-                .excuse_shipped_agents(&cluster, std::slice::from_mut(&mut ignored), info);
+            ignored = self.run_ignored_core_rules(context.fork(), &mut skips, info);
         }
 
         // Correct the mistakes in a copy, to see which findings they cause, and which they hide.
@@ -235,25 +236,24 @@ impl Linter {
     }
 
     /// Runs the remaining core rules if any core check is selected: ignoring a rule hides its findings, but passes no check.
-    fn run_ignored_core_rules(&self, mut context: Context<'_>, skips: &mut Skips) -> Diagnostics {
-        let selected = core_checks::selected(self);
-
-        let mut all = Vec::new();
-        for rule in cib_rules::ALL {
-            if self.is_enabled(rule.id) || selected.is_empty() || !may_concern_core_check(rule) {
-                continue;
-            }
-
-            let (findings, own_skips) = run(rule, &mut context);
-            skips.extend(own_skips);
-            for mut found in findings {
-                found.state = State::Ignored;
-                if found.core.classification != Classification::NOT_CORE {
-                    all.push(found);
-                }
-            }
+    fn run_ignored_core_rules(
+        &self,
+        context: Context<'_>,
+        skips: &mut Skips,
+        info: &mut CibInfo,
+    ) -> Diagnostics {
+        if core_checks::selected(self).is_empty() {
+            return Vec::new();
         }
-        all
+
+        let is_wanted = |rule: &Rule| !self.is_enabled(rule.id) && may_concern_core_check(rule);
+        let (mut found, own_skips) = self.config.run_for_verdicts(is_wanted, context, info);
+        skips.extend(own_skips);
+        found.retain(|found| found.core.classification != Classification::NOT_CORE);
+        for found in &mut found {
+            found.state = State::Ignored;
+        }
+        found
     }
 
     /// Runs the team's own checks among `rules`, and records the values that they cannot decide.
@@ -300,11 +300,10 @@ impl Linter {
         related: &RelatedFiles<'_>,
         rules: &[&'static Rule],
     ) -> Diagnostics {
-        let Config {
-            schema, pacemaker, ..
-        } = self.config;
-        let validation = ValidationReport::new(cluster.parsed(), schema, pacemaker);
-        let mut context = self.context(cluster, &validation, related);
+        let validation = self.config.validate(cluster.parsed());
+        let mut context =
+            self.config
+                .context(cluster, &validation, &related.companions, &related.hosts);
         let mut found =
             self.run_own_checks(rules, cluster, related, &|_| true, &mut CibInfo::default());
         for rule in rules {
@@ -327,29 +326,54 @@ impl Linter {
         log::debug!("limit: in a large file, this format names no causes");
         false
     }
+}
 
-    /// Returns the input of the rules for a cluster.
+impl Config {
+    /// Validates a CIB against the configured schema and release.
+    pub(super) fn validate<'c>(&self, parsed: &'c Parsed<'c>) -> ValidationReport<'c> {
+        ValidationReport::new(parsed, self.schema, self.pacemaker)
+    }
+
+    /// Returns the input of the rules for a cluster. The lint, its trials and the other reports all use this.
     pub(super) fn context<'c>(
         &'c self,
         cluster: &'c Cluster<'c>,
         validation: &'c ValidationReport<'c>,
-        related: &'c RelatedFiles<'c>,
+        companions: &'c Companions<'c>,
+        hosts: &'c HostFiles<'c>,
     ) -> Context<'c> {
-        let platform = self.config.platform;
-        let target = self.config.target_release();
-        let mut context = Context::new(cluster, validation, &related.companions);
-        context.hosts = &related.hosts;
-        context.upgrade = target.map(|target| Upgrade::new(cluster.parsed(), target).on(platform));
+        let upgrade = |target| Upgrade::new(cluster.parsed(), target).on(self.platform);
+        let mut context = Context::new(cluster, validation, companions);
+        context.hosts = hosts;
+        context.upgrade = self.target_release().map(upgrade);
         context.now = cluster.now();
-        context.profiles = &self.config.profiles;
-        context.overrides = &self.config.overrides;
-        context.drills_all = self.config.drill;
+        context.profiles = &self.profiles;
+        context.overrides = &self.overrides;
+        context.drills_all = self.drill;
         context
+    }
+
+    /// Runs rules whether or not they are selected, for the verdicts on the nodes. Returns their findings, and the reasons why
+    /// some gave up.
+    pub(super) fn run_for_verdicts(
+        &self,
+        is_wanted: impl Fn(&Rule) -> bool,
+        mut context: Context<'_>,
+        info: &mut CibInfo,
+    ) -> (Diagnostics, Skips) {
+        let (mut found, mut skips) = (Vec::new(), Vec::new());
+        for rule in cib_rules::ALL.iter().filter(|rule| is_wanted(rule)) {
+            let (own, own_skips) = run(rule, &mut context);
+            found.extend(own);
+            skips.extend(own_skips);
+        }
+        self.excuse_shipped_agents(context.cluster, std::slice::from_mut(&mut found), info);
+        (found, skips)
     }
 }
 
 /// Runs one rule. Returns its findings, and the reasons why it gave up.
-pub(super) fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostics, Skips) {
+fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostics, Skips) {
     (rule.check)(context);
     let mut found = Vec::new();
     for mut finding in context.take_findings() {

@@ -35,20 +35,6 @@ const MAX_SIMULATED: usize = 5;
 
 impl StatusReport {
     /// Diagnoses the state that the status section of a CIB records.
-    pub fn new(cluster: &Cluster<'_>, options: &StatusOptions) -> Result<Self, StatusError> {
-        let config = Config::for_release(Some(cluster.version));
-        Self::with_verdicts(
-            cluster,
-            |cluster| {
-                FencingFindings::new(cluster, &Companions::default(), HostFiles::NONE, &config)
-                    .verdicts
-            },
-            &config,
-            options,
-        )
-    }
-
-    /// Like [`new`](Self::new), and also judges the fencing by the related files.
     pub fn of_project(project: &Project<'_>, options: &StatusOptions) -> Result<Self, StatusError> {
         Self::with_verdicts(
             project.cluster,
@@ -57,6 +43,23 @@ impl StatusReport {
                     .verdicts
             },
             project.config,
+            options,
+        )
+    }
+
+    /// Diagnoses a saved input of the scheduler, which has no related files.
+    pub(super) fn of_scheduler_input(
+        cluster: &Cluster<'_>,
+        options: &StatusOptions,
+    ) -> Result<Self, StatusError> {
+        let config = Config::for_release(Some(cluster.version));
+        Self::with_verdicts(
+            cluster,
+            |cluster| {
+                FencingFindings::new(cluster, &Companions::default(), HostFiles::NONE, &config)
+                    .verdicts
+            },
+            &config,
             options,
         )
     }

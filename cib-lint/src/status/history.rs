@@ -89,7 +89,7 @@ impl StatusReport {
         let mut steps = step::steps(&series, &headers, options.now);
         let last = headers.last().map_or(0, |header| header.file);
         let report = series.with_cluster(last, |cluster| {
-            let mut report = Self::new(cluster, options)?;
+            let mut report = Self::of_scheduler_input(cluster, options)?;
             let mut scanner = scanner(cluster, &series, &steps, options.now);
             read_logs(&mut scanner);
             let (mut logs, notes) = scanner.finish();

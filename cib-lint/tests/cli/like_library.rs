@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use cib_lint::compare::{self, DiffReport};
+use cib_lint::drill::{self, DrillGate, DrillReport};
 use cib_lint::fencing::FencingCheck;
 use cib_lint::{
     Baseline, Config, Gate, Linter, LoadError, Outcome, Project, Review, ReviewedChange, Safety,
@@ -352,4 +353,34 @@ fn joins_only_the_parts_of_one_folder() {
     let review = whole.review(&sources(&sandbox, &[NEW[0], NEW[1], disabled]));
     assert_eq!(review.outcome(Gate::default()), Outcome::Failed);
     assert_eq!(rules_by_file(&review)[0].1, ["node-without-fencing"]);
+}
+
+/// The files of libvirt leave the fencing of this cluster in doubt, which its CIB alone does not show.
+#[test]
+fn drill_of_a_project_uses_the_related_files() {
+    let sandbox = Sandbox::new();
+    let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/examples/cluster");
+    let all = [
+        "cib.xml",
+        "node1.xml",
+        "node2.xml",
+        "virtproxyd.conf",
+        "web3.xml",
+    ];
+    for name in all {
+        sandbox.write(name, fs::read_to_string(example.join(name)).unwrap());
+    }
+
+    for (names, outcome) in [(&all[..], Outcome::Unknown), (&all[..1], Outcome::Passed)] {
+        let files = sources(&sandbox, names);
+        let report = Project::load(&files, &Config::standard(), DrillReport::of_project);
+        let report = report.unwrap().unwrap();
+        assert_eq!(report.outcome(DrillGate::default()), outcome);
+
+        let of_command = json_of_command(&sandbox, &[&["drill"], names].concat());
+        let of_library = json_of(|out| drill::json(&report, &[], out));
+        for key in ["outcome", "events"] {
+            assert_eq!(of_library[key], of_command[key], "{key}");
+        }
+    }
 }

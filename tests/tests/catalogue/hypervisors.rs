@@ -9,9 +9,8 @@ use std::fmt::Write as _;
 
 use cib_lint::drill::{DrillReport, EventKind, NotFenced};
 use cib_lint::fencing::FencingReport;
-use cib_lint::{Config, Linter, Severity};
-use cib_model::input::Companions;
-use cib_model::{Cluster, SourceFile, parse};
+use cib_lint::{Config, Linter, Project, Severity};
+use cib_model::SourceFile;
 
 /// Returns a cluster in which the node `nI` runs on the hypervisor `kvm{hosts[I]}`, optionally with SBD as
 /// the second level.
@@ -57,14 +56,16 @@ fn severity(sources: &[SourceFile]) -> Option<Severity> {
     finding.map(|it| it.severity)
 }
 
+fn with_project<T>(source: &SourceFile, read: impl FnOnce(&Project<'_>) -> T) -> T {
+    Project::load(std::slice::from_ref(source), &Config::default(), read).unwrap()
+}
+
 /// Returns whether `fencing` shows a weak point for the first node, and why the drill does not fence it with `kvm1`.
 fn reports(source: &SourceFile) -> (bool, Vec<Option<NotFenced>>) {
-    let parsed = parse(source).unwrap();
-    let cluster = Cluster::new(&parsed, None);
-    let fencing = FencingReport::new(&cluster, &Companions::default()).unwrap();
+    let fencing = with_project(source, FencingReport::of_project).unwrap();
     let mut kinds = fencing.nodes[0].weaknesses.iter().map(|it| it.kind);
     let is_weak = kinds.any(|kind| ["only-own-hypervisor", "shared-endpoint"].contains(&kind));
-    let drill = DrillReport::new(&cluster).unwrap();
+    let drill = with_project(source, DrillReport::of_project).unwrap();
     let mut events = drill.events.iter();
     let event = events.find(|it| it.event == EventKind::HypervisorFails);
     (
@@ -123,20 +124,19 @@ fn corosync_decides_severity_of_even_split() {
 #[test]
 fn drill_finds_hypervisor_by_name() {
     let source = cluster(&[1, 2], false, "");
-    let parsed = parse(&source).unwrap();
-    let cluster = Cluster::new(&parsed, None);
+    let asked = |query| with_project(&source, |project| DrillReport::asked(project, query, None));
     for (query, count) in [
         ("hypervisor kvm2 fails", 1),
         ("KVM2 dies", 1),
         ("hypervisor kvm2 or kvm1 fails", 2),
     ] {
-        let report = DrillReport::asked(&cluster, query, None).unwrap().unwrap();
+        let report = asked(query).unwrap().unwrap();
         assert_eq!(report.events.len(), count, "{query}");
         assert_eq!(report.events[count - 1].guests[0].node, "n1", "{query}");
     }
-    assert!(DrillReport::asked(&cluster, "hypervisor n1 fails", None).is_err());
-    assert!(DrillReport::asked(&cluster, "hypervisor kvm3 fails", None).is_err());
-    assert!(DrillReport::asked(&cluster, "hypervisor kvm2 returns", None).is_err());
+    assert!(asked("hypervisor n1 fails").is_err());
+    assert!(asked("hypervisor kvm3 fails").is_err());
+    assert!(asked("hypervisor kvm2 returns").is_err());
 }
 
 #[test]
@@ -146,10 +146,9 @@ fn service_on_lost_node_without_quorum_is_gap() {
         r#"<constraints><rsc_location id="c" rsc="db" node="n0" score="100"/></constraints>"#,
     );
     let source = SourceFile::new("cib.xml", text);
-    let parsed = parse(&source).unwrap();
-    let cluster = Cluster::new(&parsed, None);
+    let asked = |query| with_project(&source, |project| DrillReport::asked(project, query, None));
     for (query, expected) in [("kvm1 fails", &["db"][..]), ("kvm2 fails", &[])] {
-        let report = DrillReport::asked(&cluster, query, None).unwrap().unwrap();
+        let report = asked(query).unwrap().unwrap();
         assert_eq!(report.gaps().collect::<Vec<_>>(), expected, "{query}");
     }
 }

@@ -107,7 +107,10 @@ impl Comparison {
         let compare = |project: &Project<'_>| {
             let cluster = project.cluster;
             let drill = Drill::at(cluster, now, 0);
-            if let Some(fencing) = FencingReport::new(cluster, project.companions) {
+            if let Some(fencing) = cluster
+                .nodes()
+                .and_then(|_| FencingReport::of_project(project))
+            {
                 let is_disabled = !subjects("fencing-disabled").is_empty();
                 self.compare(
                     name,
@@ -127,7 +130,7 @@ impl Comparison {
                     let gaps = fencing.gaps().map(|node| node.name.clone()).collect();
                     self.compare(name, "lint and fencing: gaps", in_lint, gaps);
                 }
-                if let Some(drill) = DrillReport::new(cluster) {
+                if let Some(drill) = DrillReport::of_project(project) {
                     self.compare_fencing(name, &fencing, &drill);
                 }
             }
@@ -143,7 +146,7 @@ impl Comparison {
                     );
                 }
             }
-            let Ok(status) = StatusReport::new(cluster, &StatusOptions::at(now)) else {
+            let Ok(status) = StatusReport::of_project(project, &StatusOptions::at(now)) else {
                 return;
             };
             let in_status = active(&status.now);

@@ -10,8 +10,9 @@ use std::time::SystemTime;
 
 use cib_lint::drill::Role;
 use cib_lint::status::{StatusOptions, StatusReport};
+use cib_lint::{Config, Project};
+use cib_model::SourceFile;
 use cib_model::value::DateTime;
-use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::differences::{Differences, Known};
 use cib_tests::release::pacemaker_release;
 use cib_tests::sample_size::one_in;
@@ -42,11 +43,14 @@ struct Answer {
 /// Returns our answer, and the reason if the next actions are not known.
 fn ours(cib: &[u8]) -> Option<(Answer, Option<String>)> {
     let source = SourceFile::from_bytes("cib.xml", cib.to_vec()).ok()?;
-    let parsed = parse(&source).ok()?;
+    let mut config = Config::live();
+    config.pacemaker = Some(pacemaker_release());
     let now = SystemTime::UNIX_EPOCH.elapsed().unwrap().as_secs();
     let options = StatusOptions::at(DateTime::from_epoch_seconds(now.try_into().unwrap()));
-    let report =
-        StatusReport::new(&Cluster::new(&parsed, Some(pacemaker_release())), &options).ok()?;
+    let report = Project::load(&[source], &config, |project| {
+        StatusReport::of_project(project, &options)
+    });
+    let report = report.ok()?.ok()?;
     let now = report.now.into_iter();
     let answer = Answer {
         active: now

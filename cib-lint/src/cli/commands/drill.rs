@@ -139,7 +139,7 @@ pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
             ),
         })?;
         let report = report.ok_or_else(|| IncompleteCib::new(project.source.name(), cluster))?;
-        let report = report.with_lines(project);
+        let report = report.with_files(project);
         let (enforced, verdict) = report.judge(gate(args), &|event, subject| {
             let mut cases = scope.known_cases.iter();
             cases.any(|case| case.event.matches(event) && case.subject.matches(subject))

@@ -245,8 +245,9 @@ fn resolve_overlaps(mut wanted: Vec<PreferredPosition>, top: i64) -> Vec<(usize,
 mod tests {
     use std::fmt::Write as _;
 
-    use cib_model::input::Companions;
-    use cib_model::{Cluster, SourceFile, parse};
+    use crate::linter::Config;
+    use crate::linter::project::Project;
+    use cib_model::SourceFile;
 
     use super::*;
     use crate::fencing::FencingReport;
@@ -313,9 +314,8 @@ mod tests {
     fn no_two_boxes_of_a_column_overlap() {
         for seed in 0..300 {
             let source = SourceFile::new("cib.xml", generate_cib(seed));
-            let parsed = parse(&source).unwrap();
-            let report =
-                FencingReport::new(&Cluster::new(&parsed, None), &Companions::default()).unwrap();
+            let report = Project::load(&[source], &Config::default(), FencingReport::of_project);
+            let report = report.unwrap().unwrap();
 
             let layout = Layout::new(&Graph::new(&report), 140);
             for column in [&layout.nodes, &layout.devices, &layout.endpoints] {

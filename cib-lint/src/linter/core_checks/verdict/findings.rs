@@ -6,11 +6,9 @@ use cib_model::Cluster;
 use cib_model::cluster::{FencingVerdict, NodeFencing};
 use cib_model::input::{Companions, HostFiles};
 use cib_model::internal::describe_lingering_bans;
-use cib_model::schema::ValidationReport;
 use cib_model::secrets::Secrets;
-use cib_rules::finding::Finding;
-use cib_rules::internal::{Classification, CoreCheck, Impact, ids, traits};
-use cib_rules::{Area, Category, Context, Rule, Severity};
+use cib_rules::internal::{CoreCheck, Impact, ids, traits};
+use cib_rules::{Area, Category, Rule, Severity};
 
 use super::NodeVerdict;
 use super::judge::Judge;
@@ -19,7 +17,6 @@ use crate::linter::Config;
 use crate::linter::core_checks::with_findings::impact_on;
 use crate::linter::diagnostic::Diagnostic;
 use crate::linter::project::Project;
-use crate::linter::running;
 use crate::linter::survey::CibInfo;
 use crate::text::phrases::as_clause;
 
@@ -51,34 +48,26 @@ impl FencingFindings {
         )
     }
 
-    /// For callers that have neither the settings nor the files of the nodes.
-    pub(crate) fn of_cluster(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Self {
-        Self::new(
-            cluster,
-            companions,
-            HostFiles::NONE,
-            &Config::for_saved_cib(None),
-        )
-    }
-
     pub(crate) fn new<'c>(
         cluster: &'c Cluster<'c>,
         companions: &'c Companions<'c>,
         hosts: &'c HostFiles<'c>,
-        config: &Config,
+        config: &'c Config,
     ) -> Self {
-        let validation = ValidationReport::new(cluster.parsed(), None, None);
-        let mut context = Context::new(cluster, &validation, companions);
-        context.hosts = hosts;
-        context.now = cluster.now();
+        let validation = config.validate(cluster.parsed());
+        let mut context = config.context(cluster, &validation, companions, hosts);
+        // These reports describe the cluster as it is.
+        context.upgrade = None;
+        let is_wanted = |rule: &Rule| finds_weak_points(rule) || traits(rule).core_check.is_some();
+        let (mut found, _) = config.run_for_verdicts(is_wanted, context, &mut CibInfo::default());
+        found.retain(|found| found.severity() != Severity::Info);
 
         // A finding about the votes can quote `corosync.conf`.
         let confs = companions.corosync.iter().map(|conf| conf.source);
         let secrets = Secrets::of(confs.chain([cluster.parsed().source]));
-        let found = run_rules(&mut context, config);
         let mut judge = Judge::new(cluster, companions, config);
-        for (rule, finding, classification) in &found {
-            judge.add(rule, finding, *classification);
+        for found in &found {
+            judge.add(found.rule, &found.finding, found.core.classification);
         }
 
         let mut verdicts = Vec::new();
@@ -105,7 +94,14 @@ impl FencingFindings {
                     .or_insert(message);
             }
         }
-        for (rule, mut finding, classification) in found {
+        for Diagnostic {
+            rule,
+            mut finding,
+            core,
+            ..
+        } in found
+        {
+            let classification = core.classification;
             let scopes = judge.faults.scopes(rule, &finding, classification);
             let mut objects: BTreeSet<_> = scopes.into_iter().map(whole_object).collect();
             if finds_weak_points(rule)
@@ -192,25 +188,6 @@ impl FencingFindings {
     }
 }
 
-/// Returns the warnings and errors of the rules that can find something about fencing.
-fn run_rules(
-    context: &mut Context<'_>,
-    config: &Config,
-) -> Vec<(&'static Rule, Finding, Classification)> {
-    let mut found = Vec::new();
-    for &rule in cib_rules::ALL {
-        if finds_weak_points(rule) || traits(rule).core_check.is_some() {
-            found.extend(running::run(rule, context).0);
-        }
-    }
-    found.retain(|found| found.severity() != Severity::Info);
-    let all = std::slice::from_mut(&mut found);
-    config.excuse_shipped_agents(context.cluster, all, &mut CibInfo::default());
-
-    let parts = |found: Diagnostic| (found.rule, found.finding, found.core.classification);
-    found.into_iter().map(parts).collect()
-}
-
 /// Widens one target of a device to the device.
 fn whole_object(scope: Scope) -> Scope {
     match scope {
@@ -225,5 +202,6 @@ fn finds_weak_points(rule: &Rule) -> bool {
         rule.category,
         Category::Safety | Category::Availability | Category::Correctness
     );
-    (rule.area == Area::Fencing && is_harmful) || traits(rule).checks_any_resource
+    (rule.area == Area::Fencing && is_harmful && !rule.requires_profile())
+        || traits(rule).checks_any_resource
 }

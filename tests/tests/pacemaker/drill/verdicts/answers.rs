@@ -5,9 +5,9 @@ use std::fs;
 
 use cib_lint::compare::{self, DiffReport};
 use cib_lint::status::{self, StatusOptions, StatusReport};
-use cib_lint::{Config, Linter};
+use cib_lint::{Config, Linter, Project};
+use cib_model::SourceFile;
 use cib_model::value::DateTime;
-use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::run::Invocation;
 use serde_json::Value;
 
@@ -31,8 +31,10 @@ impl Build {
         }
         let source = SourceFile::new("cib.xml", cib);
         let options = StatusOptions::at(DateTime::from_epoch_seconds(1_900_000_000));
-        let report =
-            StatusReport::new(&Cluster::new(&parse(&source).unwrap(), None), &options).unwrap();
+        let report = Project::load(&[source], &Config::live(), |project| {
+            StatusReport::of_project(project, &options)
+        });
+        let report = report.unwrap().unwrap();
         let mut line = Vec::new();
         status::nagios(Ok(&report), &mut line).unwrap();
         Check(String::from_utf8(line).unwrap())
