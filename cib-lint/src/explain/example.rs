@@ -6,9 +6,8 @@ use cib_model::{SourceFile, Span, facts};
 use cib_rules::{Example, Rule};
 
 use super::syntax::Rewritten;
-use crate::linter::review::Review;
 use crate::linter::{Config, Linter};
-use crate::report::{FileReport, Location};
+use crate::report::{FileReport, Location, Report};
 
 /// The file name of a CIB in the syntax of crm or pcs.
 const REWRITTEN_NAME: &str = "cib.txt";
@@ -40,8 +39,8 @@ pub(super) fn rewritten(
     language: Language,
 ) -> Option<Rewritten> {
     let rewritten = Rewritten::new(&without_markers(example.xml), language)?;
-    let before = lint(rule, example, None, None).report;
-    let after = lint(rule, example, Some(&rewritten), None).report;
+    let before = lint(rule, example, None, None);
+    let after = lint(rule, example, Some(&rewritten), None);
     let is_shown = |mark: Annotation<'_>| mark.sign != '^' || mark.in_text(&rewritten).is_some();
     let is_same = before.findings().count() == after.findings().count()
         && after.files.iter().flat_map(Annotation::all).all(is_shown);
@@ -54,7 +53,7 @@ pub(super) fn with_findings(
     example: &Example,
     cib: Option<&Rewritten>,
 ) -> Vec<ExampleFile> {
-    let report = lint(rule, example, cib, None).report;
+    let report = lint(rule, example, cib, None);
     let mut marks: Vec<_> = report
         .files
         .iter()
@@ -91,10 +90,9 @@ pub(super) fn commands(
     language: Language,
 ) -> Vec<String> {
     let command = |tool| {
-        let review = lint(rule, example, cib, Some(tool));
-        review
-            .command_of(review.report.findings().next()?)
-            .map(str::to_owned)
+        let report = lint(rule, example, cib, Some(tool));
+        let suggestion = report.findings().next()?.suggestion.as_ref()?;
+        suggestion.command.clone()
     };
     let mut commands: Vec<_> = [Language::Crm, Language::Pcs]
         .into_iter()
@@ -112,7 +110,7 @@ pub(super) fn lint(
     example: &Example,
     cib: Option<&Rewritten>,
     commands: Option<Language>,
-) -> Review {
+) -> Report {
     let profiles = example.profiles.iter();
     let linter = Linter::new(Config {
         profiles: profiles.filter_map(|name| facts::profile(name)).collect(),
@@ -124,8 +122,7 @@ pub(super) fn lint(
         rules: vec![rule],
         ..Config::default()
     });
-    let linter = linter.without_fixes();
-    linter.review(&sources(example, cib.map(|it| it.xml.as_str())))
+    linter.report_only(&sources(example, cib.map(|it| it.xml.as_str())))
 }
 
 /// Renders each file of an example. A lone configuration needs no name.

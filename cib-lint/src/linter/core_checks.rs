@@ -21,6 +21,6 @@ pub(crate) mod verdict;
 mod with_findings;
 
 pub(super) use areas::areas;
-pub(super) use from_cluster::{outcomes, selected};
+pub(super) use from_cluster::outcomes;
 pub(super) use nodes::NodeSummary;
 pub use with_findings::CoreResult;

@@ -99,7 +99,7 @@ impl Linter {
         self.config
             .excuse_shipped_agents(&cluster, &mut by_rule, info);
 
-        // The core checks need their rules even if the user ignores them. So does a rule that assumes working devices.
+        // The verdicts need the core rules even if the user ignores them. So does a rule that assumes working devices.
         let rules = &self.config.rules;
         let mut ignored = Vec::new();
         if options.answers_core_checks
@@ -235,17 +235,13 @@ impl Linter {
         findings
     }
 
-    /// Runs the remaining core rules if any core check is selected: ignoring a rule hides its findings, but passes no check.
+    /// Runs the core rules that are not selected: that hides their findings, but makes no node fenceable.
     fn run_ignored_core_rules(
         &self,
         context: Context<'_>,
         skips: &mut Skips,
         info: &mut CibInfo,
     ) -> Diagnostics {
-        if core_checks::selected(self).is_empty() {
-            return Vec::new();
-        }
-
         let is_wanted = |rule: &Rule| !self.is_enabled(rule.id) && may_concern_core_check(rule);
         let (mut found, own_skips) = self.config.run_for_verdicts(is_wanted, context, info);
         skips.extend(own_skips);

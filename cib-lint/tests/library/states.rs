@@ -115,6 +115,7 @@ fn verdicts_ignore_the_settings_and_baselines() {
         "",
         "select = ['node-without-fencing']",
         "select = ['quorum']",
+        "select = ['style']",
         "ignore = ['reset-method-reboot']",
         "[severity]\nreset-method-reboot = 'info'",
         ALLOW,

@@ -23,7 +23,7 @@ use crate::report::core_outcome::{CoreOutcome, CoreOutcomes, Status};
 use crate::report::core_reason::Reason;
 
 /// Returns the checks of which the user has selected a rule. A check of an upgrade selects none.
-pub(in crate::linter) fn selected(linter: &Linter) -> BTreeSet<CoreCheck> {
+fn selected(linter: &Linter) -> BTreeSet<CoreCheck> {
     if linter.config.target_release().is_some() {
         return BTreeSet::new();
     }
