@@ -29,6 +29,7 @@ use cib_rules::internal::ids;
 use serde::Serialize;
 
 use crate::compare::build::{self, Comparison};
+use crate::compare::side::NewSide;
 use crate::compare::{CompareError, DiffReport, partition, taken_machines};
 use crate::linter::Linter;
 use crate::linter::trial::after_maintenance;
@@ -191,7 +192,7 @@ impl ChangeReview {
         // Without a time, no failure has expired.
         let now = options.now.unwrap_or(DateTime::from_epoch_seconds(0));
 
-        build::load(old, new, build::NewSide::Change, linter, |old, new| {
+        build::load(old, new, NewSide::Change, linter, |old, new| {
             let diff = old.compare(new, &old.with_files(new, options))?;
             let comparison = Comparison::new(old, new, diff, linter);
 

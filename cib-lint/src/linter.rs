@@ -33,6 +33,7 @@ pub(crate) mod core_checks;
 pub(crate) mod diagnostic;
 mod document;
 mod fencing_first;
+mod found;
 pub(crate) mod known;
 mod loading;
 pub(crate) mod pairing;

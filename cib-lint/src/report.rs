@@ -4,6 +4,7 @@ mod causes;
 pub(crate) mod core_outcome;
 pub(crate) mod core_reason;
 pub(crate) mod core_role;
+pub(crate) mod core_status;
 pub(crate) mod effect;
 mod file;
 pub(crate) mod finding;

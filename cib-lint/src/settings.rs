@@ -218,9 +218,7 @@ impl Reader<'_> {
         }
 
         // Severities of single rules go last, so that they win regardless of the alphabetical order of the keys.
-        severities.stable_sort_by_key(|(choice, _)| {
-            matches!(choice, RuleSelector::Rule(_)) && choice.core_check().is_none()
-        });
+        severities.stable_sort_by_key(|(choice, _)| matches!(choice, RuleSelector::Rule(_)));
         Ok(Config {
             allows: read_allows(&file.allow, self.source, &standard.checks)?,
             commands: self.optional(file.commands.as_ref(), values::tool)?,
@@ -309,7 +307,7 @@ impl AllowTable {
         let choice = selector(self.rule.get_ref(), checks)
             .map_err(|error| invalid_setting(&self.rule, &error))?;
         let rule = match choice {
-            RuleSelector::Rule(rule) if rule.id != OWN && choice.core_check().is_none() => rule,
+            RuleSelector::Rule(rule) if rule.id != OWN => rule,
             _ => {
                 return Err(invalid_setting(
                     &self.rule,

@@ -18,8 +18,9 @@ use super::findings::raise_severities;
 use super::notes::Notes;
 use super::obstacle::Obstacle;
 use super::quorum::QuorumChange;
-use super::regressions::{Regressions, Side};
+use super::regressions::Regressions;
 use super::services::Services;
+use super::side::{NewSide, Side};
 use super::swap::Swap;
 use super::{
     Action, Cause, Change, ChangeKind, DeferredActions, DiffReport, NodeAction, Property, Trap,
@@ -225,18 +226,6 @@ impl Comparison {
             advice_for_votes,
         }
     }
-}
-
-/// What the new side is to the old one.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum NewSide {
-    /// A script is applied to the old side, and a side without related files keeps those of the other.
-    Change,
-    /// Each side has all files of its version of the cluster, and a script defines its configuration.
-    #[cfg(feature = "cli")]
-    Version,
-    /// Like `Version`, in the review of a change. The status of a newer export then corrects the outages.
-    Reviewed,
 }
 
 /// Loads both sides.

@@ -4,9 +4,9 @@
 use cib_model::SourceFile;
 use cib_model::internal::{Budget, Play};
 
-use super::build::NewSide;
 use super::obstacle::Obstacle;
 use super::services::Services;
+use super::side::NewSide;
 #[cfg(feature = "cli")]
 use super::{Change, ChangeKind, findings::describe_finding};
 use super::{CompareError, DiffReport};

@@ -7,7 +7,7 @@ use cib_model::diff::{Change, ChangeKind, Diff, EventChange, Harm, ObjectKind};
 use cib_model::internal::{Phase, Prediction, predictions};
 use foldhash::{HashMap, HashSet};
 
-use super::harms::{MAX_NAMES, consequence};
+use super::consequence::{MAX_NAMES, consequence};
 use super::outcomes::{self, Outcome};
 use super::services::is_loss;
 use super::{Consequence, Listing, Weight};

@@ -7,7 +7,7 @@ use cib_model::{Cluster, facts};
 use foldhash::HashMap;
 
 use super::Consequence;
-use super::harms::{MAX_NAMES, consequence};
+use super::consequence::{MAX_NAMES, consequence};
 use crate::fencing::{Coverage, Device, FencedNode, FencingReport};
 use crate::linter::core_checks::changes::{Decline, VerdictChanges, WorseNode};
 use crate::linter::core_checks::verdict::NodeVerdict;

@@ -6,7 +6,7 @@ use cib_model::SourceFile;
 use cib_model::corosync::CorosyncConf;
 use cib_model::secrets::Secrets;
 
-use super::regressions::Side;
+use super::side::Side;
 use super::{Change, ChangeKind, Property};
 
 /// Returns the related files that differ. A side without any keeps those of the other.

@@ -4,7 +4,7 @@ use cib_rules::Severity;
 use foldhash::HashMap;
 
 use super::Consequence;
-use super::harms::consequence;
+use super::consequence::consequence;
 use crate::linter::known::{Form, KnownFindings, Novelty};
 use crate::linter::review::Review;
 use crate::report::ReportedFinding;

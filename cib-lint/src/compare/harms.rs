@@ -8,13 +8,12 @@ use cib_model::internal::{
     Phase, doubtful_drbd_score, is_drbd_constraint, manual_stops, predictions,
 };
 
+use super::Consequence;
+use super::consequence::{MAX_NAMES, consequence};
 use super::fencing::is_unfenceable;
-use super::{Consequence, Listing, Weight};
 use crate::fencing::FencingReport;
 use crate::linter::project::Project;
 use crate::text::phrases::{name, short_list};
-
-pub(super) const MAX_NAMES: usize = 6;
 
 /// Returns the harms that the change has not asked for, and what it leaves unmanaged.
 pub(super) fn immediate(diff: &Diff, old: &Project<'_>, new: &Project<'_>) -> Vec<Consequence> {
@@ -232,23 +231,5 @@ fn predicate(harm: &Harm, resources: &[String]) -> String {
         Harm::NotPromoted => format!("{is} promoted nowhere"),
         Harm::Separated(other) => format!("run{s} apart from {other}"),
         _ => format!("run{s} nowhere"),
-    }
-}
-
-pub(super) fn consequence(kind: &'static str, message: String) -> Consequence {
-    Consequence {
-        kind,
-        message,
-        rule: None,
-        severity: None,
-        raised_severity: None,
-        subject: None,
-        weight: match kind {
-            "outage" | "finding" | "fencing" | "node-at-risk" => Weight::Reported,
-            _ => Weight::Warning,
-        },
-        listing: Listing::Alone,
-        nodes: Vec::new(),
-        rules: Vec::new(),
     }
 }

@@ -7,7 +7,7 @@ use cib_model::Cluster;
 use cib_model::internal::missing_without_quorum;
 use cib_model::text::{quote_value, truncated_list};
 
-use super::harms::MAX_NAMES;
+use super::consequence::MAX_NAMES;
 
 /// Returns a description of the risk and the ways on, if a cluster has no quorum and lacks a member.
 pub(crate) fn describe_risk(cluster: &Cluster<'_>) -> Option<(String, String)> {

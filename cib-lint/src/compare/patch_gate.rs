@@ -3,7 +3,6 @@
 use cib_model::Cluster;
 use cib_model::secrets::Secrets;
 
-use super::plan::ReviewedPlan;
 use super::{DiffReport, DiffResult, partition, taken_machines};
 
 /// The kinds of consequence that always withhold a patch.
@@ -11,20 +10,20 @@ const FENCING_HARMS: [&str; 2] = ["fenced-node", "fencing"];
 
 /// The harms of a patch. Secrets are masked.
 #[derive(Debug, Default)]
-pub(super) struct PatchHarms {
+pub(crate) struct PatchHarms {
     messages: Vec<String>,
     /// The ways to avoid them, as far as the state of the cluster or a mix-up causes them.
     advice: Vec<String>,
 }
 
-#[cfg_attr(
-    not(feature = "cli"),
-    expect(dead_code, reason = "only the command withholds a patch")
-)]
-impl ReviewedPlan {
+impl PatchHarms {
     /// Returns the message with which a patch is withheld. `fail_on` has only the results that the user has named.
-    pub(crate) fn patch_refusal(&self, fail_on: &[DiffResult]) -> Option<String> {
-        let PatchHarms { messages, advice } = &self.harms;
+    #[cfg_attr(
+        not(feature = "cli"),
+        expect(dead_code, reason = "only the command withholds a patch")
+    )]
+    pub(crate) fn refusal(&self, report: &DiffReport, fail_on: &[DiffResult]) -> Option<String> {
+        let Self { messages, advice } = self;
         if !messages.is_empty() && !fail_on.contains(&DiffResult::Never) {
             let mut parts = [&messages[..], advice].concat();
             parts.push("to write the patch anyway, use `--fail-on never`".to_owned());
@@ -33,8 +32,8 @@ impl ReviewedPlan {
 
         // With `change`, the exit status only says that there is something to apply.
         let mut results = fail_on.iter().filter(|it| **it != DiffResult::Change);
-        let reason = match results.find(|result| self.report.may_have(**result))? {
-            _ if !self.report.is_predicted() => "its effect cannot be predicted",
+        let reason = match results.find(|result| report.may_have(**result))? {
+            _ if !report.is_predicted() => "its effect cannot be predicted",
             DiffResult::Disruption => "it disrupts a service",
             _ => "it makes the cluster worse",
         };
@@ -43,9 +42,7 @@ impl ReviewedPlan {
              review it without `--format patch`, and to write the patch anyway, use only `--fail-on never`"
         ))
     }
-}
 
-impl PatchHarms {
     /// `report` compares `old` with the `result` of the patch.
     pub(super) fn find(
         report: &DiffReport,

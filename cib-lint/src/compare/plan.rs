@@ -4,9 +4,9 @@ use cib_model::internal::{acts_on_cluster, add_review, changed_cluster};
 use cib_model::plan::{Plan, PlanError, PlanFormat, PlanOptions};
 use cib_model::{SourceFile, parse};
 
-use super::build::NewSide;
 use super::files::changed_files;
 use super::patch_gate::PatchHarms;
+use super::side::NewSide;
 use super::{CompareError, DiffReport, build, damage, outdated, rows, script};
 use crate::linter::Linter;
 use crate::report::identity::Identity;
@@ -36,7 +36,7 @@ pub(crate) struct ReviewedPlan {
     pub(crate) plan: Plan,
     pub(crate) report: DiffReport,
     /// Empty for a script.
-    pub(super) harms: PatchHarms,
+    pub(crate) harms: PatchHarms,
 }
 
 /// Like [`plan`], with the review.

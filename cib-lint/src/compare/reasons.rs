@@ -1,6 +1,6 @@
 //! Names the changed lines that cause an action or an outage.
 
-use super::rows::{label, prefix, title};
+use super::labels::{label, prefix, title};
 use super::{Action, Cause, ChangeKind, DiffReport};
 use crate::text::phrases::{line, name};
 

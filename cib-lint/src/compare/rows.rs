@@ -4,6 +4,7 @@ use cib_model::internal::{StableSort as _, is_drbd_constraint};
 use cib_model::text::comma_list;
 use foldhash::HashMap;
 
+use super::labels::{label, title};
 use super::reasons::describe_reason;
 use super::{
     Action, Change, ChangeKind, Consequence, DiffReport, Listing, NodeAction, Property, script,
@@ -104,26 +105,6 @@ pub(super) fn change_lines(report: &DiffReport) -> Vec<ChangeLine> {
         }
     }
     lines
-}
-
-pub(super) fn title(change: &Change) -> String {
-    format!("{} {}", change.object, name(&change.id))
-        .trim_end()
-        .to_owned()
-}
-
-pub(super) fn label(property: &Property) -> String {
-    format!("{}{}", prefix(property), name(&property.name))
-}
-
-/// Returns the word before the name of a property, as in crm syntax.
-pub(super) fn prefix(property: &Property) -> &'static str {
-    match property.kind {
-        "meta" => "meta ",
-        "utilization" => "utilization ",
-        "operation" => "op ",
-        _ => "",
-    }
 }
 
 fn describe_property(property: &Property, is_of_new_object: bool) -> String {

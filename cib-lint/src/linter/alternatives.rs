@@ -15,8 +15,8 @@ use super::related::RelatedFiles;
 use super::run_options::RunOptions;
 use super::survey::CibInfo;
 use super::{Diagnostics, Linter};
-use crate::report::core_outcome::Status;
 use crate::report::core_reason::Reason;
+use crate::report::core_status::Status;
 use crate::report::not_checked::plays;
 use crate::report::suggestion::Document;
 

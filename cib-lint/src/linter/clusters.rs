@@ -14,10 +14,10 @@ use foldhash::HashSet;
 use super::Linter;
 use super::diagnostic::Diagnostic;
 use super::document::placeholder_cib;
+use super::found::Found;
 use super::related::RelatedFiles;
 use super::review::{ClusterResult, Review};
 use super::run_options::RunOptions;
-use super::running::Found;
 use super::survey::CibInfo;
 use crate::report::FileReport;
 use crate::report::core_outcome::CoreOutcomes;
@@ -129,7 +129,7 @@ impl Linter {
         review.report.rules.clone_from(&self.config.rules);
 
         let mut ids = BTreeMap::new();
-        for main_file in BTreeSet::from_iter(main_files.iter().copied()) {
+        for &main_file in main_files.iter().collect::<BTreeSet<_>>() {
             ids.insert(main_file, ClusterId(review.clusters.len()));
             review.clusters.push(ClusterResult {
                 main_file,

@@ -10,7 +10,7 @@ use cib_rules::internal::{
 };
 
 use super::core_checks::verdict::{Fenceability, Judge, NodeVerdict};
-use super::running::Found;
+use super::found::Found;
 use super::trial::Original;
 
 /// The maximum number of nodes that the step names.

@@ -13,10 +13,10 @@ use cib_rules::reading;
 
 use super::diagnostic::Diagnostic;
 use super::document::{is_placeholder, placeholder_cib};
+use super::found::Found;
 use super::read_errors::{foreign_document, map_to_original, syntax_finding};
 use super::related::RelatedFiles;
 use super::run_options::RunOptions;
-use super::running::Found;
 use super::selector::is_own_id;
 use super::survey::CibInfo;
 use super::{Config, Diagnostics, Linter, threads};

@@ -16,6 +16,7 @@ use super::causes::link_causes;
 use super::core_checks::NodeSummary;
 use super::diagnostic::{Diagnostic, add_owners, add_values};
 use super::fencing_first::put_fencing_first;
+use super::found::Found;
 use super::preview::{Previews, add_disturbance, add_proposals};
 use super::read_errors::malformed_libvirt_xml_finding;
 use super::related::RelatedFiles;
@@ -28,42 +29,6 @@ use crate::report::state::State;
 
 /// The rules that gave up, each with its reason.
 type Skips = Vec<(&'static Rule, Skip)>;
-
-/// The findings about one cluster.
-#[derive(Default)]
-pub(super) struct Found {
-    /// One list for each selected rule, in their order.
-    by_rule: Vec<Diagnostics>,
-    /// The findings of the core rules that are not selected.
-    ignored: Diagnostics,
-    /// The findings that no rule of the catalogue computes, such as those of a team's own checks.
-    other: Diagnostics,
-}
-
-impl Found {
-    pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Diagnostic> {
-        let lists = self.by_rule.iter_mut();
-        lists.chain([&mut self.ignored, &mut self.other]).flatten()
-    }
-
-    pub(super) fn len(&self) -> usize {
-        self.by_rule.iter().map(Vec::len).sum::<usize>() + self.ignored.len() + self.other.len()
-    }
-
-    pub(super) fn into_iter(self) -> impl Iterator<Item = Diagnostic> {
-        let lists = self.by_rule.into_iter();
-        lists.chain([self.ignored, self.other]).flatten()
-    }
-}
-
-impl From<Diagnostics> for Found {
-    fn from(other: Diagnostics) -> Self {
-        Self {
-            other,
-            ..Self::default()
-        }
-    }
-}
 
 impl Linter {
     /// Runs the rules on a parsed CIB and its related files.

@@ -5,7 +5,6 @@ mod selection;
 pub(crate) use selection::RuleSelection;
 use std::fmt;
 use std::str::FromStr;
-use std::sync::LazyLock;
 
 use cib_model::text::suggest;
 use cib_rules::internal::{CoreCheck, Words, ids, traits};
@@ -14,9 +13,10 @@ use cib_rules::{Area, Category, Rule};
 /// A single rule, or all rules of a core check, category or area.
 #[derive(Debug, Clone, Copy)]
 pub enum RuleSelector {
-    /// A rule by its current or former id, such as `fence-race`. For the name of a core check, such as `quorum`, the rule is a
-    /// stand-in with that id: use [`covers`](Self::covers).
+    /// A rule by its current or former id, such as `fence-race`.
     Rule(&'static Rule),
+    /// A core check, such as `quorum`.
+    CoreCheck(CoreCheck),
     /// A category, such as `safety`.
     Category(Category),
     /// An area, such as `area:fencing`. The prefix is needed because several areas share their name with a category.
@@ -54,23 +54,13 @@ pub(crate) fn is_own_id(id: &str) -> bool {
         .is_some_and(|(prefix, name)| prefix == OWN && name.split('-').all(is_word))
 }
 
-/// A stand-in rule for each core check, of which only the id matters. The released enum can get no variant for them.
-static CORE_CHECKS: LazyLock<[Rule; 4]> = LazyLock::new(|| {
-    CoreCheck::ALL.map(|check| Rule {
-        id: Words::of(check).id,
-        ..*cib_rules::reading::XML_SYNTAX
-    })
-});
-
 impl RuleSelector {
     /// Returns the core check that the selector names.
     pub(crate) fn core_check(self) -> Option<CoreCheck> {
-        let Self::Rule(rule) = self else {
-            return None;
-        };
-        CoreCheck::ALL
-            .into_iter()
-            .find(|check| Words::of(*check).id == rule.id)
+        match self {
+            Self::CoreCheck(check) => Some(check),
+            _ => None,
+        }
     }
 
     /// Returns the selector for `own` or `own/ID`.
@@ -91,11 +81,11 @@ impl RuleSelector {
 
     /// Returns whether the selector matches the rule.
     pub fn covers(self, rule: &Rule) -> bool {
-        if let Some(check) = self.core_check() {
-            let traits = traits(rule);
-            return traits.core_check == Some(check) && !traits.checks_any_resource;
-        }
         match self {
+            Self::CoreCheck(check) => {
+                let traits = traits(rule);
+                traits.core_check == Some(check) && !traits.checks_any_resource
+            }
             Self::Rule(chosen) => chosen.covers(rule) || (chosen.id == OWN && is_own_id(rule.id)),
             // The category and area of a team's own check are only labels for reports.
             _ if is_own_id(rule.id) => false,
@@ -114,14 +104,19 @@ impl FromStr for RuleSelector {
     type Err = UnknownChoice;
 
     fn from_str(name: &str) -> Result<Self, UnknownChoice> {
+        let check = || {
+            CoreCheck::ALL
+                .into_iter()
+                .find(|it| Words::of(*it).id == name)
+        };
         let category = || Category::ALL.iter().find(|it| it.name() == name);
         let area = || {
             let name = name.strip_prefix(AREA_PREFIX)?;
             Area::ALL.iter().find(|it| it.name() == name)
         };
         cib_rules::find(name)
-            .or_else(|| CORE_CHECKS.iter().find(|check| check.id == name))
             .map(Self::Rule)
+            .or_else(|| check().map(Self::CoreCheck))
             .or_else(|| category().copied().map(Self::Category))
             .or_else(|| area().copied().map(Self::Area))
             .ok_or_else(|| UnknownChoice::new(name))
@@ -130,14 +125,11 @@ impl FromStr for RuleSelector {
 
 impl UnknownChoice {
     fn new(name: &str) -> Self {
-        let rules = cib_rules::ALL
-            .iter()
-            .copied()
-            .chain(&*CORE_CHECKS)
-            .map(|rule| rule.id.to_owned());
+        let rules = cib_rules::ALL.iter().map(|rule| rule.id.to_owned());
+        let checks = CoreCheck::ALL.map(|it| Words::of(it).id.to_owned());
         let categories = Category::ALL.iter().map(|it| it.name().to_owned());
         let areas = Area::ALL.iter().map(|it| format!("{AREA_PREFIX}{it}"));
-        let known: Vec<String> = rules.chain(categories).chain(areas).collect();
+        let known: Vec<String> = rules.chain(checks).chain(categories).chain(areas).collect();
         let is_area = Area::ALL.iter().any(|it| it.name() == name);
         let nearest = if is_area {
             Some(format!("{AREA_PREFIX}{name}"))
@@ -188,6 +180,7 @@ impl fmt::Display for RuleSelector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Rule(rule) => f.write_str(rule.id),
+            Self::CoreCheck(check) => f.write_str(Words::of(*check).id),
             Self::Category(category) => category.fmt(f),
             Self::Area(area) => write!(f, "{AREA_PREFIX}{area}"),
         }

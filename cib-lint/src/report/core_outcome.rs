@@ -7,54 +7,8 @@ use cib_rules::internal::CoreCheck;
 pub(crate) use cib_rules::internal::Words;
 
 use super::core_reason::{Concerned, DECLARE, Reason};
+use super::core_status::Status;
 use super::ids::FindingId;
-
-/// The result of a core check, in the order of the reports.
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
-)]
-#[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
-pub enum Status {
-    /// Something does not work, or endangers data.
-    Failed,
-    /// The files show that it works.
-    Passed,
-    /// There is nothing to check, such as connections in a cluster that has only SBD.
-    NotApplicable,
-    /// The files have too little information, or can neither confirm nor rule out a finding.
-    NotChecked,
-    /// The user has selected other rules. This is shown as "not checked", but does not fail `--strict`.
-    NotSelected,
-}
-
-impl std::fmt::Display for Status {
-    /// Writes the name that it is serialized with.
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        serde::Serialize::serialize(self, f)
-    }
-}
-
-impl Status {
-    pub(crate) fn label(self) -> &'static str {
-        match self {
-            Self::Failed => "FAILED",
-            Self::Passed => "passed",
-            Self::NotApplicable => "does not apply",
-            Self::NotChecked | Self::NotSelected => "not checked",
-        }
-    }
-
-    /// Returns the name in JSON.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Self::Failed => "failed",
-            Self::Passed => "passed",
-            Self::NotApplicable => "not-applicable",
-            Self::NotChecked | Self::NotSelected => "not-checked",
-        }
-    }
-}
 
 /// The result of one core check for one cluster.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]

@@ -6,8 +6,8 @@ use cib_model::secrets::Secrets;
 use cib_model::text::quote_value;
 use cib_rules::internal::{PROBE_ADVICE, earlier_failure_advice};
 
-use super::core_outcome::Status;
-use super::not_checked::unjudged::list;
+use super::core_status::Status;
+use super::not_checked::unjudged::{UNFILTERED_USER, list};
 
 /// The help if the input lacks a part or a value.
 pub(crate) const QUERY: &str = "pass the whole CIB, from `cibadmin --query`";
@@ -18,8 +18,6 @@ pub(crate) const DECLARE: &str = "set `whole-cluster = true` in cib-lint.toml if
 
 /// The reason why nothing passes if the reply of cibadmin may be filtered.
 pub(crate) const FILTERED: &str = "ACLs may hide parts of the CIB from this user";
-pub(crate) const UNFILTERED_USER: &str =
-    "run as root, or as a user whose roles read `/cib` and deny nothing";
 
 const INSTALLED_AGENTS: &str = "run `cib-lint --installed-agents` on a node";
 const CORRECT_VOTES: &str = "correct the votes in corosync.conf";

@@ -10,6 +10,7 @@ use cib_model::{Cluster, SourceFile, parse};
 
 #[cfg(feature = "cli")]
 use crate::report::core_reason;
+use crate::report::not_checked::unjudged;
 #[cfg(feature = "cli")]
 use crate::system::identity;
 use crate::system::process;
@@ -54,7 +55,7 @@ pub fn query() -> Result<Vec<u8>, LiveError> {
 
 /// The reason why a command that needs the whole CIB refuses a reply that [`may_be_filtered`], and the remedy.
 #[cfg(feature = "cli")]
-pub const FILTERED_REPLY: [&str; 2] = [core_reason::FILTERED, core_reason::UNFILTERED_USER];
+pub const FILTERED_REPLY: [&str; 2] = [core_reason::FILTERED, unjudged::UNFILTERED_USER];
 
 /// Returns whether ACLs may have removed parts from this output of [`query`].
 #[cfg(feature = "cli")]

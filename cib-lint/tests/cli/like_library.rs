@@ -358,7 +358,7 @@ fn joins_only_the_parts_of_one_folder() {
 /// The files of libvirt leave the fencing of this cluster in doubt, which its CIB alone does not show.
 #[test]
 fn drill_of_a_project_uses_the_related_files() {
-    let sandbox = Sandbox::new();
+    let sandbox = Sandbox::new(&[]);
     let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/examples/cluster");
     let all = [
         "cib.xml",

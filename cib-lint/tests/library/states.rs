@@ -108,8 +108,9 @@ fn diagnostics_show_the_effective_severity() {
 fn verdicts_ignore_the_settings_and_baselines() {
     let files = one_file(REBOOT);
     let expected = [Fenceability::Fenceable, Fenceability::Broken];
-    let verdicts =
-        |review: &Review| Vec::from_iter(review.verdicts(0).iter().map(|node| node.verdict));
+    let verdicts = |review: &Review| -> Vec<_> {
+        review.verdicts(0).iter().map(|node| node.verdict).collect()
+    };
 
     for settings in [
         "",

@@ -33,15 +33,15 @@ pub(in crate::cli) fn explain(args: &ExplainArgs, color: Color) -> CommandResult
     };
 
     let page = match selector {
-        RuleSelector::Rule(rule) => match selector.core_check() {
-            Some(check) => group_page(
-                selector,
-                &format!("core check {selector}"),
-                describe_check(check),
-                look,
-            ),
-            None => explain::terminal(rule, Language::from(args.syntax), look.color, look.width),
-        },
+        RuleSelector::Rule(rule) => {
+            explain::terminal(rule, Language::from(args.syntax), look.color, look.width)
+        }
+        RuleSelector::CoreCheck(check) => group_page(
+            selector,
+            &format!("core check {selector}"),
+            describe_check(check),
+            look,
+        ),
         RuleSelector::Category(category) => group_page(
             selector,
             &format!("category {category}"),

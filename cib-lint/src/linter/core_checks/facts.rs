@@ -9,8 +9,9 @@ use cib_rules::internal::{CoreCheck, Fact, FencingEffect, ids, traits};
 use foldhash::{HashMap, HashSet};
 
 use crate::report::ReportedFinding;
-use crate::report::core_outcome::{CoreCause, CoreOutcome, Status};
+use crate::report::core_outcome::{CoreCause, CoreOutcome};
 use crate::report::core_reason::Reason;
+use crate::report::core_status::Status;
 use crate::report::not_checked::unjudged::list;
 use crate::text::phrases::as_clause;
 

@@ -19,8 +19,9 @@ use super::evidence;
 use super::nodes::NodeSummary;
 use crate::linter::Linter;
 use crate::linter::document::is_placeholder;
-use crate::report::core_outcome::{CoreOutcome, CoreOutcomes, Status};
+use crate::report::core_outcome::{CoreOutcome, CoreOutcomes};
 use crate::report::core_reason::Reason;
+use crate::report::core_status::Status;
 
 /// Returns the checks of which the user has selected a rule. A check of an upgrade selects none.
 fn selected(linter: &Linter) -> BTreeSet<CoreCheck> {

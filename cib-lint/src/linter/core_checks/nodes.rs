@@ -12,7 +12,7 @@ use cib_rules::internal::Classification;
 use crate::linter::Config;
 use crate::linter::core_checks::verdict::{Fenceability, Judge, NodeVerdict};
 use crate::linter::diagnostic::Diagnostic;
-use crate::linter::running::Found;
+use crate::linter::found::Found;
 use crate::report::core_outcome::CoreOutcome;
 use crate::report::core_reason::Concerned;
 

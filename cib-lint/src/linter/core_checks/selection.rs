@@ -6,7 +6,7 @@ use foldhash::HashSet;
 
 use crate::linter::Linter;
 use crate::linter::diagnostic::Diagnostic;
-use crate::linter::running::Found;
+use crate::linter::found::Found;
 use crate::report::state::State;
 
 impl Linter {

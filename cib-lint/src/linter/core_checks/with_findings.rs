@@ -9,9 +9,10 @@ use foldhash::{HashMap, HashSet};
 use super::facts::explained;
 use crate::linter::review::Review;
 use crate::report::ReportedFinding;
-use crate::report::core_outcome::{CoreOutcome, Status, Words};
+use crate::report::core_outcome::{CoreOutcome, Words};
 use crate::report::core_reason::Reason;
 use crate::report::core_role::NodeHarm;
+use crate::report::core_status::Status;
 use crate::report::ids::ClusterId;
 use crate::report::not_checked::{Cause, NotChecked};
 

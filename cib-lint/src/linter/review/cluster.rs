@@ -9,7 +9,8 @@ use cib_rules::{Area, CoreCheck};
 use super::excuse::Excuse;
 use crate::linter::core_checks::changes::Decline;
 use crate::linter::core_checks::verdict::NodeVerdict;
-use crate::report::core_outcome::{CoreOutcomes, Status};
+use crate::report::core_outcome::CoreOutcomes;
+use crate::report::core_status::Status;
 use crate::report::identity::Identity;
 
 /// The verdicts and core checks of one cluster. Related files that are linted without a CIB count as a cluster too.

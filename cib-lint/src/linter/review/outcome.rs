@@ -1,7 +1,8 @@
 //! Decides whether a lint has passed.
 
 use super::Review;
-use crate::report::core_outcome::{Status, Words};
+use crate::report::core_outcome::Words;
+use crate::report::core_status::Status;
 use crate::report::gate::Gate;
 use crate::report::ids::ClusterId;
 use crate::report::not_checked::{Cause, Topic};

@@ -41,6 +41,7 @@ impl RuleSelection<'_> {
             RuleSelector::Category(category) => *category == Category::State,
             RuleSelector::Area(area) => *area == Area::Status,
             RuleSelector::Rule(rule) => rule.area == Area::Status,
+            RuleSelector::CoreCheck(_) => false,
         };
         let checks_status = self.is_live
             || self

@@ -28,7 +28,7 @@ use crate::linter::known::{KnownFinding, KnownFindings, Novelty};
 use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
 use crate::linter::review::{ClusterResult, Past, Review};
 use crate::report::FileReport;
-use crate::report::core_outcome::Status;
+use crate::report::core_status::Status;
 use crate::report::identity::Identity;
 use crate::report::ids::ClusterId;
 use crate::report::not_checked::{Cause, NotChecked};

@@ -11,7 +11,7 @@ use crate::compare::brief::Detail;
 use crate::compare::preconditions::Caveat;
 use crate::linter::review::Review;
 use crate::render::common::problems::Problem;
-use crate::report::core_outcome::Status;
+use crate::report::core_status::Status;
 use crate::report::not_checked::{Cause, NotChecked, Omission};
 use crate::report::objects::quoted_names;
 use crate::report::outcome::Outcome;

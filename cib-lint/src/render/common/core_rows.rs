@@ -9,8 +9,9 @@ use foldhash::HashMap;
 
 use crate::linter::core_checks::CoreResult;
 use crate::linter::review::Review;
-use crate::report::core_outcome::{CoreOutcome, Status, Words};
+use crate::report::core_outcome::{CoreOutcome, Words};
 use crate::report::core_reason::Reason;
+use crate::report::core_status::Status;
 use crate::report::state::State;
 use crate::text::sanitize::plain;
 

@@ -8,7 +8,7 @@ use cib_rules::Severity;
 use super::core_rows::{self, Row};
 use super::summary::{Totals, scope};
 use crate::linter::review::Review;
-use crate::report::core_outcome::Status;
+use crate::report::core_status::Status;
 use crate::report::not_checked::{Cause, Omission, Topic, unjudged};
 use crate::report::outcome::Outcome;
 use crate::text::sanitize::plain;

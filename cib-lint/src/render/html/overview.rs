@@ -16,7 +16,7 @@ use crate::render::common::problems::{CAUSE, Problem};
 use crate::render::common::result_line::result_line;
 use crate::render::common::summary::{Totals, profile_notes, scope, suppressed_note};
 use crate::report::Report;
-use crate::report::core_outcome::Status;
+use crate::report::core_status::Status;
 use crate::show;
 use crate::status::{self, StatusReport};
 use crate::text::html::inline_markup;

@@ -8,7 +8,7 @@ use maud::{Markup, html};
 
 use crate::linter::review::Review;
 use crate::render::common::core_rows;
-use crate::report::core_outcome::Status;
+use crate::report::core_status::Status;
 use crate::text::html::inline_markup;
 use crate::text::sanitize::plain;
 

@@ -15,10 +15,13 @@ use cib_model::value::DateTime;
 use cib_model::{Cluster, Parsed, SourceFile};
 
 use super::{Cause, NotChecked, Topic};
-use crate::report::core_reason::UNFILTERED_USER;
 
 /// The maximum number of names in a message. The rest is counted.
 pub(super) const MAX_NAMES: usize = 3;
+
+/// The way to get a CIB of which ACLs hide nothing.
+pub(crate) const UNFILTERED_USER: &str =
+    "run as root, or as a user whose roles read `/cib` and deny nothing";
 
 /// Returns an entry if there are fence devices, but no list of nodes to compare their targets with.
 pub(crate) fn nodes(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {

@@ -28,7 +28,7 @@ pub(super) fn print(args: &DiffArgs, reviewed: &ReviewedPlan) -> CommandResult {
             plain(&consequence.message)
         ));
     }
-    if is_patch && let Some(refusal) = reviewed.patch_refusal(&args.fail_on) {
+    if is_patch && let Some(refusal) = reviewed.harms.refusal(&reviewed.report, &args.fail_on) {
         output::print_message(&plain(&refusal));
         return Ok(EXIT_FINDINGS);
     }

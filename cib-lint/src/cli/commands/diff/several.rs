@@ -14,7 +14,7 @@ use crate::cli::input::{self, InputFile};
 use crate::cli::output::{self, Access};
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR};
-use crate::compare::build::NewSide;
+use crate::compare::side::NewSide;
 use crate::compare::{self, DiffReport};
 use crate::linter::pairing::{self, NewFile, OldCluster, OldSide};
 use crate::linter::project::have_same_texts;

@@ -11,7 +11,7 @@ use crate::cli::args::LintArgs;
 use crate::cli::args::diff::DiffArgs;
 use crate::cli::input::{self, Extent, Input, InputFile, Inputs, SearchSettings};
 use crate::cli::sides::{OtherSide, RevisionFiles, SideError, Source, ensure_apart, replace_start};
-use crate::compare::build::NewSide;
+use crate::compare::side::NewSide;
 use crate::system::git::Revision;
 use crate::text::sanitize::plain;
 

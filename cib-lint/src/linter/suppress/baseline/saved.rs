@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer};
 use super::{Baseline, BaselineError, SavedCluster, is_about_settings};
 use crate::linter::core_checks::verdict::{Fenceability, NodeVerdict};
 use crate::linter::known::{Content, Extent, Form, KnownFinding, KnownFindings, Wording};
-use crate::report::core_outcome::Status;
+use crate::report::core_status::Status;
 use crate::report::mistake::SavedMistake;
 
 #[derive(Deserialize)]

@@ -29,7 +29,7 @@ use crate::linter::diagnostic::Diagnostic;
 use crate::linter::project::cibs;
 use crate::linter::review::{Excuse, Review};
 use crate::report::ReportedFinding;
-use crate::report::core_outcome::Status;
+use crate::report::core_status::Status;
 use crate::report::ids::{ClusterId, FindingId};
 use crate::report::not_checked::{Cause, NotChecked, Omission, Topic};
 use crate::report::objects::{quoted_names, with_open_objects};
