@@ -37,7 +37,8 @@ pub struct Fixed {
     #[serde(skip)]
     pub source: SourceFile,
     /// The findings that remain in the fixed text. A fix that was rejected is [`Safety::Manual`] here. Those below the
-    /// requested safety were not tried: to offer them, [review](Linter::review) the fixed text.
+    /// requested safety are marked as unverified. To verify them, and to get the causes and verdicts that raise a severity,
+    /// [review](Linter::review) the fixed text.
     pub report: Report,
     /// The applied fixes, in order of application.
     pub applied: Vec<Attempt>,

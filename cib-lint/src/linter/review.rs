@@ -149,7 +149,9 @@ impl Review {
     }
 
     pub(crate) fn clusters_with_ids(&self) -> impl Iterator<Item = (ClusterId, &ClusterResult)> {
-        (0..).map(ClusterId).zip(&self.clusters)
+        // A caller can take the files out of the public report.
+        let clusters = (0..).map(ClusterId).zip(&self.clusters);
+        clusters.filter(|(_, cluster)| cluster.main_file < self.report.files.len())
     }
 
     /// Returns the file that stands for a cluster: its CIB, if it has one.

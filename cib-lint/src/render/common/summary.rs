@@ -67,16 +67,13 @@ impl Totals {
     pub(crate) fn by_file(problems: &[Problem<'_>], files: usize) -> Vec<Self> {
         let mut severities = vec![Vec::new(); files];
         for problem in problems {
-            severities
-                .get_mut(problem.first.file)
-                .into_iter()
-                .for_each(|it| {
-                    it.extend(
-                        problem
-                            .members()
-                            .map(|entry| entry.finding.effective_severity),
-                    )
-                });
+            if let Some(own) = severities.get_mut(problem.first.file) {
+                own.extend(
+                    problem
+                        .members()
+                        .map(|entry| entry.finding.effective_severity),
+                );
+            }
         }
         severities
             .into_iter()
