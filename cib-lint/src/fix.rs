@@ -11,7 +11,7 @@ mod rounds;
 mod uncovered;
 mod verify;
 
-use attempt::Problem;
+use attempt::FindingKey;
 pub use attempt::{Attempt, FixRejection};
 use cib_model::SourceFile;
 use cib_model::input::{FileKind, Translation};
@@ -203,13 +203,13 @@ fn add_commands(refused: &mut [(Attempt, FixRejection)], file: &FileReport) {
     let mut suggestions = HashMap::default();
     for finding in file.findings() {
         if let Some(suggestion) = &finding.suggestion {
-            suggestions.insert(Problem::of(finding), suggestion);
+            suggestions.insert(FindingKey::of(finding), suggestion);
         }
     }
 
     for (attempt, reason) in refused {
         if *reason == FixRejection::NotLiteral
-            && let Some(suggestion) = suggestions.get(&attempt.problem)
+            && let Some(suggestion) = suggestions.get(&attempt.finding)
         {
             attempt.command.clone_from(&suggestion.command);
             attempt.effect = suggestion.effect_summary().map(str::to_owned);

@@ -1,18 +1,19 @@
 //! Runs the rules on source files and builds the report.
 //!
-//! [`run`](crate::run) has the order of the steps. Of these, this module has the rules with the causes of their findings, the
-//! allows, the baselines and the previews. [`clusters`] sorts the sources, [`loading`] or [`translated`] parses each CIB, and [`running`] calls the rules.
+//! [`clusters`] sorts the sources, [`loading`] or [`translated`] parses each CIB, and [`running`] calls the rules and orders the
+//! steps for one CIB. [`run`](crate::run) calls this module for each cluster, and then for the baselines and the previews.
 //!
 //! | module | contents |
 //! |---|---|
 //! | `project` | loads a cluster for the other reports |
+//! | `diagnostic`, `found`, `survey` | one finding, all findings, and the other facts about a CIB, until they enter the review |
 //! | `whole` | joins the crm files of one cluster |
 //! | `checks` | a team's own checks |
 //! | `trial` | applies edits to a copy, and defines what counts as harm |
 //! | `causes`, `revealed` | the findings that follow from others, and those that a broken device hides |
 //! | `core_checks` | gives each node its verdict, and answers the four core checks |
 //! | `fencing_first` | puts working fencing before a help that needs it |
-//! | `review` | the result, and whether it passes |
+//! | `review` | the result, and whether it passes. `core_checks`, `preview` and `suppress` add the methods of their steps |
 //! | `pairing`, `known` | find the earlier state of each cluster, and the findings that it had |
 //! | `preview` | judges each suggestion |
 //! | `allow`, `suppress` | define allows; apply them and baselines |
@@ -37,6 +38,7 @@ mod found;
 pub(crate) mod known;
 mod loading;
 pub(crate) mod pairing;
+mod pass_options;
 mod periods;
 pub(crate) mod preview;
 pub(crate) mod project;
@@ -45,7 +47,6 @@ mod related;
 mod revealed;
 pub(crate) mod review;
 mod role;
-mod run_options;
 mod running;
 pub(crate) mod selector;
 mod shipped_agents;
@@ -65,9 +66,9 @@ use cib_rules::{Rule, Severity};
 pub use config::Config;
 use diagnostic::Diagnostic;
 use foldhash::HashSet;
+use pass_options::PassOptions;
 use preview::Previews;
 use review::Review;
-use run_options::RunOptions;
 use threads::Processors;
 
 use crate::report::Report;
@@ -154,24 +155,24 @@ impl Linter {
         &self.config
     }
 
-    /// Returns the open findings with their suggestions, and saves the search for their causes.
+    /// Returns the findings with their suggestions. This is quicker than a review, which also has causes and verdicts.
     #[doc(hidden)]
     pub fn report_only(&self, sources: &[SourceFile]) -> Report {
-        let mut review = self.open_findings(sources);
+        let mut review = self.lint_findings_only(sources);
         review.add_previews(self.previews(&review, 0, sources));
         review.report
     }
 
-    /// Returns the findings that are not accepted, with their proposals, but without causes and core checks.
-    pub(crate) fn open_findings(&self, sources: &[SourceFile]) -> Review {
-        let all = self.find_all(sources, RunOptions::ONLY_FINDINGS);
-        self.apply_allows(all, sources)
+    /// Runs the rules, and applies the allows. The findings have their proposals, but no causes, and the nodes get no verdicts.
+    pub(crate) fn lint_findings_only(&self, sources: &[SourceFile]) -> Review {
+        let all = self.find_all(sources, PassOptions::ONLY_FINDINGS);
+        self.apply_settings(all, sources)
     }
 
-    /// Runs the rules, answers the core checks, and applies the allows. No suggestion or fix is tried yet.
-    pub(crate) fn open_review(&self, sources: &[SourceFile]) -> Review {
-        let all = self.find_all(sources, RunOptions::REVIEW);
-        self.apply_allows(all, sources)
+    /// Runs the rules, links the causes, judges the nodes, and applies the allows. No suggestion or fix is tried yet.
+    pub(crate) fn lint_with_verdicts(&self, sources: &[SourceFile]) -> Review {
+        let all = self.find_all(sources, PassOptions::REVIEW);
+        self.apply_settings(all, sources)
     }
 
     /// Returns what is left for trials in a cluster, after the rules and other work. [`Config::drill`] lifts the limit.

@@ -1,6 +1,6 @@
-//! The steps of a lint, in their order. The command, the library and the web page all go through [`Run`].
+//! The steps of a lint of any number of clusters, in their order. The command, the library and the web page all go through [`Run`].
 //!
-//! 1. [`Run::lint`] runs the rules, and applies the allows.
+//! 1. [`Run::lint`] has the [linter](crate::linter) run the rules, judge the nodes, and apply the allows.
 //! 2. [`Run::apply_baseline`] sets the known findings aside. Without a baseline, the caller skips this step.
 //! 3. [`Run::finish`] previews the suggestions, verifies the fixes, and predicts the outages of the change. Its
 //!    result is final: the caller only writes it.
@@ -65,7 +65,7 @@ impl<'r, W: Workers> Run<'r, W> {
     ) -> Self {
         let reviews = workers.map(Step::Lint, jobs, |job| {
             let linter = scopes[job.scope].linter;
-            workers.with_files(job.sources, || linter.open_review(job.sources))
+            workers.with_files(job.sources, || linter.lint_with_verdicts(job.sources))
         });
 
         let mut review = Review {
@@ -75,7 +75,7 @@ impl<'r, W: Workers> Run<'r, W> {
         // An `[[allow]]` entry is unused if it matches nothing in any cluster of its scope.
         let mut unused: Vec<Option<Vec<usize>>> = vec![None; scopes.len()];
         for (job, mut own) in jobs.iter().zip(reviews) {
-            let unused_here = std::mem::take(&mut own.unused);
+            let unused_here = std::mem::take(&mut own.unused_allows);
             match &mut unused[job.scope] {
                 Some(unused) => unused.retain(|at| unused_here.binary_search(at).is_ok()),
                 first => *first = Some(unused_here),
@@ -91,7 +91,7 @@ impl<'r, W: Workers> Run<'r, W> {
 
         let mut files = RunFiles::split(scopes, jobs, &mut review);
         for (index, (scope, unused)) in scopes.iter().zip(unused).enumerate() {
-            review.unused = unused.unwrap_or_default();
+            review.unused_allows = unused.unwrap_or_default();
             if let Some(settings) = scope.settings {
                 review.report_unused(scope.linter, settings);
                 if let Some(file) = review.report.files.get_mut(files.list().len()) {

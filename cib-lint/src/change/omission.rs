@@ -67,7 +67,7 @@ pub(crate) fn without_old_files(review: &Review) -> Vec<NotChecked> {
 
 /// Returns the advice of a core check that lacks a part of the configuration too, such as to set `whole-cluster`.
 fn help_for_missing_parts(review: &Review, id: ClusterId) -> Option<String> {
-    let outcomes = &review.cluster(id).core.as_ref()?.0;
+    let outcomes = &review.cluster(id).preliminary_checks.as_ref()?.0;
     let incomplete = outcomes.iter().find(|outcome| {
         outcome.is_excerpt() || matches!(outcome.basis.reason, Reason::UnlistedNodes { .. })
     });

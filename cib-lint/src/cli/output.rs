@@ -47,9 +47,9 @@ pub(super) struct ReportData {
     pub(super) review: Review,
     /// The sources of the report's files, in their order.
     pub(super) sources: Vec<SourceFile>,
-    /// Empty unless a format shows them.
-    pub(super) clusters: Vec<Option<ClusterReports>>,
-    /// What each change does. `None` unless there is a baseline, and a format shows it.
+    /// One entry for each file if a report is HTML, and otherwise none.
+    pub(super) html_sections: Vec<Option<ClusterReports>>,
+    /// What each change does. `None` without a baseline.
     pub(super) predictions: Option<Predictions>,
     /// The files for which `--fix` has applied or refused a fix. `None` without that flag.
     pub(super) fixes: Option<Vec<Fixed>>,
@@ -156,6 +156,7 @@ fn write_as(
     let review = &reported.review;
     let sources = &reported.sources;
     match format {
+        // This is `--format text`.
         Format::Fancy => render::fancy_review(review, sources, text_options, out),
         Format::Concise => render::concise_review(review, out),
         Format::Json => render::json_with_fixes(review, reported.fixes.as_deref(), out),
@@ -180,7 +181,7 @@ fn write_as(
             let options = HtmlOptions {
                 title: reported.title.as_deref(),
                 author: reported.author.as_deref(),
-                clusters: &reported.clusters,
+                clusters: &reported.html_sections,
                 shows_drills: true,
                 is_body_only: false,
             };

@@ -81,7 +81,7 @@ impl DiffReport {
             }
             // A review shows the findings of its own lint.
             if kind != NewSide::Reviewed {
-                let lint = |sources: Vec<_>| linter.without_previews().open_review(&sources);
+                let lint = |sources: Vec<_>| linter.without_previews().lint_with_verdicts(&sources);
                 raise_severities(&mut report.worse, || lint(new.sources(old)));
                 raise_severities(&mut report.better, || lint(old.sources(new)));
             }

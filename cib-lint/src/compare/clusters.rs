@@ -103,7 +103,7 @@ impl DiffReport {
     /// Describes a cluster that the change adds. Its findings are all new.
     #[cfg(feature = "cli")]
     pub(crate) fn of_added(new: &[SourceFile], linter: &Linter) -> Self {
-        let review = linter.without_previews().open_review(new);
+        let review = linter.without_previews().lint_with_verdicts(new);
         let findings = review.report.findings().map(describe_finding);
         let mut report = Self::of_whole_cluster(main_name(new), ChangeKind::Added);
         report.worse = findings.collect();

@@ -49,7 +49,7 @@ impl Side<'_, '_> {
             verdicts: found.verdicts,
             review: linter
                 .without_previews()
-                .open_findings(&self.sources(other)),
+                .lint_findings_only(&self.sources(other)),
         }
     }
 }

@@ -27,7 +27,7 @@ pub struct Attempt {
     #[serde(skip)]
     pub(crate) edited_line: u32,
     #[serde(skip)]
-    pub(super) problem: Problem,
+    pub(super) finding: FindingKey,
     /// The services that a rejected fix would stop.
     #[serde(skip)]
     pub(super) outage: Option<Box<Effect>>,
@@ -37,15 +37,15 @@ fn rule_id<S: Serializer>(rule: &Rule, serializer: S) -> Result<S::Ok, S::Error>
     serializer.serialize_str(rule.id)
 }
 
-/// Identifies a finding while other parts of its text are edited.
+/// Identifies a finding while other parts of its text are edited. Each lint of the text gives it a new id.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(super) struct Problem {
+pub(super) struct FindingKey {
     rule: &'static str,
     subject: String,
     message: String,
 }
 
-impl Problem {
+impl FindingKey {
     pub(super) fn of(finding: &ReportedFinding) -> Self {
         Self {
             rule: finding.rule.id,

@@ -5,7 +5,7 @@ use cib_model::secrets::Secrets;
 use cib_rules::{Fix, Safety, Severity};
 use foldhash::HashMap;
 
-use super::attempt::{Attempt, Problem};
+use super::attempt::{Attempt, FindingKey};
 use crate::linter::review::Review;
 use crate::linter::trial::Original;
 use crate::report::ReportedFinding;
@@ -152,7 +152,7 @@ impl Candidate<'_> {
             line: self.finding.primary.start.line,
             effect: effect.map(masked),
             command: None,
-            problem: Problem::of(self.finding),
+            finding: FindingKey::of(self.finding),
             outage: None,
         }
     }

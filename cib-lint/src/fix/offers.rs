@@ -5,7 +5,7 @@ use cib_model::{Cluster, SourceFile};
 use cib_rules::{Safety, Severity};
 use foldhash::HashMap;
 
-use super::attempt::{Attempt, FixRejection, Problem};
+use super::attempt::{Attempt, FindingKey, FixRejection};
 use super::related_files;
 use super::rounds::Rounds;
 use crate::linter::Linter;
@@ -74,7 +74,7 @@ impl Linter {
 }
 
 /// The findings whose fixes were not applied, each with the reason, and the services that the fix would stop.
-pub(crate) struct Refusals(HashMap<Problem, (FixRejection, Option<Box<Effect>>)>);
+pub(crate) struct Refusals(HashMap<FindingKey, (FixRejection, Option<Box<Effect>>)>);
 
 impl Refusals {
     pub(super) fn new(refused: &[(Attempt, FixRejection)]) -> Self {
@@ -82,7 +82,7 @@ impl Refusals {
             refused
                 .iter()
                 .map(|(attempt, reason)| {
-                    (attempt.problem.clone(), (*reason, attempt.outage.clone()))
+                    (attempt.finding.clone(), (*reason, attempt.outage.clone()))
                 })
                 .collect(),
         )
@@ -90,7 +90,7 @@ impl Refusals {
 
     pub(crate) fn mark(&self, file: &mut FileReport) {
         for finding in file.findings_mut().filter(|finding| finding.fix.is_some()) {
-            let Some((reason, outage)) = self.0.get(&Problem::of(finding)) else {
+            let Some((reason, outage)) = self.0.get(&FindingKey::of(finding)) else {
                 continue;
             };
             match (reason, &mut finding.fix) {

@@ -8,7 +8,7 @@ use cib_model::secrets::Secrets;
 use cib_model::{Cluster, SourceFile};
 use cib_rules::{Safety, Severity};
 
-use super::attempt::{Attempt, FixRejection, Problem};
+use super::attempt::{Attempt, FindingKey, FixRejection};
 use super::candidate::{Candidate, candidates};
 use super::overlap::partition_disjoint;
 use super::verify::{FixVerifier, Verdicts};
@@ -78,7 +78,7 @@ impl<'r> Rounds<'r> {
 
         for round in 0..=MAX_ROUNDS {
             let files = self.with_related(&outcome.text);
-            let review = self.linter.open_findings(&files);
+            let review = self.linter.lint_findings_only(&files);
 
             // Without a fix to try, the text need not be parsed again.
             let mut tried = review.report.files[0]
@@ -169,7 +169,7 @@ impl<'r> Rounds<'r> {
                 .budget
                 .get_or_init(|| RefCell::new((self.initial_budget)(original.cluster))),
             least: self.least,
-            known: open.iter().map(|fix| Problem::of(fix.finding)).collect(),
+            known: open.iter().map(|fix| FindingKey::of(fix.finding)).collect(),
             total_effect: (self.least == Safety::Safe).then_some(&total_effect),
         };
 

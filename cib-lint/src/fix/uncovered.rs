@@ -4,7 +4,7 @@
 use cib_model::SourceFile;
 use cib_model::secrets::Secrets;
 
-use super::attempt::{Attempt, Problem};
+use super::attempt::{Attempt, FindingKey};
 use super::candidate::{Candidate, candidates};
 use super::overlap::partition_disjoint;
 use super::verify::{FixVerifier, edits_of};
@@ -23,14 +23,15 @@ impl FixVerifier<'_, '_> {
             .try_edits(&edits, |trial| self.fixed_text(self.text, trial, &edits))?;
         let sources = [&[text], self.related].concat();
         let linter = self.original.linter;
-        let review = linter.open_findings(&sources);
+        let review = linter.lint_findings_only(&sources);
         // A milder finding is no obstacle, and has its turn in a later round.
         let mildest = fixes.iter().map(|fix| fix.finding.severity).min()?;
 
         linter.with_original(&sources[0], self.related, |partly_fixed, translation| {
             let mut uncovered = candidates(&review, partly_fixed, self.least);
             uncovered.retain(|fix| {
-                fix.finding.severity >= mildest && !self.known.contains(&Problem::of(fix.finding))
+                fix.finding.severity >= mildest
+                    && !self.known.contains(&FindingKey::of(fix.finding))
             });
             let (uncovered, _) = partition_disjoint(uncovered);
             let edits = edits_of(&uncovered, partly_fixed).filter(|edits| !edits.is_empty())?;

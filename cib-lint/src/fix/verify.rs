@@ -13,7 +13,7 @@ use cib_rules::internal::{FencingEffect, traits};
 use cib_rules::{Category, Safety, Severity};
 use foldhash::{HashMap, HashSet};
 
-use super::attempt::{Attempt, FixRejection, Problem, Rejection};
+use super::attempt::{Attempt, FindingKey, FixRejection, Rejection};
 use super::candidate::{Candidate, Purpose};
 use crate::hazards::{ChangeReview, HazardKind};
 use crate::linter::diagnostic::Diagnostic;
@@ -32,7 +32,7 @@ pub(super) struct FixVerifier<'v, 'c> {
     /// The lowest safety that this run applies.
     pub(super) least: Safety,
     /// The findings that had a fix at the start of the round.
-    pub(super) known: HashSet<Problem>,
+    pub(super) known: HashSet<FindingKey>,
     /// Is set if the fixes must not act on the cluster.
     pub(super) total_effect: Option<TotalEffect<'v>>,
 }

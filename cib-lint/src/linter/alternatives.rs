@@ -11,8 +11,8 @@ use cib_rules::internal::{Classification, CoreCheck, ids, traits};
 use foldhash::HashSet;
 
 use super::diagnostic::Diagnostic;
+use super::pass_options::PassOptions;
 use super::related::RelatedFiles;
-use super::run_options::RunOptions;
 use super::survey::CibInfo;
 use super::{Diagnostics, Linter};
 use crate::report::core_reason::Reason;
@@ -27,7 +27,7 @@ impl Linter {
         source: &SourceFile,
         translation: &Translation,
         found: &mut Diagnostics,
-        options: RunOptions,
+        options: PassOptions,
         info: &mut CibInfo,
     ) {
         let mut spans = HashSet::default();
@@ -47,7 +47,7 @@ impl Linter {
                 continue;
             };
 
-            let options = RunOptions {
+            let options = PassOptions {
                 links_causes: false,
                 document: Document::Alternative(index),
                 language: alternative.language(),

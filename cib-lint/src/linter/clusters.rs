@@ -15,9 +15,9 @@ use super::Linter;
 use super::diagnostic::Diagnostic;
 use super::document::placeholder_cib;
 use super::found::Found;
+use super::pass_options::PassOptions;
 use super::related::RelatedFiles;
 use super::review::{ClusterResult, Review};
-use super::run_options::RunOptions;
 use super::survey::CibInfo;
 use crate::report::FileReport;
 use crate::report::core_outcome::CoreOutcomes;
@@ -26,7 +26,7 @@ use crate::report::not_checked::{syntax, unjudged};
 
 impl Linter {
     /// Returns all findings, accepted or not, and the record of what was not checked.
-    pub(super) fn find_all(&self, sources: &[SourceFile], options: RunOptions) -> Review {
+    pub(super) fn find_all(&self, sources: &[SourceFile], options: PassOptions) -> Review {
         let (cibs, others): (Vec<_>, Vec<_>) =
             (0..sources.len()).partition(|index| FileKind::is_read_as_cib(&sources[*index]));
         // With one CIB, all files are one cluster. Otherwise each CIB is one, and the other files are a further one.
@@ -115,7 +115,7 @@ impl Linter {
         );
 
         // The comments for all other rules seem to have no effect here.
-        let mut review = self.apply_allows(review, sources);
+        let mut review = self.apply_settings(review, sources);
         for file in &mut review.report.files {
             file.all_findings
                 .retain(|finding| rules.contains(&finding.rule));

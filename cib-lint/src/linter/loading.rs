@@ -14,9 +14,9 @@ use cib_rules::reading;
 use super::diagnostic::Diagnostic;
 use super::document::{is_placeholder, placeholder_cib};
 use super::found::Found;
+use super::pass_options::PassOptions;
 use super::read_errors::{foreign_document, map_to_original, syntax_finding};
 use super::related::RelatedFiles;
-use super::run_options::RunOptions;
 use super::selector::is_own_id;
 use super::survey::CibInfo;
 use super::{Config, Diagnostics, Linter, threads};
@@ -32,7 +32,7 @@ impl Linter {
         &self,
         source: &SourceFile,
         related: &RelatedFiles<'_>,
-        mut options: RunOptions,
+        mut options: PassOptions,
         info: &mut CibInfo,
     ) -> Found {
         // An empty CIB stands in if the user names only related files, such as `corosync.conf`.
@@ -70,7 +70,7 @@ impl Linter {
         xml: &WellFormed<'_>,
         related: &RelatedFiles<'_>,
         threads: usize,
-        options: RunOptions,
+        options: PassOptions,
         info: &mut CibInfo,
     ) -> Result<Found, UnknownRoot> {
         // Schema validation needs only the text, and only the rules need its result, so it can run in parallel with
@@ -91,7 +91,7 @@ impl Linter {
             if parsed.root == Root::Unknown {
                 return Err(UnknownRoot(parsed.root_tag));
             }
-            Ok(self.run_rules(&parsed, validate, related, options, info, &|_| true))
+            Ok(self.lint_cib(&parsed, validate, related, options, info, &|_| true))
         };
         threads::with_background(threads, parse_and_lint, || {
             validate();
@@ -105,7 +105,7 @@ impl Linter {
         recovery: &XmlRecovery,
         root_tag: Option<Span>,
         related: &RelatedFiles<'_>,
-        mut options: RunOptions,
+        mut options: PassOptions,
         info: &mut CibInfo,
     ) -> Diagnostics {
         // The file may be no CIB at all, such as the output of `crm_mon`.
@@ -151,13 +151,13 @@ impl Linter {
         &self,
         parsed: &Parsed<'_>,
         related: &RelatedFiles<'_>,
-        options: RunOptions,
+        options: PassOptions,
         info: &mut CibInfo,
         original_span: impl Fn(Span) -> Option<Span>,
     ) -> Diagnostics {
         let validation = self.config.validate(parsed);
         let is_written = |span| original_span(span).is_some();
-        let found = self.run_rules(parsed, || &validation, related, options, info, &is_written);
+        let found = self.lint_cib(parsed, || &validation, related, options, info, &is_written);
 
         let mut findings = Vec::new();
         for found in found.into_iter() {
@@ -181,7 +181,7 @@ impl Linter {
         let found = self.lint_source(
             &placeholder_cib(),
             related,
-            RunOptions::ONLY_FINDINGS,
+            PassOptions::ONLY_FINDINGS,
             &mut CibInfo::default(),
         );
         found.into_iter().collect()

@@ -31,7 +31,7 @@ pub struct Review {
     pub report: Report,
     /// The indexes in [`Config::allows`](crate::linter::Config::allows) of the entries that matched nothing, although
     /// their rules ran.
-    pub(crate) unused: Vec<usize>,
+    pub(crate) unused_allows: Vec<usize>,
     /// The number of findings that a baseline has, and that no longer occur.
     pub solved: usize,
     /// The parts of the input that were not checked, whichever rules ran and whichever findings are accepted.
@@ -194,7 +194,7 @@ impl Review {
         lines.collect()
     }
 
-    /// Keeps an unreadable command from making the review incomplete, if an allow or a baseline has removed its finding.
+    /// Keeps an unreadable command from making the review incomplete, if an allow or a baseline has set its finding aside.
     pub(crate) fn accept_unread_commands(&mut self) {
         // Two rules report such commands. Unless both ran, a missing finding does not mean that the user has accepted it.
         let rules = self.report.rules.iter();

@@ -1,4 +1,4 @@
-//! Runs the rules and the own checks on a parsed CIB.
+//! The steps for one parsed CIB, in their order. [`run`](crate::run) has those that follow, for all clusters.
 
 use cib_model::analysis::Upgrade;
 use cib_model::input::{Companions, HostFiles};
@@ -17,10 +17,10 @@ use super::core_checks::NodeSummary;
 use super::diagnostic::{Diagnostic, add_owners, add_values};
 use super::fencing_first::put_fencing_first;
 use super::found::Found;
+use super::pass_options::PassOptions;
 use super::preview::{Previews, add_disturbance, add_proposals};
 use super::read_errors::malformed_libvirt_xml_finding;
 use super::related::RelatedFiles;
-use super::run_options::RunOptions;
 use super::survey::CibInfo;
 use super::trial::Original;
 use super::{Config, Diagnostics, Linter, checks, core_checks, threads};
@@ -31,16 +31,16 @@ use crate::report::state::State;
 type Skips = Vec<(&'static Rule, Skip)>;
 
 impl Linter {
-    /// Runs the rules on a parsed CIB and its related files.
+    /// Lints a parsed CIB with its related files: runs the rules, links the causes, judges the nodes, and completes the helps.
     ///
     /// `validate` waits for the schema validation, which may run on another thread. `is_written` tells whether the user's
     /// text has a span of the CIB: crm text, for example, only implies the ids of operations.
-    pub(super) fn run_rules<'j>(
+    pub(super) fn lint_cib<'j>(
         &self,
         parsed: &Parsed<'_>,
         validate: impl FnOnce() -> &'j ValidationReport<'j>,
         related: &RelatedFiles<'_>,
-        options: RunOptions,
+        options: PassOptions,
         info: &mut CibInfo,
         is_written: &dyn Fn(Span) -> bool,
     ) -> Found {
@@ -73,7 +73,7 @@ impl Linter {
             ignored = self.run_ignored_core_rules(context.fork(), &mut skips, info);
         }
 
-        // Correct the mistakes in a copy, to see which findings they cause, and which they hide.
+        // Correct the mistakes in a copy of this original, to see which findings they cause, and which they hide.
         let original = Original {
             linter: self,
             cluster: &cluster,
@@ -98,7 +98,7 @@ impl Linter {
         };
         if options.answers_core_checks {
             found.ignored = ignored;
-            self.answer_core_checks(&cluster, related, &mut found, &skips, info);
+            self.judge_nodes(&cluster, related, &mut found, &skips, info);
         }
         self.complete_helps(original, options, &mut found);
         self.hide_unselected(&mut found);
@@ -120,7 +120,7 @@ impl Linter {
     }
 
     /// Adds the first step and the known effect to each help, and keeps the suggested changes for the previews.
-    fn complete_helps(&self, original: Original<'_, '_>, options: RunOptions, found: &mut Found) {
+    fn complete_helps(&self, original: Original<'_, '_>, options: PassOptions, found: &mut Found) {
         put_fencing_first(original, found);
         // A preview may replace the known effect, so its advice must not have that yet.
         if self.previews != Previews::None && !options.omits_commands {
@@ -134,7 +134,7 @@ impl Linter {
     fn run_selected_rules(
         &self,
         context: &Context<'_>,
-        options: RunOptions,
+        options: PassOptions,
     ) -> (Vec<Diagnostics>, Skips) {
         // In crm and pcs text, the related locations decide whether a conflict is real.
         let needs_details =
@@ -157,8 +157,9 @@ impl Linter {
         (by_rule, skips.concat())
     }
 
-    /// Gives each node its verdict, and records the results of the four core checks.
-    fn answer_core_checks(
+    /// Gives each node its verdict, and answers the core checks as far as the verdicts and the model do.
+    /// [`Review::core_checks`](super::Review::core_checks) completes the answers with the findings.
+    fn judge_nodes(
         &self,
         cluster: &Cluster<'_>,
         related: &RelatedFiles<'_>,

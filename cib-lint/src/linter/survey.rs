@@ -171,7 +171,7 @@ impl CibInfo {
         let result = review.cluster_mut(id);
 
         if let Some(core) = self.core {
-            result.core = Some(core.redacted(secrets));
+            result.preliminary_checks = Some(core.redacted(secrets));
             result.verdicts = self.verdicts;
             for verdict in &mut result.verdicts {
                 verdict.redact(secrets);

@@ -10,9 +10,9 @@ use foldhash::HashSet;
 use super::alternatives::{equates_descriptions, is_between_branches};
 use super::continuation::restore_backslashes;
 use super::diagnostic::Diagnostic;
+use super::pass_options::PassOptions;
 use super::read_errors::syntax_finding;
 use super::related::{RelatedFiles, map_to_text};
-use super::run_options::RunOptions;
 use super::selector::is_own_id;
 use super::survey::CibInfo;
 use super::{Diagnostics, Linter, role};
@@ -26,7 +26,7 @@ impl Linter {
         source: &SourceFile,
         translation: &Translation,
         related: &RelatedFiles<'_>,
-        options: RunOptions,
+        options: PassOptions,
         info: &mut CibInfo,
     ) -> Diagnostics {
         let parsed = translation.parse();
@@ -61,7 +61,7 @@ impl Linter {
 
         // The next run of Ansible would undo the change of a command.
         let is_ansible = translation.role().is_some() || Play::of_ansible(source).is_some();
-        let options = RunOptions {
+        let options = PassOptions {
             document: Document::Translated,
             language: translation.language(),
             omits_commands: is_ansible && self.config.commands.is_none(),
@@ -129,7 +129,7 @@ impl Linter {
         source: &SourceFile,
         translation: &Translation,
         related: &RelatedFiles<'_>,
-        mut options: RunOptions,
+        mut options: PassOptions,
     ) {
         if Play::of_ansible(source).is_some() {
             return;

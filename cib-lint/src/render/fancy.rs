@@ -261,8 +261,8 @@ impl TerminalView<'_> {
     }
 
     /// Writes the result, and how to preview the fixes.
-    fn write_result(&self, verdict: &str, out: &mut dyn Write) -> io::Result<()> {
-        writeln!(out, "{}", self.wrap(0, verdict))?;
+    fn write_result(&self, line: &str, out: &mut dyn Write) -> io::Result<()> {
+        writeln!(out, "{}", self.wrap(0, line))?;
 
         let fixes: Vec<_> = self.problems.iter().filter_map(offered_fix).collect();
         let subject = match fixes.len() {

@@ -4,7 +4,8 @@
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum State {
     Open,
-    /// The finding is open, but not listed: it repeats another one, or is an info under `--hide-infos`.
+    /// The report leaves the finding out, because it repeats another one, or is an info under `--hide-infos`. For the core
+    /// checks, it still counts like an open one.
     Unlisted,
     /// An allow accepts the finding. The reason has its secrets redacted.
     Accepted {

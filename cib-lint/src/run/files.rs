@@ -16,7 +16,7 @@ use crate::report::ids::ClusterId;
 /// The settings that some of the clusters share.
 pub(crate) struct Scope<'r> {
     pub(crate) linter: &'r Linter,
-    /// The settings file, in which unused allows are reported. Without it, they are left in [`Review::unused`].
+    /// The settings file, in which unused allows are reported. Without it, they are left in [`Review::unused_allows`].
     pub(crate) settings: Option<&'r SourceFile>,
     pub(crate) gate: Gate,
 }

@@ -10,7 +10,7 @@ use cib_model::SourceFile;
 use ending::print_ending;
 use fixing::prepare_sources;
 use incomplete::print_not_checked;
-use reports::{cluster_reports, has_cluster_table, write_reports};
+use reports::{has_cluster_table, html_sections, write_reports};
 
 use super::coverage::Coverage;
 use super::fix;
@@ -69,7 +69,6 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     }
 
     // Lint all clusters.
-    let clusters = cluster_reports(&args, stream, &scopes, &jobs);
     let run_scopes: Vec<_> = scopes.iter().map(run_scope).collect();
     let run_jobs = run_jobs(&jobs);
     let mut run = Run::lint(&run_scopes, &run_jobs, not_checked, Parallel);
@@ -91,7 +90,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     let data = ReportData {
         review,
         sources: files.into_sources(),
-        clusters,
+        html_sections: html_sections(&args, stream, &scopes, &jobs),
         predictions,
         fixes: args.fixes.fix.then_some(fixes),
         title: args.title.clone(),

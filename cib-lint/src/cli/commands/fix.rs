@@ -210,7 +210,7 @@ pub(in crate::cli) fn diff(
             print_rejected(&fixed);
             let review = linter
                 .without_previews()
-                .open_review(std::slice::from_ref(&fixed.source));
+                .lint_with_verdicts(std::slice::from_ref(&fixed.source));
             output::print_messages(&lines::unread_lines(&review.not_checked));
             is_complete &= review.is_complete();
             is_same &= before.text() == fixed.source.text();

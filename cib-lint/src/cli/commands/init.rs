@@ -85,7 +85,7 @@ fn findings(
     for cluster in clusters {
         let paths = settings_paths(&cluster);
         let sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
-        let review = linter.open_review(&sources);
+        let review = linter.lint_with_verdicts(&sources);
         ensure_parsed(&review)?;
         for (path, file) in paths.into_iter().zip(&review.report.files) {
             let own = findings.entry(path).or_default();

@@ -87,7 +87,10 @@ impl Review {
 
         let mut results = Vec::new();
         for (id, cluster) in self.clusters_with_ids() {
-            let outcomes = cluster.core.iter().flat_map(|outcomes| &outcomes.0);
+            let outcomes = cluster
+                .preliminary_checks
+                .iter()
+                .flat_map(|outcomes| &outcomes.0);
             for (check, outcome) in CoreCheck::ALL.into_iter().zip(outcomes) {
                 let all = findings.get(&Some(id)).map_or(&[][..], Vec::as_slice);
                 let mut concerned = all.to_vec();

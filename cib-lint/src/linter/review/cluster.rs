@@ -26,7 +26,7 @@ pub(crate) struct ClusterResult {
     pub(crate) verdicts: Vec<NodeVerdict>,
     /// The answers to the core checks, before [`Review::core_checks`](super::Review::core_checks) adds the findings. `None` if
     /// only the findings were wanted.
-    pub(crate) core: Option<CoreOutcomes>,
+    pub(crate) preliminary_checks: Option<CoreOutcomes>,
     /// The nodes without a device, for which the settings accept or ignore `node-without-fencing`.
     pub(crate) excused_nodes: Vec<(String, Excuse)>,
     /// What a baseline says about the cluster. `None` unless one was applied.
@@ -48,7 +48,11 @@ pub(crate) struct ClusterResult {
 impl ClusterResult {
     /// Returns whether this is only a part without nodes and devices, such as a template of `corosync.conf`.
     pub(crate) fn is_only_a_part(&self) -> bool {
-        self.verdicts.is_empty() && self.core.as_ref().is_none_or(CoreOutcomes::lack_devices)
+        self.verdicts.is_empty()
+            && self
+                .preliminary_checks
+                .as_ref()
+                .is_none_or(CoreOutcomes::lack_devices)
     }
 }
 

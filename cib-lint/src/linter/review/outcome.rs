@@ -10,17 +10,17 @@ use crate::report::outcome::Outcome;
 use crate::report::{FileReport, ReportedFinding};
 
 impl Review {
-    /// Returns the answer of the command, from which its exit status follows.
+    /// Returns the answer that the command gives with this gate. Its exit status follows from that.
     pub fn outcome(&self, gate: Gate) -> Outcome {
         self.outcome_by_file(|_| gate)
     }
 
-    /// Returns the outcome for the gate of each file, whether or not the run tolerates a failure.
+    /// Returns the outcome for the gate of each file, as if there were no `--exit-zero`. JSON has this one.
     pub(crate) fn enforced_outcome(&self) -> Outcome {
         self.outcome_by_file(|file| file.gate)
     }
 
-    /// Returns the outcome from which the exit status follows.
+    /// Returns the outcome for the gate of each file, with `--exit-zero`. The exit status and the last line have this one.
     pub(crate) fn stated_outcome(&self) -> Outcome {
         self.outcome_by_file(|file| {
             let gate = file.gate;

@@ -30,7 +30,11 @@ impl Review {
         let rule = reading::ALLOW_WITHOUT_EFFECT;
         let secrets = Secrets::of(std::slice::from_ref(settings));
         let mut subjects: HashMap<_, BTreeSet<_>> = HashMap::default();
-        for finding in self.report.findings().filter(|_| !self.unused.is_empty()) {
+        for finding in self
+            .report
+            .findings()
+            .filter(|_| !self.unused_allows.is_empty())
+        {
             let objects = finding.affected().into_iter();
             subjects
                 .entry(finding.rule.id)
@@ -38,7 +42,7 @@ impl Review {
                 .extend(objects.map(|object| &*object.id));
         }
 
-        let allows = self.unused.iter();
+        let allows = self.unused_allows.iter();
         let allows = allows.filter_map(|at| linter.config().allows.get(*at));
         let findings: Vec<_> = allows
             .filter_map(|allow| {
@@ -57,36 +61,36 @@ impl Review {
 }
 
 impl Linter {
-    /// Applies the severity overrides and the allows to all findings for these sources.
-    pub(in crate::linter) fn apply_allows(
+    /// Gives the findings in these sources their severities and fingerprints, and marks those that an allow accepts.
+    pub(in crate::linter) fn apply_settings(
         &self,
         mut review: Review,
         sources: &[SourceFile],
     ) -> Review {
-        let mut filter = AllowFilter::new(&self.config().allows, Secrets::of(sources));
+        let mut matcher = AllowMatcher::new(&self.config().allows, Secrets::of(sources));
         for (source, file) in sources.iter().zip(&mut review.report.files) {
             for finding in &mut file.all_findings {
                 self.override_severity(finding);
             }
             if !self.is_brief() {
-                file.compute_fingerprints(source, &filter.secrets);
+                file.compute_fingerprints(source, &matcher.secrets);
             }
-            filter.mark_accepted(file, source, self);
+            matcher.mark_accepted(file, source, self);
         }
         for cluster in &mut review.clusters {
-            cluster.excused_nodes = filter.excuse_nodes(&cluster.verdicts, self);
+            cluster.excused_nodes = matcher.excuse_nodes(&cluster.verdicts, self);
         }
-        review.not_checked.append(&mut filter.notes);
+        review.not_checked.append(&mut matcher.notes);
 
         let runs = |allow: &Allow| self.can_tell_unused(allow.rule);
         let unused = self
             .config()
             .allows
             .iter()
-            .zip(&filter.used)
+            .zip(&matcher.used)
             .enumerate()
             .filter(|(_, (allow, used))| !**used && runs(allow));
-        review.unused = unused.map(|(at, _)| at).collect();
+        review.unused_allows = unused.map(|(at, _)| at).collect();
         review.report.update_effective_severities();
         review.accept_unread_commands();
         review
@@ -128,7 +132,7 @@ impl Linter {
 }
 
 /// Matches the findings of one cluster with the allows.
-struct AllowFilter<'c> {
+struct AllowMatcher<'c> {
     allows: &'c [Allow],
     index: SettingsIndex<'c>,
     /// Whether each of `allows` has matched a finding.
@@ -139,7 +143,7 @@ struct AllowFilter<'c> {
     secrets: Secrets<'c>,
 }
 
-impl<'c> AllowFilter<'c> {
+impl<'c> AllowMatcher<'c> {
     fn new(allows: &'c [Allow], secrets: Secrets<'c>) -> Self {
         Self {
             allows,

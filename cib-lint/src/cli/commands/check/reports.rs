@@ -15,7 +15,7 @@ use crate::show::Overview;
 use crate::status::StatusReport;
 
 /// Builds the reports that accompany the findings in HTML, with one entry for each file. Empty for the other formats.
-pub(super) fn cluster_reports(
+pub(super) fn html_sections(
     args: &LintArgs,
     stream: Stream,
     scopes: &[SettingsScope],

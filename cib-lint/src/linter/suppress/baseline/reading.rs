@@ -64,12 +64,12 @@ impl Baseline {
             .iter()
             .partition(|file| FileKind::is_read_as_cib(file));
         let ([cib], [_], None) = (old, &cibs[..], old.iter().find_map(Play::of)) else {
-            return linter.open_review(old);
+            return linter.lint_with_verdicts(old);
         };
 
         let all = [cib].into_iter().chain(related);
         let sources: Vec<_> = all.map(|file| file.with_text(file.text())).collect();
-        let mut review = linter.open_review(&sources);
+        let mut review = linter.lint_with_verdicts(&sources);
         // The findings in the related files still decide the core checks.
         for mut file in review.report.files.split_off(1) {
             for finding in file.findings_mut() {

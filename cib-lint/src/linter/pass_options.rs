@@ -1,4 +1,4 @@
-//! The options for one run of the rules.
+//! The options for one pass of the rules over a CIB.
 
 use cib_model::text::Language;
 
@@ -6,7 +6,7 @@ use crate::report::suggestion::Document;
 
 /// What the rules run on, and what the caller needs besides their findings.
 #[derive(Clone, Copy)]
-pub(super) struct RunOptions {
+pub(super) struct PassOptions {
     /// Whether to find out which findings follow from others.
     pub(super) links_causes: bool,
     pub(super) answers_core_checks: bool,
@@ -17,7 +17,7 @@ pub(super) struct RunOptions {
     pub(super) language: Language,
 }
 
-impl RunOptions {
+impl PassOptions {
     pub(super) const ONLY_FINDINGS: Self = Self {
         links_causes: false,
         answers_core_checks: false,
