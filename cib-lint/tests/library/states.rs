@@ -14,7 +14,7 @@ use serde_json::Value;
 
 const NODES: &str = "node 1: a\nnode 2: b\n\
     property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync stonith-enabled=true\n";
-/// A warning that leaves `b` without working fencing.
+/// Leaves `b` without working fencing.
 const REBOOT: &str = "reset_method=reboot";
 const ALLOW: &str =
     "[[allow]]\nrule = 'reset-method-reboot'\nsubject = 'fence-b'\nreason = 'test guest'\n";
@@ -86,7 +86,7 @@ fn accepted_finding_is_the_same_in_two_files() {
 
 #[test]
 fn diagnostics_show_the_effective_severity() {
-    let files = one_file(REBOOT);
+    let files = one_file("pcmk_off_timeout=1s pcmk_reboot_timeout=1s");
     for (settings, expected) in [
         ("", miette::Severity::Error),
         (
@@ -97,7 +97,7 @@ fn diagnostics_show_the_effective_severity() {
         let report = linter(settings).review(&files).report;
         let mut findings = report.findings().zip(render::diagnostics(&report, &files));
         let (finding, diagnostic) = findings
-            .find(|(finding, _)| finding.rule.id == "reset-method-reboot")
+            .find(|(finding, _)| finding.rule.id == "fence-timeout-too-short")
             .unwrap();
         assert_eq!(finding.severity, Severity::Warning);
         assert_eq!(diagnostic.severity(), Some(expected), "{settings}");
