@@ -60,7 +60,7 @@ pub(super) fn fencing_report(
     let companions = Companions::read(related);
     let hosts = HostFiles::read(related);
     let report = |cluster: Cluster<'_>| {
-        FencingReport::with_verdicts(&cluster.with_hosts(&hosts), &companions, HostFiles::NONE)
+        FencingReport::with_verdicts(&cluster.with_hosts(&hosts), &companions, &hosts)
     };
     let parsed = parse(result).ok()?;
     let cluster = Cluster::new(&parsed, Some(plan.version)).at(now);
@@ -72,4 +72,51 @@ pub(super) fn fencing_report(
     let parsed = parse(&source).ok()?;
     let cluster = Cluster::new(&parsed, Some(plan.version)).at(now);
     report(with_votes(cluster, &companions))
+}
+
+#[cfg(test)]
+mod tests {
+    use cib_model::SourceFile;
+
+    use crate::review::generate_for_running_votes;
+    use crate::{ClusterContext, Encryption, Note, ReviewOptions, Spec};
+
+    const BASE: &str = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
+        <crm_config/><nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes><resources/><constraints/>
+        </configuration><status/></cib>"#;
+    /// corosync would not start with this version.
+    const CONF: &str = "totem {\nversion: 1\n}\nnodelist {\n\
+        node {\nring0_addr: 192.0.2.1\nname: a\nnodeid: 1\n}\n\
+        node {\nring0_addr: 192.0.2.2\nname: b\nnodeid: 2\n}\n}\n\
+        quorum {\nprovider: corosync_votequorum\ntwo_node: 1\n}\n";
+    const VOTES: &str =
+        "Quorum information\nHighest expected: 2\nFlags: 2Node Quorate WaitForAll\n";
+
+    #[test]
+    fn running_corosync_keeps_the_guests_fenceable() {
+        let spec = Spec::new(
+            "lxc+ssh://root@192.0.2.9/",
+            ["a", "b"],
+            Encryption::Required,
+        )
+        .unwrap();
+        let (base, conf) = (
+            SourceFile::new("cib.xml", BASE),
+            SourceFile::new("corosync.conf", CONF),
+        );
+        let mut context = ClusterContext::of(&base);
+        context.corosync = Some(&conf);
+        let options = ReviewOptions {
+            force: true,
+            ..ReviewOptions::default()
+        };
+
+        let is_broken = |votes: Option<&SourceFile>| {
+            let reviewed = generate_for_running_votes(&spec, &context, votes, options).unwrap();
+            let mut notes = reviewed.generated.plan.notes.iter();
+            notes.any(|note| matches!(note, Note::FencingBroken { .. }))
+        };
+        assert!(is_broken(None));
+        assert!(!is_broken(Some(&SourceFile::new("votes", VOTES))));
+    }
 }
