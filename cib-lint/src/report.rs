@@ -25,6 +25,8 @@ pub(crate) mod profile_hint;
 pub(crate) mod state;
 pub(crate) mod suggestion;
 
+use cib_model::internal::StableSort as _;
+use cib_rules::internal::{CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE};
 use cib_rules::{Rule, Severity};
 pub use file::FileReport;
 pub use finding::ReportedFinding;
@@ -78,17 +80,20 @@ impl Report {
         self.files.iter().flat_map(|file| &file.all_findings)
     }
 
-    /// Returns each finding that an allow accepts, with its file and the reason.
+    /// Returns each finding that an allow accepts, with its file and the reason. Those of one cluster stay together, although
+    /// its files may not. The predicted harms of a change come last.
     pub(crate) fn accepted(&self) -> Vec<(&FileReport, &ReportedFinding, &str)> {
         let mut accepted = Vec::new();
         for file in &self.files {
             for finding in &file.all_findings {
-                if let State::Accepted { reason } = &finding.state {
-                    accepted.push((file, finding, reason.as_str()));
+                if let State::Accepted { reason, position } = &finding.state {
+                    let key = (is_about_change(finding.rule), file.cluster, *position);
+                    accepted.push((key, (file, finding, reason.as_str())));
                 }
             }
         }
-        accepted
+        accepted.stable_sort_by_key(|(key, _)| *key);
+        accepted.into_iter().map(|(_, entry)| entry).collect()
     }
 
     /// Returns the highest severity among the findings, or `None` if there are none.
@@ -116,4 +121,9 @@ impl Report {
             .extend(rules.filter(|rule| !known.contains(rule.id)));
         self.files.extend(other.files);
     }
+}
+
+/// Returns whether a rule reports only while a change is reviewed.
+pub(crate) fn is_about_change(rule: &Rule) -> bool {
+    [CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE].contains(&rule)
 }

@@ -89,8 +89,7 @@ mod tests {
         node {\nring0_addr: 192.0.2.1\nname: a\nnodeid: 1\n}\n\
         node {\nring0_addr: 192.0.2.2\nname: b\nnodeid: 2\n}\n}\n\
         quorum {\nprovider: corosync_votequorum\ntwo_node: 1\n}\n";
-    const VOTES: &str =
-        "Quorum information\nHighest expected: 2\nFlags: 2Node Quorate WaitForAll\n";
+    const VOTES: &str = "Quorum information\nHighest expected: 2\nFlags: 2Node Quorate WaitForAll\n1 1 a (local)\n2 1 b\n";
 
     #[test]
     fn running_corosync_keeps_the_guests_fenceable() {
@@ -117,6 +116,9 @@ mod tests {
             notes.any(|note| matches!(note, Note::FencingBroken { .. }))
         };
         assert!(is_broken(None));
-        assert!(!is_broken(Some(&SourceFile::new("votes", VOTES))));
+        assert!(!is_broken(Some(&SourceFile::new(
+            "corosync-quorumtool -s",
+            VOTES
+        ))));
     }
 }

@@ -7,9 +7,12 @@ pub(crate) enum State {
     /// The report leaves the finding out, because it repeats another one, or is an info under `--hide-infos`. For the core
     /// checks, it still counts like an open one.
     Unlisted,
-    /// An allow accepts the finding. The reason has its secrets redacted.
+    /// An allow accepts the finding.
     Accepted {
+        /// Secrets are redacted.
         reason: String,
+        /// The number of findings that were accepted before it in the same lint.
+        position: usize,
     },
     /// A baseline has the finding.
     Known,

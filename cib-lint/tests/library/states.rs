@@ -84,13 +84,32 @@ fn accepted_finding_is_the_same_in_two_files() {
     }
 }
 
+/// The report has the files in the given order, which is the reverse.
+#[test]
+fn accepted_findings_are_in_the_order_of_the_cluster() {
+    let mut files = two_files(REBOOT);
+    files.push(SourceFile::new(
+        "30-web.crm",
+        "primitive web systemd:nginx meta is-managed=false\n",
+    ));
+    files.reverse();
+    let settings = format!(
+        "{ALLOW}[[allow]]\nrule = 'resource-unmanaged'\nsubject = 'web'\nreason = 'planned'\n"
+    );
+
+    let report = serde_json::to_value(linter(&settings).review(&files)).unwrap();
+    let accepted = report["allowed"].as_array().unwrap();
+    let names: Vec<_> = accepted.iter().map(|finding| &finding["file"]).collect();
+    assert_eq!(names, ["20-fencing.crm", "30-web.crm"]);
+}
+
 #[test]
 fn diagnostics_show_the_effective_severity() {
     let files = one_file("pcmk_off_timeout=1s pcmk_reboot_timeout=1s");
     for (settings, expected) in [
         ("", miette::Severity::Error),
         (
-            "[severity]\nreset-method-reboot = 'warning'",
+            "[severity]\nfence-timeout-too-short = 'warning'",
             miette::Severity::Warning,
         ),
     ] {

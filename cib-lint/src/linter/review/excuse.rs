@@ -19,7 +19,7 @@ impl Excuse {
     /// Returns `None` for a warning or error that is open, or that a baseline has.
     pub(crate) fn of(finding: &ReportedFinding) -> Option<Self> {
         match &finding.state {
-            State::Accepted { reason } => Some(Self::Allow(reason.clone())),
+            State::Accepted { reason, .. } => Some(Self::Allow(reason.clone())),
             State::Ignored => Some(Self::Ignore),
             _ => (finding.severity == Severity::Info).then_some(Self::Severity),
         }

@@ -8,7 +8,7 @@ use cib_model::SourceFile;
 use cib_model::secrets::Secrets;
 use cib_model::text::quote_value;
 use cib_rules::finding::{Affected, Finding};
-use cib_rules::internal::{CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE, ids};
+use cib_rules::internal::ids;
 use cib_rules::{Rule, Severity, Subject, reading};
 use foldhash::HashMap;
 use index::{CommentSweep, SettingsIndex};
@@ -21,7 +21,7 @@ use crate::linter::review::{Excuse, Review};
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::report::objects::quoted_names;
 use crate::report::state::State;
-use crate::report::{FileReport, ReportedFinding};
+use crate::report::{FileReport, ReportedFinding, is_about_change};
 use crate::text::mask::MaskedText;
 
 impl Review {
@@ -96,10 +96,9 @@ impl Linter {
         review
     }
 
-    /// Returns whether an allow of a rule is unused if it matches nothing. Some rules report only while a change is reviewed.
+    /// Returns whether an allow of a rule is unused if it matches nothing.
     fn can_tell_unused(&self, rule: &Rule) -> bool {
-        self.reports_all_of(rule)
-            && ![CHANGE_CAUSES_OUTAGE, MACHINE_OF_ANOTHER_NODE].contains(&rule)
+        self.reports_all_of(rule) && !is_about_change(rule)
     }
 
     /// Applies the configured severity override to a finding.
@@ -137,6 +136,8 @@ struct AllowMatcher<'c> {
     index: SettingsIndex<'c>,
     /// Whether each of `allows` has matched a finding.
     used: Vec<bool>,
+    /// The number of accepted findings.
+    accepted: usize,
     /// The entries about allows that accept more objects than they name.
     notes: Vec<NotChecked>,
     /// The secrets of all files.
@@ -149,6 +150,7 @@ impl<'c> AllowMatcher<'c> {
             allows,
             index: SettingsIndex::new(allows),
             used: vec![false; allows.len()],
+            accepted: 0,
             notes: Vec::new(),
             secrets,
         }
@@ -202,9 +204,12 @@ impl<'c> AllowMatcher<'c> {
         file.sort();
     }
 
-    fn accept(&self, finding: &mut ReportedFinding, reason: &str) {
-        let reason = self.redact(reason);
-        finding.state = State::Accepted { reason };
+    fn accept(&mut self, finding: &mut ReportedFinding, reason: &str) {
+        finding.state = State::Accepted {
+            reason: self.redact(reason),
+            position: self.accepted,
+        };
+        self.accepted += 1;
     }
 
     /// A handwritten reason may contain a password, including one from the file.
