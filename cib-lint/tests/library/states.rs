@@ -167,7 +167,7 @@ fn two_lints_of_one_text_are_equal() {
     assert_ne!(report(REBOOT), report(""));
 }
 
-/// The fix moves the password, so the change that the rule proposes contains it.
+/// The fix edits the parameter with the password, and the reason of the allow repeats it.
 #[test]
 fn debug_shows_no_secret_in_any_state() {
     let device = "primitive bmc stonith:fence_ipmilan params ip=192.0.2.9 username=admin pasword=hunter2 pcmk_host_list=a\n";
