@@ -32,6 +32,10 @@ pub fn plan(
 }
 
 /// A plan, with the comparison of the old configuration and its result.
+#[cfg_attr(
+    not(feature = "cli"),
+    expect(dead_code, reason = "a library call needs only the plan")
+)]
 pub(crate) struct ReviewedPlan {
     pub(crate) plan: Plan,
     pub(crate) report: DiffReport,

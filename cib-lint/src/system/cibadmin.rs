@@ -10,6 +10,7 @@ use cib_model::{Cluster, SourceFile, parse};
 
 #[cfg(feature = "cli")]
 use crate::report::core_reason;
+#[cfg(feature = "cli")]
 use crate::report::not_checked::unjudged;
 #[cfg(feature = "cli")]
 use crate::system::identity;

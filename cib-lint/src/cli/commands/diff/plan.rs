@@ -12,7 +12,11 @@ use crate::text::sanitize::plain;
 
 /// Prints a plan, and on stderr its notes and what it makes worse.
 pub(super) fn print(args: &DiffArgs, reviewed: &ReviewedPlan) -> CommandResult {
-    let ReviewedPlan { plan, report, .. } = reviewed;
+    let ReviewedPlan {
+        plan,
+        report,
+        harms,
+    } = reviewed;
     for note in &plan.notes {
         output::print_message(&plain(note));
     }
@@ -28,7 +32,7 @@ pub(super) fn print(args: &DiffArgs, reviewed: &ReviewedPlan) -> CommandResult {
             plain(&consequence.message)
         ));
     }
-    if is_patch && let Some(refusal) = reviewed.harms.refusal(&reviewed.report, &args.fail_on) {
+    if is_patch && let Some(refusal) = harms.refusal(report, &args.fail_on) {
         output::print_message(&plain(&refusal));
         return Ok(EXIT_FINDINGS);
     }
