@@ -179,7 +179,10 @@ impl FencingCheck {
             failures: failures.into_iter().map(|(rule, _)| rule).collect(),
             report,
             timeouts: Timeouts::new(cluster, companions, hosts),
-            not_checked,
+            not_checked: not_checked
+                .into_iter()
+                .map(|entry| entry.redacted(&project.secrets))
+                .collect(),
             probe,
         })
     }

@@ -112,6 +112,7 @@ impl Project<'_> {
         [status, agents, assumed, plug_order, sbd_devices, time_zone]
             .into_iter()
             .flatten()
+            .map(|entry| entry.redacted(&self.secrets))
             .collect()
     }
 

@@ -231,13 +231,11 @@ impl CibInfo {
             cause: *cause,
             ..syntax::entry_at(source, *span, message, secrets)
         });
-        let unjudged = self.unjudged.iter().cloned().map(|mut entry| {
-            secrets.hide_in_message(&mut entry.message);
-            if let Some(reason) = &mut entry.skip_reason {
-                secrets.hide_in_message(reason);
-            }
-            entry
-        });
+        let unjudged = self
+            .unjudged
+            .iter()
+            .cloned()
+            .map(|entry| entry.redacted(secrets));
         unread.chain(unjudged).collect()
     }
 }

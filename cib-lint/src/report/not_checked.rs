@@ -7,6 +7,7 @@ pub(crate) mod unjudged;
 
 use std::fmt;
 
+use cib_model::secrets::Secrets;
 use cib_model::text::Position;
 use cib_rules::Severity;
 use serde::{Serialize, Serializer};
@@ -219,6 +220,15 @@ impl NotChecked {
 
     pub(crate) fn about(self, topic: Topic) -> Self {
         Self { topic, ..self }
+    }
+
+    /// Masks secrets that were entered as names by mistake.
+    pub(crate) fn redacted(mut self, secrets: &Secrets<'_>) -> Self {
+        secrets.hide_in_message(&mut self.message);
+        for text in self.help.iter_mut().chain(&mut self.skip_reason) {
+            secrets.hide_in_message(text);
+        }
+        self
     }
 
     pub(crate) fn omission(&self) -> Option<Omission> {

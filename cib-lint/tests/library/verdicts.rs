@@ -420,3 +420,20 @@ fn verified_fix_has_the_safety_of_the_command() {
     let review = linter.review(&files);
     assert_eq!(safety(&review), cib_lint::Safety::Manual);
 }
+
+#[test]
+fn unlisted_node_is_named_without_a_secret() {
+    let messages = |name: &str| {
+        let conf = corosync(&[1, 1, 1], "");
+        let text = conf.text().replace("name: n3", &format!("name: {name}"));
+        let files = [cluster(2, ""), conf.with_text(text)];
+        let check = FencingCheck::new(&files, &config()).unwrap();
+        let entries = check.not_checked.into_iter();
+        entries.map(|entry| entry.message).collect::<String>()
+    };
+    assert!(messages("n3").contains("the fencing of `n3`"));
+
+    let pasted = messages("https://root:hunter2@host/");
+    assert!(pasted.contains("the fencing of `https://root:"), "{pasted}");
+    assert!(!pasted.contains("hunter2"), "{pasted}");
+}
