@@ -5,8 +5,7 @@
 #
 # With PAGE_PROFILE=dev, the build takes a fraction of the time, and the page is larger and slower.
 #
-# Needs Rust with the target wasm32-unknown-unknown, which rustup adds. Without it, the script falls back to Debian's
-# Rust packages, which is slower.
+# Needs Rust with the target wasm32-unknown-unknown, which rustup adds.
 set -euo pipefail
 out=${1:+$(realpath -m -- "$1")}
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
@@ -14,19 +13,8 @@ out=${out:-$PWD/target/cib-lint.html}
 
 target=wasm32-unknown-unknown
 profile=${PAGE_PROFILE:-page}
-cargo=(cargo build)
-if [[ ! -d $(rustc --print sysroot)/lib/rustlib/$target ]] && ! rustup --quiet target add "$target" 2>/dev/null; then
-    # Debian ships the standard library for this target only as source.
-    linker=$(compgen -G '/usr/bin/wasm-ld-*' | sort -V | tail -n 1) || linker=
-    if [[ ! $linker || ! -x /usr/bin/cargo ]]; then
-        echo "${0##*/}: needs the target $target: rustup target add $target" >&2
-        echo "On Debian: apt-get install --no-install-recommends rustc-web cargo-web rust-web-src lld-22" >&2
-        exit 1
-    fi
-    export RUSTC=/usr/bin/rustc RUSTC_BOOTSTRAP=1 CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_LINKER=$linker
-    cargo=(/usr/bin/cargo build "-Zbuild-std=std,panic_abort")
-fi
-"${cargo[@]}" --profile "$profile" --package cib-lint-page --target "$target"
+[[ -d $(rustc --print sysroot)/lib/rustlib/$target ]] || rustup target add "$target"
+cargo build --profile "$profile" --package cib-lint-page --target "$target"
 module=${CARGO_TARGET_DIR:-target}/$target/${profile/#dev/debug}/cib_lint_page.wasm
 
 # The page extends the styles and script of the HTML report.

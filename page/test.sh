@@ -3,7 +3,7 @@
 #
 #   page/test.sh [PAGE [CIB-LINT]]        else target/cib-lint.html and target/debug/cib-lint
 #
-# Needs chromium, node and npm. The first run installs Playwright into target/page-tools.
+# Needs chromium, and Node.js 26 with npm. The first run installs Playwright into target/page-tools.
 set -euo pipefail
 page=${1:+$(realpath -- "$1")}
 program=${2:+$(realpath -- "$2")}
@@ -19,8 +19,9 @@ for tool in chromium node npm; do
     fi
 done
 tools=$PWD/target/page-tools
-library=playwright-core@1.64.1
-[[ -e $tools/$library ]] || { npm install --silent --no-save --prefix "$tools" "$library" && touch "$tools/$library"; }
+mkdir -p "$tools"
+cp page/package.json "$tools"
+npm install --loglevel=error --engine-strict --no-audit --no-fund --prefix "$tools"
 
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT

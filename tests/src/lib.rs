@@ -73,6 +73,8 @@ pub mod skip;
 pub mod tools;
 
 pub use release::{pacemaker_release, pacemaker_version};
+// `Cargo.toml` explains why these are no dev-dependencies.
+use {divan as _, jsonschema as _, nix as _, proptest as _, saphyr as _};
 
 /// Runs the Rust examples of the manual as doctests.
 #[cfg(doctest)]

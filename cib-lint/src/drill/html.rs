@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use maud::{Markup, html as markup};
+use maud::{Html, html as markup};
 
 use super::DrillReport;
 use super::effect::Severity;
@@ -22,7 +22,7 @@ pub fn html(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Returns the worst result as a phrase, and the tables without a heading.
-pub(crate) fn verdict_and_table(report: &DrillReport) -> (Markup, Markup) {
+pub(crate) fn verdict_and_table(report: &DrillReport) -> (Html, Html) {
     let overview = Overview::new(report);
     (span(&overview.verdict), tables(&overview))
 }
@@ -41,14 +41,14 @@ pub(crate) fn outage_causes(report: &DrillReport) -> Vec<u32> {
         .collect()
 }
 
-fn tables(overview: &Overview) -> Markup {
+fn tables(overview: &Overview) -> Html {
     markup! {
         @for section in &overview.sections { (table(section)) }
         @for note in &overview.notes { p.place { (inline_markup(note)) } }
     }
 }
 
-fn table(section: &Section) -> Markup {
+fn table(section: &Section) -> Html {
     markup! {
         table {
             @if let Some(heading) = &section.heading {
@@ -67,7 +67,7 @@ fn table(section: &Section) -> Markup {
     }
 }
 
-fn span(line: &Line) -> Markup {
+fn span(line: &Line) -> Html {
     markup! { span class=[css_class(line.style)] { (inline_markup(&line.text)) } }
 }
 

@@ -1,7 +1,7 @@
 //! The page of a rule as HTML.
 
 use cib_rules::Rule;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{Part, Section, sections};
 use crate::text::html::inline_markup;
@@ -9,7 +9,7 @@ use crate::text::html::inline_markup;
 /// Returns the page of a rule, with its examples folded.
 ///
 /// The commands for the examples are left out: next to the user's findings, they look like commands for the user's cluster.
-pub(crate) fn html(rule: &'static Rule) -> Markup {
+pub(crate) fn html(rule: &'static Rule) -> Html {
     let has_commands = |section: &Section| {
         section
             .parts
@@ -35,7 +35,7 @@ pub(crate) fn html(rule: &'static Rule) -> Markup {
     }
 }
 
-fn render_part(part: &Part) -> Markup {
+fn render_part(part: &Part) -> Html {
     html! {
         @match part {
             Part::Prose(text) | Part::SeeManual { plain: text, .. } => p { (inline_markup(text)) },

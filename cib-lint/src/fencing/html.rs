@@ -1,6 +1,6 @@
 //! The fencing report as HTML: the picture, and a list for screens that are too narrow for it.
 
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 
 use super::labels::{self, NOT_FENCED};
 use super::timeouts::{Timeouts, time};
@@ -11,7 +11,7 @@ use crate::text::html::inline_markup;
 pub(crate) fn verdict_and_picture(
     report: &FencingReport,
     timeouts: Option<&Timeouts>,
-) -> (Markup, Markup) {
+) -> (Html, Html) {
     let class = match report.tally() {
         tally if tally.not_fenced > 0 => Some("error"),
         tally if tally.undecided > 0 || timeouts.is_some_and(Timeouts::is_broken) => {
@@ -20,7 +20,7 @@ pub(crate) fn verdict_and_picture(
         _ => None,
     };
     let picture = html! {
-        div.fencing { (PreEscaped(svg(report))) }
+        div.fencing { (Html::from_already_escaped(svg(report))) }
         div.fenced-nodes {
             dl { @for node in &report.nodes { (entry(node)) } }
             @for unused in labels::describe_unused(&report.idle) { p { (unused) } }
@@ -33,7 +33,7 @@ pub(crate) fn verdict_and_picture(
     )
 }
 
-fn entry(node: &FencedNode) -> Markup {
+fn entry(node: &FencedNode) -> Html {
     let coverage = inline_markup(node.describe_coverage());
     html! {
         dt { (labels::name(&node.name)) }
@@ -56,7 +56,7 @@ fn entry(node: &FencedNode) -> Markup {
     }
 }
 
-fn describe(device: &Device) -> Markup {
+fn describe(device: &Device) -> Html {
     html! {
         @if let Some(problem) = device.problem() {
             span.error { (labels::name(&device.name)) ": " (problem) }
@@ -68,7 +68,7 @@ fn describe(device: &Device) -> Markup {
 }
 
 impl Timeouts {
-    pub(crate) fn html(&self) -> Markup {
+    pub(crate) fn html(&self) -> Html {
         html! {
             div.drill {
                 @if !self.chain.is_empty() {

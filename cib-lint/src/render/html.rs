@@ -14,7 +14,7 @@ use std::io::{self, Write};
 use cib_model::SourceFile;
 use cib_model::internal::StableSort as _;
 use file::Files;
-use maud::{DOCTYPE, Markup, PreEscaped, html as markup};
+use maud::{DOCTYPE, Html, html as markup};
 use overview::ClusterView;
 
 use super::common::problems::{Problem, by_urgency, problems};
@@ -104,7 +104,7 @@ pub fn html_review(
     let body = markup! {
         a.skip href="#findings" { "Skip to the findings" }
         (body)
-        script type="module" { (PreEscaped(SCRIPT)) }
+        script type="module" { (Html::from_already_escaped_const(SCRIPT)) }
     };
     write_document(&title, &body, out)
 }
@@ -124,7 +124,7 @@ pub fn html_status(report: &StatusReport, out: &mut dyn Write) -> io::Result<()>
     write_document(&markup! { (TOOL.0) ": " (title) }, &body, out)
 }
 
-fn write_document(title: &Markup, body: &Markup, out: &mut dyn Write) -> io::Result<()> {
+fn write_document(title: &Html, body: &Html, out: &mut dyn Write) -> io::Result<()> {
     let document = markup! {
         (DOCTYPE)
         html lang="en" {
@@ -135,7 +135,7 @@ fn write_document(title: &Markup, body: &Markup, out: &mut dyn Write) -> io::Res
                 meta name="referrer" content="no-referrer";
                 meta name="generator" content={ (TOOL.0) " " (TOOL.1) };
                 title { (title) }
-                style { (PreEscaped(STYLE)) }
+                style { (Html::from_already_escaped_const(STYLE)) }
             }
             body { (body) }
         }
@@ -150,7 +150,7 @@ fn body(
     sources: &[SourceFile],
     options: &HtmlOptions<'_>,
     clusters: &[ClusterView<'_>],
-) -> Markup {
+) -> Html {
     let report = &review.report;
     let files = Files::new(report, sources);
     markup! {
@@ -180,7 +180,7 @@ fn counts(
     Totals {
         counts: counted, ..
     }: &Totals,
-) -> Markup {
+) -> Html {
     markup! {
         @if counted.is_empty() { "no problems" }
         @for (at, (severity, count)) in counted.iter().enumerate() {
@@ -193,7 +193,7 @@ fn counts(
 }
 
 /// Renders the pages of the rules that have findings, folded.
-fn rules(problems: &[Problem<'_>]) -> Markup {
+fn rules(problems: &[Problem<'_>]) -> Html {
     let mut rules: Vec<_> = problems.iter().map(|it| it.first.finding.rule).collect();
     rules.stable_sort_by_key(|rule| rule.id);
     rules.dedup_by_key(|rule| rule.id);

@@ -1,12 +1,12 @@
 //! An overview as a part of the HTML report.
 
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 
 use super::{Overview, svg};
 use crate::text::html::inline_markup;
 
 /// Returns the facts, and one picture for each stack, so that a page can end between them.
-pub(crate) fn section(overview: &Overview) -> Markup {
+pub(crate) fn section(overview: &Overview) -> Html {
     let pictures = overview
         .stacks
         .chunk_by(|one, _| one.links.is_empty())
@@ -18,7 +18,7 @@ pub(crate) fn section(overview: &Overview) -> Markup {
             }
         }
         @for stacks in pictures {
-            div.resources { (PreEscaped(svg::draw("Resources", &[], stacks))) }
+            div.resources { (Html::from_already_escaped(svg::draw("Resources", &[], stacks))) }
         }
     }
 }

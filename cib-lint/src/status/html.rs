@@ -1,7 +1,7 @@
 //! The status report as a part of an HTML page.
 
 use cib_model::text::quote_value;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 
 use super::history::{MAX_DETAILED, picture};
 use super::wording::readable_time;
@@ -10,7 +10,7 @@ use crate::text::html::inline_markup;
 use crate::text::sanitize::plain;
 
 /// Returns the summary as a phrase, and the details as tables.
-pub(crate) fn section(report: &StatusReport) -> (Markup, Markup) {
+pub(crate) fn section(report: &StatusReport) -> (Html, Html) {
     let summary = html! { span class=[report.has_alarm().then_some("error")] { (inline_markup(&report.headline())) } };
     let details = html! {
     @if report.history.is_some() {
@@ -59,7 +59,7 @@ fn row(
     (problem, state): (&Problem, State),
     message: &str,
     step: Option<&Step>,
-) -> Markup {
+) -> Html {
     html! {
         tr {
             th scope="row" { (plain(subject)) }
@@ -75,12 +75,12 @@ fn row(
     }
 }
 
-fn history(report: &StatusReport) -> Markup {
+fn history(report: &StatusReport) -> Html {
     let latest = &report.incidents[report.incidents.len().saturating_sub(MAX_DETAILED)..];
     html! {
         h2 { "History (UTC)" }
         @if let Some(svg) = picture::svg(&report.timeline, latest) {
-            div.fencing { (PreEscaped(svg)) }
+            div.fencing { (Html::from_already_escaped(svg)) }
         }
         @for incident in &report.incidents {
             table.labelled {

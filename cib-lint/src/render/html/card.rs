@@ -1,7 +1,7 @@
 //! The card of a problem.
 
 use cib_rules::Rule;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::file::Files;
 use crate::render::common::fix_line::fix_line;
@@ -10,7 +10,7 @@ use crate::text::html::inline_markup;
 use crate::text::sanitize::plain;
 
 /// Renders a problem with an excerpt of its source. `rank` is its position in the list.
-pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Markup {
+pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Html {
     let finding = problem.first.finding;
     let file_index = problem.first.file;
     let severity = problem.severity.name();
@@ -55,7 +55,7 @@ pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Mar
 }
 
 /// Renders advice. That of a profile ends with the address of the vendor's page, which becomes a link.
-pub(super) fn advice(rule: &Rule, text: &str) -> Markup {
+pub(super) fn advice(rule: &Rule, text: &str) -> Html {
     match text.rsplit_once(' ') {
         Some((words, page)) if rule.requires_profile() && page.starts_with("https://") => html! {
             (inline_markup(words)) " " a href=(page) rel="noreferrer" { "the vendor's source" }

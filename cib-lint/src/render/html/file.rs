@@ -9,7 +9,7 @@ use cib_model::SourceFile;
 use cib_model::secrets::is_line_withheld;
 use cib_model::text::Position;
 use line::Line;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::counts;
 use crate::render::common::problems::Problem;
@@ -84,7 +84,7 @@ impl<'r> Files<'r> {
     }
 
     /// Renders the line of a finding with its context.
-    pub(super) fn excerpt(&self, file_index: usize, finding: &ReportedFinding) -> Markup {
+    pub(super) fn excerpt(&self, file_index: usize, finding: &ReportedFinding) -> Html {
         let Some(file) = self.files.get(file_index) else {
             return html! {};
         };
@@ -107,7 +107,7 @@ impl<'r> Files<'r> {
     }
 
     /// Renders a section for each file, with its folded text. If the sources are large, only link targets are included.
-    pub(super) fn sections(&self, problems: &[Problem<'_>]) -> Markup {
+    pub(super) fn sections(&self, problems: &[Problem<'_>]) -> Html {
         let totals = Totals::by_file(problems, self.files.len());
         let size: usize = self.files.iter().map(|file| file.source.text().len()).sum();
         html! {

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use cib_rules::Severity;
 use foldhash::{HashMap, HashSet};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::card::advice;
 use super::{ClusterReports, HtmlOptions, counts, passed};
@@ -34,14 +34,14 @@ pub(super) struct ClusterView<'r> {
     file: usize,
     pub(super) name: Option<&'r str>,
     nodes: usize,
-    overview: Option<Markup>,
-    timeouts: Option<Markup>,
+    overview: Option<Html>,
+    timeouts: Option<Html>,
     /// The summary and the details, and whether there is an alarm. `None` without a status section.
-    status: Option<((Markup, Markup), bool)>,
+    status: Option<((Html, Html), bool)>,
     /// The verdict and the picture.
-    fencing: (Markup, Markup),
+    fencing: (Html, Html),
     /// The verdict and the table. `None` if the caller provides no drills.
-    drill: Option<(Markup, Markup)>,
+    drill: Option<(Html, Html)>,
     /// Whether the status, the fencing or the drill shows a present or possible outage.
     has_outage: bool,
     /// The lines of the constraints and settings that cause an outage in the drill.
@@ -86,7 +86,7 @@ pub(super) fn clusters<'r>(options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
 }
 
 /// Returns the verdict and the text that stand in for a drill.
-fn not_simulated() -> (Markup, Markup) {
+fn not_simulated() -> (Html, Html) {
     (
         html! { "not simulated" },
         html! { p { "The configuration is too large or incomplete. Run " code { "cib-lint drill FILE" } "." } },
@@ -116,7 +116,7 @@ pub(super) fn head(
     totals: &Totals,
     clusters: &[ClusterView<'_>],
     options: &HtmlOptions<'_>,
-) -> Markup {
+) -> Html {
     let only = clusters.first().filter(|_| clusters.len() == 1);
     let advice = match totals.worst() {
         Some(Severity::Error) => Some("Fix the errors before you rely on this configuration."),
@@ -184,7 +184,7 @@ pub(super) fn priorities(
     problems: &[Problem<'_>],
     clusters: &[ClusterView<'_>],
     names_files: bool,
-) -> Markup {
+) -> Html {
     let causes_outage = |problem: &Problem<'_>| {
         let line = problem.first.finding.primary.start.line;
         clusters.iter().any(|cluster| {
@@ -236,7 +236,7 @@ pub(super) fn priorities(
 }
 
 /// Renders the status, fencing and drill of each cluster. They are folded if they would push the findings far down.
-pub(super) fn sections(report: &Report, clusters: &[ClusterView<'_>]) -> Markup {
+pub(super) fn sections(report: &Report, clusters: &[ClusterView<'_>]) -> Html {
     let is_only = clusters.len() == 1;
     html! {
         @for cluster in clusters {
@@ -276,7 +276,7 @@ pub(super) fn sections(report: &Report, clusters: &[ClusterView<'_>]) -> Markup 
 }
 
 /// Renders the table of several clusters, with the date of each.
-pub(super) fn fleet(review: &Review) -> Markup {
+pub(super) fn fleet(review: &Review) -> Html {
     let rows = fleet::rows(review);
     let clusters = review.clusters_with_ids();
     let by_file: HashMap<_, _> = clusters
@@ -307,7 +307,7 @@ pub(super) fn fleet(review: &Review) -> Markup {
 }
 
 /// Renders what was checked, and what was not.
-pub(super) fn coverage(review: &Review) -> Markup {
+pub(super) fn coverage(review: &Review) -> Html {
     let report = &review.report;
     let notes = profile_notes(review).into_iter();
     html! {

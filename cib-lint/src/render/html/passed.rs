@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cib_rules::reading::ALLOW_WITHOUT_EFFECT;
 use cib_rules::{Area, Severity};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::linter::review::Review;
 use crate::render::common::core_rows;
@@ -12,7 +12,7 @@ use crate::report::core_status::Status;
 use crate::text::html::inline_markup;
 use crate::text::sanitize::plain;
 
-pub(super) fn core_checks(review: &Review) -> Markup {
+pub(super) fn core_checks(review: &Review) -> Html {
     let rows = core_rows::rows(review);
     html! {
         @if !rows.is_empty() {
@@ -39,7 +39,7 @@ pub(super) fn core_checks(review: &Review) -> Markup {
 }
 
 /// Lists the accepted findings with their reasons.
-pub(super) fn accepted(review: &Review) -> Markup {
+pub(super) fn accepted(review: &Review) -> Html {
     let accepted = review.report.accepted();
     html! {
         @if !accepted.is_empty() {
@@ -63,7 +63,7 @@ pub(super) fn accepted(review: &Review) -> Markup {
 }
 
 /// Lists the areas in which the clusters have something to check, and no warning or error, not even an accepted one.
-pub(super) fn areas(review: &Review) -> Markup {
+pub(super) fn areas(review: &Review) -> Html {
     let mut areas = BTreeSet::<Area>::new();
     if review.is_complete() {
         areas.extend(review.clusters.iter().flat_map(|cluster| &cluster.areas));

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use cib_rules::Severity;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::ClusterReports;
 use crate::render::common::problems::Problem;
@@ -16,7 +16,7 @@ pub(crate) fn sidebar(
     report: &Report,
     problems: &[Problem<'_>],
     clusters: &[Option<ClusterReports>],
-) -> Markup {
+) -> Html {
     let totals = Totals::by_file(problems, report.files.len());
     html! {
         aside.side aria-label="Filters and contents" {

@@ -19,7 +19,7 @@ pub(crate) struct Patterns {
 }
 
 /// A list of pattern numbers.
-type PatternNumbers = SmallVec<[usize; 2]>;
+type PatternNumbers = SmallVec<usize, 2>;
 
 /// A compiled pattern for resource ids or node names.
 #[derive(Debug)]

@@ -74,7 +74,7 @@ impl<'c> Cluster<'c> {
         level: &'c FencingLevel<'c>,
         node: &ClusterNode<'c>,
     ) -> FencingStep<'_, 'c> {
-        let names: SmallVec<[_; 4]> = level.device_names().collect();
+        let names: SmallVec<_, 4> = level.device_names().collect();
         let shares_level = names.len() > 1;
         let device = |(name, span)| {
             let device = self.fence_device(name);

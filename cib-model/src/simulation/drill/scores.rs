@@ -2,7 +2,7 @@
 
 use std::ops::{Index, IndexMut};
 
-use smallvec::{SmallVec, smallvec};
+use smallvec::SmallVec;
 
 use super::index::{Id as _, NodeId};
 use crate::value::Score;
@@ -10,19 +10,19 @@ use crate::value::Score;
 /// The score of a resource on each node. `None` means that the node is not among its allowed nodes, as in an opt-in
 /// cluster.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(super) struct Scores(SmallVec<[Option<Score>; 32]>);
+pub(super) struct Scores(SmallVec<Option<Score>, 32>);
 
 impl Clone for Scores {
     /// Copies the whole slice at once, which is faster than the derived element-wise clone.
     fn clone(&self) -> Self {
-        Self(SmallVec::from_slice(&self.0))
+        Self(SmallVec::from(self.0.as_slice()))
     }
 }
 
 impl Scores {
     /// Creates a table with the same score for all nodes.
     pub(super) fn uniform(nodes: usize, score: Option<Score>) -> Self {
-        Self(smallvec![score; nodes])
+        Self(smallvec::from_elem(score, nodes))
     }
 
     /// Adds to the score of a node. Does nothing if the node has no score.

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use cib_model::internal::StableSort as _;
 use cib_rules::Severity;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::render::common::source_line::{DisplayLine, is_long};
 use crate::report::ReportedFinding;
@@ -26,7 +26,7 @@ impl Line<'_> {
     }
 
     /// Renders the line with these findings highlighted. With `is_target`, it gets an id for links.
-    pub(super) fn render(&self, findings: &[&ReportedFinding], is_target: bool) -> Markup {
+    pub(super) fn render(&self, findings: &[&ReportedFinding], is_target: bool) -> Html {
         let line = &self.range;
         let mut marks: Vec<(Range<usize>, Severity)> = findings
             .iter()
