@@ -1,5 +1,9 @@
 //! The resolved model as JSON, version 1. Its schema is `docs/reference/schemas/export-v1.schema.json`.
 
+mod object;
+mod value;
+
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use cib_model::facts::corosync_sections;
@@ -7,8 +11,12 @@ use cib_model::facts::is_secret;
 use cib_model::internal::without_password;
 use cib_model::internal::{hides_node_attributes, sbd_values};
 use cib_model::resolved::corosync_values;
-use cib_model::resolved::{Model, Object, Origin, Typed, Value, Values};
+use cib_model::resolved::{Model, Values};
+use foldhash::HashMap;
+use object::ExportedObject;
+use serde::Serialize;
 use serde_json::{Value as Json, json};
+use value::ExportedValues;
 
 use crate::fencing::FencingCheck;
 use crate::linter::project::Project;
@@ -23,60 +31,107 @@ pub fn json(
     not_checked: &[NotChecked],
     out: &mut dyn std::io::Write,
 ) -> std::io::Result<()> {
-    #[derive(serde::Serialize)]
-    struct Document {
-        // These come first, so that a folder search recognizes the file as a report.
-        schema: u32,
-        tool: Json,
-        #[serde(flatten)]
-        model: Json,
-    }
     let cluster = project.cluster;
-    let export = Export { project };
+    let export = Export::new(project);
     let model = Model::new(cluster, &|span| project.line(span).is_some());
-    let objects =
-        |objects: &[Object<'_>]| objects.iter().map(|it| export.object(it)).collect::<Json>();
     let document = Document {
         schema: 1,
         tool: json!({ "name": TOOL.0, "version": TOOL.1 }),
-        model: json!({
-            "file": project.source.name(),
-            "pacemaker": cluster.version.to_string(),
-            "complete": {
-                "options": cluster.knows_options(),
-                "nodes": cluster.nodes().is_some(),
-                "node_attributes": cluster.nodes().is_some() && !hides_node_attributes(cluster.parsed()),
-                "resources": cluster.knows_resources(),
-                "constraints": cluster.knows_constraints(),
-            },
-            "options": export.values(&model.options),
-            "rsc_defaults": export.values(&model.resource_defaults),
-            "op_defaults": export.values(&model.operation_defaults),
-            "nodes": objects(&model.nodes),
-            "resources": objects(&model.resources),
-            "constraints": objects(&model.constraints),
-            "alerts": objects(&model.alerts),
-            "levels": objects(&model.levels),
-            "corosync": export.corosync(),
-            "sbd": export.sbd(),
-            "fencing": FencingCheck::of_project(project).ok().map(|check| export.fencing(&check)),
-            "not_checked": not_checked,
+        alerts: export.objects(&model.alerts),
+        complete: json!({
+            "options": cluster.knows_options(),
+            "nodes": cluster.nodes().is_some(),
+            "node_attributes": cluster.nodes().is_some() && !hides_node_attributes(cluster.parsed()),
+            "resources": cluster.knows_resources(),
+            "constraints": cluster.knows_constraints(),
         }),
+        constraints: export.objects(&model.constraints),
+        corosync: export.corosync(),
+        fencing: FencingCheck::of_project(project)
+            .ok()
+            .map(|check| export.fencing(&check)),
+        file: project.source.name(),
+        levels: export.objects(&model.levels),
+        nodes: export.objects(&model.nodes),
+        not_checked: json!(not_checked),
+        op_defaults: export.values(&model.operation_defaults),
+        options: export.values(&model.options),
+        pacemaker: cluster.version.to_string(),
+        resources: export.objects(&model.resources),
+        rsc_defaults: export.values(&model.resource_defaults),
+        sbd: export.sbd(),
     };
     serde_json::to_writer_pretty(&mut *out, &document)?;
     writeln!(out)
 }
 
-struct Export<'e, 'p> {
-    project: &'e Project<'p>,
+#[derive(Serialize)]
+struct Document<'e, 'p> {
+    // These come first, so that a folder search recognizes the file as a report. All other keys are sorted.
+    schema: u32,
+    tool: Json,
+    alerts: Vec<ExportedObject<'e, 'p>>,
+    complete: Json,
+    constraints: Vec<ExportedObject<'e, 'p>>,
+    corosync: Vec<BTreeMap<String, Vec<String>>>,
+    fencing: Option<Json>,
+    file: &'e str,
+    levels: Vec<ExportedObject<'e, 'p>>,
+    nodes: Vec<ExportedObject<'e, 'p>>,
+    not_checked: Json,
+    op_defaults: ExportedValues,
+    options: ExportedValues,
+    pacemaker: String,
+    resources: Vec<ExportedObject<'e, 'p>>,
+    rsc_defaults: ExportedValues,
+    sbd: Vec<BTreeMap<String, String>>,
 }
 
-impl Export<'_, '_> {
+/// The results of a function, by its argument.
+#[derive(Default)]
+struct Cache<T>(RefCell<HashMap<String, T>>);
+
+impl<T: Clone> Cache<T> {
+    fn get(&self, text: &str, compute: impl FnOnce(&str) -> T) -> T {
+        let mut known = self.0.borrow_mut();
+        if let Some(result) = known.get(text) {
+            return result.clone();
+        }
+        known
+            .entry(text.to_owned())
+            .or_insert(compute(text))
+            .clone()
+    }
+}
+
+/// Converts the parts of a project, and masks their secrets.
+struct Export<'e, 'p> {
+    project: &'e Project<'p>,
+    /// Whether a setting is secret, by its name. Like `masked_texts`, this saves time because a few names occur very often.
+    secret_names: Cache<bool>,
+    masked_texts: Cache<String>,
+}
+
+impl<'e, 'p> Export<'e, 'p> {
+    fn new(project: &'e Project<'p>) -> Self {
+        Self {
+            project,
+            secret_names: Cache::default(),
+            masked_texts: Cache::default(),
+        }
+    }
+
+    fn is_secret(&self, name: &str) -> bool {
+        self.secret_names.get(name, is_secret)
+    }
+
     /// Returns a text from the configuration, with any secret in it masked.
     fn text(&self, text: &str) -> String {
-        let mut shown = without_password(text);
-        self.project.secrets.hide_in_value(&mut shown);
-        shown
+        self.masked_texts.get(text, |text| {
+            let mut shown = without_password(text);
+            self.project.secrets.hide_in_value(&mut shown);
+            shown
+        })
     }
 
     /// Returns the known settings of each `corosync.conf`, each with one text for each section that has it.
@@ -123,122 +178,6 @@ impl Export<'_, '_> {
             .iter()
             .map(|config| settings(sbd_values(config)))
             .collect()
-    }
-
-    fn object(&self, object: &Object<'_>) -> Json {
-        let defined = |name| {
-            object
-                .definition
-                .get(name)
-                .first()
-                .map(|it| self.text(&it.text))
-        };
-        let members = || {
-            defined("members")
-                .unwrap_or_default()
-                .split_whitespace()
-                .collect::<Json>()
-        };
-        let parts = |kind| {
-            object
-                .parts
-                .iter()
-                .filter(|it| it.kind == kind)
-                .map(|it| self.object(it))
-                .collect::<Json>()
-        };
-        let attributes = || {
-            let mut attributes = self.values(&object.definition);
-            attributes.retain(|name, _| !matches!(&**name, "id" | "members" | "expression"));
-            attributes
-        };
-        let kind = object.kind;
-        let params = self.values(&object.params);
-        let meta = self.values(&object.meta);
-        let mut json = match kind {
-            "node" => json!({ "type": defined("type"), "params": params }),
-            "alert" => {
-                json!({ "attributes": attributes(), "params": params, "meta": meta, "recipients": parts("recipient") })
-            }
-            "level" | "recipient" => json!({ "attributes": attributes() }),
-            "op" => json!({ "name": defined("name"), "params": params, "meta": meta }),
-            "set" => json!({ "members": members(), "attributes": attributes() }),
-            "rule" => json!({ "expression": defined("expression"), "attributes": attributes() }),
-            "location" | "colocation" | "order" | "ticket" => {
-                json!({ "kind": kind, "attributes": attributes(), "sets": parts("set"), "rules": parts("rule") })
-            }
-            _ => json!({
-                "kind": kind,
-                "agent": defined("agent"),
-                "template": defined("template"),
-                "parent": defined("parent"),
-                "members": members(),
-                "params": params,
-                "meta": meta,
-                "operations": parts("op"),
-                "complete": !object.lacks_parts && !object.params.is_partial() && !object.meta.is_partial(),
-            }),
-        };
-        json["id"] = self.text(object.id).into();
-        json["line"] = self.project.line(object.span).into();
-        json
-    }
-
-    fn values(&self, values: &Values<'_>) -> BTreeMap<String, Json> {
-        let entries = values.entries().map(|(name, values)| {
-            let json = match values {
-                [value] if value.rule.is_none() => self.value(name, value),
-                _ => {
-                    let alternatives: Json = values.iter().map(|it| self.value(name, it)).collect();
-                    json!({ "value": null, "known": false, "source": "rule", "line": alternatives[0]["line"], "alternatives": alternatives })
-                }
-            };
-            (self.text(name), json)
-        });
-        entries.collect()
-    }
-
-    fn value(&self, name: &str, value: &Value<'_>) -> Json {
-        let text = if is_secret(name) || is_secret(value.name) {
-            MASK.to_owned()
-        } else {
-            self.text(&value.text)
-        };
-        let is_known = value.is_known && text == value.text;
-        let (source, from) = match value.origin {
-            Origin::Template(id) => ("template", Some(id)),
-            Origin::Parent(id) => ("parent", Some(id)),
-            Origin::Defaults(section) => (section, None),
-            Origin::Pacemaker => ("default", None),
-            Origin::Agent => ("agent", None),
-            _ => ("own", None),
-        };
-        let text = (value.is_known || value.is_configured()).then_some(text);
-        let mut json = json!({ "value": text, "known": is_known, "source": source, "line": self.project.line(value.span) });
-        let parsed = match value.kind.parse(&value.text).filter(|_| is_known) {
-            Some(Typed::Boolean(flag)) => Some(("boolean", flag.into())),
-            Some(Typed::Duration(time)) => Some(("milliseconds", time.milliseconds().into())),
-            Some(Typed::Number(number)) => Some(("number", number.into())),
-            _ => None,
-        };
-        let texts = [
-            ("from", from),
-            (
-                "written_as",
-                (value.name != name)
-                    .then_some(value.name)
-                    .filter(|_| value.is_configured()),
-            ),
-            ("rule", value.rule.as_deref()),
-        ];
-
-        let texts = texts
-            .into_iter()
-            .filter_map(|(key, text)| Some((key, self.text(text?).into())));
-        for (key, extra) in texts.chain(parsed) {
-            json[key] = extra;
-        }
-        json
     }
 
     /// Lists, for each node, the devices that fence it and the nodes that can run them.
