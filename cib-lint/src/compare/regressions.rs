@@ -28,8 +28,8 @@ use crate::linter::review::Review;
 use crate::report::ReportedFinding;
 
 impl Side<'_, '_> {
-    /// Returns the fencing and the findings. A side without related files, such as a script, keeps those of the other.
-    fn check(&self, other: &Side<'_, '_>, old: &Cluster<'_>, linter: &Linter) -> SideState {
+    /// Returns the fencing. A side without related files, such as a script, keeps those of the other.
+    fn fencing(&self, other: &Side<'_, '_>, old: &Cluster<'_>, linter: &Linter) -> SideFencing {
         let (companions, hosts) = if self.has_own_files {
             (self.project.companions, self.project.hosts)
         } else {
@@ -41,25 +41,21 @@ impl Side<'_, '_> {
         let cluster = with_votes(cluster, companions);
 
         let found = FencingFindings::new(&cluster, companions, hosts, linter.config());
-        let fencing = cluster
+        let report = cluster
             .nodes()
             .and_then(|_| FencingReport::build(&cluster, companions, &found, ListDetail::Whole));
-        SideState {
-            fencing,
+        SideFencing {
+            report,
             verdicts: found.verdicts,
-            review: linter
-                .without_previews()
-                .lint_findings_only(&self.sources(other)),
         }
     }
 }
 
-/// The fencing and the findings of one side.
-struct SideState {
+/// The fencing of one side.
+struct SideFencing {
     /// `None` if the nodes are not listed.
-    fencing: Option<FencingReport>,
+    report: Option<FencingReport>,
     verdicts: Vec<NodeVerdict>,
-    review: Review,
 }
 
 /// What gets worse and better, and the fencing from which that follows.
@@ -94,8 +90,9 @@ pub(super) fn find(
         };
     }
 
-    let old_state = old.check(new, old.project.cluster, linter);
-    let new_state = new.check(old, old.project.cluster, linter);
+    let old_fencing = old.fencing(new, old.project.cluster, linter);
+    let new_fencing = new.fencing(old, old.project.cluster, linter);
+    let [old_review, new_review] = lint_both(old, new, diff, linter);
     let removed = gone_resources(diff, old.project.cluster);
 
     let id_pairs = diff
@@ -118,16 +115,11 @@ pub(super) fn find(
             || is_core(finding)
     };
 
-    let nodes = VerdictChanges::new(&old_state.verdicts, &new_state.verdicts);
-    let gaps_afterwards = VerdictChanges::new(&new_state.verdicts, &old_state.verdicts).gaps();
+    let nodes = VerdictChanges::new(&old_fencing.verdicts, &new_fencing.verdicts);
+    let gaps_afterwards = VerdictChanges::new(&new_fencing.verdicts, &old_fencing.verdicts).gaps();
     let [mut appeared, mut solved] = [
-        only_in(&new_state.review, &old_state.review, &new_ids, nodes.gaps()),
-        only_in(
-            &old_state.review,
-            &new_state.review,
-            &old_ids,
-            gaps_afterwards,
-        ),
+        only_in(&new_review, &old_review, &new_ids, nodes.gaps()),
+        only_in(&old_review, &new_review, &old_ids, gaps_afterwards),
     ]
     .map(|mut only| {
         only.retain(is_comparable);
@@ -135,7 +127,7 @@ pub(super) fn find(
     });
     let states = take_state_warnings(&mut appeared);
     let declining = nodes.worse();
-    let unknown = nodes.unknown(new_state.fencing.is_some());
+    let unknown = nodes.unknown(new_fencing.report.is_some());
     let lacks_file = new.has_own_files && new.related_files().len() < old.related_files().len();
     // A finding is not solved if a file is missing, if its resource is gone or down, or if another finding or a worse node
     // takes its place.
@@ -156,9 +148,9 @@ pub(super) fn find(
     worse.extend(worse_nodes(&declining));
     let clusters = [old.project.cluster, new.project.cluster];
     let mut retargeted = Vec::new();
-    if let (Some(before), Some(after)) = (&old_state.fencing, &new_state.fencing) {
+    if let (Some(before), Some(after)) = (&old_fencing.report, &new_fencing.report) {
         worse.extend(lost_fallbacks(before, after));
-        retargeted = retargets([before, after], clusters, &old_state.verdicts);
+        retargeted = retargets([before, after], clusters, &old_fencing.verdicts);
         for retarget in &mut retargeted {
             retarget.redact(&new.project.secrets);
         }
@@ -167,12 +159,12 @@ pub(super) fn find(
     if let Some(lost @ QuorumChange::Lost { .. }) = &quorum {
         worse.push(consequence("quorum", lost.to_string()));
     }
-    worse.extend(failures(diff, clusters, true, &old_state.verdicts));
+    worse.extend(failures(diff, clusters, true, &old_fencing.verdicts));
     let (findings, state_warnings) = describe_new_findings(&appeared, &states);
     worse.extend(findings);
 
     let mut better = Vec::from_iter(repaired_nodes(&nodes));
-    better.extend(failures(diff, clusters, false, &new_state.verdicts));
+    better.extend(failures(diff, clusters, false, &new_fencing.verdicts));
     better.extend(solved.iter().map(Unmatched::describe));
 
     Regressions {
@@ -180,11 +172,20 @@ pub(super) fn find(
         better,
         state_warnings,
         unknown_nodes: unknown,
-        fencing: old_state.fencing.zip(new_state.fencing),
+        fencing: old_fencing.report.zip(new_fencing.report),
         retargets: retargeted,
         quorum,
-        advice_for_votes: advice_for_votes(&new_state.review),
+        advice_for_votes: advice_for_votes(&new_review),
     }
+}
+
+/// Returns the findings of the old and the new side. Equal sides need none, because no finding can be new or solved.
+fn lint_both(old: &Side<'_, '_>, new: &Side<'_, '_>, diff: &Diff, linter: &Linter) -> [Review; 2] {
+    if diff.changes.is_empty() && old.has_same_texts(new) {
+        return Default::default();
+    }
+    let linter = linter.without_previews();
+    [old.sources(new), new.sources(old)].map(|sources| linter.lint_findings_only(&sources))
 }
 
 /// Removes the findings about a state, such as a standby: the prediction judges what that does. Returns those for which

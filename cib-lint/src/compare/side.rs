@@ -133,6 +133,16 @@ impl<'s, 'p> Side<'s, 'p> {
         let files = [&self.cib].into_iter().chain(related);
         files.map(|file| file.with_text(file.text())).collect()
     }
+
+    /// Returns whether both sides have the same files to lint, apart from the name of the CIB.
+    pub(super) fn has_same_texts(&self, other: &Side<'_, '_>) -> bool {
+        let [own_files, other_files] = [self.related_files(), other.related_files()].map(|files| {
+            let texts = files.into_iter().map(|(path, file)| (path, file.text()));
+            texts.collect::<Vec<_>>()
+        });
+        let shares_files = !self.has_own_files || !other.has_own_files;
+        self.cib.text() == other.cib.text() && (shares_files || own_files == other_files)
+    }
 }
 
 /// Returns the `corosync.conf` that the commands of a script write, unless a file replaces it.
