@@ -65,11 +65,32 @@ impl Linter {
         };
 
         let related = related_files(source, cluster);
-        let work = review.cluster(file.cluster?).work;
-        let budget = |cluster: &Cluster<'_>| self.budget(cluster, work);
-        let rounds =
-            Rounds::new(self, source, &related, Safety::Unsafe).limited_to(mildest, &budget);
-        Some(Refusals::new(&rounds.run().refused))
+        let verify = |mildest, work| {
+            let budget = |cluster: &Cluster<'_>| self.budget(cluster, work);
+            let rounds = Rounds::new(self, source, &related, Safety::Unsafe);
+            Refusals::new(&rounds.limited_to(mildest, &budget).run().refused)
+        };
+        let cluster = review.cluster(file.cluster?);
+        let mut refusals = verify(mildest, cluster.work);
+
+        // The fixes of errors have priority over the previews of manual edits, so they also get the budget of those.
+        let unverified: Vec<_> = file
+            .findings()
+            .filter(|finding| finding.severity == Severity::Error)
+            .map(FindingKey::of)
+            .filter(|key| refusals.is_unverified(key))
+            .collect();
+        if !unverified.is_empty() && cluster.work_for_manual_edits > 0 {
+            let mut of_errors = verify(
+                Severity::Error,
+                cluster.work - cluster.work_for_manual_edits,
+            );
+            for key in unverified {
+                refusals.0.remove(&key);
+                refusals.0.extend(of_errors.0.remove_entry(&key));
+            }
+        }
+        Some(refusals)
     }
 }
 
@@ -86,6 +107,10 @@ impl Refusals {
                 })
                 .collect(),
         )
+    }
+
+    fn is_unverified(&self, finding: &FindingKey) -> bool {
+        matches!(self.0.get(finding), Some((FixRejection::NotVerified, _)))
     }
 
     pub(crate) fn mark(&self, file: &mut FileReport) {

@@ -48,6 +48,8 @@ pub(crate) struct Preview {
     is_unsafe: bool,
     /// The part of the budget that this has used.
     work: usize,
+    /// Whether that work was for an edit that the user has to make by hand.
+    is_manual: bool,
 }
 
 /// Records the changes that the rules propose, while their spans still refer to the document that the rules saw.
@@ -96,7 +98,11 @@ impl Review {
                 };
 
                 if let Some(cluster) = file.cluster {
-                    self.clusters[cluster.0].work += preview.work;
+                    let cluster = &mut self.clusters[cluster.0];
+                    cluster.work += preview.work;
+                    if preview.is_manual {
+                        cluster.work_for_manual_edits += preview.work;
+                    }
                 }
                 if let Some(fix) = &mut finding.fix
                     && preview.is_unsafe
@@ -225,10 +231,19 @@ impl Linter {
 
     /// Returns the effect of replacing one configuration with another. `None` if one is not complete.
     pub(crate) fn effect_of(&self, old: &Cluster<'_>, new: &Cluster<'_>) -> Option<Effect> {
+        self.effect_with(FailoverCheck::Constraints, old, new)
+    }
+
+    fn effect_with(
+        &self,
+        failovers: FailoverCheck,
+        old: &Cluster<'_>,
+        new: &Cluster<'_>,
+    ) -> Option<Effect> {
         let mut options = DiffOptions::default();
         (options.pacemaker, options.now) = (self.config.pacemaker, self.config.now);
         options.agents.clone_from(&self.config.agents);
-        FailoverCheck::Constraints.limit(&mut options);
+        failovers.limit(&mut options);
         options.use_files_of(old, old);
         let diff = Diff::new(old.parsed(), new.parsed(), &options).ok()?;
         Some(Effect::of(&diff, [old, new]))

@@ -4,6 +4,7 @@ mod budget;
 mod fence_advice;
 #[cfg(target_os = "linux")]
 mod file_attributes;
+mod manual_edits;
 mod previews;
 pub(crate) mod repair;
 

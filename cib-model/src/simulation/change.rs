@@ -10,6 +10,7 @@
 //! | `apply`, `edited` | the XML edits of a change, and the changes of such edits |
 //! | `parameter` | sets a parameter of one resource, and verifies the result |
 //! | `impact` | the usual effect of a change on services |
+//! | `independence` | the suggestions that can be tried together |
 //! | `definition` | an element in the syntax of crm or pcs |
 //! | `verbs` | the commands that several writers need |
 //! | `difference`, `script`, `patch` | the differences between two configurations, as commands or as a patch |
@@ -38,6 +39,7 @@ pub(crate) mod difference;
 mod edited;
 pub(crate) mod element;
 mod impact;
+mod independence;
 mod located;
 mod operation;
 mod pacemaker;

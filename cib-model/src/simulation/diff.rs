@@ -130,6 +130,12 @@ impl DiffOptions {
     }
 
     fn needs_failures<'c>(&self, clusters: [&'c Cluster<'c>; 2], changes: &[Change]) -> bool {
+        self.only_failover != Some(failover::FailoverCheck::Never)
+            && self.needs_all_nodes(clusters, changes)
+    }
+
+    /// Returns whether the changes are also simulated with the nodes that are absent now.
+    fn needs_all_nodes<'c>(&self, clusters: [&'c Cluster<'c>; 2], changes: &[Change]) -> bool {
         !self.skips_failures
             && self
                 .only_failover

@@ -101,6 +101,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
             suggestion: advice.map(|advice| Suggestion::new(advice, command, language, effect)),
             is_unsafe,
             work: self.budget.take_spent(),
+            is_manual: !is_runnable && safe_fix.is_none(),
         }
     }
 
@@ -127,16 +128,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
             }
             return effect;
         }
-        self.simulate(changes, edits, severity)
-    }
 
-    /// Like [`Self::preview`], for a trial that is paid for.
-    fn simulate(
-        &self,
-        changes: &[Change],
-        edits: Option<&[Edit]>,
-        severity: Option<Severity>,
-    ) -> Effect {
         let judge = |trial: &Trial<'_, '_, '_>| {
             let effect = trial.effect();
             let Some(harm) = severity.and_then(|own| trial.harm(effect.as_ref(), own)) else {

@@ -35,6 +35,8 @@ pub(crate) struct ClusterResult {
     pub(crate) areas: Vec<Area>,
     /// The part of the budget that trials have used.
     pub(crate) work: usize,
+    /// The part of `work` for the previews of edits that the user has to make by hand.
+    pub(crate) work_for_manual_edits: usize,
     /// The value of `cib-last-written`: the local time of a node, without a zone.
     pub(crate) last_written: Option<String>,
     /// The nodes that are offline according to the status section.

@@ -11,6 +11,8 @@ pub enum FailoverCheck {
     AllChanges,
     /// Those of constraints, such as the ban of a fence device.
     Constraints,
+    /// None. A change of constraints is still simulated with all nodes back, for its outages.
+    Never,
 }
 
 impl FailoverCheck {

@@ -136,7 +136,7 @@ impl Diff {
             }
         }
 
-        if lacks_nodes(old) && options.needs_failures(clusters, &self.changes) {
+        if lacks_nodes(old) && options.needs_all_nodes(clusters, &self.changes) {
             let copies = clusters.map(with_all_nodes);
             let mut later = LaterPhase::new(
                 Phase::WithAllNodes,

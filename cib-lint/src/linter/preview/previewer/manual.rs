@@ -1,10 +1,12 @@
 //! Finds the services that a change would stop, if the user has to make it by hand.
 
 use cib_model::change::{Change, Impact};
+use cib_model::internal::FailoverCheck;
 use cib_rules::{Safety, Severity};
 use foldhash::HashSet;
 
 use super::{OVER_BUDGET, Previewer};
+use crate::linter::trial::with_edits;
 use crate::report::ReportedFinding;
 use crate::report::effect::Effect;
 use crate::report::ids::FindingId;
@@ -30,10 +32,17 @@ impl Previewer<'_, '_> {
         if !self.budget.pay_trials(1) {
             return Some(self.implied(&changes).because(OVER_BUDGET));
         }
-        let effect = self.simulate(&changes, None, None);
-        effect
-            .is_simulated()
-            .then(|| effect.of_stopped_services())?
+        self.simulate_stops(&changes)?.of_stopped_services()
+    }
+
+    /// Returns the effect of changes, without what they do to later failures. `None` if it cannot be simulated.
+    fn simulate_stops(&self, changes: &[Change]) -> Option<Effect> {
+        let edits = self.commands.edits_for(changes)?;
+        let effect = with_edits(self.cluster, &self.linter.config, &edits, |copy| {
+            self.linter
+                .effect_with(FailoverCheck::Never, self.cluster, copy)
+        });
+        effect.filter(Effect::is_simulated)
     }
 
     /// Returns the changes of a proposal, if the user makes them by hand and they can stop a service.
@@ -59,45 +68,49 @@ impl Previewer<'_, '_> {
     }
 
     /// Returns the findings of a rule whose manual changes stop no service when they are tried together.
-    ///
-    /// A requested stop is left out, because another change could hide it by making the resource unmanaged.
     fn harmless_in_batches(&mut self, rule: &'static str) -> &HashSet<FindingId> {
         if !self.harmless.contains_key(rule) {
-            let batch: Vec<_> = self
-                .proposals
-                .iter()
-                .filter(|(finding, _)| finding.rule.id == rule)
-                .filter_map(|(finding, proposal)| {
-                    let changes = self.risky_manual_changes(finding, proposal)?;
-                    (!self.asks_for_stop(&changes)).then_some((finding.id, changes))
-                })
-                .collect();
-            let harmless = if batch.len() < MIN_BATCH || self.linter.config.drill {
-                Vec::new()
-            } else {
-                self.bisect(&batch)
-            };
-            self.harmless.insert(rule, HashSet::from_iter(harmless));
+            let mut harmless = HashSet::default();
+            if !self.linter.config.drill {
+                for batch in self.batches(rule) {
+                    harmless.extend(self.bisect(&batch));
+                }
+            }
+            self.harmless.insert(rule, harmless);
         }
         &self.harmless[rule]
     }
 
+    /// Groups the manual changes of a rule so that none can hide the outage of another.
+    ///
+    /// A requested stop is left out, because another change could hide it by making the resource unmanaged.
+    fn batches(&self, rule: &str) -> Vec<Vec<(FindingId, Vec<Change>)>> {
+        let own = self
+            .proposals
+            .iter()
+            .filter(|(finding, _)| finding.rule.id == rule);
+        let suggestions = own.filter_map(|(finding, proposal)| {
+            let changes = self.risky_manual_changes(finding, proposal)?;
+            (!self.asks_for_stop(&changes)).then_some((finding.id, changes))
+        });
+        self.commands.independent_batches(suggestions.collect())
+    }
+
     /// Returns all findings of a batch that stops no service. Otherwise, tries each half that is still a batch.
     fn bisect(&mut self, batch: &[(FindingId, Vec<Change>)]) -> Vec<FindingId> {
-        let changes: Vec<_> = batch.iter().flat_map(|(_, own)| own).cloned().collect();
-        let effect = self.preview(&changes, None, None);
-        if !effect.is_simulated() {
+        if batch.len() < MIN_BATCH || !self.budget.pay_trials(1) {
             return Vec::new();
         }
+
+        let changes: Vec<_> = batch.iter().flat_map(|(_, own)| own).cloned().collect();
+        let Some(effect) = self.simulate_stops(&changes) else {
+            return Vec::new();
+        };
         if effect.of_stopped_services().is_none() {
             return batch.iter().map(|(id, _)| *id).collect();
         }
         let (first, second) = batch.split_at(batch.len() / 2);
-        [first, second]
-            .into_iter()
-            .filter(|half| half.len() >= MIN_BATCH)
-            .flat_map(|half| self.bisect(half))
-            .collect()
+        [self.bisect(first), self.bisect(second)].concat()
     }
 
     fn asks_for_stop(&self, changes: &[Change]) -> bool {
