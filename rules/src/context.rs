@@ -56,6 +56,9 @@ pub struct Context<'c> {
     pub overrides: &'c [ProfileOverride],
     /// Whether rules simulate failures even in large clusters.
     pub drills_all: bool,
+    /// Whether the caller reads only the findings about fence devices and core checks.
+    #[doc(hidden)]
+    pub is_for_verdicts: bool,
     findings: Vec<Finding>,
     skips: Vec<Skip>,
     /// Cached results of queries that several rules make.
@@ -79,6 +82,7 @@ impl<'c> Context<'c> {
             profiles: &[],
             overrides: &[],
             drills_all: false,
+            is_for_verdicts: false,
             findings: Vec::new(),
             skips: Vec::new(),
             cache: Arc::default(),

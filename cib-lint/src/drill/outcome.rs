@@ -4,6 +4,7 @@ mod changes;
 pub(super) mod harms;
 
 use cib_model::internal::StableSort as _;
+use foldhash::HashSet;
 
 use super::effect::{Effect, Kind, Place, Severity};
 use super::{DrillReport, EventKind, NotFenced, PlayedEvent, Reaction};
@@ -73,9 +74,13 @@ impl<'r> Outcome<'r> {
         let mut common = results.first().map_or(Vec::new(), |(it, _)| it.clone());
         if results.len() != 1 {
             outcome.doubt = Some(event.reason.as_deref().unwrap_or_default());
-            common.retain(|it| results.iter().all(|(effects, _)| effects.contains(it)));
+            for (effects, _) in &results {
+                let effects: HashSet<_> = effects.iter().collect();
+                common.retain(|effect| effects.contains(effect));
+            }
+            let is_common: HashSet<_> = common.iter().collect();
             for (mut effects, result) in results {
-                effects.retain(|it| !common.contains(it));
+                effects.retain(|effect| !is_common.contains(effect));
                 let condition = result.condition.as_deref();
                 outcome.possible.push(Possibility { condition, effects });
             }

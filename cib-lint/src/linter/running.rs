@@ -323,6 +323,7 @@ impl Config {
         mut context: Context<'_>,
         info: &mut CibInfo,
     ) -> (Diagnostics, Skips) {
+        context.is_for_verdicts = true;
         let (mut found, mut skips) = (Vec::new(), Vec::new());
         for rule in cib_rules::ALL.iter().filter(|rule| is_wanted(rule)) {
             let (own, own_skips) = run(rule, &mut context);

@@ -11,7 +11,7 @@ use std::cell::Cell;
 
 use cib_model::change::Commands;
 use cib_model::cluster::{FailureBan, MissingTicket, RecordedFailure};
-use cib_model::drill::{Drill, Event, NodeScore, NotKnown};
+use cib_model::drill::{Drill, Event, Explainer, NodeScore, NotKnown};
 use cib_model::internal::{Judgement, PromotionScores, promotion_scores};
 use cib_model::text::{Language, quote_value};
 use dependencies::Dependencies;
@@ -136,6 +136,7 @@ pub(super) struct Investigator<'s, 'v> {
     dependencies: Dependencies<'v>,
     tickets: Vec<MissingTicket<'v, 'v>>,
     scores: PromotionScores<'v>,
+    explainer: Explainer<'s, 'v, 'v>,
     explained: Cell<usize>,
 }
 
@@ -159,6 +160,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
             dependencies: Dependencies::new(snapshot),
             tickets: snapshot.cluster.missing_tickets(),
             scores: promotion_scores(snapshot.cluster),
+            explainer: drill.explainer(None, &Event::Now),
             explained: Cell::new(0),
         };
         investigator.conditions = investigator.find_conditions();
@@ -334,7 +336,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
             log::debug!("limit: only {MAX_EXPLAINED} stopped resources are explained");
             return Err("too many resources are down; name one to explain it".to_owned());
         }
-        let scores = self.drill.why(&Event::Now, service.id());
+        let scores = self.explainer.scores(service.id());
         scores.map_err(|it| it.reason)
     }
 

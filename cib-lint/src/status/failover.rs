@@ -357,17 +357,16 @@ fn obstacle<'v>(
     available: &Availability<'v>,
     losses: &[Loss<'v>],
 ) -> Option<String> {
+    let explainer = investigator
+        .drill
+        .explainer(None, &Event::NodeFails(failed));
     let mut reasons = Vec::new();
     for loss in losses
         .iter()
         .filter(|loss| !matches!(loss.shortfall, Shortfall::Apart { .. }))
         .take(MAX_EXPLAINED)
     {
-        for score in investigator
-            .drill
-            .why(&Event::NodeFails(failed), loss.service)
-            .ok()?
-        {
+        for score in explainer.scores(loss.service).ok()? {
             if score.node != failed
                 && available.contains(score.node)
                 && let Some(part) = score

@@ -166,6 +166,7 @@ fn commands_are_not_quadratic() {
         ),
         (&["fencing", "-"], Shape::OwnDevices),
         (&["needs", "-"], Shape::Ordinary),
+        (&["export", "-"], Shape::Ordinary),
     ] {
         let [few, many] =
             count_at_both_sizes(arguments, SMALL_SIZE, |size| shape.cib(size)).map(|it| it.total);
@@ -174,6 +175,23 @@ fn commands_are_not_quadratic() {
             "{arguments:?} {shape:?}: {few} and {many}"
         );
     }
+}
+
+#[test]
+#[ignore = "growth: needs valgrind"]
+fn scores_of_one_event_are_not_quadratic() {
+    if !require("how the work for one event grows", &[Tool::Valgrind]) {
+        return;
+    }
+    let arguments = ["drill", "--event", "node1 fails", "-"];
+    let [few, many] = count_at_both_sizes(&arguments, 120, large_cib::chains);
+    let is_explanation = |function: &String| function.ends_with("Explainer>::scores");
+    assert!(
+        few.by_function.keys().any(is_explanation),
+        "no score was explained"
+    );
+    let wrong = superlinear_functions("one event", &few, &many);
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]

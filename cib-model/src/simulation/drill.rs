@@ -67,6 +67,7 @@ pub(crate) mod steps;
 mod transition;
 pub(crate) mod what_if;
 
+pub use explain::Explainer;
 pub use outcome::{
     Alternative, Event, Harm, HarmCause, HarmKind, Instance, InstanceRole, NodeScore, NotKnown,
     Outcome, Placement, Possibility, Restart, ScorePart,

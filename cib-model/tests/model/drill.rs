@@ -13,6 +13,7 @@ mod status;
 use std::fmt::Write as _;
 
 use cib_model::drill::{Drill, Event, InstanceRole, Placement};
+use cib_model::internal::count_runs;
 use cib_model::value::Version;
 use cib_model::{Cluster, SourceFile, parse};
 
@@ -346,7 +347,7 @@ fn failed_node_is_fenced_by_its_device() {
 fn explains_node_scores() {
     with_shop_drill("", "", |drill| {
         let why = |event, resource| {
-            let scores = drill.why(event, resource).unwrap();
+            let scores = drill.explainer(None, event).scores(resource).unwrap();
             let words = scores.iter().map(|node| {
                 let parts = node.parts.iter().map(|part| part.words.as_str());
                 (node.node, node.score, parts.collect::<Vec<_>>().join(", "))
@@ -370,7 +371,7 @@ fn explains_node_scores() {
         let lost = why(&Event::NodeFails("web2"), "shop");
         assert_eq!(lost[1], "web2 -1000000: the node is down");
         // The failed shop pulls the promoted instance to the other node.
-        let db = drill.why(&event, "db").unwrap();
+        let db = drill.explainer(None, &event).scores("db").unwrap();
         assert!(db[0].score > db[1].score, "{db:?}");
         let shop = &db[1].parts[..];
         let words = "the least score, because `shop`, which must run with its promoted instance, has failed there (`vip-with-db`, `shop-with-vip`)";
@@ -379,9 +380,24 @@ fn explains_node_scores() {
             "{shop:?}"
         );
         // The IP address follows the database.
-        let vip = drill.why(&Event::Start, "vip").unwrap();
+        let vip = drill.explainer(None, &Event::Start).scores("vip").unwrap();
         assert_eq!(vip[0].parts[0].follows, Some("db"), "{vip:?}");
-        assert!(drill.why(&event, "nobody").is_err());
+        assert!(drill.explainer(None, &event).scores("nobody").is_err());
+    });
+}
+
+#[test]
+fn further_resources_are_explained_without_a_simulation() {
+    with_shop_drill("", "", |drill| {
+        let event = fails("shop", "web2");
+        let explainer = drill.explainer(None, &event);
+        explainer.scores("db").unwrap();
+        for resource in ["shop", "vip", "db", "fence-web1"] {
+            let runs = count_runs(drill);
+            let scores = explainer.scores(resource);
+            assert_eq!(count_runs(drill), runs, "{resource}");
+            assert_eq!(scores, drill.explainer(None, &event).scores(resource));
+        }
     });
 }
 

@@ -133,15 +133,10 @@ pub(crate) fn harms<'c>(
     event: &Event<'c>,
     kind: HarmKind,
 ) -> Vec<Harm<'c>> {
-    let outcome = drill.simulate(event);
-    if let Err(unknown) = &outcome.after {
-        skip_event(cx, event, unknown.clone());
-    }
-    let mut harms: Vec<_> = outcome
-        .certain_harms()
-        .filter(|it| it.kind == kind)
-        .cloned()
-        .collect();
+    let mut harms = drill
+        .certain_harms(event, kind)
+        .map_err(|unknown| skip_event(cx, event, unknown))
+        .unwrap_or_default();
     drill.find_causes(None, event, &mut harms);
     harms
 }

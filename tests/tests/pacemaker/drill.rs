@@ -130,7 +130,7 @@ impl Tally {
                 continue;
             }
             self.events += 1;
-            let Ok(nodes) = drill.why(&Event::Start, id) else {
+            let Ok(nodes) = drill.explainer(None, &Event::Start).scores(id) else {
                 continue;
             };
             self.known += 1;

@@ -145,7 +145,10 @@ fn predicted_bans(cib: &str) -> [[Option<bool>; 4]; 2] {
     let rule = cluster.scoped_rules().next().unwrap().rule();
     let in_lint = NODES.map(|node| cluster.rule_holds_on(rule, cluster.node(node).unwrap()));
     let drill = Drill::at(&cluster, DateTime::from_epoch_seconds(NOW), 0);
-    let scores = drill.why(&Event::Start, "r").unwrap_or_default();
+    let scores = drill
+        .explainer(None, &Event::Start)
+        .scores("r")
+        .unwrap_or_default();
     let in_drill = NODES.map(|node| Some(scores.iter().find(|it| it.node == node)?.score < 0));
     [in_lint, in_drill]
 }

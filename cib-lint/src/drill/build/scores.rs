@@ -6,11 +6,12 @@ use std::collections::BTreeSet;
 use cib_model::Cluster;
 use cib_model::drill::{Drill, Event, NodeScore};
 use cib_model::internal::StableSort as _;
+use foldhash::{HashMap, HashSet};
 
 use super::Redactor;
 use crate::drill::{DrillReport, EventKind, PlacedInstance, PlayedEvent, Role, Service};
 
-/// The maximum number of unstarted services to explain. Each explanation costs as much as an event.
+/// The maximum number of unstarted services to explain.
 const MAX_UNSTARTED: usize = 3;
 
 /// The node scores of a primitive or group after an event.
@@ -57,9 +58,24 @@ impl DrillReport {
         let others = played.is_default.then(|| drill.simulate(event).otherwise);
         let result = others.iter().flatten().find(|it| it.is_default);
 
+        let explainer = drill.explainer(result, event);
+
+        let placement = by_resource(&played.placement);
+        let failing = self.failing_primitives(played);
+        let groups: HashMap<_, _> = self
+            .services
+            .iter()
+            .filter_map(|it| Some((&*it.name, &**it.resources.first()?)))
+            .collect();
+        let mut known: HashSet<_> = resources.iter().cloned().collect();
+
         let mut all = Vec::new();
-        while let Some(resource) = resources.iter().take(limit).nth(all.len()).cloned() {
-            let scores = match drill.why_in(result, event, &resource) {
+        while let Some(resource) = resources
+            .get(all.len())
+            .filter(|_| all.len() < limit)
+            .cloned()
+        {
+            let scores = match explainer.scores(&resource) {
                 Ok(scores) => scores,
                 Err(reason) => {
                     all.push(Scores {
@@ -76,19 +92,23 @@ impl DrillReport {
             for name in parts.filter_map(|part| part.follows) {
                 let name = redactor.name(name);
                 // Explain each resource only once.
-                let is_known = |known: &String| *known == name;
-                if !resources.iter().any(is_known) {
+                if known.insert(name.clone()) {
                     resources.push(name);
                 }
             }
 
+            // The first primitive of a group represents its location.
+            let primitive = groups.get(&*resource).copied().unwrap_or(&resource);
+            let instances = placement.get(primitive).map_or(&[][..], Vec::as_slice);
             let mut nodes: Vec<_> = scores
                 .iter()
-                .map(|it| self.node_scores(&redactor, &resource, it, played))
+                .map(|it| node_scores(&redactor, instances, it, played))
                 .collect();
             nodes.stable_sort_by_key(|it| (Reverse(it.role), Reverse(it.score)));
             all.push(Scores {
-                is_down: self.is_down(&resource, played),
+                is_down: [failing, &played.restarted]
+                    .iter()
+                    .all(|ids| ids.iter().any(|id| id == primitive)),
                 resource,
                 nodes,
                 reason: None,
@@ -120,47 +140,11 @@ impl DrillReport {
         self.explain_placements(names, count, cluster, drill, (&Event::Start, start))
     }
 
-    /// Returns whether the resource belongs to the failing service, and can only restart on the node where it failed.
-    fn is_down(&self, resource: &str, played: &PlayedEvent) -> bool {
+    /// Returns the primitives of the service that fails, unless it is a clone. If they restart, they could not move.
+    fn failing_primitives(&self, played: &PlayedEvent) -> &[String] {
         let failing = played.subject.as_deref().and_then(|it| self.service(it));
         let failing = failing.filter(|it| played.event == EventKind::ResourceFails && !it.is_clone);
-        let primitive = self.first_primitive(resource);
-        failing.is_some_and(|it| it.resources.iter().any(|it| it == primitive))
-            && played.restarted.iter().any(|it| it == primitive)
-    }
-
-    /// Returns the first primitive of a group, which represents its location. Any other resource represents itself.
-    fn first_primitive<'r>(&'r self, resource: &'r str) -> &'r str {
-        let group = self.service(resource).filter(|it| it.name == resource);
-        let first = group.and_then(|it| it.resources.first());
-        first.map_or(resource, String::as_str)
-    }
-
-    fn node_scores(
-        &self,
-        redactor: &Redactor<'_>,
-        resource: &str,
-        score: &NodeScore<'_>,
-        played: &PlayedEvent,
-    ) -> NodeScores {
-        let node = redactor.name(score.node);
-        let primitive = self.first_primitive(resource);
-        let placement = played.placement.iter();
-        let there =
-            placement.filter(|it| it.resource == primitive && it.node.as_ref() == Some(&node));
-        let parts = score.parts.iter();
-        NodeScores {
-            role: if played.loses(&node) {
-                None
-            } else {
-                there.map(|it| it.role).max()
-            },
-            node,
-            score: score.score,
-            parts: parts
-                .map(|it| (redactor.message(&it.words), it.score))
-                .collect(),
-        }
+        failing.map_or(&[], |service| &service.resources)
     }
 
     /// Returns the services that the first event moves, starts, stops, restarts or fails to start, except for fence
@@ -174,14 +158,16 @@ impl DrillReport {
             .gaps()
             .filter(|_| event.event == EventKind::Start)
             .collect();
+        let [before, after] = [&event.before, &event.placement].map(|it| by_resource(it));
         let services = self.services.iter().filter(|it| !it.is_fence_device);
         let changed = services.filter_map(|service| {
             // For a clone, only the promoted instances and the failing one matter.
             let counts = |role| !service.is_clone || role == Role::Promoted;
-            let places = |all: &[PlacedInstance], resource: &str| {
+            let places = |all: &InstancesByResource<'_>, resource: &str| {
                 let there = all
-                    .iter()
-                    .filter(|it| it.resource == resource)
+                    .get(resource)
+                    .into_iter()
+                    .flatten()
                     .filter(|it| it.node.is_some() && counts(it.role))
                     .map(|it| (it.node.clone(), it.role));
                 there.collect::<BTreeSet<_>>()
@@ -190,10 +176,49 @@ impl DrillReport {
                 event.subject.as_deref() == Some(resource)
                     || unstarted.contains(resource)
                     || !event.restarted_nodes(resource).is_empty()
-                    || places(&event.before, resource) != places(&event.placement, resource)
+                    || places(&before, resource) != places(&after, resource)
             })
         });
         changed.collect()
+    }
+}
+
+type InstancesByResource<'p> = HashMap<&'p str, Vec<&'p PlacedInstance>>;
+
+fn by_resource(placement: &[PlacedInstance]) -> InstancesByResource<'_> {
+    let mut by_resource = InstancesByResource::default();
+    for instance in placement {
+        by_resource
+            .entry(&instance.resource)
+            .or_default()
+            .push(instance);
+    }
+    by_resource
+}
+
+/// Converts the score on one node. `instances` are those of the resource after the event.
+fn node_scores(
+    redactor: &Redactor<'_>,
+    instances: &[&PlacedInstance],
+    score: &NodeScore<'_>,
+    played: &PlayedEvent,
+) -> NodeScores {
+    let node = redactor.name(score.node);
+    let there = instances
+        .iter()
+        .filter(|it| it.node.as_ref() == Some(&node));
+    let parts = score.parts.iter();
+    NodeScores {
+        role: if played.loses(&node) {
+            None
+        } else {
+            there.map(|it| it.role).max()
+        },
+        node,
+        score: score.score,
+        parts: parts
+            .map(|it| (redactor.message(&it.words), it.score))
+            .collect(),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use cib_model::cluster::{ClusterResource, NodeCondition};
 use cib_model::diff::ActionKind;
-use cib_model::drill::{self, Drill, PlanAction};
+use cib_model::drill::{self, Drill, Explainer, PlanAction};
 use cib_model::internal::StableSort as _;
 use cib_model::text::quote_value;
 use cib_model::value::Score;
@@ -102,9 +102,10 @@ impl Reaction {
                 .is_some_and(|node| is_staying(snapshot, forecast, node))
                 && snapshot.cluster.fence_device(action.resource).is_none()
         });
+        let explainer = drill.explainer(None, &drill::Event::Now);
         let mut reasons: Vec<_> = leaving
             .take(MAX_EXPLAINED)
-            .flat_map(|action| explain(snapshot, drill, action))
+            .flat_map(|action| explain(snapshot, &explainer, action))
             .collect();
         // The reason of a resource itself is closer to the cause than one that it inherits.
         reasons.stable_sort_by_key(|(is_inherited, ..)| *is_inherited);
@@ -227,7 +228,7 @@ fn planned(action: &PlanAction<'_>, time: Option<i64>) -> Option<Event> {
 /// Returns the scores that drive a resource from its node: whether each is inherited, its words, and the reason.
 fn explain<'v>(
     snapshot: &Snapshot<'v>,
-    drill: &Drill<'v, 'v>,
+    explainer: &Explainer<'_, 'v, 'v>,
     action: &PlanAction<'v>,
 ) -> Vec<(bool, String, Reason)> {
     let is_stop = action.kind == ActionKind::Stop;
@@ -252,9 +253,7 @@ fn explain<'v>(
         )];
     }
 
-    let mut scores = drill
-        .why(&drill::Event::Now, action.resource)
-        .unwrap_or_default();
+    let mut scores = explainer.scores(action.resource).unwrap_or_default();
     scores.stable_sort_by_key(|score| (Some(score.node) != action.from, -score.score));
 
     let mut reasons = Vec::new();

@@ -6,87 +6,143 @@ mod names;
 mod phrases;
 mod reasons;
 
-use answer::Explainer;
+use std::cell::OnceCell;
 
-use reasons::Reasons;
+use answer::NodeExplainer;
+use reasons::{ChangeIndex, Reasons};
 
 use super::assumptions::Assumptions;
 use super::index::{NodeId, UnitId};
 use super::model::{Model, UnitKind};
-use super::outcome::{Event, NodeScore, NotKnown, Possibility, ScorePart, remark};
-use super::scheduler::trace::selection::TracedResources;
+use super::outcome::{Alternative, Event, NodeScore, NotKnown, Possibility, ScorePart, remark};
 use super::simulator::Drill;
 use super::state::NodeState;
+use super::transition::Settled;
+use super::transition::restart_cause::RestartCause;
+use super::transition::traced::deciding_transition;
 use super::what_if::alternatives::alternatives;
+use crate::text::hash::HashMap;
 use crate::value::Score;
 
-impl<'v> Drill<'v, '_> {
-    /// Explains the placement of a resource after an event: returns its score on each node, with the parts of that
-    /// score.
-    ///
-    /// For a group, these are the scores of its first member; for a clone, those of its instances; for a promotable
-    /// clone, those that decide which instance is promoted.
-    pub fn why(
-        &self,
-        event: &Event<'v>,
-        resource: &str,
-    ) -> Result<Vec<NodeScore<'v>>, NotKnown<'v>> {
-        self.why_in(None, event, resource)
-    }
+/// Explains the placement of any number of resources after one event. The first question simulates the event.
+pub struct Explainer<'d, 'v, 'c> {
+    drill: &'d Drill<'v, 'c>,
+    event: Event<'v>,
+    assumptions: Assumptions,
+    units_by_id: OnceCell<HashMap<&'v str, Vec<UnitId>>>,
+    simulation: OnceCell<Result<Simulation<'v>, NotKnown<'v>>>,
+    /// The promotions that could go to another node with other promotion scores.
+    choices: OnceCell<Vec<Alternative<'v>>>,
+}
 
-    /// Like [`Drill::why`], but explains one of the alternative results in
-    /// [`Outcome::otherwise`](super::Outcome::otherwise). `None` selects the result with the assumed promotion scores.
-    pub fn why_in(
+/// The traced result of an event.
+struct Simulation<'v> {
+    after: Settled<'v>,
+    /// The score changes of each transition, once it has explained a resource.
+    changes: Vec<OnceCell<ChangeIndex<'v>>>,
+    /// The primitives that restarted in place, each with its node and the cause.
+    restarted: Vec<(&'v str, NodeId, Option<RestartCause>)>,
+}
+
+impl<'v, 'c> Drill<'v, 'c> {
+    /// Returns the explainer of an event. `result` selects one of the alternative results in
+    /// [`Outcome::otherwise`](super::Outcome::otherwise), and `None` the one with the assumed promotion scores.
+    pub fn explainer(
         &self,
         result: Option<&Possibility<'v>>,
         event: &Event<'v>,
-        resource: &str,
-    ) -> Result<Vec<NodeScore<'v>>, NotKnown<'v>> {
-        let assumptions = result.map(|it| it.assumptions).unwrap_or_default();
-        self.explain_scores(assumptions, event, resource, true)
+    ) -> Explainer<'_, 'v, 'c> {
+        Explainer {
+            drill: self,
+            event: event.clone(),
+            assumptions: result.map(|it| it.assumptions).unwrap_or_default(),
+            units_by_id: OnceCell::new(),
+            simulation: OnceCell::new(),
+            choices: OnceCell::new(),
+        }
+    }
+}
+
+impl<'v> Explainer<'_, 'v, '_> {
+    /// Leaves out the remarks about other promotion scores, which take further simulations.
+    pub(super) fn without_choices(self) -> Self {
+        Self {
+            choices: Vec::new().into(),
+            ..self
+        }
     }
 
-    /// Explains the scores of a resource. `with_choices` also tries other promotion scores, which takes much longer.
-    pub(super) fn explain_scores(
-        &self,
-        assumptions: Assumptions,
-        event: &Event<'v>,
-        resource: &str,
-        with_choices: bool,
-    ) -> Result<Vec<NodeScore<'v>>, NotKnown<'v>> {
-        let model = self.model.as_ref().map_err(Clone::clone)?;
-        let units: Vec<UnitId> = model
-            .units
-            .ids()
-            .filter(|at| model.units[*at].id == resource)
-            .flat_map(|at| deciding_primitives(model, at))
+    fn simulate(&self, model: &Model<'v>) -> Result<Simulation<'v>, NotKnown<'v>> {
+        let state = self
+            .drill
+            .apply_event(model, &self.event, self.assumptions)?;
+        let after = self.drill.settle_traced(model, &state)?;
+        let restarted = after.log.restarted(model, &after.state).into_iter();
+        Ok(Simulation {
+            changes: after.traced.iter().map(|_| OnceCell::new()).collect(),
+            restarted: restarted
+                .map(|(id, node, cause)| (id, node, cause.cloned()))
+                .collect(),
+            after,
+        })
+    }
+
+    fn choices(&self, model: &Model<'v>, after: &Settled<'v>) -> &[Alternative<'v>] {
+        self.choices.get_or_init(|| {
+            let others = self.drill.what_if_results(model, &self.event, after);
+            alternatives(model, &after.state, &others)
+        })
+    }
+
+    /// Returns the score of a resource on each node, with the parts of that score.
+    ///
+    /// For a group, these are the scores of its first member; for a clone, those of its instances; for a promotable
+    /// clone, those that decide which instance is promoted.
+    pub fn scores(&self, resource: &str) -> Result<Vec<NodeScore<'v>>, NotKnown<'v>> {
+        let model = self.drill.model.as_ref().map_err(Clone::clone)?;
+        let named = self
+            .units_by_id
+            .get_or_init(|| units_by_id(model))
+            .get(resource);
+        let named = named.into_iter().flatten();
+        let units: Vec<_> = named
+            .flat_map(|unit| deciding_primitives(model, *unit))
             .collect();
         if units.is_empty() {
             return Err(NotKnown::new(format!("there is no resource `{resource}`")));
         }
 
-        let traced = TracedResources::new(model, units);
-        let after = self.simulate_with(model, event, &traced, assumptions)?;
-        let others = if with_choices {
-            self.what_if_results(model, event, &after)
-        } else {
-            Vec::new()
-        };
-        let explainer = Explainer {
+        let simulation = self.simulation.get_or_init(|| self.simulate(model));
+        let Simulation {
+            after,
+            changes,
+            restarted,
+        } = simulation.as_ref().map_err(Clone::clone)?;
+        let deciding = deciding_transition(&after.traced, &units);
+        let transition = &after.traced[deciding];
+        let decision = &transition.decision;
+        let changes = changes[deciding].get_or_init(|| ChangeIndex::new(model, decision));
+        let is_cloned = units.iter().any(|unit| model.clone_of(*unit).is_some());
+        let explainer = NodeExplainer {
             model,
-            after: &after,
-            reasons: Reasons::new(model, &after.decision, &traced),
-            units: &traced.queried,
+            after,
+            transition,
+            reasons: Reasons::new(model, decision, changes),
+            units: &units,
             resource,
-            choices: alternatives(model, &after.state, &others),
-            restarted: after.log.restarted(model, &after.state),
+            choices: if is_cloned {
+                self.choices(model, after)
+            } else {
+                &[]
+            },
+            restarted,
         };
         let is_connected = |node: NodeId| {
             let needed = [model.nodes[node].connection, model.nodes[node].container];
             needed
                 .into_iter()
                 .flatten()
-                .all(|it| after.decision.nodes[it].is_some())
+                .all(|it| decision.nodes[it].is_some())
         };
         let score =
             |node: NodeId| match after.state.nodes[node] {
@@ -108,11 +164,19 @@ impl<'v> Drill<'v, '_> {
             };
         // A bundle's primitive runs only on bundle nodes, and nothing else does.
         let nodes = model.nodes.ids().filter(|node| {
-            let mut units = traced.queried.iter();
-            units.any(|it| model.runs_in_bundle(*it) == model.is_bundle_node(*node))
+            let mut deciding = units.iter();
+            deciding.any(|it| model.runs_in_bundle(*it) == model.is_bundle_node(*node))
         });
         Ok(nodes.filter_map(score).collect())
     }
+}
+
+fn units_by_id<'v>(model: &Model<'v>) -> HashMap<&'v str, Vec<UnitId>> {
+    let mut by_id = HashMap::<_, Vec<_>>::default();
+    for (at, unit) in model.units.indexed() {
+        by_id.entry(unit.id).or_default().push(at);
+    }
+    by_id
 }
 
 /// Returns the primitives whose scores decide where a resource runs.

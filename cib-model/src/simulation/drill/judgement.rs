@@ -13,7 +13,6 @@ use intent::{Exclusion, Intent};
 use super::index::{NodeId, UnitId};
 use super::model::{Model, TargetRole, UnitKind};
 use super::outcome::{Event, InstanceRole, NotKnown};
-use super::scheduler::trace::selection::TracedResources;
 use super::simulator::Drill;
 use super::state::ClusterState;
 use crate::analysis::{Partners, partners};
@@ -187,11 +186,7 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
     pub fn losses(&self, node: &'v str) -> Result<Vec<Loss<'v>>, NotKnown<'v>> {
         let after = self
             .drill
-            .settled_after(
-                self.model,
-                &Event::NodeFails(node),
-                &TracedResources::default(),
-            )?
+            .settled_after(self.model, &Event::NodeFails(node))?
             .state;
         let mut losses = Vec::new();
         let failed = self.model.node_index(node);

@@ -470,6 +470,21 @@ impl<'v> Model<'v> {
             UnitKind::Clone { instances, .. } => instances,
         }
     }
+
+    /// Returns the units that exchange scores with this one: its children, its parent, and its partners in colocations.
+    pub(super) fn linked_units(&self, unit: UnitId) -> impl Iterator<Item = UnitId> {
+        let resource = &self.units[unit];
+        let primaries = resource
+            .as_dependent
+            .iter()
+            .map(|at| self.colocations[*at].primary);
+        let dependents = resource
+            .as_primary
+            .iter()
+            .map(|at| self.colocations[*at].dependent);
+        let family = self.children(unit).iter().copied().chain(resource.parent);
+        family.chain(primaries).chain(dependents)
+    }
 }
 
 fn history_ids<'v>(cluster: &'v Cluster<'_>) -> Vec<&'v str> {

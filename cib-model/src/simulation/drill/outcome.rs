@@ -137,7 +137,7 @@ pub struct Outcome<'v> {
     /// Whether the first failure of the resource causes this outcome, without an attempt to restart it on the same
     /// node.
     pub is_at_once: bool,
-    /// The harm that the event does with the assumed promotion scores. See also [`certain_harms`](Self::certain_harms).
+    /// The harm that the event does with the assumed promotion scores. See also [`Drill::certain_harms`](super::Drill::certain_harms).
     pub harms: Vec<Harm<'v>>,
     /// The other failures of the same resource that can end differently. [`Drill::events`](super::Drill::events) does
     /// not list them.
@@ -149,19 +149,6 @@ impl<'v> Outcome<'v> {
     /// depends on promotion scores.
     pub fn known(&self) -> Result<&Placement<'v>, &NotKnown<'v>> {
         self.doubt.as_ref().map_or(self.after.as_ref(), Err)
-    }
-
-    /// Returns the harms that do not depend on promotion scores.
-    pub fn certain_harms(&self) -> impl Iterator<Item = &Harm<'v>> {
-        self.harms.iter().filter(|harm| {
-            let mut others = self.otherwise.iter();
-            others.all(|other| {
-                other
-                    .harms
-                    .iter()
-                    .any(|it| (it.kind, it.subject) == (harm.kind, harm.subject))
-            })
-        })
     }
 }
 

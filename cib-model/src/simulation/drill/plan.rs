@@ -9,7 +9,6 @@ use super::outcome::{Event, NotKnown, Placement};
 use super::simulator::Drill;
 use super::simulator::placement::placement;
 
-use super::scheduler::trace::selection::TracedResources;
 use super::state::{ClusterState, FencingCause, history};
 use super::steps::{ActionKind, Steps};
 
@@ -121,22 +120,17 @@ impl<'v> Drill<'v, '_> {
     fn plan_from(&self, model: &Model<'v>, state: &ClusterState) -> Result<Plan<'v>, NotKnown<'v>> {
         let mut steps = Steps::default();
         let mut fenced = BTreeMap::new();
-        let settled = self.settle_observed(
-            model,
-            state,
-            &TracedResources::default(),
-            &mut |from, transition| {
-                steps.add_transition(model, from, transition);
-                for (at, cause) in &transition.fenced {
-                    let node = &model.nodes[*at];
-                    fenced.entry(node.name).or_insert_with(|| FencedNode {
-                        node: node.name,
-                        is_guest: node.container.is_some(),
-                        reason: FencingReason::new(model, *cause),
-                    });
-                }
-            },
-        )?;
+        let settled = self.settle_observed(model, state, &mut |from, transition| {
+            steps.add_transition(model, from, transition);
+            for (at, cause) in &transition.fenced {
+                let node = &model.nodes[*at];
+                fenced.entry(node.name).or_insert_with(|| FencedNode {
+                    node: node.name,
+                    is_guest: node.container.is_some(),
+                    reason: FencingReason::new(model, *cause),
+                });
+            }
+        })?;
         let actions = steps.into_actions().into_iter().map(|action| PlanAction {
             resource: action.resource,
             instance: action.instance,

@@ -16,7 +16,6 @@ use super::index::{NodeId, UnitId};
 use super::model::{Clock, Model, ModelNode};
 use super::outcome::NotKnown;
 use super::plan::FencingReason;
-use super::scheduler::trace::selection::TracedResources;
 use super::state::{ClusterState, Condition, FencingCause, history};
 use super::steps::{ActionKind, PlannedAction, Steps};
 
@@ -180,14 +179,9 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         // With fencing enabled and no fence device, Pacemaker only stops orphans.
         if !model.starts_disabled {
             self.unfenced = unfencing::apply(model, &mut state, &mut definitions, &mut steps)?;
-            let settled = after.settle_observed(
-                model,
-                &state,
-                &TracedResources::default(),
-                &mut |from, transition| {
-                    steps.add_transition(model, from, transition);
-                },
-            );
+            let settled = after.settle_observed(model, &state, &mut |from, transition| {
+                steps.add_transition(model, from, transition);
+            });
             state = settled?.state;
         }
 

@@ -20,8 +20,7 @@ use std::cell::Cell;
 pub(super) use cache::AssignmentCache;
 
 pub(super) use trace::path::PropagatedScore;
-use trace::selection::TracedResources;
-pub(super) use trace::{Cause, ScoreChange, ScoreTrace, TieBreaker};
+pub(super) use trace::{Cause, ScoreChange, ScoreTrace, TieBreaker, Tracing};
 
 use super::index::{NodeId, PerNode, PerUnit, UnitId};
 use super::model::{DynamicLocation, Model, TargetRole, UnitKind};
@@ -41,9 +40,9 @@ pub(super) struct Decision<'v> {
     pub(super) nodes: PerUnit<Option<NodeId>>,
     /// The role assigned to each primitive.
     pub(super) roles: PerUnit<InstanceRole>,
-    /// The final node scores of each resource. Complete only if resources are traced.
+    /// The final node scores of each resource. Complete only with tracing.
     pub(super) scores: PerUnit<Scores>,
-    /// The recorded score changes of the traced resources.
+    /// The recorded score changes. Empty without tracing.
     pub(super) trace: ScoreTrace<'v>,
 }
 
@@ -59,7 +58,7 @@ struct Scheduler<'p, 'v> {
     model: &'p Model<'v>,
     state: &'p ClusterState,
     behavior: Behavior,
-    traced: &'p TracedResources,
+    tracing: Tracing,
     trace: ScoreTrace<'v>,
     scores: PerUnit<Scores>,
     assign_state: PerUnit<AssignState>,
@@ -106,11 +105,11 @@ pub(super) fn schedule<'v>(
     model: &Model<'v>,
     cache: &AssignmentCache,
     state: &ClusterState,
-    traced: &TracedResources,
+    tracing: Tracing,
 ) -> Result<Decision<'v>, ScheduleError> {
-    let decision = schedule_as(model, cache, state, model.release.behavior, traced)?;
+    let decision = schedule_as(model, cache, state, model.release.behavior, tracing)?;
     if let Some(behavior) = model.release.alternative {
-        let other = schedule_as(model, cache, state, behavior, &TracedResources::default())?;
+        let other = schedule_as(model, cache, state, behavior, Tracing::Off)?;
         let differs = |candidate: &UnitId| {
             (decision.nodes[*candidate], decision.roles[*candidate])
                 != (other.nodes[*candidate], other.roles[*candidate])
@@ -127,13 +126,13 @@ fn schedule_as<'v>(
     cache: &AssignmentCache,
     state: &ClusterState,
     behavior: Behavior,
-    traced: &TracedResources,
+    tracing: Tracing,
 ) -> Result<Decision<'v>, ScheduleError> {
     let mut scheduler = Scheduler {
         model,
         state,
         behavior,
-        traced,
+        tracing,
         trace: ScoreTrace::default(),
         scores: model.units.iter().map(|unit| unit.base.clone()).collect(),
         assign_state: model.units.with_each(AssignState::Unassigned),

@@ -4,8 +4,7 @@ use super::assumptions::Assumptions;
 use super::harm::Judge;
 use super::model::Model;
 use super::on_fail::Recovery;
-use super::outcome::{Event, Harm, NotKnown, Outcome, Placement, Possibility, Restart};
-use super::scheduler::trace::selection::TracedResources;
+use super::outcome::{Event, Harm, HarmKind, NotKnown, Outcome, Placement, Possibility, Restart};
 use super::simulator::Drill;
 use super::simulator::events::fenced_remote;
 use super::simulator::placement::placement;
@@ -29,16 +28,51 @@ impl<'v> Drill<'v, '_> {
         event: &Event<'v>,
     ) -> Result<(Placement<'v>, Vec<Harm<'v>>), NotKnown<'v>> {
         let model = self.model.as_ref().map_err(Clone::clone)?;
-        let after = &self.settled_after(model, event, &TracedResources::default())?;
-        let unforced = &self.avoidable_moves(model, event, Assumptions::default(), after);
+        let after = self.settled_after(model, event)?;
+        let harms = self.harms_in(model, event, Assumptions::default(), &after);
+        Ok((placement(model, &after.state), harms))
+    }
+
+    /// Returns the harms of one kind that an event does whatever the promotion scores are.
+    pub fn certain_harms(
+        &self,
+        event: &Event<'v>,
+        kind: HarmKind,
+    ) -> Result<Vec<Harm<'v>>, NotKnown<'v>> {
+        let model = self.model.as_ref().map_err(Clone::clone)?;
+        let after = self.settled_after(model, event)?;
+        let mut harms = self.harms_in(model, event, Assumptions::default(), &after);
+        harms.retain(|harm| harm.kind == kind);
+        if harms.is_empty() || is_always_certain(event) {
+            return Ok(harms);
+        }
+
+        for (assumptions, other) in self.what_if_results(model, event, &after) {
+            let others = self.harms_in(model, event, assumptions, &other);
+            harms.retain(|harm| {
+                others
+                    .iter()
+                    .any(|it| it.kind == kind && it.subject == harm.subject)
+            });
+        }
+        Ok(harms)
+    }
+
+    fn harms_in(
+        &self,
+        model: &Model<'v>,
+        event: &Event<'v>,
+        assumptions: Assumptions,
+        after: &Settled<'v>,
+    ) -> Vec<Harm<'v>> {
         let judge = Judge {
             drill: self,
             model,
             event,
             after,
-            unforced,
+            unforced: &self.avoidable_moves(model, event, assumptions, after),
         };
-        Ok((placement(model, &after.state), judge.harms()))
+        judge.harms()
     }
 
     /// Returns whether the cluster has resources, but manages none, as in maintenance mode. It then fences no node.
@@ -109,11 +143,10 @@ impl<'v> Drill<'v, '_> {
         outcome: &mut Outcome<'v>,
     ) -> Result<Placement<'v>, NotKnown<'v>> {
         let model = self.model.as_ref().map_err(Clone::clone)?;
-        let after = self.settled_after(model, event, &TracedResources::default())?;
+        let after = self.settled_after(model, event)?;
         let others = self.what_if_results(model, event, &after);
         outcome.alternatives = alternatives::alternatives(model, &after.state, &others);
-        // `Start` is never reported as uncertain, because all other events need it as their baseline.
-        if !others.is_empty() && *event != Event::Start {
+        if !others.is_empty() && !is_always_certain(event) {
             let doubt = alternatives::uncertainty_reason(model, &after.state, &others);
             let blamed = doubt
                 .resource
@@ -202,6 +235,11 @@ impl<'v> Drill<'v, '_> {
         let devices = devices.into_iter().filter(|_| is_clear);
         devices.map(|device| device.name).collect()
     }
+}
+
+/// `Start` is never reported as uncertain, because all other events need it as their baseline.
+fn is_always_certain(event: &Event<'_>) -> bool {
+    *event == Event::Start
 }
 
 fn restarts<'v>(model: &Model<'v>, after: &Settled<'v>) -> Vec<Restart<'v>> {

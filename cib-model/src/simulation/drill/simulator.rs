@@ -15,8 +15,7 @@ use dependents::Dependents;
 use super::assumptions::AgentScoresCache;
 use super::model::{Clock, Model};
 use super::outcome::NotKnown;
-use super::scheduler::trace::selection::TracedResources;
-use super::scheduler::{AssignmentCache, ScheduleError};
+use super::scheduler::{AssignmentCache, ScheduleError, Tracing};
 use super::state::{ClusterState, history};
 use super::transition::{self, SettleError, Settled, Transition};
 use crate::cluster::{Cluster, Hypervisor};
@@ -81,9 +80,7 @@ impl<'v, 'c> Drill<'v, 'c> {
             history::check_no_node_joins(self.cluster)?;
             let state = history::from_status(model, self.cluster)?;
             let state = state.unwrap_or_else(|| ClusterState::cold_start(model));
-            Ok(self
-                .settle(model, &state, &TracedResources::default())?
-                .state)
+            Ok(self.settle(model, &state)?.state)
         })
     }
 
@@ -101,9 +98,8 @@ impl<'v, 'c> Drill<'v, 'c> {
         &self,
         model: &Model<'v>,
         from: &ClusterState,
-        traced: &TracedResources,
     ) -> Result<Settled<'v>, NotKnown<'v>> {
-        self.settle_observed(model, from, traced, &mut |_, _| {})
+        self.settle_observed(model, from, &mut |_, _| {})
     }
 
     /// Like [`Self::settle`], and calls `observe` for each transition, with the state before it.
@@ -111,11 +107,29 @@ impl<'v, 'c> Drill<'v, 'c> {
         &self,
         model: &Model<'v>,
         from: &ClusterState,
-        traced: &TracedResources,
+        observe: &mut dyn FnMut(&ClusterState, &Transition),
+    ) -> Result<Settled<'v>, NotKnown<'v>> {
+        self.run(model, from, Tracing::Off, observe)
+    }
+
+    /// Like [`Self::settle`], and keeps each transition with the causes of its scores.
+    pub(super) fn settle_traced(
+        &self,
+        model: &Model<'v>,
+        from: &ClusterState,
+    ) -> Result<Settled<'v>, NotKnown<'v>> {
+        self.run(model, from, Tracing::On, &mut |_, _| {})
+    }
+
+    fn run(
+        &self,
+        model: &Model<'v>,
+        from: &ClusterState,
+        tracing: Tracing,
         observe: &mut dyn FnMut(&ClusterState, &Transition),
     ) -> Result<Settled<'v>, NotKnown<'v>> {
         self.runs.fetch_add(1, Ordering::Relaxed);
-        transition::settle(model, self.assignment_cache(model), from, traced, observe)
+        transition::settle(model, self.assignment_cache(model), from, tracing, observe)
             .map_err(|error| explain_unsettled(model, error))
     }
 }

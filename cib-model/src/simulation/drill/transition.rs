@@ -5,17 +5,18 @@ mod held_stops;
 mod log;
 pub(super) mod restart_cause;
 mod restarts;
+pub(super) mod traced;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use log::TransitionLog;
 pub(super) use restarts::RestartReason;
+use traced::TracedTransition;
 
 use super::index::{NodeId, PerUnit, UnitId};
 use super::model::{Model, ModelOrdering, Requirement, UnitKind};
 use super::outcome::InstanceRole;
-use super::scheduler::trace::selection::TracedResources;
-use super::scheduler::{AssignmentCache, Decision, ScheduleError, schedule};
+use super::scheduler::{AssignmentCache, Decision, ScheduleError, Tracing, schedule};
 use super::state::{ClusterState, Condition, FencingCause, Running};
 use crate::cluster::{NoQuorumPolicy, OrderAction};
 use crate::value::{Role, Score};
@@ -70,12 +71,9 @@ impl Transition {
 #[derive(Debug)]
 pub(super) struct Settled<'v> {
     pub(super) state: ClusterState,
-    /// The last decision that changed the queried resources. This is the final decision if none did, or if one of them
-    /// is blocked.
-    pub(super) decision: Decision<'v>,
-    /// The instances whose start or promotion was blocked in `decision`, with the reasons.
-    pub(super) blockers: BTreeMap<UnitId, Blocker>,
     pub(super) log: TransitionLog<'v>,
+    /// All transitions, including the last one, which changes nothing. Empty without tracing.
+    pub(super) traced: Vec<TracedTransition<'v>>,
 }
 
 /// Runs the scheduler and executes its transitions until the state no longer changes.
@@ -84,15 +82,15 @@ pub(super) fn settle<'v>(
     model: &Model<'v>,
     cache: &AssignmentCache,
     from: &ClusterState,
-    traced: &TracedResources,
+    tracing: Tracing,
     observe: &mut dyn FnMut(&ClusterState, &Transition),
 ) -> Result<Settled<'v>, SettleError> {
     let mut state = from.clone();
-    let mut last_change = None;
+    let mut traced = Vec::new();
     let mut last_changed_unit = None;
     let mut log = TransitionLog::default();
     for _ in 0..MAX_TRANSITIONS {
-        let decision = schedule(model, cache, &state, traced).map_err(SettleError::Schedule)?;
+        let decision = schedule(model, cache, &state, tracing).map_err(SettleError::Schedule)?;
         let transition = execute_transition(model, &state, &decision);
         observe(&state, &transition);
         log.add(model, &state, &transition);
@@ -106,29 +104,19 @@ pub(super) fn settle<'v>(
         if next == state {
             next.expire_failure(model);
         }
-        if next == state {
-            // If a queried resource is still blocked, the final decision explains it better than an earlier move.
-            let waits = traced.queried.iter().any(|it| blockers.contains_key(it));
-            let (decision, blockers) = last_change
-                .filter(|_| !waits)
-                .unwrap_or((decision, blockers));
-            return Ok(Settled {
-                state,
-                decision,
-                blockers,
-                log,
-            });
-        }
 
         let has_changed =
             |it: &UnitId| state.running[*it] != next.running[*it] || restarts[*it].is_some();
-        // Keep the decision that restarts a related failed resource: it explains more than the later ones.
-        let mut restarted = restarts.indexed();
-        let is_again =
-            restarted.any(|(at, it)| *it == Some(RestartReason::Failed) && traced.contains(at));
-        if is_again || traced.queried.iter().any(has_changed) {
-            last_change = Some((decision, blockers));
+        if tracing == Tracing::On {
+            let changed = model.units.ids().filter(has_changed);
+            traced.push(TracedTransition::new(
+                model, decision, blockers, changed, &restarts,
+            ));
         }
+        if next == state {
+            return Ok(Settled { state, log, traced });
+        }
+
         last_changed_unit = model.units.ids().find(has_changed);
         state = next;
     }

@@ -1,6 +1,7 @@
 //! Tests of outcomes that depend on the promotion scores that an agent sets.
 
-use cib_model::drill::{Drill, Event};
+use cib_model::drill::{Drill, Event, HarmKind};
+use cib_model::internal::count_runs;
 use cib_model::{Cluster, SourceFile, parse};
 
 /// Builds a two-node cluster whose IP address is colocated with the promoted database at `score`.
@@ -124,4 +125,37 @@ fn a_negative_stickiness_is_ignored() {
         )
     };
     assert_eq!(start("-10"), start("0"));
+}
+
+#[test]
+fn harm_is_certain_only_with_all_scores() {
+    for (score, is_certain) in [("30", false), ("INFINITY", true)] {
+        let source = SourceFile::new("cib.xml", document(score));
+        let parsed = parse(&source).unwrap();
+        let cluster = Cluster::new(&parsed, None);
+        let drill = Drill::new(&cluster);
+        let event = Event::ResourceFails {
+            resource: "ip",
+            instance: None,
+            node: drill.simulate(&Event::Start).alternatives[0].node,
+        };
+        let assumed = drill.simulate(&event).harms;
+        assert!(
+            assumed
+                .iter()
+                .any(|harm| harm.kind == HarmKind::Interrupted),
+            "{score}: {assumed:?}"
+        );
+
+        let certain = drill.certain_harms(&event, HarmKind::Interrupted).unwrap();
+        assert_eq!(!certain.is_empty(), is_certain, "{score}");
+
+        // Other scores need no simulation if the assumed ones do not have the harm.
+        let runs = count_runs(&drill);
+        assert_eq!(
+            drill.certain_harms(&event, HarmKind::NodeFenced),
+            Ok(Vec::new())
+        );
+        assert_eq!(count_runs(&drill), runs + 1);
+    }
 }

@@ -12,28 +12,31 @@ use crate::simulation::drill::scheduler::Cause;
 use crate::simulation::drill::state::Condition;
 use crate::simulation::drill::transition::Settled;
 use crate::simulation::drill::transition::restart_cause::RestartCause;
+use crate::simulation::drill::transition::traced::TracedTransition;
 use crate::text::sort::StableSort as _;
 use crate::value::Score;
 
 /// The resource to explain, and the simulation results that the explanation is built from.
-pub(super) struct Explainer<'d, 'v> {
+pub(super) struct NodeExplainer<'d, 'v> {
     pub(super) model: &'d Model<'v>,
     pub(super) after: &'d Settled<'v>,
+    /// The transition that has decided the placement of the resource.
+    pub(super) transition: &'d TracedTransition<'v>,
     pub(super) reasons: Reasons<'d, 'v>,
     /// The primitives whose scores decide the placement of the resource.
     pub(super) units: &'d [UnitId],
     pub(super) resource: &'d str,
     /// The promotions that could go to another node with different promotion scores.
-    pub(super) choices: Vec<Alternative<'v>>,
+    pub(super) choices: &'d [Alternative<'v>],
     /// The primitives that restarted in place, each with its node and the cause of the restart.
-    pub(super) restarted: Vec<(&'v str, NodeId, Option<&'d RestartCause>)>,
+    pub(super) restarted: &'d [(&'v str, NodeId, Option<RestartCause>)],
 }
 
-impl<'v> Explainer<'_, 'v> {
+impl<'v> NodeExplainer<'_, 'v> {
     /// Returns the explained score for a node. For a clone, uses the instance assigned to the node, or else the
     /// instance with the highest score there.
     pub(super) fn explain_node(&self, node: NodeId) -> Option<NodeScore<'v>> {
-        let decision = &self.after.decision;
+        let decision = &self.transition.decision;
         let score_of = |unit: UnitId| decision.scores[unit][node];
         let mut units = self.units.iter();
         let there = units.find(|it| decision.nodes[**it] == Some(node));
@@ -102,12 +105,12 @@ impl<'v> Explainer<'_, 'v> {
 
         let is_cloned = self.model.clone_of(unit).is_some();
         if is_there || !is_cloned {
-            let blocker = self.after.blockers.get(&unit);
+            let blocker = self.transition.blockers.get(&unit);
             return blocker.map(|blocker| self.formatter(unit, node).describe_blocker(*blocker));
         }
 
         let mut units = self.units.iter();
-        let are_placed = units.all(|it| self.after.decision.nodes[*it].is_some());
+        let are_placed = units.all(|it| self.transition.decision.nodes[*it].is_some());
         are_placed.then(|| {
             let words = match self.units.len() {
                 1 => "the clone has only one instance (`clone-max`)".to_owned(),
@@ -122,7 +125,7 @@ impl<'v> Explainer<'_, 'v> {
         let id = self.model.units[unit].id;
         let mut restarted = self.restarted.iter();
         let (.., by) = restarted.find(|(other, at, _)| *other == id && *at == node)?;
-        by.map(|it| it.to_score_part(self.model))
+        by.as_ref().map(|it| it.to_score_part(self.model))
     }
 
     /// Returns a remark if the agent could have the instance on this node promoted instead, by setting other promotion
@@ -199,7 +202,7 @@ impl<'v> Explainer<'_, 'v> {
     fn formatter(&self, unit: UnitId, node: NodeId) -> ReasonFormatter<'_, 'v> {
         ReasonFormatter {
             model: self.model,
-            decision: &self.after.decision,
+            decision: &self.transition.decision,
             unit,
             resource: self.resource,
             was_there: self.after.log.ran_initially(self.model, unit, node),

@@ -1,12 +1,11 @@
 //! Traces each score change back through colocations to the resource and setting that caused it.
 
 use std::cell::Cell;
-use std::collections::BTreeMap;
 
 use crate::simulation::drill::index::{NodeId, UnitId};
 use crate::simulation::drill::model::{Model, UnitKind};
-use crate::simulation::drill::scheduler::trace::selection::TracedResources;
 use crate::simulation::drill::scheduler::{Cause, Decision, PropagatedScore, ScoreChange};
+use crate::text::hash::HashMap;
 use crate::text::sort::StableSort as _;
 use crate::value::Score;
 
@@ -28,29 +27,19 @@ pub(super) struct Reason<'v> {
 }
 
 /// Score changes and their causes, keyed by resource and node.
-type ScoreChanges<'v> = BTreeMap<(UnitId, NodeId), Vec<(Score, Cause<'v>)>>;
+type ScoreChanges<'v> = HashMap<(UnitId, NodeId), Vec<(Score, Cause<'v>)>>;
 
-/// Looks up the reasons behind the scores of one scheduler decision.
-pub(super) struct Reasons<'d, 'v> {
-    model: &'d Model<'v>,
-    decision: &'d Decision<'v>,
+/// The score changes of one scheduler decision.
+pub(super) struct ChangeIndex<'v> {
     placing: ScoreChanges<'v>,
     promoting: ScoreChanges<'v>,
-    /// The current recursion depth along colocations, limited by [`MAX_DEPTH`].
-    depth: Cell<usize>,
 }
 
-impl<'d, 'v> Reasons<'d, 'v> {
-    pub(super) fn new(
-        model: &'d Model<'v>,
-        decision: &'d Decision<'v>,
-        traced: &TracedResources,
-    ) -> Self {
-        let mut placing = ScoreChanges::new();
+impl<'v> ChangeIndex<'v> {
+    pub(super) fn new(model: &Model<'v>, decision: &Decision<'v>) -> Self {
+        let mut placing = ScoreChanges::default();
         let location_scores = model.location_scores.iter();
-        for location in
-            location_scores.filter(|it| it.score != Score::ZERO && traced.contains(it.unit))
-        {
+        for location in location_scores.filter(|it| it.score != Score::ZERO) {
             let entries = placing.entry((location.unit, location.node)).or_default();
             entries.push((location.score, Cause::Location(Some(location.location))));
         }
@@ -62,13 +51,31 @@ impl<'d, 'v> Reasons<'d, 'v> {
             }
         };
         add(&mut placing, &decision.trace.placing);
-        let mut promoting = ScoreChanges::new();
+        let mut promoting = ScoreChanges::default();
         add(&mut promoting, &decision.trace.promoting);
+        Self { placing, promoting }
+    }
+}
+
+/// Looks up the reasons behind the scores of one scheduler decision.
+pub(super) struct Reasons<'d, 'v> {
+    model: &'d Model<'v>,
+    decision: &'d Decision<'v>,
+    changes: &'d ChangeIndex<'v>,
+    /// The current recursion depth along colocations, limited by [`MAX_DEPTH`].
+    depth: Cell<usize>,
+}
+
+impl<'d, 'v> Reasons<'d, 'v> {
+    pub(super) fn new(
+        model: &'d Model<'v>,
+        decision: &'d Decision<'v>,
+        changes: &'d ChangeIndex<'v>,
+    ) -> Self {
         Self {
             model,
             decision,
-            placing,
-            promoting,
+            changes,
             depth: Cell::new(0),
         }
     }
@@ -87,7 +94,7 @@ impl<'d, 'v> Reasons<'d, 'v> {
         let clone = self.model.clone_of(leaf)?;
         let instance = self.enclosing_instance(clone, leaf)?;
         let score = *self.decision.trace.promotion.get(&(instance, node))?;
-        let changes = self.promoting.get(&(instance, node));
+        let changes = self.changes.promoting.get(&(instance, node));
         let changes = changes.map_or(&[][..], Vec::as_slice);
         if score.is_ban() {
             return Some((score, self.most_direct_bans(changes, instance, node)));
@@ -161,7 +168,7 @@ impl<'d, 'v> Reasons<'d, 'v> {
     }
 
     fn changes_for(&self, unit: UnitId, node: NodeId) -> &[(Score, Cause<'v>)] {
-        let changes = self.placing.get(&(unit, node));
+        let changes = self.changes.placing.get(&(unit, node));
         changes.map_or(&[], Vec::as_slice)
     }
 

@@ -7,19 +7,19 @@ use crate::simulation::drill::outcome::{
 };
 use crate::simulation::drill::simulator::Drill;
 
-/// The maximum number of simulations that search for the causes of one result.
+/// The maximum number of causes that are searched for one result.
 const MAX_SEARCHES: usize = 8;
 
 impl<'v> Drill<'v, '_> {
-    /// Sets the causes that follow from node scores. Each group or other top-level resource costs one simulation, so
-    /// only the first few get a cause. `result` is as in [`Drill::why_in`].
+    /// Sets the causes that follow from node scores. Only the first few groups or other top-level resources get one.
+    /// `result` is as in [`Drill::explainer`].
     pub fn find_causes(
         &self,
         result: Option<&Possibility<'v>>,
         event: &Event<'v>,
         harms: &mut [Harm<'v>],
     ) {
-        let assumptions = result.map(|it| it.assumptions).unwrap_or_default();
+        let explainer = self.explainer(result, event).without_choices();
         let mut searched: Vec<((HarmKind, &str), Harm<'v>)> = Vec::new();
         for harm in harms.iter_mut().filter(|it| it.cause.is_none()) {
             let resource = self.cluster.resource(harm.subject);
@@ -38,7 +38,7 @@ impl<'v> Drill<'v, '_> {
                 let own = (group.is_none() || harm.kind.is_outage()).then_some(harm.subject);
                 for id in own.into_iter().chain(group.map(ClusterResource::id)) {
                     if harm.cause.is_none() {
-                        let scores = self.explain_scores(assumptions, event, id, false);
+                        let scores = explainer.scores(id);
                         *harm = self.by_scores(harm.clone(), &scores.unwrap_or_default());
                     }
                 }

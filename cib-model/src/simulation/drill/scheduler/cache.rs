@@ -103,20 +103,7 @@ impl AssignmentCache {
 
                 cache.component_of[unit] = Some(cache.components.len());
                 units.push(unit);
-                let resource = &model.units[unit];
-                pending.extend(model.children(unit).iter().copied().chain(resource.parent));
-                pending.extend(
-                    resource
-                        .as_dependent
-                        .iter()
-                        .map(|it| model.colocations[*it].primary),
-                );
-                pending.extend(
-                    resource
-                        .as_primary
-                        .iter()
-                        .map(|it| model.colocations[*it].dependent),
-                );
+                pending.extend(model.linked_units(unit));
             }
 
             match units[..] {
@@ -182,7 +169,7 @@ impl Scheduler<'_, '_> {
     /// Assigns the top-level resources in the given order. Those that come from the cache keep their initial scores, so a
     /// traced run does not use it.
     pub(super) fn assign_in_order(&mut self, cache: &AssignmentCache, order: &[UnitId]) {
-        let is_usable = self.traced.queried.is_empty() && self.state.strays.is_empty();
+        let is_usable = !self.is_traced() && self.state.strays.is_empty();
         let components = cache.components.iter().filter(|_| is_usable);
         let nodes = Arc::from(&*self.state.nodes);
 

@@ -87,10 +87,9 @@ impl Scheduler<'_, '_> {
             .then_with(|| rank(one).cmp(&rank(other)))
     }
 
-    /// Records why the chosen node won against each node with the same score. Does nothing unless the resource is
-    /// traced.
+    /// Records why the chosen node won against each node with the same score. Does nothing without tracing.
     fn record_tie_breaks(&mut self, unit: UnitId, node: NodeId, preferred: Option<NodeId>) {
-        if !self.traced.contains(unit) || !self.model.units[unit].is_managed {
+        if !self.is_traced() || !self.model.units[unit].is_managed {
             return;
         }
 

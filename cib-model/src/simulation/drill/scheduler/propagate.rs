@@ -53,7 +53,7 @@ impl Scheduler<'_, '_> {
         let mut scores = self.scores[unit].clone();
         self.trace
             .propagation_log
-            .begin(propagation.colocation, self.traced.contains(unit));
+            .begin(propagation.colocation, self.is_traced());
         match &self.model.units[from].kind {
             UnitKind::Group { members } if !self.has(Change::GroupDependentsThroughLastMember) => {
                 let was_propagating = std::mem::replace(&mut self.is_propagating[from], true);
@@ -114,8 +114,7 @@ impl Scheduler<'_, '_> {
         let mut sum = to.clone();
         let clamped = self.clamped_nodes.len();
         let logged = self.trace.propagation_log.len();
-        let is_plain =
-            group.is_none() && colocation.attribute.is_none() && self.traced.queried.is_empty();
+        let is_plain = group.is_none() && colocation.attribute.is_none() && !self.is_traced();
         let from_scores = &self.scores[from];
 
         for node in self.propagated_nodes(propagation) {

@@ -1,7 +1,6 @@
 //! Records score changes and their causes, so that a placement can be explained.
 
 pub(super) mod path;
-pub(crate) mod selection;
 
 use std::collections::BTreeMap;
 
@@ -12,6 +11,13 @@ use crate::cib::{Location, Ticket};
 use crate::simulation::drill::index::{NodeId, UnitId};
 use crate::simulation::drill::scores::Scores;
 use crate::value::Score;
+
+/// Whether a scheduler run records its score changes. That takes longer, and changes no assignment.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::simulation::drill) enum Tracing {
+    Off,
+    On,
+}
 
 /// The cause of a score change.
 #[derive(Debug, Clone, Copy)]
@@ -98,10 +104,13 @@ pub(in crate::simulation::drill) struct ScoreTrace<'v> {
 }
 
 impl<'v> Scheduler<'_, 'v> {
-    /// Returns a copy of a resource's scores for [`Self::record_changes`], or `None` if the resource is not traced.
+    pub(super) fn is_traced(&self) -> bool {
+        self.tracing == Tracing::On
+    }
+
+    /// Returns a copy of a resource's scores for [`Self::record_changes`], or `None` without tracing.
     pub(super) fn snapshot_scores(&self, unit: UnitId) -> Option<Scores> {
-        let is_traced = self.traced.contains(unit);
-        is_traced.then(|| self.scores[unit].clone())
+        self.is_traced().then(|| self.scores[unit].clone())
     }
 
     /// Records each score that differs from the snapshot `before`, with its cause.
@@ -130,7 +139,7 @@ impl<'v> Scheduler<'_, 'v> {
 
     /// Records a cause that does not change the score of the node.
     pub(super) fn record_remark(&mut self, unit: UnitId, node: NodeId, cause: Cause<'v>) {
-        if self.traced.contains(unit) {
+        if self.is_traced() {
             self.trace.placing.push(ScoreChange {
                 unit,
                 node,
@@ -159,7 +168,7 @@ impl<'v> Scheduler<'_, 'v> {
         score: Score,
         cause: Cause<'v>,
     ) {
-        if self.traced.contains(instance) {
+        if self.is_traced() {
             self.trace.promoting.push(ScoreChange {
                 unit: instance,
                 node,
@@ -189,7 +198,7 @@ impl<'v> Scheduler<'_, 'v> {
 
     /// Records the final promotion priority of an instance.
     pub(super) fn record_final_priority(&mut self, place: (UnitId, NodeId), score: Score) {
-        if self.traced.contains(place.0) {
+        if self.is_traced() {
             self.trace.promotion.insert(place, score);
         }
     }

@@ -9,7 +9,6 @@ use crate::simulation::drill::on_fail::{Reaction, Recovery};
 use crate::simulation::drill::outcome::{Event, NotKnown, Placement};
 
 use crate::simulation::drill::assumptions::Assumptions;
-use crate::simulation::drill::scheduler::trace::selection::TracedResources;
 use crate::simulation::drill::state::{
     ClusterState, Condition, FencingCause, NodeState, Running, history,
 };
@@ -81,12 +80,13 @@ impl<'v> Drill<'v, '_> {
     /// [`Outcome::after`](crate::drill::Outcome::after), but is cheaper than [`Drill::simulate`].
     pub fn placement_after(&self, event: &Event<'v>) -> Result<Placement<'v>, NotKnown<'v>> {
         let model = self.model.as_ref().map_err(Clone::clone)?;
-        Ok(placement(
-            model,
-            &self
-                .settled_after(model, event, &TracedResources::default())?
-                .state,
-        ))
+        // This is the state that all other events start from, so it is simulated only once.
+        if *event == Event::Now
+            && let Ok(state) = self.initial_state()
+        {
+            return Ok(placement(model, state));
+        }
+        Ok(placement(model, &self.settled_after(model, event)?.state))
     }
 
     /// Returns what runs before any event. Empty if that is not known.
@@ -134,9 +134,8 @@ impl<'v> Drill<'v, '_> {
         &self,
         model: &Model<'v>,
         event: &Event<'v>,
-        traced: &TracedResources,
     ) -> Result<Settled<'v>, NotKnown<'v>> {
-        self.simulate_with(model, event, traced, Assumptions::default())
+        self.simulate_with(model, event, Assumptions::default())
     }
 
     /// Applies an event under the given assumptions, and runs transitions until the cluster settles.
@@ -144,10 +143,9 @@ impl<'v> Drill<'v, '_> {
         &self,
         model: &Model<'v>,
         event: &Event<'v>,
-        traced: &TracedResources,
         assumptions: Assumptions,
     ) -> Result<Settled<'v>, NotKnown<'v>> {
-        self.settle(model, &self.apply_event(model, event, assumptions)?, traced)
+        self.settle(model, &self.apply_event(model, event, assumptions)?)
     }
 
     /// Returns the state right after an event, before the cluster reacts to it.
@@ -182,9 +180,7 @@ impl<'v> Drill<'v, '_> {
             Event::NodeReturns(name) => {
                 let node = failing_node(model, name)?;
                 state.fail_node(model, node);
-                state = self
-                    .settle(model, &state, &TracedResources::default())?
-                    .state;
+                state = self.settle(model, &state)?.state;
                 state.nodes[node] = model.nodes[node].online_state();
                 state.forget_node(model, node);
             }

@@ -6,7 +6,6 @@ use crate::simulation::drill::assumptions::{AgentScores, Assumptions};
 use crate::simulation::drill::index::{NodeId, UnitId, on_any_node};
 use crate::simulation::drill::model::{Model, UnitKind};
 use crate::simulation::drill::outcome::{Alternative, Event, InstanceRole, NotKnown};
-use crate::simulation::drill::scheduler::trace::selection::TracedResources;
 use crate::simulation::drill::simulator::Drill;
 use crate::simulation::drill::state::{ClusterState, Running};
 use crate::simulation::drill::transition::Settled;
@@ -34,9 +33,7 @@ impl<'v> Drill<'v, '_> {
                 agent_scores: Some(agent_scores),
                 force_stickiness: false,
             };
-            let Ok(other) =
-                self.simulate_with(model, event, &TracedResources::default(), assumptions)
-            else {
+            let Ok(other) = self.simulate_with(model, event, assumptions) else {
                 continue;
             };
 

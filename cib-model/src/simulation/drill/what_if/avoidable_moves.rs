@@ -4,7 +4,6 @@ use crate::simulation::drill::assumptions::Assumptions;
 use crate::simulation::drill::index::UnitId;
 use crate::simulation::drill::model::Model;
 use crate::simulation::drill::outcome::Event;
-use crate::simulation::drill::scheduler::trace::selection::TracedResources;
 use crate::simulation::drill::simulator::Drill;
 use crate::simulation::drill::state::ClusterState;
 use crate::simulation::drill::transition::Settled;
@@ -44,8 +43,7 @@ impl<'v> Drill<'v, '_> {
             force_stickiness: true,
             ..assumptions
         };
-        let Ok(other) = self.simulate_with(model, event, &TracedResources::default(), sticky)
-        else {
+        let Ok(other) = self.simulate_with(model, event, sticky) else {
             return Vec::new();
         };
 

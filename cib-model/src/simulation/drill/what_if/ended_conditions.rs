@@ -2,7 +2,6 @@
 
 use crate::cluster::Cluster;
 use crate::simulation::drill::outcome::{Event, InstanceRole, NotKnown};
-use crate::simulation::drill::scheduler::trace::selection::TracedResources;
 use crate::simulation::drill::simulator::Drill;
 use crate::simulation::drill::state::NodeState;
 use crate::value::DateTime;
@@ -47,7 +46,7 @@ impl<'v, 'c> Drill<'v, 'c> {
             state.stopped.clear();
         }
 
-        let settled = drill.settle(model, &state, &TracedResources::default())?;
+        let settled = drill.settle(model, &state)?;
         drill.initial_state = Ok(settled.state).into();
         Ok(drill)
     }

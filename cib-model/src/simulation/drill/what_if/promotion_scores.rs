@@ -3,7 +3,6 @@
 use crate::simulation::drill::assumptions::AgentScores;
 use crate::simulation::drill::index::NodeId;
 use crate::simulation::drill::model::Model;
-use crate::simulation::drill::scheduler::trace::selection::TracedResources;
 use crate::simulation::drill::simulator::Drill;
 use crate::simulation::drill::state::ClusterState;
 
@@ -50,7 +49,7 @@ impl<'v> Drill<'v, '_> {
     ) -> bool {
         let mut state = initial_state.clone();
         state.use_agent_scores(model, scores);
-        let after = self.settle(model, &state, &TracedResources::default());
+        let after = self.settle(model, &state);
         after.is_ok_and(|after| after.state.running == initial_state.running)
     }
 }

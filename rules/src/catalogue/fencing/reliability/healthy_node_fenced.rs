@@ -77,7 +77,9 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     check_fence_devices(cx);
-    check_simulated_events(cx);
+    if !cx.is_for_verdicts {
+        check_simulated_events(cx);
+    }
 }
 
 /// Reports the fence devices whose failure takes the node that monitors them out of service.
