@@ -211,8 +211,7 @@ fn review(
     let fencing = fencing::fencing_report(&result, &generated.plan, &related, now);
     let broken = fencing
         .as_ref()
-        .map(|(report, verdicts)| fencing::note_broken_guests(report, verdicts, spec))
-        .unwrap_or_default();
+        .map_or_default(|(report, verdicts)| fencing::note_broken_guests(report, verdicts, spec));
 
     if let Some((report, _)) = &fencing {
         let note = fencing::note_only_guest(report, &generated.plan);

@@ -72,9 +72,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             row.names,
             row.agents,
             super::variant_name(&row.kind),
-            row.separators
-                .map(|it| format!("({it:?})"))
-                .unwrap_or_default(),
+            row.separators.map_or_default(|it| format!("({it:?})")),
         )?;
     }
     let services = table.service.into_iter();

@@ -2,11 +2,6 @@
 //!
 //! `rules/cases/README.md` describes the file format.
 
-#![expect(
-    clippy::panic,
-    reason = "a case that cannot be read stops every test that needs it"
-)]
-
 mod assemble;
 mod completed;
 mod read;

@@ -181,7 +181,6 @@ fn validate_seed(seed: &str) -> Result<(), ClusterError> {
     })
 }
 
-#[expect(clippy::panic, reason = "this is how a test fails")]
 fn fail(error: &ClusterError) -> ! {
     panic!("{error}");
 }

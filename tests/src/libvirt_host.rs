@@ -83,7 +83,6 @@ impl LibvirtHost {
     /// # Panics
     ///
     /// If the host fails to start on a machine that can run one.
-    #[expect(clippy::panic, reason = "this is how a test fails")]
     pub fn require(what: &str, domains: &[&str]) -> Option<Self> {
         if !require(what) {
             return None;

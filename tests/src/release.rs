@@ -31,7 +31,6 @@ pub fn pacemaker_version() -> &'static str {
     &VERSION
 }
 
-#[expect(clippy::panic, reason = "this is how a test fails")]
 fn query_release() -> Version {
     let query = Invocation::new("crm_simulate").arg("--version");
     let Some(Ok(ran)) = skip::real_tools_enabled().then(|| query.run()) else {

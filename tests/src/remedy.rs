@@ -1,7 +1,5 @@
 //! Edits a file as the first remedy of a help says, without looking at the fix of the finding.
 
-#![expect(clippy::unwrap_used, reason = "the patterns are constants")]
-
 use std::ops::Range;
 
 use regex_lite::{Regex, escape};

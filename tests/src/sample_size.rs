@@ -89,7 +89,6 @@ fn sweep_step() -> u8 {
 /// # Panics
 ///
 /// If [`SEED`] is not a number.
-#[expect(clippy::panic, reason = "this is how a test fails")]
 pub fn seed() -> u64 {
     let Ok(text) = env::var(SEED) else { return 1 };
     let seed = text.parse();
@@ -101,7 +100,6 @@ pub fn seed() -> u64 {
 /// # Panics
 ///
 /// If `CIB_CLUSTERS` is not a list such as `29,100-150`.
-#[expect(clippy::panic, reason = "this is how a test fails")]
 pub fn cluster_numbers(usual: u64) -> Vec<u64> {
     let Ok(wanted) = env::var("CIB_CLUSTERS") else {
         return (0..usual).collect();

@@ -113,7 +113,6 @@ fn print_uncaptured(line: &str) {
     let _ = io::stderr().write_all(line.as_bytes());
 }
 
-#[expect(clippy::panic, reason = "this is how a test fails")]
 fn fail(what: &str, needs: &str) -> ! {
     panic!("{REQUIRED} is 1, but this was {}", notice_line(what, needs));
 }

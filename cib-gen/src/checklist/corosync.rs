@@ -69,7 +69,7 @@ fn known_id(
 }
 
 fn node_addresses(name: &str, corosync: Option<&CorosyncConf<'_>>) -> Vec<String> {
-    let members = corosync.map(CorosyncConf::members).unwrap_or_default();
+    let members = corosync.map_or_default(CorosyncConf::members);
     let own = members
         .iter()
         .find(|member| member.name().is_some_and(|own| own.value == name));

@@ -171,8 +171,7 @@ fn describe_setting(name: &str, value: Option<&str>) -> String {
 
 /// Returns the settings that differ, each with its new value, or `None` if it is removed.
 fn changed_settings(pair: ElementPair<'_>) -> Vec<(String, Option<&str>)> {
-    let [old, new] =
-        [pair.before, pair.after].map(|element| element.map(settings).unwrap_or_default());
+    let [old, new] = [pair.before, pair.after].map(|element| element.map_or_default(settings));
     let mut changed = Vec::new();
     for (name, value) in &new {
         if !old.iter().any(|old| (&old.0, old.1) == (name, *value)) {

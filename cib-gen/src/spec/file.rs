@@ -186,7 +186,7 @@ fn parse_spec(text: &str, encryption: Encryption) -> Result<Spec, Error> {
         };
         let hypervisor = spec.add_hypervisor(hypervisor, encryption, Some(place))?;
 
-        for entry in table.guests.map(Spanned::into_inner).unwrap_or_default() {
+        for entry in table.guests.map_or_default(Spanned::into_inner) {
             spec.add(parse_guest(entry, hypervisor, &monitor, layout)?)?;
         }
 

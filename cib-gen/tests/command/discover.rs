@@ -137,7 +137,7 @@ fn discovered_hypervisors_fence_live_cluster() {
     for node in ["a2", "b2"] {
         let before = cluster.life(node).unwrap();
         let fence = cluster.on("a1", "stonith_admin").args(["--reboot", node]);
-        let ran = fence.limit(Duration::from_secs(900)).run().unwrap();
+        let ran = fence.limit(Duration::from_mins(15)).run().unwrap();
         assert_eq!(ran.code, 0, "{node}: {ran:?}");
         assert_ne!(cluster.life(node).unwrap(), before, "{node}");
     }

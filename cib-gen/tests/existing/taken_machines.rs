@@ -35,7 +35,7 @@ fn fenced(spec: &Spec) -> String {
 
 fn refusal_ids(spec: &Spec, base: &str) -> Vec<String> {
     let error = reviewed(spec, base).err();
-    error.map(|error| error.ids()).unwrap_or_default()
+    error.map_or_default(|error| error.ids())
 }
 
 #[test]

@@ -469,7 +469,7 @@ fn all_agents_and_layouts() -> Vec<(String, String)> {
                 let spec = Spec::from_toml(&text, Encryption::Required).unwrap();
                 for base in [None, Some(cib([ON, NODES, "", ""]))] {
                     let base = base.map(|base| SourceFile::new("base", base));
-                    let around = base.as_ref().map(ClusterContext::of).unwrap_or_default();
+                    let around = base.as_ref().map_or_default(ClusterContext::of);
                     let generated = generate(&spec, &around).unwrap();
                     all.push((
                         format!("{} {layout} {uri}", agent.name()),

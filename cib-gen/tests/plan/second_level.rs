@@ -104,7 +104,7 @@ fn the_second_level_takes_over_when_the_host_is_down() {
         let ran = cluster
             .invocation("stonith_admin")
             .args(args)
-            .limit(Duration::from_secs(1200))
+            .limit(Duration::from_mins(20))
             .run();
         (ran.unwrap(), start.elapsed())
     };

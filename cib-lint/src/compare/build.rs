@@ -194,9 +194,7 @@ impl Comparison {
                 .flat_map(|it| &it.actions)
                 .map(|it| builder.action(it))
                 .collect(),
-            fencing: effects
-                .map(|it| builder.node_actions(it))
-                .unwrap_or_default(),
+            fencing: effects.map_or_default(|it| builder.node_actions(it)),
             after_maintenance: builder.deferred_actions(&diff),
             traps: builder.traps(&diff),
             worse,

@@ -122,7 +122,7 @@ fn settings(file: &SourceFile) -> BTreeMap<String, (&str, u32)> {
         let key = KEYS_OF_SECTIONS
             .iter()
             .find_map(|key| conf.value_in(entry.section, key));
-        let key = key.map(|it| format!("[{}]", it.value)).unwrap_or_default();
+        let key = key.map_or_default(|it| format!("[{}]", it.value));
 
         let mut name = format!("{path}{key}.{}", entry.key);
         while settings.contains_key(&name) {

@@ -59,8 +59,7 @@ pub(super) fn change_lines(report: &DiffReport) -> Vec<ChangeLine> {
     let effect = |change, property| {
         actions
             .get(&(change, property))
-            .map(|it| describe_effect(it))
-            .unwrap_or_default()
+            .map_or_default(|it| describe_effect(it))
     };
 
     let mut lines = Vec::new();
@@ -297,8 +296,7 @@ impl<'r> ResourceActions<'r> {
         let instance = first
             .instance
             .filter(|_| actions.len() == 1)
-            .map(|it| format!(":{it}"))
-            .unwrap_or_default();
+            .map_or_default(|it| format!(":{it}"));
         Self {
             first,
             name: format!("{}{instance}", name(&first.resource)),

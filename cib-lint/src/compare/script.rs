@@ -60,8 +60,7 @@ pub(super) fn refusal(
 pub(super) fn programs(project: &Project<'_>) -> (Vec<Program>, Vec<NotChecked>) {
     let mut commands: Vec<_> = project
         .translation
-        .map(Translation::unfollowed)
-        .unwrap_or_default()
+        .map_or_default(Translation::unfollowed)
         .iter()
         .collect();
     commands.stable_sort_by_key(|it| (it.span, &it.program));

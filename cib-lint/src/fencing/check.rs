@@ -189,10 +189,7 @@ impl FencingCheck {
 
     /// Returns one sentence for each failure of the probe, those without a working fallback first.
     pub fn probe_failures(&self) -> Vec<String> {
-        self.probe
-            .as_ref()
-            .map(ProbeReport::failures)
-            .unwrap_or_default()
+        self.probe.as_ref().map_or_default(ProbeReport::failures)
     }
 
     /// Writes the report of the command for a terminal with `width` columns.

@@ -84,7 +84,7 @@ fn suite(writer: &mut XmlWriter, file: &FileReport, rules: &[&'static Rule]) {
         writer.start_element("testcase");
         writer.write_attribute("classname", &xml::sanitize(&file.name));
         writer.write_attribute("name", id);
-        let findings = found.get(id).map(Vec::as_slice).unwrap_or_default();
+        let findings = found.get(id).map_or_default(Vec::as_slice);
         let (failures, advice): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
             findings.iter().partition(|it| fails(it));
         if let Some(first) = failures.first() {

@@ -126,7 +126,7 @@ impl From<SavedMistake> for Mistake {
             element: saved.element,
             faults: saved.faults.into_iter().collect(),
             is_complete: false,
-            period: end.map(Period::until).unwrap_or_default(),
+            period: end.map_or_default(Period::until),
         }
     }
 }

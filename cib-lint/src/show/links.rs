@@ -147,8 +147,7 @@ fn colocation(pair: &ColocatedPair<'_, '_>) -> (LinkKind, String, String) {
         .colocation
         .node_attribute
         .as_ref()
-        .map(|it| format!(", by the node attribute {}", it.as_str()))
-        .unwrap_or_default();
+        .map_or_default(|it| format!(", by the node attribute {}", it.as_str()));
     (
         kind,
         format!("{own}{word} {other}").trim_end().to_owned(),

@@ -276,9 +276,7 @@ fn row<'c>(
             Some(it) => it.agent_name(),
             None => "container".to_owned(),
         },
-        value: primitive
-            .map(|it| identifying_value(cluster, it))
-            .unwrap_or_default(),
+        value: primitive.map_or_default(|it| identifying_value(cluster, it)),
         state: state.join(", "),
         condition,
         is_down: is_down || lacks_promotion || !doubtful.is_empty(),

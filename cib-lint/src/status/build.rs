@@ -92,9 +92,7 @@ impl StatusReport {
         let drill = Drill::at(cluster, snapshot.now, 0);
         let forecast = Forecast::new(&snapshot, &drill);
         let investigator = Investigator::new(&snapshot, &forecast, &drill, options.commands);
-        let services = selected
-            .map(|it| snapshot.services_in(it))
-            .unwrap_or_default();
+        let services = selected.map_or_default(|it| snapshot.services_in(it));
         let placement = services
             .first()
             .map(|it| summary::placement(&investigator, *it));

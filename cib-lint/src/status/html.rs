@@ -84,7 +84,7 @@ fn history(report: &StatusReport) -> Html {
         }
         @for incident in &report.incidents {
             table.labelled {
-                caption { (incident.headline_time().map(readable_time).unwrap_or_default()) " " (inline_markup(&incident.summary)) }
+                caption { (incident.headline_time().map_or_default(readable_time)) " " (inline_markup(&incident.summary)) }
                 @for row in &incident.rows {
                     tr { th scope="row" { (row.label) } td { (inline_markup(&row.text)) } }
                 }

@@ -69,7 +69,7 @@ pub(crate) fn set_monitoring(report: fn(&str) -> u8) {
 }
 
 fn describe_cause(info: &PanicHookInfo<'_>) -> String {
-    let location = info.location().map(ToString::to_string).unwrap_or_default();
+    let location = info.location().map_or_default(ToString::to_string);
     // Only a constant message is safe. That of an invalid slice, for example, quotes the text with its passwords.
     match info.payload().downcast_ref::<&'static str>() {
         Some(message) => format!("{location}: {message}"),

@@ -81,7 +81,7 @@ fn subcommand(command: &Command, whole: &Command, page: &mut Vec<u8>) -> io::Res
     let head = section(&name, |roff| {
         usage(&mut command, roff);
         let about = command.get_long_about().or_else(|| command.get_about());
-        let about = about.map(ToString::to_string).unwrap_or_default();
+        let about = about.map_or_default(ToString::to_string);
         for paragraph in about.split("\n\n") {
             roff.control("PP", []);
             roff.text([roman(paragraph)]);
@@ -135,7 +135,7 @@ fn options(command: &Command, first: &str, page: &mut Vec<u8>) -> io::Result<()>
 fn notes(command: &Command, heading: &str) -> Roff {
     let mut roff = Roff::new();
     let notes = command.get_after_long_help().or(command.get_after_help());
-    let notes = notes.map(ToString::to_string).unwrap_or_default();
+    let notes = notes.map_or_default(ToString::to_string);
     let mut last = "";
     for paragraph in notes.split("\n\n").filter(|it| !it.is_empty()) {
         let (title, text) = match paragraph.split_once(':') {

@@ -107,10 +107,7 @@ impl<'c> SbdConfig<'c> {
             misread,
             exported,
         };
-        config.options = config
-            .value("SBD_OPTS")
-            .map(parse_options)
-            .unwrap_or_default();
+        config.options = config.value("SBD_OPTS").map_or_default(parse_options);
         config
     }
 

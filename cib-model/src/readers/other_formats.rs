@@ -127,8 +127,8 @@ impl OtherFormat {
 
 fn detect_xml_format(text: &str) -> Option<OtherFormat> {
     if root::is_page(text) {
-        return Some(OtherFormat::WebPage)
-            .filter(|_| !text.contains("<cib") && !text.contains("&lt;cib"));
+        let has_cib = text.contains("<cib") || text.contains("&lt;cib");
+        return (!has_cib).then_some(OtherFormat::WebPage);
     }
 
     Some(match root_tag(text)? {

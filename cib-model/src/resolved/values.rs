@@ -74,7 +74,7 @@ impl<'c> Value<'c> {
     /// Creates a built-in default. `None` if it cannot be determined.
     pub(super) fn default(name: &'c str, text: Option<impl Into<Cow<'c, str>>>) -> Self {
         let is_known = text.is_some();
-        let text = text.map(Into::into).unwrap_or_default();
+        let text = text.map_or_default(Into::into);
         Self {
             is_known,
             ..Self::new(name, text, Origin::Pacemaker, Span::NONE)

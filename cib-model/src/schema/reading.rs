@@ -119,9 +119,7 @@ impl<'d, 'a> MatchedElement<'d, 'a> {
     pub(super) fn owner(&self, name: &'static str) -> Owner<'a> {
         let mut attributes = self.attributes.iter();
         let id = attributes.find(|(_, attribute)| attribute.name == "id");
-        let id = id
-            .map(|(_, attribute)| attribute.value.clone())
-            .unwrap_or_default();
+        let id = id.map_or_default(|(_, attribute)| attribute.value.clone());
         Owner { name, id }
     }
 

@@ -224,7 +224,7 @@ impl Diff {
             later: Vec::new(),
             unknown_failures: None,
             not_compared: comparison.not_compared,
-            assumptions: script.map(|it| it.assumptions.clone()).unwrap_or_default(),
+            assumptions: script.map_or_default(|it| it.assumptions.clone()),
         };
         let steps = script.map_or(&[][..], |it| &it.steps);
         let operations: Vec<_> = steps

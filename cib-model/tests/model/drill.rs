@@ -270,7 +270,7 @@ fn format_placement(placement: &Placement<'_>) -> String {
     for it in &placement.instances {
         if last != Some((it.resource, it.instance)) {
             let comma = if text.is_empty() { "" } else { ", " };
-            let number = it.instance.map(|it| format!(":{it}")).unwrap_or_default();
+            let number = it.instance.map_or_default(|it| format!(":{it}"));
             let _ = write!(text, "{comma}{}{number}", it.resource);
         }
         last = Some((it.resource, it.instance));

@@ -38,7 +38,7 @@ impl Variant {
             let home = *random.pick(&NODES);
             match random.below(3) {
                 _ if self.has_remote_nodes && number % 20 == 5 => {
-                    cluster.add_remote_service(number)
+                    cluster.add_remote_service(number);
                 }
                 0 => cluster.add_database(number, home, is_wrong),
                 1 => cluster.add_replicated_service(number, is_wrong),

@@ -42,7 +42,7 @@ pub(super) fn add_rows(table: &Table, folder: &Path) -> Outcome<()> {
     let uri = "qemu+ssh://root@host/system";
     let small = workspace().join("tests/fixtures/healthy/postgresql-pgsql.xml");
     table.row("a cluster from a guide", "cib-lint", &[LINT], &small);
-    add_format_rows(&table, &small);
+    add_format_rows(table, &small);
     for resources in [64, 120, 600, 1_000, 10_000, 100_000] {
         let path = file(&format!("{resources}.xml"), &large_cib::cib(resources))?;
         table.row(
@@ -57,10 +57,10 @@ pub(super) fn add_rows(table: &Table, folder: &Path) -> Outcome<()> {
             let (healthy, _) = text.split_once("<status>").unwrap_or((&text, ""));
             let healthy = file("healthy.xml", &format!("{healthy}</cib>"))?;
             table.row("  drill", "cib-lint", &["drill"], &healthy);
-            add_diff_row(&table, &healthy, &folder.join("changed.xml"))?;
+            add_diff_row(table, &healthy, &folder.join("changed.xml"))?;
         }
         if resources == 600 {
-            add_format_rows(&table, &path);
+            add_format_rows(table, &path);
             let fix = [LINT, "--unsafe-fixes", "--diff"];
             table.row("  --fix", "cib-lint", &fix, &path);
             table.row("  fencing", "cib-lint", &["fencing"], &path);
@@ -76,7 +76,7 @@ pub(super) fn add_rows(table: &Table, folder: &Path) -> Outcome<()> {
             &[LINT],
             &path,
         );
-        add_format_rows(&table, &path);
+        add_format_rows(table, &path);
         if matches!(shape, Shape::OwnDevices | Shape::SharedDevices) {
             table.row("  fencing", "cib-lint", &["fencing"], &path);
             let picture = ["fencing", "--format", "svg"];
@@ -86,14 +86,14 @@ pub(super) fn add_rows(table: &Table, folder: &Path) -> Outcome<()> {
     // One finding per 75 bytes, so the JSON report is ten times as large as the input.
     let path = file("findings.xml", &Shape::UnknownParameters.cib(4_000))?;
     table.row("4000 unknown parameters", "cib-lint", &[LINT], &path);
-    add_format_rows(&table, &path);
+    add_format_rows(table, &path);
     let guests: Vec<_> = (0..1_000).map(|at| format!("\"n{at}\"")).collect();
     let guests = guests.join(",");
     let specification = format!("[[hypervisor]]\nuri = \"{uri}\"\nguests = [{guests}]\n");
     let path = file("guests.toml", &specification)?;
     table.row("1000 guests, cib-gen", "cib-gen", &[], &path);
     table.row("  checklist", "cib-gen", &["checklist"], &path);
-    add_migration_rows(&table, &path)
+    add_migration_rows(table, &path)
 }
 
 /// Adds rows for 320 guests that can run on each of 8, and of 80, hosts.

@@ -1,7 +1,5 @@
 //! Turns an example into a running cluster.
 
-#![expect(clippy::unwrap_used, reason = "the text has been parsed before")]
-
 use std::fmt::Write as _;
 
 use cib_model::xml::Root;

@@ -1,10 +1,5 @@
 //! Converts rule examples into documents that real tools accept.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "a case that cannot be read stops every test that needs it"
-)]
-
 use cib_model::cib::Attr;
 use cib_model::{SourceFile, Span, parse};
 

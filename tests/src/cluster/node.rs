@@ -22,7 +22,7 @@ const PROBE: &str = "mount -t proc proc /proc && mount -t tmpfs none /run && ip 
 /// The timeout for starting corosync, which normally takes half a second.
 const START_LIMIT: Duration = Duration::from_secs(200);
 /// The timeout for another test's cluster to finish, if only one can run at a time.
-const LOCK_WAIT_LIMIT: Duration = Duration::from_secs(3000);
+const LOCK_WAIT_LIMIT: Duration = Duration::from_mins(50);
 
 /// The way in which a node is run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,10 +1,5 @@
 //! Invariants for real configurations, checked on the optional corpus from Pacemaker's regression tests.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::collections::BTreeMap;
 
 use cib_lint::{Config, Linter, RuleSelector, Safety};

@@ -1,10 +1,6 @@
 //! A changed value of any attribute is a change for `cib-lint diff`, unless it is known to have no effect.
 
-#![expect(
-    clippy::unwrap_used,
-    clippy::print_stdout,
-    reason = "test helpers, which print the counts"
-)]
+#![expect(clippy::print_stdout, reason = "test helpers, which print the counts")]
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -3,11 +3,6 @@
 //! Users' programs have these calls too: add to this file, but do not change it to follow a rename. `.ci/full api` also
 //! builds it outside the workspace, so it uses no test harness.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::path::Path;
 
 use cib_gen::{

@@ -1,10 +1,5 @@
 //! Checks every rule against its examples: one finding at the marked span in each bad one, and none in the good ones.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::collections::BTreeMap;
 use std::fs;
 

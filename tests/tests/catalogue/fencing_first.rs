@@ -1,10 +1,5 @@
 //! A help that lets both sides of a split continue begins with working fencing.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::collections::BTreeSet;
 
 use cib_lint::{Config, Linter, Safety};

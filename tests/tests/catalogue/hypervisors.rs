@@ -1,10 +1,5 @@
 //! The lint, `fencing` and the drill agree on what the failure of a hypervisor does.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
-
 use std::fmt::Write as _;
 
 use cib_lint::drill::{DrillReport, EventKind, NotFenced};

@@ -1,7 +1,6 @@
 //! A finding does not disappear silently when its cluster grows.
 
 #![expect(
-    clippy::unwrap_used,
     clippy::print_stdout,
     reason = "this file has only tests and their helpers, and prints its figures"
 )]

@@ -1,10 +1,5 @@
 //! The top-level modules of each crate are layers: a module imports only from those before it.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
-
 use std::fs;
 use std::path::{Path, PathBuf};
 

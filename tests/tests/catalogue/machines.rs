@@ -1,10 +1,5 @@
 //! Checks the findings and the verdict for mistakes with the common fence agents, and for their healthy look-alikes.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
-
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 

@@ -1,10 +1,5 @@
 //! Each schema mistake added to a valid configuration gives exactly one finding, at the changed span.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::collections::BTreeSet;
 
 use cib_lint::{Config, Linter, Severity};

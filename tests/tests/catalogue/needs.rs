@@ -1,11 +1,5 @@
 //! A dependency mistake added to a cluster from a guide is found, and the original has no such finding.
 
-#![expect(
-    clippy::panic,
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::fs;
 use std::ops::Range;
 use std::path::Path;

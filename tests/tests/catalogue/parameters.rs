@@ -1,10 +1,5 @@
 //! Every parameter of the common fence agents was reviewed. A newly imported one fails here until it has an answer.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use cib_model::facts;

@@ -1,10 +1,5 @@
 //! One mistake in a healthy cluster gives one warning or error in the terminal, and the report fits 80 columns.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
-
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;

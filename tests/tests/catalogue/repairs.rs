@@ -1,10 +1,5 @@
 //! A mistake in a host list, a host map or a URI gets one diagnosis, and a command only if that is not a guess.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
-
 use cib_lint::{Config, Linter, Report, Safety, Severity};
 use cib_model::SourceFile;
 

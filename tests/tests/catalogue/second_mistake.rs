@@ -4,7 +4,6 @@
 //! messages can serve as the judge: one that quotes a further name describes another mistake.
 
 #![expect(
-    clippy::unwrap_used,
     clippy::print_stdout,
     reason = "this file has only a test, which prints its figures"
 )]

@@ -1,10 +1,5 @@
 //! One mistake gives the same finding and verdict with each agent to which it applies, as crm and as pcs commands.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
-
 use std::fmt::Write as _;
 
 use cib_lint::fencing::{Coverage, FencingCheck};

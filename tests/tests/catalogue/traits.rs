@@ -51,7 +51,6 @@ fn rule_declares_the_fix_of_its_examples() {
 }
 
 /// Returns the severities that the files of a rule name outside of their declaration. Not all of them have a case.
-#[expect(clippy::unwrap_used, reason = "a test helper")]
 fn severities_in_code(rule: &Rule, files: &[PathBuf]) -> BTreeSet<Severity> {
     let module = rule.id.replace('-', "_");
     let mut code = String::new();

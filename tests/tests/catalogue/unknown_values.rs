@@ -85,7 +85,6 @@ fn alarms(linter: &Linter, text: &str) -> BTreeSet<&'static str> {
     alarms.map(|finding| finding.rule.id).collect()
 }
 
-#[expect(clippy::unwrap_used, reason = "the pattern always captures a value")]
 fn with_placeholder(text: &str, assignment: &Captures<'_>, placeholder: &str) -> String {
     let mut changed = text.to_owned();
     changed.replace_range(

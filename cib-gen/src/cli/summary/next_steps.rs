@@ -48,9 +48,8 @@ pub(super) fn sentences(
         } else {
             "on each node"
         };
-        let install = packages
-            .map(|packages| format!("install {packages} on each node, then "))
-            .unwrap_or_default();
+        let install =
+            packages.map_or_default(|packages| format!("install {packages} on each node, then "));
         sentences.push(format!(
             "{start}, {install}{} {place}.",
             arguments.source.probe_advice()

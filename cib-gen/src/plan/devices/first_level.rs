@@ -22,8 +22,7 @@ pub(in crate::plan) fn add_guest_devices(
 ) -> Result<(), Error> {
     let crossed = membership
         .cluster
-        .map(|cluster| crossed_devices(spec, cluster))
-        .unwrap_or_default();
+        .map_or_default(|cluster| crossed_devices(spec, cluster));
     for wanted in wanted_devices(spec) {
         let mut device = wanted.plan_device(membership, ids, devices, &crossed)?;
         if wanted.hypervisor.agent == Agent::Virsh {

@@ -39,7 +39,7 @@ fn render_spec(spec: &Spec) -> String {
         let guests = spec.guests.iter().filter(|guest| guest.hypervisor == at);
         hypervisor_table(hypervisor, &guests.collect::<Vec<_>>(), &usual)
     });
-    let sbd = spec.sbd.as_ref().map(sbd_table).unwrap_or_default();
+    let sbd = spec.sbd.as_ref().map_or_default(sbd_table);
     let parts: Vec<_> = [top, sbd]
         .into_iter()
         .chain(tables)

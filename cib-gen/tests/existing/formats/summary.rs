@@ -24,8 +24,7 @@ pub(crate) fn normalized(text: &str) -> BTreeSet<String> {
 }
 
 fn attr_text<T>(attr: Option<&Attr<'_, T>>) -> String {
-    attr.map(|attr| attr.as_str().to_owned())
-        .unwrap_or_default()
+    attr.map_or_default(|attr| attr.as_str().to_owned())
 }
 
 fn words(set: &AttributeSet<'_>) -> impl Iterator<Item = String> {

@@ -131,8 +131,7 @@ fn read_inputs(args: &LintArgs) -> Inputs {
         let path = args
             .paths
             .first()
-            .map(|path| path.to_string_lossy())
-            .unwrap_or_default();
+            .map_or_default(|path| path.to_string_lossy());
         inputs
             .notes
             .push(Note::unreadable(&path, InputError::Nothing));

@@ -100,7 +100,7 @@ struct Candidate<'f> {
 impl<'f> Candidate<'f> {
     fn new(at: usize, path: &'f Path, source: &'f SourceFile) -> Self {
         let kind = FileKind::of(source).unwrap_or(FileKind::Cib);
-        let cib = Some(source).filter(|_| kind == FileKind::Cib);
+        let cib = (kind == FileKind::Cib).then_some(source);
         Self {
             at,
             path,
@@ -116,7 +116,7 @@ impl<'f> Candidate<'f> {
     }
 
     fn version(&self) -> [u32; 3] {
-        self.cib().map(Cib::version).unwrap_or_default()
+        self.cib().map_or_default(Cib::version)
     }
 
     fn is_copy_of(&self, original: &Self) -> bool {

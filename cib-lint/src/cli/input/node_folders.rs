@@ -96,7 +96,5 @@ pub(in crate::cli) fn identity(source: &SourceFile) -> Identity {
     let parsed = translation
         .as_ref()
         .map_or_else(|| parse(source), Translation::parse);
-    parsed
-        .map(|it| Identity::from_cib(&it.cib).with_inventory_of(source))
-        .unwrap_or_default()
+    parsed.map_or_default(|it| Identity::from_cib(&it.cib).with_inventory_of(source))
 }

@@ -46,8 +46,7 @@ pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
             .unwrap_or_else(|| ["not known"; 2].map(str::to_owned));
         let first = problems
             .first()
-            .map(|problem| problem.by_consequence().0)
-            .unwrap_or_default();
+            .map_or_default(|problem| problem.by_consequence().0);
         let row = [
             cluster.identity.label().unwrap_or_default().to_owned(),
             review.cluster_title(id),

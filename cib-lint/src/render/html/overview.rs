@@ -79,7 +79,7 @@ pub(super) fn clusters<'r>(options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
             has_outage: status.as_ref().is_some_and(StatusReport::has_alarm)
                 || fencing.gaps().next().is_some()
                 || drill.is_some_and(drill::predicts_outage),
-            outage_causes: drill.map(drill::outage_causes).unwrap_or_default(),
+            outage_causes: drill.map_or_default(drill::outage_causes),
         });
     }
     views

@@ -48,9 +48,7 @@ pub(super) fn read(table: Entry<'_>) -> Result<Vec<ProfileOverride>, Mistake> {
         let mut rows = facts::advice().iter().filter(|_| setting.role.is_none());
         let Some(row) = rows.find(|row| row.of.iter().chain(&[""]).any(|of| new.covers(row, of)))
         else {
-            let of = of
-                .map(|it| format!(" of {}", quote_value(it)))
-                .unwrap_or_default();
+            let of = of.map_or_default(|it| format!(" of {}", quote_value(it)));
             let key = quote_value(&requirements::key(&setting));
             return Err(entry.key_mistake(format!(
                 "no profile has a value for {key}{of}; write a `[[check]]` instead"

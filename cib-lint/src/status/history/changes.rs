@@ -61,8 +61,7 @@ fn describe(change: &Change) -> Option<String> {
     }
     let summary = Some(&change.summary)
         .filter(|it| !it.is_empty())
-        .map(|it| format!(": {it}"))
-        .unwrap_or_default();
+        .map_or_default(|it| format!(": {it}"));
     let properties: Vec<_> = change
         .properties
         .iter()

@@ -278,8 +278,7 @@ fn drop_losing_partitions(headers: &mut Vec<Header>) {
         let winner = headers[start..end]
             .iter()
             .max_by_key(strength)
-            .map(|it| it.dc.clone())
-            .unwrap_or_default();
+            .map_or_default(|it| it.dc.clone());
         let dropped = headers.extract_if(start..end, |it| it.dc != winner).count();
         headers[start].rival = sides.into_iter().find(|side| *side != winner);
         at = end - dropped;

@@ -85,9 +85,7 @@ impl Step {
             lacks_predecessor: predecessor.is_none(),
             ..Self::default()
         };
-        let mut changes = old
-            .map(|old| changes_of(series, old, new))
-            .unwrap_or_default();
+        let mut changes = old.map_or_default(|old| changes_of(series, old, new));
         if let Some(old) = predecessor {
             step.events = events::between(old, new);
             step.events.extend(changes);

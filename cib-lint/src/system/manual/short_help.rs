@@ -80,10 +80,7 @@ fn hide_rare_options(command: Command, full_help: &str) -> Command {
 }
 
 fn shorten(mut command: Command, common: &[&str]) -> Command {
-    let after = command
-        .get_after_help()
-        .map(ToString::to_string)
-        .unwrap_or_default();
+    let after = command.get_after_help().map_or_default(ToString::to_string);
     if let Some((start, rest)) = after.split_once("Examples:\n") {
         let examples: Vec<_> = rest
             .lines()
@@ -107,7 +104,7 @@ fn shorten(mut command: Command, common: &[&str]) -> Command {
 }
 
 fn shorten_option(arg: Arg, common: &[&str]) -> Arg {
-    let help = arg.get_help().map(ToString::to_string).unwrap_or_default();
+    let help = arg.get_help().map_or_default(ToString::to_string);
     let first_clause = [";", " [", ", such as", ". "]
         .iter()
         .fold(&*help, |text, end| text.split(end).next().unwrap_or(text));

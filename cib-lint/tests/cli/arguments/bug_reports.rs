@@ -33,8 +33,7 @@ fn version_has_commit_of_checkout() {
         None if Path::new("../.git").exists() => Command::new("git")
             .args(["rev-parse", "HEAD"])
             .output()
-            .map(|output| RunResult::from(output).stdout)
-            .unwrap_or_default(),
+            .map_or_default(|output| RunResult::from(output).stdout),
         None => String::new(),
     };
 

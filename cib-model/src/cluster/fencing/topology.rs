@@ -196,7 +196,7 @@ impl<'c> Cluster<'c> {
                 return None;
             }
         }
-        Some(found.map(levels).unwrap_or_default())
+        Some(found.map_or_default(levels))
     }
 
     /// Returns the levels that list the device, including those with an invalid index.

@@ -40,7 +40,7 @@ impl<'c> Replay<'c> {
         let mut on_source = source.results().iter();
         let source_moved_on =
             on_source.any(|it| changes_state(it) && it.call() > migrate_to.call());
-        let on_target = target.map(History::results).unwrap_or_default();
+        let on_target = target.map_or_default(History::results);
         let migrate_from = on_target.iter().rev().find(|operation| {
             let from = operation.migrate_source.as_ref();
             operation.task() == "migrate_from"

@@ -144,7 +144,7 @@ impl<'c> History<'_, 'c> {
             .map(|it| it.value.as_str())
             .filter(|it| *it != strip_instance_number(self.id));
         let reconnect = self.of.and_then(reconnect_interval);
-        let operations = self.of.map(|of| cluster.operations(of)).unwrap_or_default();
+        let operations = self.of.map_or_default(|of| cluster.operations(of));
         // The first of two equal operations counts.
         let operations = operations.into_iter().rev();
         FailureSettings {

@@ -161,7 +161,7 @@ fn parse_parameter(node: Node<'_, '_>, name: String) -> AgentParameter {
         .filter_map(|node| attribute(node, "name"));
     AgentParameter {
         name: Cow::Owned(name),
-        kind: content.map(parse_kind).unwrap_or_default(),
+        kind: content.map_or_default(parse_kind),
         default: content
             .and_then(|content| attribute(content, "default"))
             .filter(|default| !default.is_empty())

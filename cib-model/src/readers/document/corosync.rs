@@ -26,7 +26,7 @@ pub(super) fn take_sections(lines: &mut Vec<SpannedText>) -> Vec<Span> {
         }
 
         depth = depth + usize::from(opened.is_some()) - usize::from(text.starts_with('}'));
-        spans.extend(Some(line.trimmed().span()).filter(|_| !text.is_empty()));
+        spans.extend((!text.is_empty()).then_some(line.trimmed().span()));
         false
     });
     spans

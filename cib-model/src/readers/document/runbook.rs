@@ -115,7 +115,7 @@ impl Runbook {
                 self.commands.push(typed);
             } else {
                 let backticks: Vec<_> = line.text().match_indices('`').map(|(at, _)| at).collect();
-                for pair in backticks.chunks_exact(2) {
+                for pair in backticks.as_chunks::<2>().0 {
                     self.inline_code.push(line.slice(pair[0] + 1..pair[1]));
                 }
             }

@@ -46,7 +46,7 @@ pub(in crate::readers) fn path<'e>(top: &'e Element, id: &str) -> Vec<&'e Elemen
     let inner = members(top)
         .map(|it| path(it, id))
         .find(|it| !it.is_empty());
-    inner.map(|it| [it, vec![top]].concat()).unwrap_or_default()
+    inner.map_or_default(|it| [it, vec![top]].concat())
 }
 
 pub(in crate::readers) fn is_resource(element: &Element) -> bool {

@@ -34,8 +34,7 @@ pub(super) fn mark_unknown_nodes(draft: &mut Draft) {
 
         let node = location
             .value("node")
-            .map(values::without_braces)
-            .unwrap_or_default();
+            .map_or_default(values::without_braces);
         if keeps_nodes {
             replace_node_by_rule(location, &node);
         } else {

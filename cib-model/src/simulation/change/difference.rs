@@ -51,7 +51,7 @@ impl<'t> ElementPair<'t> {
     /// Returns the error for a format that cannot express this change.
     pub(crate) fn inexpressible(self) -> Inexpressible {
         let element = self.new_or_removed_element();
-        let what = element.map(|it| it.to_string()).unwrap_or_default();
+        let what = element.map_or_default(|it| it.to_string());
         let what = match self.operation() {
             "create" => format!("a new {what}"),
             "delete" => format!("the removal of {what}"),

@@ -419,7 +419,7 @@ impl Builder<'_, '_> {
                 let id = format!(
                     "{} {}",
                     node.tag().trim_start_matches("acl_"),
-                    id.map(|it| it.value).unwrap_or_default()
+                    id.map_or_default(|it| it.value)
                 );
                 let mut object = Object::new(ObjectKind::Acl, &id, node.tag_span());
                 let entries: Vec<_> = node.children().map(describe_element).collect();

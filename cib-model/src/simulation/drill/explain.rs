@@ -55,7 +55,7 @@ impl<'v, 'c> Drill<'v, 'c> {
         Explainer {
             drill: self,
             event: event.clone(),
-            assumptions: result.map(|it| it.assumptions).unwrap_or_default(),
+            assumptions: result.map_or_default(|it| it.assumptions),
             units_by_id: OnceCell::new(),
             simulation: OnceCell::new(),
             choices: OnceCell::new(),

@@ -66,7 +66,7 @@ fn secrets(parsed: &Parsed<'_>) -> Vec<Secret> {
 
             let pair = value("name").filter(|_| node.tag() == "nvpair");
             secrets.push(Secret {
-                owner: owners.last().map(|(_, id)| id.clone()).unwrap_or_default(),
+                owner: owners.last().map_or_default(|(_, id)| id.clone()),
                 is_pair: pair.is_some(),
                 name: pair.unwrap_or_else(|| attribute.name.to_owned()),
                 value: attribute.value.into_owned(),

@@ -43,8 +43,7 @@ fn harms(resources: &str, constraints: &str, event: &Event<'static>) -> Vec<Stri
     let drill = Drill::new(&cluster);
     let mut harms = drill.simulate(event).harms;
     drill.find_causes(None, event, &mut harms);
-    let cause =
-        |harm: &cib_model::drill::Harm<'_>| harm.cause.map(|it| it.to_string()).unwrap_or_default();
+    let cause = |harm: &cib_model::drill::Harm<'_>| harm.cause.map_or_default(|it| it.to_string());
     harms
         .iter()
         .map(|it| format!("{:?} {}: {}", it.kind, it.subject, cause(it)))

@@ -105,13 +105,12 @@ fn unknown_section(conf: &ConfFile<'_>, section: &Section<'_>) -> Option<Finding
     let meant = suggest(own, siblings);
     let help = if let Some(meant) = meant {
         format!("did you mean {}?", quote_value(meant))
-    } else if let Some(home) = facts::corosync_sections().iter().find(home) {
+    } else {
+        let home = facts::corosync_sections().iter().find(home)?;
         format!(
             "move the section: corosync reads only {}",
             quote_value(home.path)
         )
-    } else {
-        return None;
     };
     let message = format!(
         "corosync ignores the unknown section {}",

@@ -166,9 +166,7 @@ fn actions_needing_more_time(
         return Vec::new();
     }
 
-    let operations = primitive
-        .map(|it| cluster.operations(it))
-        .unwrap_or_default();
+    let operations = primitive.map_or_default(|it| cluster.operations(it));
     let promotes = cluster.is_promotable(resource) == Some(true);
     let migrates = cluster.meta_flag(resource, "allow-migrate");
     let migrates = migrates.is_some_and(|(is_on, _)| is_on);

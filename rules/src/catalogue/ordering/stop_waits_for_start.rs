@@ -81,5 +81,5 @@ fn stop_after_start<'v, 'c>(
     let counts = ordering.kind != OrderKind::Optional && !ordering.is_inverse;
     let first = ordering.first.iter().find(|it| it.action.is_upward());
     let then = ordering.then.iter().find(|it| !it.action.is_upward());
-    Some((*first?, *then?)).filter(|_| counts)
+    counts.then_some((*first?, *then?))
 }

@@ -84,7 +84,6 @@ impl Site {
     /// # Panics
     ///
     /// If there is no such node, which is a bug in the test.
-    #[expect(clippy::expect_used, reason = "a mistake of the test")]
     pub fn hypervisor_of(&self, node: &str) -> String {
         let has = |nodes: &Vec<String>| nodes.iter().any(|own| own == node);
         let at = self.hypervisors.iter().position(has);

@@ -32,7 +32,7 @@ fn read_device(entry: &Entry) -> Option<QuorumDevice> {
         model: model.split_label()?.1,
         options,
         model_options: pairs(model),
-        heuristics: entry.child("Heuristics").map(pairs).unwrap_or_default(),
+        heuristics: entry.child("Heuristics").map_or_default(pairs),
     })
 }
 

@@ -53,7 +53,7 @@ impl<'t> Scanner<'t> {
     pub(in crate::readers) fn in_run_order(script: &'t SpannedText, outer: Option<&Scope>) -> Self {
         let mut first_pass = Self::new(script, Syntax::Script);
         first_pass.assignments = Some(Assignments::default());
-        let mut calls = outer.map(|scope| scope.calls.clone()).unwrap_or_default();
+        let mut calls = outer.map_or_default(|scope| scope.calls.clone());
         for (name, mut function) in first_pass.read_definitions() {
             let functions = Rc::make_mut(&mut calls.functions);
             function.is_redefined = functions.contains_key(&name);

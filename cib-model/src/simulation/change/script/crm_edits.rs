@@ -40,9 +40,7 @@ pub(crate) fn commands(edit: &Edit<'_>, difference: &Difference<'_>) -> Result<V
             next,
         } => {
             let [group, member] = [group, member].map(shell_word);
-            let position = next
-                .map(|next| format!(" before {}", shell_word(next)))
-                .unwrap_or_default();
+            let position = next.map_or_default(|next| format!(" before {}", shell_word(next)));
             format!("configure modgroup {group} add {member}{position}")
         }
         Edit::Update(pair) => return update(pair, difference),

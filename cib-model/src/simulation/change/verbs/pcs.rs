@@ -46,9 +46,7 @@ pub(crate) fn set_node_attributes(node: &str) -> String {
 
 /// Adds or moves members before `next`, or else to the end.
 pub(crate) fn join_group(group: &str, members: &str, next: Option<&str>) -> String {
-    let position = next
-        .map(|next| format!(" --before {next}"))
-        .unwrap_or_default();
+    let position = next.map_or_default(|next| format!(" --before {next}"));
     format!("resource group add {group} {members}{position}")
 }
 

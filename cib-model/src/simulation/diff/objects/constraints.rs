@@ -216,8 +216,7 @@ impl<'c> Builder<'_, 'c> {
                     "score",
                     set.score
                         .as_ref()
-                        .map(|it| normalize_score(it.as_str()))
-                        .unwrap_or_default(),
+                        .map_or_default(|it| normalize_score(it.as_str())),
                     "",
                 ),
             ];

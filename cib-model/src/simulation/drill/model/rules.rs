@@ -78,9 +78,7 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
             clock,
             uses_is_dc: Cell::new(false),
             setters: setters::find_setters(cluster, unit_map),
-            changed: origin
-                .map(|origin| setters::changed_values(origin, cluster))
-                .unwrap_or_default(),
+            changed: origin.map_or_default(|origin| setters::changed_values(origin, cluster)),
             has_status: !cluster.node_statuses().is_empty(),
             active: RefCell::new(Vec::new()),
         }

@@ -168,7 +168,7 @@ impl Scheduler<'_, '_> {
         let from = last_member.unwrap_or(unit);
         let mut scores = self.scores[from].clone();
         // Where the first member does not have the colocations of the group yet, they follow.
-        let group = Some(unit).filter(|_| from != unit && !self.has(Change::StaticInheritance));
+        let group = (from != unit && !self.has(Change::StaticInheritance)).then_some(unit);
         (self.is_propagating[unit], self.is_propagating[from]) = (true, true);
 
         for dependent in std::iter::once(from).chain(group) {

@@ -159,9 +159,9 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
                 )
             },
         )
-    } else if let Some(target) = contradicting_target(device, plug.value.as_str())
-        .filter(|_| !plug.is_hidden() && !cx.has_broken_list(device))
-    {
+    } else {
+        let target = contradicting_target(device, plug.value.as_str())
+            .filter(|_| !plug.is_hidden() && !cx.has_broken_list(device))?;
         let node = quote_value(target.name);
         (
             format!(
@@ -172,8 +172,6 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
                 plug.name
             ),
         )
-    } else {
-        return None;
     };
     let help = address_help(cluster, device, plug.name).unwrap_or(help);
 

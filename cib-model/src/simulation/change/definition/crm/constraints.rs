@@ -129,10 +129,7 @@ fn sets(constraint: Element<'_>, suffix: &str) -> Result<String> {
     let mut needs_brackets = is_short;
     for set in sets {
         set.allow_only(&["sequential", "require-all", suffix], &["resource_ref"])?;
-        let qualifier = set
-            .attribute(suffix)
-            .map(|it| format!(":{it}"))
-            .unwrap_or_default();
+        let qualifier = set.attribute(suffix).map_or_default(|it| format!(":{it}"));
         let members = set
             .children()
             .map(|member| Crm.quote(set, &format!("{}{qualifier}", member.required("id")?)))
