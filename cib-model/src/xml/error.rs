@@ -26,11 +26,22 @@ pub(crate) struct RawXmlError {
 enum Reason {
     Syntax(roxmltree::Error),
     Encoding(EncodingProblem),
+    /// A reference such as `&#xD800;`, which the parser takes for a stray `&`.
+    NoSuchCharacter,
 }
 
 impl RawXmlError {
     pub(super) fn new(source: &SourceFile, error: roxmltree::Error) -> Self {
         let span = error_span(source, &error);
+        let start = span.range().start;
+        if matches!(error, E::MalformedEntityReference(_))
+            && referenced_code(&source.text()[start..]).is_some()
+        {
+            return Self {
+                reason: Reason::NoSuchCharacter,
+                span: Span::from_range(&(start..start + "&#".len())),
+            };
+        }
         let reason = Reason::Syntax(error);
         Self { reason, span }
     }
@@ -55,6 +66,9 @@ impl RawXmlError {
         let message = match &self.reason {
             Reason::Syntax(error) => message(error, found, before),
             Reason::Encoding(problem) => problem.to_string(),
+            Reason::NoSuchCharacter => {
+                "a character reference has a number that XML does not allow".to_owned()
+            }
         };
         XmlError { message, span }
     }
@@ -66,8 +80,10 @@ impl RawXmlError {
 
     /// Returns advice on how to correct the error.
     pub(crate) fn help(&self) -> &'static str {
-        let Reason::Syntax(error) = &self.reason else {
-            return ENCODING_HELP;
+        let error = match &self.reason {
+            Reason::Syntax(error) => error,
+            Reason::Encoding(_) => return ENCODING_HELP,
+            Reason::NoSuchCharacter => return "write the character itself, or remove the reference",
         };
         match error {
             E::DtdDetected => "remove `<!DOCTYPE ... >`",
@@ -80,6 +96,15 @@ impl RawXmlError {
             E::NonXmlChar(..) => "remove the character",
             _ => "correct the XML here",
         }
+    }
+}
+
+/// Returns the number of the character reference at the start of a text: `&#10;` or `&#xA;`.
+fn referenced_code(text: &str) -> Option<u32> {
+    let (number, _) = text.strip_prefix("&#")?.split_once(';')?;
+    match number.strip_prefix('x') {
+        Some(digits) => u32::from_str_radix(digits, 16).ok(),
+        None => number.parse().ok(),
     }
 }
 
@@ -188,9 +213,11 @@ fn error_span(source: &SourceFile, error: &roxmltree::Error) -> Span {
         E::UnexpectedEndOfStream => text.trim_end().len().saturating_sub(1),
         _ => {
             let at = error.pos();
+            // The parser counts a byte order mark as a column.
+            let mark = u32::from(at.row == 1 && text.starts_with('\u{feff}'));
             let position = Position {
                 line: at.row,
-                column: at.col,
+                column: at.col - mark,
             };
             source.offset(position) as usize
         }

@@ -18,7 +18,7 @@ pub fn unloadable_syntax(source: &SourceFile, root: Span, release: Version) -> O
     let text = source.text();
     let mut next = root.range().start;
     let end = text.rfind("</").unwrap_or(text.len());
-    for at in memchr::memchr3_iter(b'!', b'?', b'&', &text.as_bytes()[..end]) {
+    for at in memchr::memchr2_iter(b'!', b'?', &text.as_bytes()[..end]) {
         if at < next {
             continue;
         }
@@ -34,12 +34,6 @@ pub fn unloadable_syntax(source: &SourceFile, root: Span, release: Version) -> O
                 Span::from_range(&(at - 1..at + 1)),
                 "an element contains a processing instruction: `cibadmin` cannot load it",
                 "remove `<? ... ?>`, or write it as a comment: `<!-- ... -->`",
-            ));
-        } else if referenced_code(rest).is_some_and(|code| char::from_u32(code).is_none()) {
-            return Some(SyntaxError::new(
-                Span::from_range(&(at..at + 2)),
-                "a character reference has the number of no character",
-                "write the character itself",
             ));
         }
     }
@@ -67,13 +61,4 @@ fn check_declaration(source: &SourceFile) -> Option<SyntaxError> {
             ENCODING_HELP,
         )
     })
-}
-
-/// Returns the number of the character reference at the start of a text: `&#10;` or `&#xA;`.
-fn referenced_code(text: &str) -> Option<u32> {
-    let (number, _) = text.strip_prefix("&#")?.split_once(';')?;
-    match number.strip_prefix('x') {
-        Some(digits) => u32::from_str_radix(digits, 16).ok(),
-        None => number.parse().ok(),
-    }
 }
