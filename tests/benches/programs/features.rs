@@ -26,7 +26,8 @@ const COMPARE_EQUAL: &str = "crm_diff -o cib.xml -n cib.xml";
 const MONITOR: &str = "env CIB_file=running.xml crm_mon -1";
 const QUERY: &str = "env CIB_file=cib.xml cibadmin --query";
 /// Adds only one device, and no ban. Without a network, pcs cannot look for the nodes.
-const CREATE: &str = "unshare --map-root-user --net pcs -f copy.xml stonith create new fence_virsh ip=192.0.2.250 username=root";
+const CREATE: &str =
+    "unshare --net pcs -f copy.xml stonith create new fence_virsh ip=192.0.2.250 username=root";
 
 /// The file to measure, our command, the formats to try it with, and Pacemaker's command.
 type Feature = (&'static str, &'static str, &'static str, &'static str);
@@ -139,9 +140,10 @@ const LIBRARY_CALLS: [(&str, &str, &str); 2] = [
 ];
 
 /// Adds the rows whose name contains `wanted`.
-pub(super) fn add_rows(table: &Table, folder: &Path, seed: u64, wanted: &str) -> Outcome<()> {
+pub(super) fn add_rows(table: &Table, seed: u64, wanted: &str) -> Outcome<()> {
     for (label, variant) in variants() {
-        let folder = folder.join(label.replace(' ', "-"));
+        let name = format!("programs/{seed}/{}", label.replace(' ', "-"));
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
         let mut rows = rows(&folder);
         rows.retain(|row| format!("{label}: {}", row.name).contains(wanted));
         if !rows.is_empty() {
@@ -234,10 +236,16 @@ fn variants() -> Vec<(String, Variant)> {
 
 /// Writes the files that the features read. `cib_lint` writes the saved report.
 fn write_files(folder: &Path, variant: Variant, seed: u64, cib_lint: &Path) -> Outcome<()> {
-    fs::create_dir(folder)?;
+    fs::create_dir_all(folder)?;
     let write = |name: &str, text: &str| fs::write(folder.join(name), text);
 
-    write("cib.xml", &variant.cib(seed))?;
+    // `crm_simulate` needs minutes to start a large cluster, so the result of an earlier run is kept.
+    let cib = variant.cib(seed);
+    if !fs::read_to_string(folder.join("cib.xml")).is_ok_and(|earlier| earlier == cib) {
+        write("idle.xml", &cib)?;
+        start(&folder.join("idle.xml"), &folder.join("running.xml"))?;
+        fs::rename(folder.join("idle.xml"), folder.join("cib.xml"))?;
+    }
     write("base.xml", &variant.unfenced_cib(seed))?;
     write(
         "spec.toml",
@@ -249,7 +257,6 @@ fn write_files(folder: &Path, variant: Variant, seed: u64, cib_lint: &Path) -> O
         &lint.args(["--format=json", "cib.xml"]).run()?.stdout,
     )?;
 
-    start(&folder.join("cib.xml"), &folder.join("running.xml"))?;
     let ban = r#"<constraints><rsc_location id="new-ban" rsc="ip0" node="n1" score="-INFINITY"/>"#;
     let running = fs::read_to_string(folder.join("running.xml"))?;
     write("changed.xml", &running.replacen("<constraints>", ban, 1))?;
@@ -267,11 +274,11 @@ fn write_files(folder: &Path, variant: Variant, seed: u64, cib_lint: &Path) -> O
         let call = Invocation::new("unshare")
             .env("CIB_file", "cib.xml")
             .current_dir(folder);
-        Ok(call
-            .args(["--map-root-user", "--net"])
-            .args(command.split(' '))
-            .run()?
-            .stdout)
+        let ran = call.arg("--net").args(command.split(' ')).run()?;
+        if ran.code != 0 {
+            return Err(format!("{command}: {}", ran.stderr).into());
+        }
+        Ok(ran.stdout)
     };
     write("cib.crm", &tool("crm configure show")?)?;
     write("pcs.txt", &tool("pcs -f cib.xml config")?)?;

@@ -9,8 +9,8 @@
 //! | `--seed=N` | generates other clusters; profile with the default, and report figures for another |
 //! | `--rows=TEXT` | measures only the features whose row contains this text, such as `large healthy` or `export` |
 //!
-//! Each figure is the best of several runs. Other load hardly affects CPU time, but wall-clock time needs an idle
-//! machine.
+//! It needs root, because crm and pcs run without a network. Each figure is the best of several runs. Other load hardly
+//! affects CPU time, but wall-clock time needs an idle machine.
 
 #![expect(
     clippy::print_stdout,
@@ -64,7 +64,7 @@ fn compare(arguments: &[&OsString]) -> Outcome<()> {
 
     let temporary = tempfile::tempdir()?;
     let table = Table::start(builds);
-    features::add_rows(&table, temporary.path(), seed, wanted.unwrap_or_default())?;
+    features::add_rows(&table, seed, wanted.unwrap_or_default())?;
     if wanted.is_none() {
         simulations::add_rows(&table, temporary.path())?;
         shapes::add_rows(&table, temporary.path())?;
