@@ -105,6 +105,46 @@ fn edits_of_separate_resources_need_only_one_trial() {
     assert_eq!(effects(&cib), Vec::<String>::new());
 }
 
+/// Returns a cluster whose services all need the clone of `db`.
+fn with_shared_clone(constraints: &[String]) -> String {
+    let mut all = vec![
+        location("base-1", "base", "n1", "0"),
+        location("base-2", "base", "n2", "0"),
+    ];
+    all.push(location("app-1", "app", "n1", "0"));
+    all.extend_from_slice(constraints);
+    for id in (0..12).map(|number| format!("s{number}")) {
+        all.push(format!(
+            r#"<rsc_colocation id="{id}-with" rsc="{id}" with-rsc="base" score="INFINITY"/>"#
+        ));
+    }
+    cib(12, &all)
+        .replace(
+            r#"<primitive id="db""#,
+            r#"<clone id="base"><primitive id="db""#,
+        )
+        .replace(r#"<primitive id="app""#, r#"</clone><primitive id="app""#)
+}
+
+#[test]
+fn services_that_only_share_a_clone_are_tried_together() {
+    let cib = with_shared_clone(&[]);
+    assert_eq!(
+        effects(&with_trials_in_budget(&cib, 8)),
+        Vec::<String>::new()
+    );
+}
+
+/// With the clone banned from `n2`, each service needs its own leftover to run at all.
+#[test]
+fn edit_of_a_shared_clone_hides_no_outage() {
+    let cib = with_shared_clone(&[location("cli-ban-base-on-n2", "base", "n2", "-INFINITY")]);
+    let outages: Vec<_> = (0..12)
+        .map(|number| format!("would leave `s{number}` running nowhere"))
+        .collect();
+    assert_eq!(effects(&cib), outages);
+}
+
 #[test]
 fn previews_leave_no_fix_of_an_error_unverified() {
     // All these edits concern one resource, so each needs its own trial.

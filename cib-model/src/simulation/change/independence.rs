@@ -1,13 +1,15 @@
 //! Groups suggestions that can be tried in one simulation, because none can hide the effect of another.
 
-use petgraph::unionfind::UnionFind;
+use petgraph::graph::{DiGraph, NodeIndex};
+use petgraph::visit::{Dfs, Walker as _};
 
 use super::{Change, ChangeTarget, Commands};
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, Colocated};
 use crate::text::hash::HashMap;
+use crate::value::{Integer, Role, Scalar as _, Score};
 
 impl<'c> Commands<'_, 'c> {
-    /// Splits suggestions into batches. Within a batch, they concern resources that no group, clone or colocation links.
+    /// Splits suggestions into batches. Within a batch, no two can restrict the nodes of the same resource.
     ///
     /// A suggestion that can concern any resource, such as a cluster option, is in no batch.
     #[doc(hidden)]
@@ -16,7 +18,7 @@ impl<'c> Commands<'_, 'c> {
         suggestions: Vec<(T, Vec<Change>)>,
     ) -> Vec<Vec<(T, Vec<Change>)>> {
         let cluster = self.cluster;
-        let linked = linked_resources(cluster);
+        let restrictions = restrictions(cluster);
         let mut references = References::default();
         for reference in cluster.cib.constraint_refs() {
             let names = references.entry(reference.constraint).or_default();
@@ -24,7 +26,7 @@ impl<'c> Commands<'_, 'c> {
         }
 
         let mut batches: Vec<Vec<_>> = Vec::new();
-        // For each set of linked resources, the first batch after those that edit it.
+        // For each resource, the first batch after those that concern it.
         let mut next_batch = vec![0; cluster.resources().len()];
         for (key, changes) in suggestions {
             let names = changes
@@ -34,22 +36,27 @@ impl<'c> Commands<'_, 'c> {
                 continue;
             };
 
-            let mut sets = Vec::new();
-            for target in names
+            let targets = names
                 .concat()
                 .into_iter()
-                .filter_map(|name| cluster.resolve_constraint_target(name))
-            {
-                sets.extend(
+                .filter_map(|name| cluster.resolve_constraint_target(name));
+            let mut search = Dfs::empty(&restrictions);
+            for target in targets {
+                search.stack.extend(
                     target
                         .resources()
                         .iter()
-                        .map(|resource| linked.find(resource.at)),
+                        .map(|resource| NodeIndex::new(resource.at)),
                 );
             }
-            let batch = sets.iter().map(|set| next_batch[*set]).max().unwrap_or(0);
-            for set in sets {
-                next_batch[set] = batch + 1;
+            let concerned: Vec<_> = search.iter(&restrictions).map(NodeIndex::index).collect();
+            let batch = concerned
+                .iter()
+                .map(|at| next_batch[*at])
+                .max()
+                .unwrap_or(0);
+            for at in concerned {
+                next_batch[at] = batch + 1;
             }
 
             batches.resize_with(batches.len().max(batch + 1), Vec::new);
@@ -107,14 +114,35 @@ impl<'c> Commands<'_, 'c> {
 /// The resources that each constraint names, by the id of the constraint.
 type References<'c> = HashMap<&'c str, Vec<&'c str>>;
 
-/// Joins the resources whose placement depends on each other.
-fn linked_resources(cluster: &Cluster<'_>) -> UnionFind<usize> {
-    let mut linked = UnionFind::new(cluster.resources().len());
+/// Returns a graph of the resources, with an edge from each to those whose nodes it restricts.
+fn restrictions(cluster: &Cluster<'_>) -> DiGraph<(), (), usize> {
+    let mut edges = Vec::new();
     for resource in cluster.resources() {
-        linked.union(resource.at, cluster.outermost(resource).at);
+        let outermost = cluster.outermost(resource);
+        edges.extend([(resource.at, outermost.at), (outermost.at, resource.at)]);
     }
+
+    let is_mandatory = |score: Score| score == Score::INFINITY || score.is_ban();
     for pair in cluster.colocations() {
-        linked.union(pair.dependent.resource.at, pair.primary.resource.at);
+        if pair.score.is_none_or(is_mandatory) {
+            let (dependent, primary) = (pair.dependent.resource.at, pair.primary.resource.at);
+            edges.push((primary, dependent));
+            // Many services can need one clone, such as DLM, without affecting each other.
+            if !runs_wherever_allowed(cluster, &pair.primary) {
+                edges.push((dependent, primary));
+            }
+        }
     }
-    linked
+    DiGraph::from_edges(edges)
+}
+
+/// Returns whether one side of a colocation is a clone with an instance for each node, which its dependents cannot move.
+fn runs_wherever_allowed<'c>(cluster: &Cluster<'c>, side: &Colocated<'_, 'c>) -> bool {
+    let clone = cluster.outermost(side.resource);
+    let nodes = cluster.members().map_or(0, |members| members.len());
+    let has_enough_instances = cluster.meta_of(&clone, "clone-max").is_none_or(|limit| {
+        let limit = Integer::read(limit.value.as_str()).ok();
+        limit.and_then(|limit| usize::try_from(limit).ok()) >= Some(nodes)
+    });
+    clone.is_clone() && has_enough_instances && side.role.is_none_or(|role| role == Role::Started)
 }

@@ -1,6 +1,6 @@
 //! Tests of outcomes that depend on the promotion scores that an agent sets.
 
-use cib_model::drill::{Drill, Event, HarmKind};
+use cib_model::drill::{Drill, Event, Harm, HarmKind};
 use cib_model::internal::count_runs;
 use cib_model::{Cluster, SourceFile, parse};
 
@@ -93,6 +93,21 @@ fn other_promotion_scores_can_rescue_stopped_resource() {
     };
     assert_eq!(fails("fs"), [["fs"]]);
     assert!(fails("ip").is_empty());
+
+    let event = Event::ResourceFails {
+        resource: "fs",
+        instance: None,
+        node,
+    };
+    let loses_fs = |harms: &[Harm<'_>]| {
+        harms
+            .iter()
+            .any(|harm| (harm.kind, harm.subject) == (HarmKind::RunsNowhere, "fs"))
+    };
+    assert!(loses_fs(&drill.simulate(&event).harms));
+    assert!(!loses_fs(
+        &drill.certain_harms(&event, HarmKind::RunsNowhere).unwrap()
+    ));
 }
 
 #[test]
@@ -128,34 +143,26 @@ fn a_negative_stickiness_is_ignored() {
 }
 
 #[test]
-fn harm_is_certain_only_with_all_scores() {
-    for (score, is_certain) in [("30", false), ("INFINITY", true)] {
-        let source = SourceFile::new("cib.xml", document(score));
-        let parsed = parse(&source).unwrap();
-        let cluster = Cluster::new(&parsed, None);
-        let drill = Drill::new(&cluster);
-        let event = Event::ResourceFails {
-            resource: "ip",
-            instance: None,
-            node: drill.simulate(&Event::Start).alternatives[0].node,
-        };
-        let assumed = drill.simulate(&event).harms;
-        assert!(
-            assumed
-                .iter()
-                .any(|harm| harm.kind == HarmKind::Interrupted),
-            "{score}: {assumed:?}"
-        );
+fn other_scores_are_tried_only_for_an_assumed_harm() {
+    let ban = r#"<rsc_location id="ban" rsc="ip" node="n2" score="-INFINITY"/></constraints>"#;
+    let source = SourceFile::new(
+        "cib.xml",
+        document("INFINITY").replace("</constraints>", ban),
+    );
+    let parsed = parse(&source).unwrap();
+    let cluster = Cluster::new(&parsed, None);
+    let drill = Drill::new(&cluster);
+    let event = Event::NodeFails("n1");
+    let certain = drill.certain_harms(&event, HarmKind::RunsNowhere).unwrap();
+    assert!(
+        certain.iter().any(|harm| harm.subject == "ip"),
+        "{certain:?}"
+    );
 
-        let certain = drill.certain_harms(&event, HarmKind::Interrupted).unwrap();
-        assert_eq!(!certain.is_empty(), is_certain, "{score}");
-
-        // Other scores need no simulation if the assumed ones do not have the harm.
-        let runs = count_runs(&drill);
-        assert_eq!(
-            drill.certain_harms(&event, HarmKind::NodeFenced),
-            Ok(Vec::new())
-        );
-        assert_eq!(count_runs(&drill), runs + 1);
-    }
+    let runs = count_runs(&drill);
+    assert_eq!(
+        drill.certain_harms(&event, HarmKind::NodeFenced),
+        Ok(Vec::new())
+    );
+    assert_eq!(count_runs(&drill), runs + 1);
 }
