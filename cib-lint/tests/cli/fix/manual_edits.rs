@@ -147,22 +147,16 @@ fn edit_of_a_shared_clone_hides_no_outage() {
 
 #[test]
 fn previews_leave_no_fix_of_an_error_unverified() {
-    // All these edits concern one resource, so each needs its own trial.
-    let mut constraints = vec![
+    let constraints = [
         location("db-1", "db", "n1", "0"),
         location("app-1", "app", "n1", "0"),
     ];
-    for number in 0..12 {
-        constraints.push(location(
-            &format!("cli-ban-db-on-{number}"),
-            "db",
-            "n2",
-            "-INFINITY",
-        ));
-    }
     let device = r#"type="external/libvirt"><instance_attributes id="p"><nvpair id="h" name="hostlist" value="n1 n2"/>
 <nvpair id="u" name="hypervisor_uri" value="qemu+shh://root@192.0.2.1/system"/></instance_attributes></primitive>"#;
-    let cib = cib(0, &constraints).replace(r#"type="fence_xvm"/>"#, device);
+    // Each edit stops its service, so each needs its own trial.
+    let cib = cib(12, &constraints)
+        .replace(r#"score="10""#, r#"score="-INFINITY""#)
+        .replace(r#"type="fence_xvm"/>"#, device);
     let is_unverified = |trials| {
         let finding = &findings(
             &with_trials_in_budget(&cib, trials),
