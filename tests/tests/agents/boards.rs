@@ -1,11 +1,6 @@
 //! Compares the claims about IPMI and Redfish with the real agents. Each run has its own simulated board, on loopback in
 //! a new network namespace.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
-
 use cib_model::connection::defects;
 use cib_tests::boards::SIMULATORS;
 use cib_tests::run::Invocation;

@@ -1,10 +1,5 @@
 //! Compares the agent catalogue with the installed agents.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::fs;
 use std::path::Path;
 

@@ -3,11 +3,6 @@
 //! Each trial is a short shell script that runs in its own network, mount and PID namespaces, with mocks for the
 //! programs that the agent calls.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::collections::BTreeSet;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;

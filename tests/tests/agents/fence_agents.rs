@@ -1,11 +1,6 @@
 //! Checks the facts about fence agents that go beyond their metadata against the installed agents. No call contacts a
 //! device.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::collections::BTreeSet;
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;

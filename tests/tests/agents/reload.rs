@@ -1,7 +1,5 @@
 //! Compares `facts::is_reloadable` with the metadata of the installed agents.
 
-#![expect(clippy::unwrap_used, reason = "the whole file is test code")]
-
 use agents_importer::collect;
 use cib_model::{Version, facts};
 use cib_tests::run::Invocation;

@@ -1,10 +1,5 @@
 //! Compares the claims about reservation keys with `fence_mpath` and `fence_scsi`. A script stands in for the disk.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
-
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 

@@ -2,11 +2,6 @@
 //!
 //! Tested with corosync 3.1.7 from Debian 12.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::fmt::Write as _;
 use std::fs;
 use std::time::Duration;
@@ -337,7 +332,7 @@ fn start_results(cases: &[(String, usize)]) -> Option<Vec<String>> {
         .args(namespaces)
         .args(["sh", "-c", START])
         .current_dir(folder.path())
-        .limit(Duration::from_secs(2400))
+        .limit(Duration::from_mins(40))
         .run();
     match ran {
         Ok(ran) if ran.code == 0 => {

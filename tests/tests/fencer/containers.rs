@@ -25,7 +25,7 @@ const TRANSPORT: [&str; 2] = [
 ];
 
 /// The timeout for a transition or a fencing action. The slowest takes 15 seconds.
-const LIMIT: Duration = Duration::from_secs(900);
+const LIMIT: Duration = Duration::from_mins(15);
 
 /// A configuration with two devices. Each fences one node and is banned from it.
 struct Case {

@@ -1,10 +1,5 @@
 //! Compares the rules about levels, delays and timeouts with a live fencer.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::fmt::Write as _;
 
 use cib_lint::{Config, Linter};

@@ -1,10 +1,5 @@
 //! Compares the model's view of fencing with the fencer of a live cluster.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this folder is nothing else"
-)]
-
 mod actions;
 mod changes;
 mod containers;

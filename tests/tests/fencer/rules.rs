@@ -1,10 +1,5 @@
 //! Runs the examples of the fence device rules on a live fencer.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::collections::BTreeSet;
 use std::time::Duration;
 

@@ -8,10 +8,6 @@ use std::{env, fs};
 static PAGE_LOCK: Mutex<()> = Mutex::new(());
 
 /// Asserts that the section under `## heading` has this text. With `UPDATE` set, writes it instead.
-#[expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
 pub(crate) fn assert_section_up_to_date(heading: &str, text: &str) {
     let _guard = PAGE_LOCK.lock().unwrap_or_else(PoisonError::into_inner);
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/reference/accuracy.md");

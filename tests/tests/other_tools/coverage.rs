@@ -4,11 +4,6 @@
 //! The tables in `coverage/` have one entry per check, grouped by area, with the equivalent rules or the reason why
 //! there are none. `UPDATE=1` rewrites both pages.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;

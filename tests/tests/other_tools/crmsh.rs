@@ -8,11 +8,6 @@
 //! Each run uses a sample of agents and mistakes. `CIB_FULL=1` applies every mistake to every agent, and then also
 //! requires every reason to be used.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 mod cases;
 mod complaints;
 mod issue;
@@ -38,7 +33,7 @@ use verdict::Verdict;
 /// The version that Debian's crmsh 4.4.1 prints.
 const CRMSH: &str = "crm 4.4.0";
 /// The timeout for crmsh, which runs every agent through `crm_resource`.
-const LIMIT: Duration = Duration::from_secs(6000);
+const LIMIT: Duration = Duration::from_mins(100);
 
 #[test]
 fn every_rule_in_the_tables_exists() {

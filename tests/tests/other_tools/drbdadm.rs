@@ -1,10 +1,6 @@
 //! Compares the verdict on generated DRBD files with that of `drbdadm dump`.
 
 #![expect(clippy::print_stdout, reason = "`--nocapture` shows the counts")]
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only a test and its helpers"
-)]
 
 use cib_model::SourceFile;
 use cib_model::host::DrbdConf;

@@ -5,10 +5,6 @@
 //! `--nocapture` lists the differences and the counts.
 
 #![expect(clippy::print_stdout, reason = "the counts are for the manual")]
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
 
 mod answer;
 mod clusters;

@@ -5,11 +5,6 @@
 //! `crm_verify` checks every example in each run. `crmsh` and `pcs` take a second each, so they check a sample and any
 //! new examples, or all with `CIB_FULL=1`.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};

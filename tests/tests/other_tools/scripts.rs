@@ -1,10 +1,5 @@
 //! Runs change scripts with the real crmsh and pcs, and compares the results with those of `Translation::applied`.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
-
 use cib_model::cib::RawNode;
 use cib_model::input::Translation;
 use cib_model::{SourceFile, parse};

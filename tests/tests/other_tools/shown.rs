@@ -1,10 +1,5 @@
 //! Shared helpers for tests of crm and pcs output.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is for tests alone"
-)]
-
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::io::Write as _;

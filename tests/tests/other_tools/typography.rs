@@ -5,10 +5,6 @@
     clippy::print_stdout,
     reason = "the counts show what the sample covers"
 )]
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
 
 use std::fs;
 

@@ -4,7 +4,6 @@
 //! may reveal another damage of the same cluster, so the result is compared with each subset of the damages.
 
 #![expect(
-    clippy::unwrap_used,
     clippy::print_stdout,
     reason = "this file has only tests, which print their figures"
 )]

@@ -1,7 +1,6 @@
 //! Checks that the lint, `fencing`, `drill`, `status` and `diff` give the same answers about one file.
 
 #![expect(
-    clippy::unwrap_used,
     clippy::print_stdout,
     reason = "test helpers, which print the number of comparisons"
 )]

@@ -1,10 +1,5 @@
 //! Compares the model's view of mandatory colocations with the real scheduler on random clusters.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::fmt::Write as _;
 
 use cib_model::analysis::{self, ColocationConflict};

@@ -4,7 +4,6 @@
 //! that was not announced. [`super::diff`] describes the program that runs `crm_simulate`.
 
 #![expect(
-    clippy::unwrap_used,
     clippy::print_stdout,
     reason = "this file has only tests, which print their figures"
 )]

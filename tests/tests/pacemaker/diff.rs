@@ -4,7 +4,6 @@
 //! `tests/fixtures/changes` has `old.xml`, `new.xml`, and the oracle's answer for Pacemaker 2.1.5 in `expect.json`.
 
 #![expect(
-    clippy::unwrap_used,
     clippy::print_stdout,
     reason = "test helpers, which print the agreement"
 )]
@@ -75,7 +74,7 @@ fn line(
     instance: Option<u64>,
     [from, to]: [Option<&str>; 2],
 ) -> String {
-    let instance = instance.map(|it| format!(":{it}")).unwrap_or_default();
+    let instance = instance.map_or_default(|it| format!(":{it}"));
     format!(
         "{action} {resource}{instance} {} {}",
         from.unwrap_or("-"),

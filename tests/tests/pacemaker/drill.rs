@@ -412,7 +412,6 @@ fn start_scores_match_scheduler() {
 }
 
 /// Compares every `step`th cluster of the corpus.
-#[expect(clippy::unwrap_used, reason = "an unreadable corpus fails the test")]
 fn compare_corpus(
     what: &str,
     step: u64,
@@ -437,6 +436,6 @@ fn compare_corpus(
 
 fn now() -> DateTime {
     let since = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH);
-    let seconds = since.map(|it| it.as_secs()).unwrap_or_default();
+    let seconds = since.map_or_default(|it| it.as_secs());
     DateTime::from_epoch_seconds(i64::try_from(seconds).unwrap_or(i64::MAX))
 }

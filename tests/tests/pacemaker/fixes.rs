@@ -1,11 +1,6 @@
 //! Checks that agents and the scheduler cannot notice a safe fix, and that a fix works as a patch for a running
 //! cluster.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;

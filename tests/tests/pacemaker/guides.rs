@@ -1,10 +1,5 @@
 //! Checks the complete clusters from vendor guides with `crm_verify`.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;

@@ -1,10 +1,5 @@
 //! Shows that the real Pacemaker misbehaves on the rules' bad examples, and not on their good ones.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 mod acls;
 mod agents;
 mod collectives;

@@ -2,11 +2,6 @@
 //!
 //! `CIB_FULL=1` tests more documents, and `CIB_SEED` selects different ones.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::fmt::Write as _;
 use std::{fs, thread};
 

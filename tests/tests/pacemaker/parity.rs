@@ -4,11 +4,6 @@
 //! configuration requires a finding of certain rules on the object that it names. A message about the scheduler's
 //! current decisions requires none.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 mod document;
 mod messages;
 

@@ -1,7 +1,6 @@
 //! Compares the evaluation of random location rules with `crm_simulate`.
 
 #![expect(
-    clippy::unwrap_used,
     clippy::print_stdout,
     reason = "test helpers, which print the agreement"
 )]

@@ -3,11 +3,6 @@
 //! Each node's fencer uses that node's scores (`usable_devices_match_fencer` in `fencer/executors.rs`), computed from
 //! location constraints alone. Colocations are therefore not tested here.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::collections::BTreeMap;
 
 use cib_model::cluster::FenceDevice;

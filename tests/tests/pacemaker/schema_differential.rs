@@ -6,8 +6,6 @@
 //! are reported as not checked.
 
 #![expect(
-    clippy::unwrap_used,
-    clippy::panic,
     clippy::print_stdout,
     reason = "clippy sees tests only in the functions marked so, and this folder is nothing else"
 )]

@@ -1,7 +1,5 @@
 //! Compares what `cib-lint status` shows as active and as about to be fenced with `crm_simulate`.
 
-#![expect(clippy::unwrap_used, reason = "test helpers")]
-
 mod commands;
 pub(crate) mod histories;
 

@@ -2,11 +2,6 @@
 //!
 //! Tested with Pacemaker 2.1.5 from Debian 12. A failure here means that the tools have changed, not this code.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::time::Duration;
 
 use cib_tests::cib_file::CibFile;

@@ -4,11 +4,6 @@
 //! differ, and dropped if it is gone. The comparison ignores element order, `<cib>` itself, whose version every change
 //! raises, and new elements, such as the sets that cibadmin creates for moved pairs.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
-)]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -86,7 +81,7 @@ fn elements<'d, 'a>(document: &'d Document<'a>) -> Vec<(Node<'d, 'a>, String, El
             attributes: attributes
                 .map(|a| (a.name().to_owned(), a.value().to_owned()))
                 .collect(),
-            parent: node.parent_element().map(key).unwrap_or_default(),
+            parent: node.parent_element().map_or_default(key),
         };
         (node, key(node), element)
     };

@@ -11,7 +11,7 @@ use cib_tests::skip::skip_unless_required;
 const CIB_GEN: &str = env!("CARGO_BIN_EXE_cib-gen");
 
 /// The time limit for a replace, a transition or a fencing. The slowest normally takes half a minute.
-pub(crate) const LIMIT: Duration = Duration::from_secs(1200);
+pub(crate) const LIMIT: Duration = Duration::from_mins(20);
 
 /// Runs a shell script on a node.
 pub(crate) fn shell(cluster: &Containers, node: &str, script: &str, stdin: &str) -> RunOutput {

@@ -228,7 +228,7 @@ impl Recipe {
 
     fn nodes(&self, spec: &Spec) -> String {
         let mut text = String::new();
-        let members = self.nodes.map(|_| self.members(spec)).unwrap_or_default();
+        let members = self.nodes.map_or_default(|_| self.members(spec));
         for (id, name) in members.iter().enumerate() {
             let _ = writeln!(text, r#"      <node id="{}" uname="{name}"/>"#, id + 1);
         }

@@ -35,7 +35,7 @@ fn compare(wanted: &RandomSpec, base: Option<&SourceFile>, format: Format) -> Op
 
     let mut options = ReviewOptions::default();
     (options.force, options.format) = (true, format);
-    let context = base.map(ClusterContext::of).unwrap_or_default();
+    let context = base.map_or_default(ClusterContext::of);
     let result = generate_reviewed(&wanted.spec, &context, options)
         .and_then(|reviewed| Ok((reviewed.emit()?, reviewed.warnings())));
     assert_eq!(ran.status.success(), result.is_ok(), "{ran:?}");
@@ -78,8 +78,7 @@ fn warnings_in_json(plan: &[u8]) -> Vec<String> {
         let line = |start, key: &str| {
             note[key]
                 .as_str()
-                .map(|text| format!("\n{start} {text}"))
-                .unwrap_or_default()
+                .map_or_default(|text| format!("\n{start} {text}"))
         };
         [
             message.to_owned(),

@@ -128,7 +128,6 @@ impl Layout {
     }
 
     /// Applies a suggested change, as crm and pcs would.
-    #[expect(clippy::panic, reason = "this is how a test fails")]
     pub(super) fn apply(&mut self, change: &Change) {
         let device = |id: &str| self.devices.iter().position(|it| it.id == id).unwrap();
         let ban = |id: &str| id.strip_prefix("ban").unwrap().parse::<usize>().unwrap();

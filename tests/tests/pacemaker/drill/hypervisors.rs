@@ -1,10 +1,5 @@
 //! Compares the failure of a hypervisor with `crm_simulate`, which fails all its guests at once.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only a test and its helper"
-)]
-
 use std::fmt::Write as _;
 
 use cib_model::drill::{Drill, Event};

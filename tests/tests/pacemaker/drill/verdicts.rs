@@ -2,7 +2,6 @@
 //!
 //! `CIB_OTHER_BUILD=PATH` also counts the wrong verdicts of another `cib-lint`.
 
-#![expect(clippy::unwrap_used, reason = "test helpers")]
 #![expect(clippy::print_stdout, reason = "the counts are for the manual")]
 
 mod answers;

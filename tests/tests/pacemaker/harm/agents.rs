@@ -11,7 +11,7 @@ use cib_tests::cluster::{Containers, NODES, OneNodeCluster};
 const INSTALLED_VERSION: Version = Version::new(2, 1, 5);
 
 /// The timeout for each wait. The slowest step waits for an operation timeout of 20 seconds.
-const LIMIT: Duration = Duration::from_secs(900);
+const LIMIT: Duration = Duration::from_mins(15);
 
 fn document(resources: &str, constraints: &str) -> String {
     format!(

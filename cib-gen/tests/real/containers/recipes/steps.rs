@@ -46,7 +46,7 @@ impl Page {
         let (_, rest) = self.0.split_once(&format!("\n## {heading}\n")).unwrap();
         let section = rest.split("\n## ").next().unwrap();
         let parts: Vec<_> = section.split("```").collect();
-        let step = |pair: &[&str]| Step {
+        let step = |pair: &[&str; 2]| Step {
             actions: match pair[1].split_once('\n').unwrap() {
                 ("sh", lines) => lines.lines().map(read_command).collect(),
                 ("diff", lines) => vec![read_edit(lines)],
@@ -54,7 +54,7 @@ impl Page {
             },
             interrupts_services: pair[0].contains("This interrupts the services"),
         };
-        parts.chunks_exact(2).map(step).collect()
+        parts.as_chunks::<2>().0.iter().map(step).collect()
     }
 }
 
