@@ -34,6 +34,7 @@ pub(crate) fn find<'c>(old: &'c Cluster<'c>, new: &'c Cluster<'c>) -> Vec<TakenM
     let doubtful = LazyCell::new(|| doubtful_targets(old, &before));
     let is_doubtful = |it: &NodeMachine<'_>| doubtful.contains(&(it.device.id(), it.node));
 
+    let old_pairs: HashSet<_> = before.iter().map(|it| (it.node, &it.machine)).collect();
     let mut taken: Vec<TakenMachine<'_>> = Vec::new();
     for NodeMachine {
         node,
@@ -41,6 +42,10 @@ pub(crate) fn find<'c>(old: &'c Cluster<'c>, new: &'c Cluster<'c>) -> Vec<TakenM
         machine,
     } in &after
     {
+        // Many machines can share a name, such as the outlet `1`, so only those that have changed are searched.
+        if old_pairs.contains(&(*node, machine)) {
+            continue;
+        }
         let mut owners: Vec<_> = old_index.users_of(machine).collect();
         if owners.iter().any(|owner| is_same_host(owner.node, node)) {
             continue;

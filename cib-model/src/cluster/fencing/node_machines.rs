@@ -6,9 +6,10 @@ use crate::cluster::fencing::FenceDevice;
 use crate::cluster::{Cluster, host_name};
 use crate::facts::Through;
 use crate::libvirt::uri::parse_hypervisor_uri;
+use crate::text::hash::HashMap;
 
 /// A domain on a hypervisor, the computer of a BMC, or an outlet of a switch.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Machine<'c> {
     /// The kind of the machine.
     pub kind: MachineKind,
@@ -72,13 +73,24 @@ pub struct NodeMachine<'c> {
 /// Returns the machines of all targets, as far as the configuration shows them. The BMC or outlet of a hypervisor, as a
 /// later level of its guests, is not the machine of any of them.
 pub fn node_machines<'c>(cluster: &'c Cluster<'c>) -> Vec<NodeMachine<'c>> {
+    // This looks at all devices of a node, so it is asked once for each.
+    let mut guests = HashMap::default();
+    let mut is_guest = |node| {
+        *guests
+            .entry(node)
+            .or_insert_with(|| cluster.are_guests_of_one_host(&[node]))
+    };
+
     let mut all = Vec::new();
     for device in cluster.fence_devices() {
         let Some(kind) = machine_kind(device) else {
             continue;
         };
         for target in switched_machines(cluster, device) {
-            if kind != MachineKind::Domain && switches_hypervisor(cluster, device, target.node) {
+            if kind != MachineKind::Domain
+                && is_guest(target.node)
+                && switches_hypervisor(cluster, device, target.node)
+            {
                 continue;
             }
             let plug = target.plug().map(|plug| plug.name);
@@ -109,9 +121,6 @@ fn machine_kind(device: &FenceDevice<'_>) -> Option<MachineKind> {
 
 /// Returns whether a BMC or switch comes after the first fencing level of a guest. At that level, a BMC is a virtual one.
 fn switches_hypervisor<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, node: &str) -> bool {
-    if !cluster.are_guests_of_one_host(&[node]) {
-        return false;
-    }
     let steps = cluster.node(node).and_then(|it| cluster.fencing_steps(it));
     let first = steps.iter().flatten().take(1);
     !first

@@ -93,12 +93,14 @@ impl Previewer<'_, '_> {
             let changes = self.risky_manual_changes(finding, proposal)?;
             (!self.asks_for_stop(&changes)).then_some((finding.id, changes))
         });
-        self.commands.independent_batches(suggestions.collect())
+        let mut batches = self.commands.independent_batches(suggestions.collect());
+        batches.retain(|batch| batch.len() >= MIN_BATCH);
+        batches
     }
 
     /// Returns all findings of a batch that stops no service. Otherwise, tries each half that is still a batch.
     fn bisect(&mut self, batch: &[(FindingId, Vec<Change>)]) -> Vec<FindingId> {
-        if batch.len() < MIN_BATCH || !self.budget.pay_trials(1) {
+        if !self.budget.pay_trials(1) {
             return Vec::new();
         }
 
@@ -110,7 +112,11 @@ impl Previewer<'_, '_> {
             return batch.iter().map(|(id, _)| *id).collect();
         }
         let (first, second) = batch.split_at(batch.len() / 2);
-        [self.bisect(first), self.bisect(second)].concat()
+        [first, second]
+            .into_iter()
+            .filter(|half| half.len() >= MIN_BATCH)
+            .flat_map(|half| self.bisect(half))
+            .collect()
     }
 
     fn asks_for_stop(&self, changes: &[Change]) -> bool {
