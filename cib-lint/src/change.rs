@@ -29,7 +29,7 @@ pub(crate) fn predict(
     }
     let sources: Vec<_> = files
         .into_iter()
-        .map(|file| file.with_text(file.text()))
+        .cloned()
         .collect();
     if old.is_empty() || have_same_texts(&sources, new) {
         return None;

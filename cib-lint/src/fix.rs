@@ -20,7 +20,7 @@ use cib_model::secrets::Secrets;
 use cib_rules::Safety;
 use foldhash::HashMap;
 use offers::Refusals;
-use rounds::{Outcome, Rounds};
+use rounds::{Outcome, Rounds, analyse, with_related};
 
 use crate::linter::Linter;
 use crate::report::effect::Effect;
@@ -134,9 +134,10 @@ impl Linter {
     }
 
     fn fix_beside(&self, source: &SourceFile, related: &[SourceFile], least: Safety) -> Fixed {
-        let rounds = Rounds::new(self, source, related, least);
+        let unfixed = analyse(source, related, self);
+        let rounds = Rounds::new(self, &unfixed, related, least);
         let Outcome {
-            text,
+            file,
             applied,
             mut refused,
         } = rounds.run();
@@ -146,14 +147,15 @@ impl Linter {
             .iter()
             .any(|(_, reason)| *reason == FixRejection::NotLiteral);
         let linter = if needs_commands { &rounds.linter } else { self };
-        let files = rounds.with_related(&text);
-        let mut report = linter.report_only(&files);
+        let files = with_related(&file.source, related);
+        let analysed = FileKind::is_read_as_cib(source).then_some(&file);
+        let mut report = linter.report_of(&files, analysed);
         add_commands(&mut refused, &report.files[0]);
         Refusals::new(&refused).mark(&mut report.files[0]);
         mark_untried(&mut report, least);
 
         let mut fixed = Fixed {
-            source: text,
+            source: file.source.clone(),
             report,
             applied,
             refused,
@@ -162,10 +164,9 @@ impl Linter {
             predicted_effect: None,
         };
         if !fixed.applied.is_empty() {
-            let effect = self
-                .with_original(&fixed.source, related, |result, _| {
-                    rounds.total_effect(result.cluster)
-                })
+            let effect = file
+                .cib()
+                .and_then(|result| rounds.total_effect(result))
                 .map(|effect| effect.redacted(&Secrets::of([source, &fixed.source])));
             fixed.effect_description = effect.as_ref().map(describe_effect);
             fixed.effect = match &effect {

@@ -19,9 +19,9 @@ mod fenced_nodes;
 mod next_failure;
 mod services;
 
-use std::fmt;
+use std::{fmt, slice};
 
-use cib_model::diff::DiffOptions;
+use cib_model::diff::{Diff, Fragment};
 use cib_model::internal::{FailoverCheck, Phase, Prediction, StableSort as _, predictions};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile};
@@ -29,10 +29,10 @@ use cib_rules::internal::ids;
 use serde::Serialize;
 
 use crate::compare::build::{self, Comparison};
-use crate::compare::side::NewSide;
+use crate::compare::side::{NewSide, Side};
 use crate::compare::{CompareError, DiffReport, partition, taken_machines};
 use crate::linter::Linter;
-use crate::linter::trial::after_maintenance;
+use crate::linter::analysis::{AnalysedFile, after_maintenance};
 
 /// The maximum number of services that a message names.
 const MAX_NAMES: usize = 6;
@@ -160,75 +160,87 @@ impl ChangeReview {
         new: &[SourceFile],
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        let mut options = build::options(linter);
-        FailoverCheck::Constraints.limit(&mut options);
-        Self::with_options(old, new, linter, options)
+        build::load(old, new, NewSide::Change, linter, |old, new| {
+            let diff = compare(old, new, FailoverCheck::Constraints, linter)?;
+            Ok(Self::of_sides(old, new, diff, linter))
+        })
     }
 
-    /// Like [`new`](Self::new), but checks the failover after any change: a fix can also put an option or an attribute into effect.
+    /// Reviews a fix of an XML file. `diff` is the comparison of both with [`FailoverCheck::AllChanges`], if there is one
+    /// already: a fix can also put an option or an attribute into effect.
     pub(crate) fn of_fix(
-        old: &[SourceFile],
-        new: &[SourceFile],
+        [old, new]: [&AnalysedFile; 2],
+        related: &[SourceFile],
+        diff: Option<Diff>,
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        let mut options = build::options(linter);
-        FailoverCheck::AllChanges.limit(&mut options);
-
         // The user may have selected other rules than those that find a race.
         let mut config = linter.config().clone();
         config.rules = RACE_RULES
             .iter()
             .filter_map(|id| cib_rules::find(id))
             .collect();
-        Self::with_options(old, new, &Linter::new(config), options)
-    }
+        let linter = &Linter::new(config);
 
-    fn with_options(
-        old: &[SourceFile],
-        new: &[SourceFile],
-        linter: &Linter,
-        options: DiffOptions,
-    ) -> Result<Self, CompareError> {
-        // Without a time, no failure has expired.
-        let now = options.now.unwrap_or(DateTime::from_epoch_seconds(0));
-
-        build::load(old, new, NewSide::Change, linter, |old, new| {
-            let diff = old.compare(new, &old.with_files(new, options))?;
-            let comparison = Comparison::new(old, new, diff, linter);
-
-            let clusters = [old.project.cluster, new.project.cluster];
-            let mut hazards = next_failure::find(&comparison, clusters[0]);
-            for prediction in predictions(&comparison.diff) {
-                let find =
-                    |clusters: [&Cluster<'_>; 2]| in_phase(&comparison, prediction, clusters, now);
-                let mut found = match prediction.phase {
-                    Phase::AfterMaintenance => after_maintenance(clusters, linter.config(), find),
-                    Phase::Now | Phase::WithAllNodes => find(clusters),
-                };
-                found.retain(|hazard| !hazards.iter().any(|earlier| hazard.repeats(earlier)));
-                hazards.append(&mut found);
-            }
-
-            hazards.extend(of_partition_and_machines(clusters));
-            // In a partition without quorum, the advice for any other hazard could be followed on the wrong side.
-            hazards.stable_sort_by_key(|Hazard { kind, .. }| {
-                (*kind != HazardKind::NoQuorum, !kind.is_harm(), *kind)
-            });
-            for hazard in &mut hazards {
-                for text in hazard.help.iter_mut().chain([&mut hazard.message]) {
-                    new.project.secrets.hide_in_message(text);
-                }
-                if let Some(node) = &mut hazard.node {
-                    new.project.secrets.hide_in_value(node);
-                }
-            }
-
-            Ok(Self {
-                hazards,
-                comparison: comparison.report,
-            })
+        let sources = [old, new].map(|file| [slice::from_ref(&file.source), related].concat());
+        let sources = sources.each_ref().map(Vec::as_slice);
+        build::load_analysed(sources, [Some(old), Some(new)], NewSide::Change, linter, |old, new| {
+            let diff = match diff {
+                Some(diff) => diff,
+                None => compare(old, new, FailoverCheck::AllChanges, linter)?,
+            };
+            Ok(Self::of_sides(old, new, diff, linter))
         })
     }
+
+    fn of_sides(old: &Side<'_, '_>, new: &Side<'_, '_>, diff: Diff, linter: &Linter) -> Self {
+        // Without a time, no failure has expired.
+        let now = linter.config().now.unwrap_or(DateTime::from_epoch_seconds(0));
+        let comparison = Comparison::new(old, new, diff, linter);
+
+        let clusters = [old.project.cluster, new.project.cluster];
+        let mut hazards = next_failure::find(&comparison, clusters[0]);
+        for prediction in predictions(&comparison.diff) {
+            let find =
+                |clusters: [&Cluster<'_>; 2]| in_phase(&comparison, prediction, clusters, now);
+            let mut found = match prediction.phase {
+                Phase::AfterMaintenance => after_maintenance(clusters, linter.config(), find),
+                Phase::Now | Phase::WithAllNodes => find(clusters),
+            };
+            found.retain(|hazard| !hazards.iter().any(|earlier| hazard.repeats(earlier)));
+            hazards.append(&mut found);
+        }
+
+        hazards.extend(of_partition_and_machines(clusters));
+        // In a partition without quorum, the advice for any other hazard could be followed on the wrong side.
+        hazards.stable_sort_by_key(|Hazard { kind, .. }| {
+            (*kind != HazardKind::NoQuorum, !kind.is_harm(), *kind)
+        });
+        for hazard in &mut hazards {
+            for text in hazard.help.iter_mut().chain([&mut hazard.message]) {
+                new.project.secrets.hide_in_message(text);
+            }
+            if let Some(node) = &mut hazard.node {
+                new.project.secrets.hide_in_value(node);
+            }
+        }
+
+        Self {
+            hazards,
+            comparison: comparison.report,
+        }
+    }
+}
+
+fn compare(
+    old: &Side<'_, '_>,
+    new: &Side<'_, '_>,
+    failovers: FailoverCheck,
+    linter: &Linter,
+) -> Result<Diff, Fragment> {
+    let mut options = linter.config().diff_options();
+    failovers.limit(&mut options);
+    old.compare(new, &old.with_files(new, options))
 }
 
 fn of_partition_and_machines([old, new]: [&Cluster<'_>; 2]) -> Vec<Hazard> {

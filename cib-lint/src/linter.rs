@@ -5,6 +5,7 @@
 //!
 //! | module | contents |
 //! |---|---|
+//! | `analysis` | a parsed CIB with the results of its rules, which the steps pass on |
 //! | `project` | loads a cluster for the other reports |
 //! | `diagnostic`, `found`, `survey` | one finding, all findings, and the other facts about a CIB, until they enter the review |
 //! | `whole` | joins the crm files of one cluster |
@@ -20,6 +21,7 @@
 
 pub(crate) mod allow;
 mod alternatives;
+pub(crate) mod analysis;
 mod causes;
 #[cfg_attr(
     not(feature = "settings"),
@@ -59,6 +61,7 @@ pub(crate) mod whole;
 
 use std::sync::OnceLock;
 
+use analysis::AnalysedFile;
 use cib_model::internal::Budget;
 use cib_model::{Cluster, SourceFile};
 use cib_rules::finding::Finding;
@@ -158,20 +161,32 @@ impl Linter {
     /// Returns the findings with their suggestions. This is quicker than a review, which also has causes and verdicts.
     #[doc(hidden)]
     pub fn report_only(&self, sources: &[SourceFile]) -> Report {
-        let mut review = self.lint_findings_only(sources);
-        review.add_previews(self.previews(&review, 0, sources));
+        self.report_of(sources, self.analyse(sources).as_ref())
+    }
+
+    /// Like [`report_only`](Self::report_only). `analysed` is as in [`lint_analysed`](Self::lint_analysed).
+    pub(crate) fn report_of(&self, sources: &[SourceFile], analysed: Option<&AnalysedFile>) -> Report {
+        let mut review = self.lint_findings_only(sources, analysed);
+        review.add_previews(self.previews(&review, 0, sources, analysed));
         review.report
     }
 
     /// Runs the rules, and applies the allows. The findings have their proposals, but no causes, and the nodes get no verdicts.
-    pub(crate) fn lint_findings_only(&self, sources: &[SourceFile]) -> Review {
-        let all = self.find_all(sources, PassOptions::ONLY_FINDINGS);
+    /// `analysed` is as in [`lint_analysed`](Self::lint_analysed).
+    pub(crate) fn lint_findings_only(&self, sources: &[SourceFile], analysed: Option<&AnalysedFile>) -> Review {
+        let all = self.find_all(sources, analysed, PassOptions::ONLY_FINDINGS);
         self.apply_settings(all, sources)
     }
 
     /// Runs the rules, links the causes, judges the nodes, and applies the allows. No suggestion or fix is tried yet.
     pub(crate) fn lint_with_verdicts(&self, sources: &[SourceFile]) -> Review {
-        let all = self.find_all(sources, PassOptions::REVIEW);
+        self.lint_analysed(sources, self.analyse(sources).as_ref())
+    }
+
+    /// Like [`lint_with_verdicts`](Self::lint_with_verdicts). `analysed` is the result of [`analyse`](Self::analyse) for
+    /// these sources.
+    pub(crate) fn lint_analysed(&self, sources: &[SourceFile], analysed: Option<&AnalysedFile>) -> Review {
+        let all = self.find_all(sources, analysed, PassOptions::REVIEW);
         self.apply_settings(all, sources)
     }
 

@@ -16,6 +16,7 @@ pub use library::ReviewedChange;
 pub(crate) use workers::{Step, Workers};
 
 use crate::change::{Predictions, harms, omission, predict};
+use crate::linter::analysis::AnalysedFile;
 use crate::linter::review::Review;
 use crate::linter::review::plays::locate_in_parts;
 use crate::linter::suppress::baseline::{Baseline, NewFiles, OldFiles};
@@ -27,6 +28,8 @@ pub(crate) struct Run<'r, W> {
     files: RunFiles<'r>,
     /// `None` until a baseline is applied.
     old_files: Option<OldFiles>,
+    /// The CIB of a run with one job. With more, each step reads its CIB again, so that the memory does not grow with them.
+    analysed: Option<AnalysedFile>,
     workers: W,
 }
 
@@ -63,10 +66,19 @@ impl<'r, W: Workers> Run<'r, W> {
         not_checked: Vec<NotChecked>,
         workers: W,
     ) -> Self {
-        let reviews = workers.map(Step::Lint, jobs, |job| {
+        let results = workers.map(Step::Lint, jobs, |job| {
             let linter = scopes[job.scope].linter;
-            workers.with_files(job.sources, || linter.lint_with_verdicts(job.sources))
+            workers.with_files(job.sources, || {
+                let analysed = linter.analyse(job.sources);
+                let review = linter.lint_analysed(job.sources, analysed.as_ref());
+                if jobs.len() == 1 {
+                    return (review, analysed);
+                }
+                free_xml_trees(job.sources);
+                (review, None)
+            })
         });
+        let (reviews, mut analysed): (Vec<_>, Vec<_>) = results.into_iter().unzip();
 
         let mut review = Review {
             not_checked,
@@ -104,6 +116,7 @@ impl<'r, W: Workers> Run<'r, W> {
             review,
             files,
             old_files: None,
+            analysed: analysed.pop().flatten(),
             workers,
         }
     }
@@ -144,6 +157,7 @@ impl<'r, W: Workers> Run<'r, W> {
     pub(crate) fn finish(mut self, options: ReportOptions) -> Finished<'r> {
         self.add_previews();
         self.verify_fixes();
+        self.analysed = None;
         let predictions = self.old_files.take().map(|old| self.predict(old));
 
         if options.has_cluster_table {
@@ -169,8 +183,10 @@ impl<'r, W: Workers> Run<'r, W> {
     fn add_previews(&mut self) {
         let jobs = self.files.jobs();
         let previews = self.workers.map(Step::Preview, &jobs, |job| {
-            job.linter
-                .previews(&self.review, job.first_file, job.sources)
+            let analysed = self.analysed.as_ref();
+            let previews = job.linter.previews(&self.review, job.first_file, job.sources, analysed);
+            self.end_step(job.sources);
+            previews
         });
         self.review
             .add_previews(previews.into_iter().flatten().collect());
@@ -184,13 +200,21 @@ impl<'r, W: Workers> Run<'r, W> {
             for (file, source) in (job.first_file..).zip(job.sources) {
                 let refused = job
                     .linter
-                    .refused_fixes(&self.review, file, source, job.sources);
+                    .refused_fixes(&self.review, file, source, job.sources, self.analysed.as_ref());
                 refusals.extend(refused.map(|refused| (file, refused)));
             }
+            self.end_step(job.sources);
             refusals
         });
         for (file, refusals) in refusals.into_iter().flatten() {
             refusals.mark(&mut self.review.report.files[file]);
+        }
+    }
+
+    /// Frees what a step has parsed for one of several jobs.
+    fn end_step(&self, sources: &[SourceFile]) {
+        if self.files.has_several_jobs() {
+            free_xml_trees(sources);
         }
     }
 
@@ -201,6 +225,7 @@ impl<'r, W: Workers> Run<'r, W> {
                 job.sources,
                 job.linter.config(),
             ));
+            self.end_step(job.sources);
         }
         for cluster in &mut self.review.clusters {
             cluster.release_and_fencing = by_file[cluster.main_file].take();
@@ -213,7 +238,10 @@ impl<'r, W: Workers> Run<'r, W> {
         let reports = self.workers.map(Step::Predict, &old_files, |(id, old)| {
             let new = self.files.sources_of(*id);
             let linter = self.files.linter_of(self.review.cluster(*id).main_file);
-            Some((*id, predict(old, &new, linter)?))
+            let prediction = predict(old, &new, linter);
+            self.end_step(old);
+            self.end_step(&new);
+            Some((*id, prediction?))
         });
         let predictions: Predictions = reports.into_iter().flatten().collect();
 
@@ -234,4 +262,8 @@ impl<'r, W: Workers> Run<'r, W> {
         }
         predictions
     }
+}
+
+fn free_xml_trees(sources: &[SourceFile]) {
+    sources.iter().for_each(SourceFile::free_xml_tree);
 }

@@ -54,6 +54,8 @@ mod host;
 mod index;
 pub(crate) mod node_files;
 pub(crate) mod nodes;
+#[cfg(feature = "simulation")]
+pub(crate) mod objects;
 pub(crate) mod options;
 pub(crate) mod platform;
 pub(crate) mod quorum;
@@ -243,6 +245,9 @@ pub struct Cluster<'c> {
     address_holders: OnceLock<HashMap<String, usize>>,
     // The endpoint that all fencing of all cluster nodes depends on, if there is one.
     common_endpoint: OnceLock<Option<(facts::Through, String)>>,
+    // What a comparison with another configuration reads.
+    #[cfg(feature = "simulation")]
+    objects: OnceLock<Vec<objects::Object>>,
     pub(crate) node_files: node_files::NodeFiles,
     // The paths of the disks of each libvirt domain, by the names of the domain and of its file.
     pub(crate) guest_disks: HashMap<String, Vec<String>>,
@@ -325,6 +330,8 @@ impl<'c> Cluster<'c> {
             topology: layout.topology,
             address_holders: OnceLock::new(),
             common_endpoint: OnceLock::new(),
+            #[cfg(feature = "simulation")]
+            objects: OnceLock::new(),
             node_files: node_files::NodeFiles::default(),
             guest_disks: HashMap::default(),
         };

@@ -23,7 +23,7 @@ pub use crate::cluster::arguments::{
     Argument, PREFERS_PLUG_SINCE, agent_arguments, is_passed_to_agent,
 };
 #[cfg(feature = "simulation")]
-pub use crate::cluster::changed::changed_cluster;
+pub use crate::cluster::changed::{are_interpreted_alike, changed_cluster};
 pub use crate::cluster::clock::{Periods, depends_on_time_zone, periods};
 pub use crate::cluster::colocations::are_truncated;
 pub use crate::cluster::durations::exceeded_timeout;
@@ -49,6 +49,8 @@ pub use crate::cluster::machines::{
 pub use crate::cluster::management::{Management, ManagementSwitch, management};
 pub use crate::cluster::node_files::{with_files_of, with_votes, with_votes_of};
 pub use crate::cluster::nodes::corosync::{corosync_nodes, link_address};
+#[cfg(feature = "simulation")]
+pub use crate::cluster::objects::placement_summaries;
 pub use crate::cluster::options::effective_option_name;
 pub use crate::cluster::options::repeated_watchdog_timeout;
 pub use crate::cluster::platform::set_corosync_release;
@@ -135,6 +137,7 @@ pub use crate::readers::{
     shell::prompt::has_prompt,
 };
 pub use crate::resolved::sbd::sbd_values;
+pub use crate::schema::judgement::ValidationCache;
 pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_secrets};
 pub use crate::secrets::hidden::{part_of, without_password};
 #[cfg(feature = "simulation")]
@@ -153,7 +156,6 @@ pub use crate::simulation::diff::{
     manual_stops::{ManualStop, manual_stops},
     new_status::{NewStatus, apply_new_status},
     normal_operation::{has_maintenance, without_maintenance},
-    objects::placement_summaries,
     phases::{Phase, Prediction, predictions, unchecked_times, unknown_failures},
     preconditions::{Precondition, Preconditions, outage_preconditions},
     resilience::Avoidance,

@@ -19,7 +19,7 @@ mod fold;
 mod grammar;
 mod guess;
 mod ids;
-mod judgement;
+pub(crate) mod judgement;
 mod reading;
 mod validate;
 mod versions;

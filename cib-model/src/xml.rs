@@ -22,6 +22,8 @@ mod tree;
 pub(crate) mod unloadable;
 pub(crate) mod xpath;
 
+use std::sync::Arc;
+
 pub use comment::Comment;
 pub(crate) use error::RawXmlError;
 pub use error::XmlError;
@@ -29,6 +31,7 @@ pub(crate) use node::{Content, Node, RawAttr};
 pub use recovery::XmlRecovery;
 pub use root::Root;
 pub(crate) use tree::Document;
+use tree::Tree;
 pub use xpath::{XpathProblem, xpath_problem, xpath_steps};
 
 use crate::text::{SourceFile, Span, limits};
@@ -40,10 +43,23 @@ const NAMESPACE: &str = "xmlns";
 pub(crate) const XML_WHITESPACE: [char; 4] = [' ', '\t', '\r', '\n'];
 
 impl<'a> Document<'a> {
-    /// Parses `source`. A document type declaration is rejected, so that no entity is ever expanded.
+    fn new(source: &'a SourceFile, tree: Arc<Tree>) -> Self {
+        let text = source.text();
+        Self { source, text, tree }
+    }
+
+    /// Parses `source`, unless it has its tree already. A document type declaration is rejected, so that no entity is ever
+    /// expanded.
     pub(crate) fn parse(source: &'a SourceFile) -> Result<Self, RawXmlError> {
-        Self::parse_with(source, roxmltree::ParsingOptions::default())
-            .map(|it| Self::new(source, &it))
+        let cached = source.xml_tree().clone();
+        if let Some(tree) = cached.and_then(|tree| tree.downcast().ok()) {
+            return Ok(Self::new(source, tree));
+        }
+
+        let parsed = Self::parse_with(source, roxmltree::ParsingOptions::default())?;
+        let tree = Arc::new(Tree::new(&parsed));
+        *source.xml_tree() = Some(tree.clone());
+        Ok(Self::new(source, tree))
     }
 
     /// Checks that `source` is well-formed, and returns the name of its root element.
@@ -66,7 +82,7 @@ impl<'a> Document<'a> {
             ..roxmltree::ParsingOptions::default()
         };
         let parsed = Self::parse_with(source, options).map_err(|error| error.explained(source))?;
-        Ok(Self::new(source, &parsed))
+        Ok(Self::new(source, Arc::new(Tree::new(&parsed))))
     }
 
     fn parse_with(

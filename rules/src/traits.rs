@@ -157,6 +157,8 @@ pub struct Traits {
     pub explains_lost_quorum: bool,
     /// Whether other changes can only excuse a finding, and never correct it. It is then no consequence of another.
     pub has_no_cause: bool,
+    /// Whether the rule leaves out work if [`Context::is_for_verdicts`](crate::Context) is set. Other rules never see that set.
+    pub is_shorter_for_verdicts: bool,
     /// Whether some of the findings have a fix.
     pub has_fix: bool,
 }
@@ -180,6 +182,7 @@ impl Traits {
         is_about_node_list: false,
         explains_lost_quorum: false,
         has_no_cause: false,
+        is_shorter_for_verdicts: false,
         has_fix: false,
     };
 

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::collections::BTreeMap;
 
-use cib_model::diff::{self, Diff, DiffOptions, PropertyKind};
+use cib_model::diff::{self, Diff, PropertyKind};
 use cib_model::input::Translation;
 use cib_model::internal::{
     CrmContext, NewStatus, Phase, Play, apply_new_status, outage_preconditions, predictions,
@@ -28,6 +28,7 @@ use super::{
 };
 use crate::fencing::FencingReport;
 use crate::linter::Linter;
+use crate::linter::analysis::AnalysedFile;
 use crate::linter::project::{Loader, Project, cibs, ensure_comparable};
 use crate::linter::whole;
 
@@ -52,7 +53,7 @@ impl DiffReport {
         linter: &Linter,
     ) -> Result<Self, CompareError> {
         load(old, new, kind, linter, |old, new| {
-            let options = old.with_files(new, options(linter));
+            let options = old.with_files(new, linter.config().diff_options());
             let mut diff = old.compare(new, &options)?;
             verify_causes(
                 &mut diff,
@@ -81,9 +82,8 @@ impl DiffReport {
             }
             // A review shows the findings of its own lint.
             if kind != NewSide::Reviewed {
-                let lint = |sources: Vec<_>| linter.without_previews().lint_with_verdicts(&sources);
-                raise_severities(&mut report.worse, || lint(new.sources(old)));
-                raise_severities(&mut report.better, || lint(old.sources(new)));
+                raise_severities(&mut report.worse, || new.review(old, linter));
+                raise_severities(&mut report.better, || old.review(new, linter));
             }
             Ok(report)
         })
@@ -143,7 +143,7 @@ impl Comparison {
             quorum,
             advice_for_votes,
         } = regressions;
-        worse.splice(..0, harms::stops_by_hand(old, new, &options(linter)));
+        worse.splice(..0, harms::stops_by_hand(old, new, &linter.config().diff_options()));
         let (changes, state) = diff
             .changes
             .split_at(diff.changes.partition_point(|it| !it.is_state));
@@ -234,12 +234,23 @@ pub(crate) fn load<T>(
     linter: &Linter,
     read: impl FnOnce(&Side<'_, '_>, &Side<'_, '_>) -> Result<T, CompareError>,
 ) -> Result<T, CompareError> {
+    load_analysed([old, new], [None, None], kind, linter, read)
+}
+
+/// Like [`load`]. `analysed` has the XML file of each side that an earlier step has read with the same files and settings.
+pub(crate) fn load_analysed<T>(
+    [old, new]: [&[SourceFile]; 2],
+    analysed: [Option<&AnalysedFile>; 2],
+    kind: NewSide,
+    linter: &Linter,
+    read: impl FnOnce(&Side<'_, '_>, &Side<'_, '_>) -> Result<T, CompareError>,
+) -> Result<T, CompareError> {
     ensure_comparable(old)?;
     ensure_comparable(new)?;
 
-    let loader = |sources, others| {
+    let loader = |sources, others, analysed| {
         let mut loader = Loader::new(sources, linter.config());
-        loader.others = others;
+        (loader.others, loader.analysed) = (others, analysed);
         loader
     };
     // An export has the attributes of its nodes, which would seem to be missing from the nodes of `corosync.conf`.
@@ -251,7 +262,7 @@ pub(crate) fn load<T>(
         context.nodes.retain(|_| !has_export);
         translate_in_context(source, &context)
     };
-    let report = loader(old, new).load(read_alone, |old_project| {
+    let report = loader(old, new, analysed[0]).load(read_alone, |old_project| {
         let is_script = Cell::new(false);
         let refusal = Cell::new(None);
         let translate = |source: &SourceFile, context: &CrmContext| {
@@ -259,7 +270,7 @@ pub(crate) fn load<T>(
                 return read_alone(source, context);
             }
 
-            let mut options = options(linter);
+            let mut options = linter.config().diff_options();
             options.use_files_of(old_project.cluster, old_project.cluster);
             let applied = script::apply(source, old_project.cluster.parsed(), &options);
             is_script.set(applied.is_some());
@@ -271,7 +282,7 @@ pub(crate) fn load<T>(
             );
             applied.or_else(|| read_alone(source, context))
         };
-        let report = loader(new, old).load(translate, |new_project| {
+        let report = loader(new, old, analysed[1]).load(translate, |new_project| {
             let old = Side::new(old_project, old, false, kind);
             read(&old, &Side::new(new_project, new, is_script.get(), kind))
         });
@@ -459,14 +470,4 @@ fn change_kind(kind: diff::ChangeKind) -> ChangeKind {
         diff::ChangeKind::Renamed => ChangeKind::Renamed,
         _ => ChangeKind::Modified,
     }
-}
-
-pub(crate) fn options(linter: &Linter) -> DiffOptions {
-    let mut options = DiffOptions::default();
-    options.pacemaker = linter.config().pacemaker;
-    options.local_node.clone_from(&linter.config().local_node);
-    options.ignored.clone_from(&linter.config().ignored_values);
-    options.now = linter.config().now;
-    options.agents.clone_from(&linter.config().agents);
-    options
 }

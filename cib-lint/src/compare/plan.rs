@@ -69,7 +69,7 @@ pub(crate) fn reviewed_plan(
         }
 
         let mut options = PlanOptions::default();
-        options.diff = old.with_files(old, build::options(linter));
+        options.diff = old.with_files(old, linter.config().diff_options());
         options.prune = prune;
         let mut plan = Plan::new(
             old.project.cluster.parsed(),

@@ -5,7 +5,7 @@ use std::iter::successors;
 use cib_model::Cluster;
 use cib_model::cluster::ClusterResource;
 use cib_model::diff::{ChangeKind, Diff};
-use cib_model::internal::{changed_cluster, with_votes};
+use cib_model::internal::{are_interpreted_alike, changed_cluster, with_votes};
 use cib_rules::internal::{ids, traits};
 use cib_rules::{Area, Category, Severity};
 use foldhash::{HashMap, HashSet};
@@ -40,7 +40,13 @@ impl Side<'_, '_> {
             .with_hosts(hosts);
         let cluster = with_votes(cluster, companions);
 
-        let found = FencingFindings::new(&cluster, companions, hosts, linter.config());
+        let config = linter.config();
+        // The lint can differ, because it takes the release from this side, and has the history of the fencer.
+        let linted = self.project.analysed.and_then(|_| self.analysed(other, linter)?.cib());
+        let found = match linted.filter(|cib| are_interpreted_alike(cib.cluster(), &cluster)) {
+            Some(cib) => FencingFindings::with_cache(cib.cluster(), companions, hosts, config, &cib.cache),
+            None => FencingFindings::new(&cluster, companions, hosts, config),
+        };
         let report = cluster
             .nodes()
             .and_then(|_| FencingReport::build(&cluster, companions, &found, ListDetail::Whole));
@@ -184,8 +190,7 @@ fn lint_both(old: &Side<'_, '_>, new: &Side<'_, '_>, diff: &Diff, linter: &Linte
     if diff.changes.is_empty() && old.has_same_texts(new) {
         return Default::default();
     }
-    let linter = linter.without_previews();
-    [old.sources(new), new.sources(old)].map(|sources| linter.lint_findings_only(&sources))
+    [old.findings(new, linter), new.findings(old, linter)]
 }
 
 /// Removes the findings about a state, such as a standby: the prediction judges what that does. Returns those for which

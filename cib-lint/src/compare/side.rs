@@ -1,5 +1,6 @@
 //! One of the two configurations that are compared, with its related files.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use cib_model::SourceFile;
@@ -8,7 +9,10 @@ use cib_model::host::HostFileKind;
 use cib_model::input::FileKind;
 use cib_model::internal::Quorum;
 
+use crate::linter::Linter;
+use crate::linter::analysis::AnalysedFile;
 use crate::linter::project::Project;
+use crate::linter::review::Review;
 
 /// What the new side is to the old one.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -32,6 +36,9 @@ pub(crate) struct Side<'s, 'p> {
     cib: &'s SourceFile,
     /// Whether `cib` is crm or pcs text, in which the rules see less than in XML.
     pub(super) is_text: bool,
+    /// Whether `cib` comes before the related files, as in [`sources`](Self::sources).
+    is_cib_first: bool,
+    analysed: OnceCell<Option<AnalysedFile>>,
 }
 
 impl<'s, 'p> Side<'s, 'p> {
@@ -54,6 +61,8 @@ impl<'s, 'p> Side<'s, 'p> {
             has_own_files: has_files || kind != NewSide::Change,
             cib: if is_script { result } else { project.source },
             is_text: project.translation.is_some() && !is_script,
+            is_cib_first: sources.first().is_some_and(FileKind::is_read_as_cib),
+            analysed: OnceCell::new(),
         }
     }
 
@@ -102,9 +111,8 @@ impl<'s, 'p> Side<'s, 'p> {
         new: &Side<'_, '_>,
         options: &DiffOptions,
     ) -> Result<Diff, Fragment> {
-        Diff::with_steps(
-            self.project.cluster.parsed(),
-            new.project.cluster.parsed(),
+        Diff::of_clusters(
+            [self.project.cluster, new.project.cluster],
             new.project.translation,
             options,
         )
@@ -124,14 +132,37 @@ impl<'s, 'p> Side<'s, 'p> {
     }
 
     /// Returns the files to lint. A side without related files keeps those of the other.
-    pub(super) fn sources(&self, other: &Side<'_, '_>) -> Vec<SourceFile> {
+    fn sources(&self, other: &Side<'_, '_>) -> Vec<SourceFile> {
         let related = if self.has_own_files {
             &self.related
         } else {
             &other.related
         };
         let files = [&self.cib].into_iter().chain(related);
-        files.map(|file| file.with_text(file.text())).collect()
+        files.copied().cloned().collect()
+    }
+
+    /// Returns the CIB as the lint reads it.
+    pub(super) fn analysed(&self, other: &Side<'_, '_>, linter: &Linter) -> Option<&AnalysedFile> {
+        // Findings refer to related files by their position.
+        let has_same_files = self.is_cib_first && (self.has_own_files || other.related.is_empty());
+        if let Some(file) = self.project.analysed.filter(|_| has_same_files) {
+            return Some(file);
+        }
+        let analyse = || linter.analyse(&self.sources(other));
+        self.analysed.get_or_init(analyse).as_ref()
+    }
+
+    /// Returns the findings of this side, without causes and verdicts.
+    pub(super) fn findings(&self, other: &Side<'_, '_>, linter: &Linter) -> Review {
+        let linter = linter.without_previews();
+        linter.lint_findings_only(&self.sources(other), self.analysed(other, &linter))
+    }
+
+    /// Like [`findings`](Self::findings), with the causes and verdicts.
+    pub(super) fn review(&self, other: &Side<'_, '_>, linter: &Linter) -> Review {
+        let linter = linter.without_previews();
+        linter.lint_analysed(&self.sources(other), self.analysed(other, &linter))
     }
 
     /// Returns whether both sides have the same files to lint, apart from the name of the CIB.

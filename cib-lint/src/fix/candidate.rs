@@ -6,8 +6,8 @@ use cib_rules::{Fix, Safety, Severity};
 use foldhash::HashMap;
 
 use super::attempt::{Attempt, FindingKey};
+use crate::linter::analysis::Analysis;
 use crate::linter::review::Review;
-use crate::linter::trial::Original;
 use crate::report::ReportedFinding;
 use crate::report::suggestion::Document;
 
@@ -35,7 +35,7 @@ pub(super) enum Purpose {
 /// Returns the fixes for the first file that have a safety of `least` or higher.
 pub(super) fn candidates<'r>(
     review: &'r Review,
-    original: Original<'_, '_>,
+    original: Analysis<'_>,
     least: Safety,
 ) -> Vec<Candidate<'r>> {
     let selected = &original.linter.config().selected;

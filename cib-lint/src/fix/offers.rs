@@ -1,5 +1,6 @@
 //! Corrects the fixes that a report offers, by what `--fix` would do with them.
 
+use cib_model::input::FileKind;
 use cib_model::text::Language;
 use cib_model::{Cluster, SourceFile};
 use cib_rules::{Safety, Severity};
@@ -7,8 +8,9 @@ use foldhash::HashMap;
 
 use super::attempt::{Attempt, FindingKey, FixRejection};
 use super::related_files;
-use super::rounds::Rounds;
+use super::rounds::{Rounds, analyse};
 use crate::linter::Linter;
+use crate::linter::analysis::AnalysedFile;
 use crate::linter::review::Review;
 use crate::report::effect::Effect;
 use crate::report::suggestion::Suggestion;
@@ -24,8 +26,9 @@ impl Linter {
     ) -> Option<usize> {
         let source = &fixed.source;
         let related = related_files(source, files);
+        let file = analyse(source, &related, self);
         let budget = |cluster: &Cluster<'_>| self.budget(cluster, 0).half().half();
-        let rounds = Rounds::new(self, source, &related, Safety::Unsafe);
+        let rounds = Rounds::new(self, &file, &related, Safety::Unsafe);
         let more = rounds.limited_to(Severity::Info, &budget).run();
 
         let count = |refused: &[(Attempt, FixRejection)], wanted| {
@@ -42,12 +45,14 @@ impl Linter {
     }
 
     /// Tries the fixes that the output shows for one file of a review. `None` if it shows none.
+    /// `analysed` is the CIB of the `cluster`, if an earlier step has kept it.
     pub(crate) fn refused_fixes(
         &self,
         review: &Review,
         file: usize,
         source: &SourceFile,
         cluster: &[SourceFile],
+        analysed: Option<&AnalysedFile>,
     ) -> Option<Refusals> {
         let file = review.report.files.get(file)?;
         file.findings()
@@ -65,9 +70,15 @@ impl Linter {
         };
 
         let related = related_files(source, cluster);
+        // The rounds need the fixed file first, because findings refer to the others by their position.
+        let is_first_cib = std::ptr::eq(source, cluster.first()?) && FileKind::is_read_as_cib(source);
+        let unfixed = match analysed {
+            Some(file) if is_first_cib => file.clone(),
+            _ => analyse(source, &related, self),
+        };
         let verify = |mildest, work| {
             let budget = |cluster: &Cluster<'_>| self.budget(cluster, work);
-            let rounds = Rounds::new(self, source, &related, Safety::Unsafe);
+            let rounds = Rounds::new(self, &unfixed, &related, Safety::Unsafe);
             Refusals::new(&rounds.limited_to(mildest, &budget).run().refused)
         };
         let cluster = review.cluster(file.cluster?);

@@ -2,7 +2,6 @@
 
 use std::cell::{OnceCell, RefCell};
 
-use cib_model::input::Translation;
 use cib_model::internal::{Budget, is_editable};
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, SourceFile};
@@ -13,7 +12,8 @@ use super::candidate::{Candidate, candidates};
 use super::overlap::partition_disjoint;
 use super::verify::{FixVerifier, Verdicts};
 use crate::linter::Linter;
-use crate::linter::trial::Original;
+use crate::linter::analysis::{AnalysedCib, AnalysedFile};
+use crate::linter::review::Review;
 use crate::report::effect::Effect;
 
 /// The maximum number of rounds of linting and fixing.
@@ -26,7 +26,8 @@ type InitialBudget<'b> = &'b dyn Fn(&Cluster<'_>) -> Budget;
 pub(super) struct Rounds<'r> {
     /// A linter that keeps the proposals of its findings, whatever the output needs.
     pub(super) linter: Linter,
-    unfixed: &'r SourceFile,
+    /// It was read as the first file, followed by the `related` ones.
+    unfixed: &'r AnalysedFile,
     related: &'r [SourceFile],
     least: Safety,
     /// The mildest severity whose fixes are tried.
@@ -37,7 +38,7 @@ pub(super) struct Rounds<'r> {
 }
 
 pub(super) struct Outcome {
-    pub(super) text: SourceFile,
+    pub(super) file: AnalysedFile,
     pub(super) applied: Vec<Attempt>,
     pub(super) refused: Vec<(Attempt, FixRejection)>,
 }
@@ -45,7 +46,7 @@ pub(super) struct Outcome {
 impl<'r> Rounds<'r> {
     pub(super) fn new(
         linter: &Linter,
-        unfixed: &'r SourceFile,
+        unfixed: &'r AnalysedFile,
         related: &'r [SourceFile],
         least: Safety,
     ) -> Self {
@@ -71,41 +72,15 @@ impl<'r> Rounds<'r> {
 
     pub(super) fn run(&self) -> Outcome {
         let mut outcome = Outcome {
-            text: self.unfixed.clone(),
+            file: self.unfixed.clone(),
             applied: Vec::new(),
             refused: Vec::new(),
         };
 
         for round in 0..=MAX_ROUNDS {
-            let files = self.with_related(&outcome.text);
-            let review = self.linter.lint_findings_only(&files);
-
-            // Without a fix to try, the text need not be parsed again.
-            let mut tried = review.report.files[0]
-                .findings()
-                .filter(|finding| finding.severity >= self.mildest);
-            if !tried.any(|finding| {
-                finding
-                    .proposal
-                    .as_ref()
-                    .is_some_and(|proposal| proposal.fix.is_some())
-            }) {
-                outcome.refused.clear();
-                break;
-            }
-
-            let verdicts =
-                self.linter
-                    .with_original(&files[0], self.related, |original, translation| {
-                        if translation
-                            .is_some_and(|translation| !is_editable(&files[0], translation))
-                        {
-                            return None;
-                        }
-                        let mut open = candidates(&review, original, self.least);
-                        open.retain(|fix| fix.finding.severity >= self.mildest);
-                        Some(self.next_fixes(open, original, translation.map(|it| (&files[0], it))))
-                    });
+            let files = with_related(&outcome.file.source, self.related);
+            let review = self.linter.lint_findings_only(&files, Some(&outcome.file));
+            let verdicts = self.try_fixes(&review, &outcome.file);
             let Verdicts {
                 accepted,
                 uncovered,
@@ -139,12 +114,12 @@ impl<'r> Rounds<'r> {
                     .extend(attempts.map(|attempt| (attempt, FixRejection::Endless)));
             } else {
                 outcome.applied.extend(attempts);
-                outcome.text = result;
+                outcome.file = result;
             }
         }
 
-        if !outcome.applied.is_empty() && self.unfixed.encode(outcome.text.text()).is_err() {
-            outcome.text = self.unfixed.clone();
+        if !outcome.applied.is_empty() && self.unfixed.source.encode(outcome.file.source.text()).is_err() {
+            outcome.file = self.unfixed.clone();
             for attempt in outcome.applied.drain(..) {
                 outcome.refused.push((attempt, FixRejection::Encoding));
             }
@@ -152,18 +127,22 @@ impl<'r> Rounds<'r> {
         outcome
     }
 
-    /// Tries batches of fixes that have one purpose and do not overlap, until some are accepted.
-    fn next_fixes<'f>(
-        &self,
-        mut open: Vec<Candidate<'f>>,
-        original: Original<'_, '_>,
-        text: Option<(&SourceFile, &Translation)>,
-    ) -> Verdicts<'f> {
+    /// Tries batches of fixes that have one purpose and do not overlap, until some are accepted. `None` if the file cannot
+    /// be fixed.
+    fn try_fixes<'f>(&self, review: &'f Review, file: &AnalysedFile) -> Option<Verdicts<'f>> {
+        let original = file.analysis(&self.linter)?;
+        let mut open = candidates(review, original, self.least);
+        open.retain(|fix| fix.finding.severity >= self.mildest);
+        let translation = file.translation();
+        if open.is_empty() || translation.is_some_and(|it| !is_editable(&file.source, it)) {
+            return None;
+        }
+
         // Each round can be harmless while their sum is not.
-        let total_effect = |result: &Cluster<'_>| self.total_effect(result);
+        let total_effect = |result: &AnalysedCib| self.total_effect(result);
         let verifier = FixVerifier {
+            file,
             original,
-            text,
             related: self.related,
             budget: self
                 .budget
@@ -186,19 +165,21 @@ impl<'r> Rounds<'r> {
             open.extend(later);
             verifier.bisect(&batch, &mut verdicts);
         }
-        verdicts
+        Some(verdicts)
     }
 
     /// Returns what a cluster that runs with the unfixed text does if it gets this configuration.
-    pub(super) fn total_effect(&self, result: &Cluster<'_>) -> Option<Effect> {
-        self.linter
-            .with_original(self.unfixed, self.related, |unfixed, _| {
-                self.linter.effect_of(unfixed.cluster, result)
-            })
+    pub(super) fn total_effect(&self, result: &AnalysedCib) -> Option<Effect> {
+        self.unfixed.analysis(&self.linter)?.trial(result).effect()
     }
+}
 
-    /// Returns a text, followed by its related files.
-    pub(super) fn with_related(&self, text: &SourceFile) -> Vec<SourceFile> {
-        std::iter::once(text).chain(self.related).cloned().collect()
-    }
+/// Returns a text, followed by its related files.
+pub(super) fn with_related(text: &SourceFile, related: &[SourceFile]) -> Vec<SourceFile> {
+    std::iter::once(text).chain(related).cloned().collect()
+}
+
+/// Reads a text for the rounds.
+pub(super) fn analyse(text: &SourceFile, related: &[SourceFile], linter: &Linter) -> AnalysedFile {
+    AnalysedFile::new(text, &with_related(text, related), linter.config())
 }

@@ -3,9 +3,9 @@
 use std::cell::RefCell;
 
 use cib_model::change::{Commands, Impact};
-use cib_model::diff::{PropertyKind, changes_between};
+use cib_model::diff::{Diff, PropertyKind, changes_between};
 use cib_model::input::Translation;
-use cib_model::internal::{Budget, StableSort as _, has_too_many_instances, literal_edit};
+use cib_model::internal::{Budget, FailoverCheck, StableSort as _, has_too_many_instances, literal_edit};
 use cib_model::text::{Edit, Language, apply_edits};
 use cib_model::xml::Root;
 use cib_model::{Cluster, SourceFile, Span};
@@ -15,18 +15,20 @@ use foldhash::{HashMap, HashSet};
 
 use super::attempt::{Attempt, FindingKey, FixRejection, Rejection};
 use super::candidate::{Candidate, Purpose};
+use super::rounds::analyse;
 use crate::hazards::{ChangeReview, HazardKind};
+use crate::linter::analysis::{AnalysedCib, AnalysedFile, Analysis};
 use crate::linter::diagnostic::Diagnostic;
-use crate::linter::trial::{Original, Trial};
-use crate::report::effect::Effect;
+use crate::linter::trial::Trial;
+use crate::report::effect::{Effect, are_limited_to_operations};
 
 /// Returns the effect of all rounds, if they end with this configuration.
-type TotalEffect<'e> = &'e dyn Fn(&Cluster<'_>) -> Option<Effect>;
+type TotalEffect<'e> = &'e dyn Fn(&AnalysedCib) -> Option<Effect>;
 
-pub(super) struct FixVerifier<'v, 'c> {
-    pub(super) original: Original<'v, 'c>,
-    /// The crm or pcs text from which the cluster is translated.
-    pub(super) text: Option<(&'v SourceFile, &'v Translation)>,
+pub(super) struct FixVerifier<'v> {
+    pub(super) file: &'v AnalysedFile,
+    /// The analysis of that file.
+    pub(super) original: Analysis<'v>,
     pub(super) related: &'v [SourceFile],
     pub(super) budget: &'v RefCell<Budget>,
     /// The lowest safety that this run applies.
@@ -43,11 +45,11 @@ pub(super) struct Verdicts<'f> {
     /// The fixes of the findings that the accepted ones uncover, and without which they would not pass.
     pub(super) uncovered: Vec<Attempt>,
     pub(super) refused: Vec<(Candidate<'f>, Rejection)>,
-    /// The text after all accepted fixes.
-    pub(super) result: Option<SourceFile>,
+    /// The file after all accepted fixes. The next round starts from its analysis.
+    pub(super) result: Option<AnalysedFile>,
 }
 
-impl FixVerifier<'_, '_> {
+impl FixVerifier<'_> {
     /// Refuses the fixes for which no trial is needed. Bisection would take two for each.
     pub(super) fn screen<'f>(&self, fixes: &mut Vec<Candidate<'f>>, verdicts: &mut Verdicts<'f>) {
         let commands = Commands::new(self.original.cluster, Language::Xml);
@@ -62,8 +64,7 @@ impl FixVerifier<'_, '_> {
                 }
             }
 
-            let (source, translation) = self.text?;
-            literal_edits(source, translation, edits)
+            literal_edits(&self.file.source, self.file.translation()?, edits)
                 .is_none()
                 .then(|| FixRejection::NotLiteral.into())
         };
@@ -118,7 +119,7 @@ impl FixVerifier<'_, '_> {
     fn try_with_uncovered(
         &self,
         fixes: &[Candidate<'_>],
-    ) -> Result<(SourceFile, Vec<Attempt>), Rejection> {
+    ) -> Result<(AnalysedFile, Vec<Attempt>), Rejection> {
         match self.try_apply(fixes) {
             Ok(result) => Ok((result, Vec::new())),
             Err(rejection) if matches!(rejection.reason, FixRejection::MoreFindings(_)) => {
@@ -128,35 +129,48 @@ impl FixVerifier<'_, '_> {
         }
     }
 
-    fn try_apply(&self, fixes: &[Candidate<'_>]) -> Result<SourceFile, Rejection> {
+    fn try_apply(&self, fixes: &[Candidate<'_>]) -> Result<AnalysedFile, Rejection> {
         let edits = edits_of(fixes, self.original).ok_or(FixRejection::Misplaced)?;
-        let verify = |trial: &Trial<'_, '_, '_>| {
-            self.check(trial, fixes)?;
-            Ok(self
-                .fixed_text(self.text, trial, &edits)
-                .ok_or(FixRejection::NotLiteral)?)
-        };
-        self.original
-            .try_edits(&edits, |trial| Some(verify(trial)))
-            .unwrap_or_else(|| Err(FixRejection::Malformed.into()))
+        let copy = self.original.edited(&edits).ok_or(FixRejection::Malformed)?;
+        self.check(&copy, fixes)?;
+        let fixed = self.fixed_file(self.file, copy, &edits);
+        Ok(fixed.ok_or(FixRejection::NotLiteral)?)
     }
 
     /// Checks a copy in which these fixes are applied.
-    pub(super) fn check(
-        &self,
-        trial: &Trial<'_, '_, '_>,
-        fixes: &[Candidate<'_>],
-    ) -> Result<(), Rejection> {
-        if root_and_version(self.original.cluster) != root_and_version(trial.copy) {
+    pub(super) fn check(&self, copy: &AnalysedCib, fixes: &[Candidate<'_>]) -> Result<(), Rejection> {
+        let trial = &self.original.trial(copy);
+        let clusters @ [old, new] = trial.clusters();
+        if root_and_version(old) != root_and_version(new) {
             return Err(FixRejection::OtherDocument.into());
         }
 
-        if has_too_many_instances(trial.copy) {
+        if has_too_many_instances(new) {
             return Err(FixRejection::NotVerified.into());
         }
 
-        let effect = trial.effect();
-        let checked = self.check_harm(trial, effect.as_ref(), fixes);
+        // One comparison serves the effect and the hazards. The latter need more of it, unless they will not be reviewed.
+        let findings = self.check_findings(trial, fixes);
+        let serves_hazards = findings.is_ok()
+            && self.file.translation().is_none()
+            && !are_limited_to_operations(&changes_between(old, new));
+        let diff = trial.compare(if serves_hazards {
+            FailoverCheck::AllChanges
+        } else {
+            FailoverCheck::Constraints
+        });
+        let effect = diff.as_ref().map(|diff| {
+            Effect::of(&FailoverCheck::Constraints.narrow(diff, clusters), clusters)
+        });
+
+        let purpose = fixes[0].purpose;
+        let checked = if let Some(harm) = trial.immediate_harm(effect.as_ref()) {
+            Err(FixRejection::Harmful.with_effect(Some(harm.to_string())))
+        } else if findings.is_err() || effect.as_ref().is_some_and(only_changes_operations) {
+            findings
+        } else {
+            self.check_hazards(copy, diff.filter(|_| serves_hazards), purpose)
+        };
         checked.map_err(|rejection| Rejection {
             outage: effect
                 .as_ref()
@@ -164,30 +178,13 @@ impl FixVerifier<'_, '_> {
                 .map(Box::new),
             ..rejection
         })?;
-        self.check_disruption(trial, effect, fixes[0].purpose)
-    }
-
-    fn check_harm(
-        &self,
-        trial: &Trial<'_, '_, '_>,
-        effect: Option<&Effect>,
-        fixes: &[Candidate<'_>],
-    ) -> Result<(), Rejection> {
-        if let Some(harm) = trial.immediate_harm(effect) {
-            return Err(FixRejection::Harmful.with_effect(Some(harm.to_string())));
-        }
-
-        self.check_findings(trial, fixes)?;
-        if effect.is_some_and(only_changes_operations) {
-            return Ok(());
-        }
-        self.check_hazards(trial, fixes[0].purpose)
+        self.check_disruption(copy, effect, purpose)
     }
 
     /// Checks that the fixes remove their findings, cause only milder ones, and suspend nothing.
     fn check_findings(
         &self,
-        trial: &Trial<'_, '_, '_>,
+        trial: &Trial<'_>,
         fixes: &[Candidate<'_>],
     ) -> Result<(), Rejection> {
         let mut rules: Vec<_> = fixes.iter().map(|fix| fix.finding.rule).collect();
@@ -209,7 +206,7 @@ impl FixVerifier<'_, '_> {
             _ if new.finding.fix.is_some() && fixed_elsewhere.contains(&new.finding.subject.id) => {
                 false
             }
-            _ if completes_corrected_option(new, fixes, trial.copy) => false,
+            _ if completes_corrected_option(new, fixes, trial.copy.cluster) => false,
             // Nobody reads a fix before it is applied, so it may not trade its finding for an equal one.
             Purpose::Repair | Purpose::Tidying => Some(new.severity()) >= mildest,
         };
@@ -225,7 +222,7 @@ impl FixVerifier<'_, '_> {
         }
 
         // A rule may report its next finding only once the first is gone, so its total says nothing.
-        let after = trial.findings(&rules);
+        let after = trial.copy.findings(&rules);
         let old = count_by_content(&before);
         let new = count_by_content(&after);
         if resolved
@@ -238,13 +235,17 @@ impl FixVerifier<'_, '_> {
         Ok(())
     }
 
-    /// Runs the review that cib-gen's merges pass.
-    fn check_hazards(&self, trial: &Trial<'_, '_, '_>, purpose: Purpose) -> Result<(), Rejection> {
-        let [old, new] =
-            [self.original.cluster, trial.copy].map(|cluster| cluster.parsed().source.clone());
-        let old = [&[old], self.related].concat();
+    /// Runs the review that cib-gen's merges pass. `diff` is as in [`ChangeReview::of_fix`].
+    fn check_hazards(&self, copy: &AnalysedCib, diff: Option<Diff>, purpose: Purpose) -> Result<(), Rejection> {
+        let linter = self.original.linter;
+        let files = match self.file.translation() {
+            None => [self.file.clone(), self.file.with_cib(copy.clone())],
+            // The review reads XML, and takes a translation to be all that the cluster has.
+            Some(_) => [self.original.cluster, copy.cluster()]
+                .map(|cluster| analyse(cluster.parsed().source, self.related, linter)),
+        };
         // A fragment cannot be reviewed. The result then says that its effect is unknown.
-        let Ok(review) = ChangeReview::of_fix(&old, &[new], self.original.linter) else {
+        let Ok(review) = ChangeReview::of_fix(files.each_ref(), self.related, diff, linter) else {
             return Ok(());
         };
 
@@ -268,7 +269,7 @@ impl FixVerifier<'_, '_> {
         let mut hazards = review.hazards.iter();
         if let Some(unknown) = hazards.find(|hazard| hazard.kind == HazardKind::Unpredicted)
             && is_whole
-            && can_act_on_service(cluster, trial.copy)
+            && can_act_on_service(cluster, copy.cluster())
         {
             let effect = format!(
                 "was not verified: {}; try it with `crm_simulate`",
@@ -282,7 +283,7 @@ impl FixVerifier<'_, '_> {
     /// Checks that the user has allowed the actions on services.
     fn check_disruption(
         &self,
-        trial: &Trial<'_, '_, '_>,
+        copy: &AnalysedCib,
         effect: Option<Effect>,
         purpose: Purpose,
     ) -> Result<(), Rejection> {
@@ -293,7 +294,7 @@ impl FixVerifier<'_, '_> {
             return Err(FixRejection::NotSelected.with_effect(effect.summary));
         }
         if let Some(total_effect) = self.total_effect
-            && let Some(effect) = total_effect(trial.copy)
+            && let Some(effect) = total_effect(copy)
             && effect.is_disruptive
         {
             return Err(FixRejection::Disruptive.with_effect(effect.summary));
@@ -301,34 +302,29 @@ impl FixVerifier<'_, '_> {
         Ok(())
     }
 
-    /// Returns the user's text with the edits, or `None` if that would not mean what the trial has verified.
-    pub(super) fn fixed_text(
+    /// Returns the user's file with the edits that have made `copy`, or `None` if that would not mean the same.
+    pub(super) fn fixed_file(
         &self,
-        text: Option<(&SourceFile, &Translation)>,
-        trial: &Trial<'_, '_, '_>,
+        file: &AnalysedFile,
+        copy: AnalysedCib,
         edits: &[Edit],
-    ) -> Option<SourceFile> {
-        let Some((source, translation)) = text else {
-            return Some(trial.copy.parsed().source.clone());
+    ) -> Option<AnalysedFile> {
+        let Some(translation) = file.translation() else {
+            return Some(file.with_cib(copy));
         };
 
+        let source = &file.source;
         let edits = literal_edits(source, translation, edits)?;
-        let result = source.with_text(apply_edits(source.text(), &edits));
-        let is_same =
-            self.original
-                .linter
-                .with_original(&result, self.related, |new, new_translation| {
-                    Some(
-                        new_translation?.unread().len() <= translation.unread().len()
-                            && changes_between(trial.copy, new.cluster).is_empty(),
-                    )
-                })?;
-        is_same.then_some(result)
+        let text = source.with_text(apply_edits(source.text(), &edits));
+        let fixed = analyse(&text, self.related, self.original.linter);
+        let is_same = fixed.translation()?.unread().len() <= translation.unread().len()
+            && changes_between(copy.cluster(), fixed.cib()?.cluster()).is_empty();
+        is_same.then_some(fixed)
     }
 }
 
 /// Returns the sorted edits of fixes for a cluster, or `None` if they overlap or lie outside its text.
-pub(super) fn edits_of(fixes: &[Candidate<'_>], original: Original<'_, '_>) -> Option<Vec<Edit>> {
+pub(super) fn edits_of(fixes: &[Candidate<'_>], original: Analysis<'_>) -> Option<Vec<Edit>> {
     let mut edits: Vec<Edit> = fixes
         .iter()
         .flat_map(|candidate| candidate.fix.edits.clone())

@@ -53,13 +53,11 @@ impl Linter {
                 language: alternative.language(),
                 ..options
             };
-            let own = self.lint_derived(
-                &parsed,
-                &related,
-                options,
-                &mut CibInfo::default(),
-                |span| alternative.original(span),
-            );
+            let own = self.with_analysis(&parsed, &related, |analysis| {
+                self.lint_derived(analysis, options, &mut CibInfo::default(), |span| {
+                    alternative.original(span)
+                })
+            });
             let new = own.into_iter().filter(|Diagnostic { rule, finding, .. }| {
                 !spans.contains(&(rule.id, finding.primary.span))
                     && !messages.contains(&(rule.id, finding.message.clone()))

@@ -15,9 +15,10 @@ use cib_rules::{Category, Rule, Severity};
 use foldhash::{HashMap, HashSet};
 
 use super::Diagnostics;
+use super::analysis::Analysis;
 use super::diagnostic::Diagnostic;
 use super::selector::is_own_id;
-use super::trial::{Original, Trial};
+use super::trial::Trial;
 use crate::report::ids::FindingId;
 
 type FindingRef<'f> = &'f Diagnostic;
@@ -26,7 +27,7 @@ type Causes = HashMap<FindingId, FindingId>;
 
 /// Records the cause of each finding that has one. `found` has the findings of each rule.
 pub(super) fn link_causes(
-    original: Original<'_, '_>,
+    original: Analysis<'_>,
     found: &mut [Diagnostics],
     budget: &mut Budget,
 ) {
@@ -37,12 +38,12 @@ pub(super) fn link_causes(
 }
 
 /// A document and its findings.
-struct Trials<'f, 'c> {
-    original: Original<'f, 'c>,
+struct Trials<'f> {
+    original: Analysis<'f>,
     found: &'f [Diagnostics],
 }
 
-impl<'f> Trials<'f, '_> {
+impl<'f> Trials<'f> {
     fn causes(&self, budget: &mut Budget) -> Causes {
         let mut links = Causes::default();
         let mut by_rule: Vec<_> = self.found.iter().filter(|it| !it.is_empty()).collect();
@@ -97,13 +98,13 @@ impl<'f> Trials<'f, '_> {
     /// suspends a resource or does harm.
     fn resolved_in(
         &self,
-        trial: &Trial<'_, '_, '_>,
+        trial: &Trial<'_>,
         causes: &[FindingRef<'_>],
         candidates: &[FindingRef<'f>],
     ) -> Option<Vec<FindingRef<'f>>> {
         let mut rules: Vec<_> = candidates.iter().map(|found| found.rule).collect();
         rules.dedup_by_key(|rule| rule.id);
-        let after = trial.findings(&rules);
+        let after = trial.copy.findings(&rules);
         let before: HashSet<_> = self
             .found
             .iter()
@@ -122,7 +123,7 @@ impl<'f> Trials<'f, '_> {
         // Nor is one that turns into another: with fencing enabled, `no-quorum-policy=ignore` is still wrong.
         let siblings = self.sibling_rules(&resolved);
         if !siblings.is_empty() {
-            let successors = trial.findings(&siblings);
+            let successors = trial.copy.findings(&siblings);
             let still_failing: HashSet<_> = successors
                 .iter()
                 .filter(is_new)
@@ -141,7 +142,7 @@ impl<'f> Trials<'f, '_> {
     /// Returns whether the correction of `causes` leaves the services and their data alone.
     fn is_harmless(
         &self,
-        trial: &Trial<'_, '_, '_>,
+        trial: &Trial<'_>,
         causes: &[FindingRef<'_>],
         is_new: impl Fn(&FindingRef<'_>) -> bool,
     ) -> bool {
@@ -161,7 +162,7 @@ impl<'f> Trials<'f, '_> {
         // Correcting the name of `stonith-enabled=false` silences all findings about fencing, but resolves none.
         let mut safety_rules = self.original.linter.config.rules.clone();
         safety_rules.retain(|rule| rule.category == Category::Safety && !is_own_id(rule.id));
-        let dangers = trial.findings(&safety_rules);
+        let dangers = trial.copy.findings(&safety_rules);
         !dangers.iter().filter(is_new).any(endangers_data)
     }
 

@@ -12,6 +12,7 @@ use cib_rules::internal::Classification;
 use foldhash::HashSet;
 
 use super::Linter;
+use super::analysis::AnalysedFile;
 use super::diagnostic::Diagnostic;
 use super::document::placeholder_cib;
 use super::found::Found;
@@ -25,8 +26,9 @@ use crate::report::ids::ClusterId;
 use crate::report::not_checked::{syntax, unjudged};
 
 impl Linter {
-    /// Returns all findings, accepted or not, and the record of what was not checked.
-    pub(super) fn find_all(&self, sources: &[SourceFile], options: PassOptions) -> Review {
+    /// Returns all findings, accepted or not, and the record of what was not checked. `analysed` is as in
+    /// [`lint_analysed`](Self::lint_analysed).
+    pub(super) fn find_all(&self, sources: &[SourceFile], analysed: Option<&AnalysedFile>, options: PassOptions) -> Review {
         let (cibs, others): (Vec<_>, Vec<_>) =
             (0..sources.len()).partition(|index| FileKind::is_read_as_cib(&sources[*index]));
         // With one CIB, all files are one cluster. Otherwise each CIB is one, and the other files are a further one.
@@ -39,15 +41,14 @@ impl Linter {
             main_files[cib] = cib;
         }
 
-        let related = RelatedFiles::read(sources);
         let secrets = Secrets::of(sources);
         let placeholder = placeholder_cib();
         let mut review = self.empty_review(sources, &main_files);
 
-        let mut lint = |cib: Option<usize>, related: &RelatedFiles<'_>| {
+        let mut add = |cib: Option<usize>, lint: &dyn Fn(&mut CibInfo) -> Found| {
             let source = cib.map_or(&placeholder, |index| &sources[index]);
             let mut info = CibInfo::default();
-            let findings = self.lint_source(source, related, options, &mut info);
+            let findings = lint(&mut info);
             if options.answers_core_checks {
                 info.core.get_or_insert_with(CoreOutcomes::unread);
             }
@@ -56,17 +57,22 @@ impl Linter {
             info.add_to(&mut review, cib.unwrap_or(main_file), source, &secrets);
         };
 
-        if let [cib] = cibs[..] {
-            lint(Some(cib), &related);
+        let without_cib;
+        let related = if let ([cib], Some(file)) = (&cibs[..], analysed) {
+            add(Some(*cib), &|info| self.lint_file(file, options, info));
+            file.given_files()
         } else {
             // Nothing tells to which of several CIBs the other files belong.
             for cib in cibs {
-                lint(Some(cib), &RelatedFiles::default());
+                let file = self.analyse_file(&sources[cib], &[]);
+                add(Some(cib), &|info| self.lint_file(&file, options, info));
             }
-            if !others.is_empty() || !related.companions.is_empty() {
-                lint(None, &related);
+            without_cib = RelatedFiles::read(sources);
+            if !others.is_empty() || !without_cib.companions.is_empty() {
+                add(None, &|info| self.lint_without_cib(&without_cib, options, info));
             }
-        }
+            &without_cib
+        };
 
         let not_checked = &mut review.not_checked;
         not_checked.extend(syntax::companion_entries(

@@ -8,6 +8,7 @@ use crate::linter::allow::Allow;
 use crate::linter::selector::RuleSelection;
 use crate::linter::selector::RuleSelector;
 use cib_model::cluster::FencingHistory;
+use cib_model::diff::DiffOptions;
 use cib_model::facts::{Agent, Platform, Profile, Schema};
 use cib_model::input::Companions;
 use cib_model::internal::{
@@ -211,6 +212,17 @@ impl Config {
             );
         }
         with_votes(cluster, companions)
+    }
+
+    /// Returns the settings of a comparison.
+    pub(crate) fn diff_options(&self) -> DiffOptions {
+        let mut options = DiffOptions::default();
+        options.pacemaker = self.pacemaker;
+        options.local_node.clone_from(&self.local_node);
+        options.ignored.clone_from(&self.ignored_values);
+        options.now = self.now;
+        options.agents.clone_from(&self.agents);
+        options
     }
 
     /// Returns where the release of a cluster with these settings comes from.

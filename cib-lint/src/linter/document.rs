@@ -3,8 +3,10 @@
 use cib_model::input::Translation;
 use cib_model::text::Language;
 use cib_model::xml::XmlRecovery;
-use cib_model::{Parsed, SourceFile, parse};
+use cib_model::{SourceFile, parse};
 
+use super::Linter;
+use super::analysis::{AnalysedFile, Analysis};
 use super::related::RelatedFiles;
 use crate::report::suggestion::Document;
 
@@ -19,32 +21,31 @@ pub(super) fn is_placeholder(source: &SourceFile) -> bool {
     source.name().is_empty() && source.text() == PLACEHOLDER
 }
 
-/// Parses a document of a source again, and calls `read` with it, its related files and the syntax of the source.
-pub(super) fn with_document<T>(
-    document: Document,
-    source: &SourceFile,
-    translation: Option<&Translation>,
-    related: &RelatedFiles<'_>,
-    read: impl FnOnce(&Parsed<'_>, &RelatedFiles<'_>, Language) -> T,
-) -> Option<T> {
-    Some(match document {
-        Document::Xml => read(&parse(source).ok()?, related, Language::Xml),
-        Document::Placeholder => read(&parse(&placeholder_cib()).ok()?, related, Language::Xml),
-        Document::Recovered => read(
-            &parse(XmlRecovery::of(source).rest()?).ok()?,
-            related,
-            Language::Xml,
-        ),
-        Document::Translated => {
-            let translation = translation?;
-            let completed = related.with_generated(translation);
-            let related = completed.as_ref().unwrap_or(related);
-            read(&translation.parse().ok()?, related, translation.language())
-        }
-        Document::Alternative(index) => {
-            let alternative = translation?.alternatives().get(index)?;
-            let related = RelatedFiles::of_alternatives(translation?);
-            read(&alternative.parse().ok()?, &related, alternative.language())
-        }
-    })
+impl Linter {
+    /// Calls `read` with a document that the rules saw for a file, and its syntax. `None` if the file has no such document.
+    pub(super) fn with_document<T>(
+        &self,
+        document: Document,
+        file: &AnalysedFile,
+        read: impl FnOnce(Analysis<'_>, Language) -> T,
+    ) -> Option<T> {
+        let derived = match document {
+            Document::Xml | Document::Translated => {
+                let language = file.translation().map_or(Language::Xml, Translation::language);
+                return Some(read(file.analysis(self)?, language));
+            }
+            Document::Alternative(index) => {
+                let translation = file.translation()?;
+                let alternative = translation.alternatives().get(index)?;
+                let related = RelatedFiles::of_alternatives(translation);
+                return Some(self.with_analysis(&alternative.parse().ok()?, &related, |analysis| {
+                    read(analysis, alternative.language())
+                }));
+            }
+            Document::Placeholder => placeholder_cib(),
+            Document::Recovered => XmlRecovery::of(&file.source).rest()?.clone(),
+        };
+        let parsed = parse(&derived).ok()?;
+        Some(self.with_analysis(&parsed, file.given_files(), |analysis| read(analysis, Language::Xml)))
+    }
 }

@@ -9,9 +9,9 @@ use cib_rules::internal::{
     CoreCheck, missing_members, risk_of_enabling_fencing, split_warning, traits,
 };
 
+use super::analysis::Analysis;
 use super::core_checks::verdict::{Fenceability, Judge, NodeVerdict};
 use super::found::Found;
-use super::trial::Original;
 
 /// The maximum number of nodes that the step names.
 const MAX_NAMED: usize = 3;
@@ -19,7 +19,7 @@ const MAX_NAMED: usize = 3;
 const MAX_JUDGED: usize = 32;
 
 /// Adds the first step to each help that needs one.
-pub(super) fn put_fencing_first(original: Original<'_, '_>, found: &mut Found) {
+pub(super) fn put_fencing_first(original: Analysis<'_>, found: &mut Found) {
     if !found.iter_mut().any(|found| found.finding.needs_fencing) {
         return;
     }
@@ -50,7 +50,7 @@ pub(super) fn put_fencing_first(original: Original<'_, '_>, found: &mut Found) {
 }
 
 /// Returns the verdicts on the first nodes. Not every run answers the core checks, which have them all.
-fn verdicts(original: Original<'_, '_>, found: &mut Found) -> Vec<NodeVerdict> {
+fn verdicts(original: Analysis<'_>, found: &mut Found) -> Vec<NodeVerdict> {
     let cluster = original.cluster;
     let companions = &original.related.companions;
     let mut judge = Judge::new(cluster, companions, &original.linter.config);

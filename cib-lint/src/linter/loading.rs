@@ -1,113 +1,99 @@
-//! Turns a source into a parsed CIB for the rules: well-formed XML as it is, and malformed XML as far as it can be
+//! Chooses the CIB that the rules see for a file: well-formed XML as it is, and malformed XML as far as it can be
 //! recovered. Any other text goes to `translated`.
 
-use std::sync::OnceLock;
-
-use cib_model::cib::WellFormed;
 use cib_model::internal::has_prompt;
-use cib_model::schema::ValidationReport;
 use cib_model::secrets::Secrets;
 use cib_model::xml::{Root, XmlRecovery};
-use cib_model::{Parsed, SourceFile, Span, parse};
+use cib_model::{SourceFile, Span, parse};
 use cib_rules::reading;
 
+use super::analysis::{AnalysedFile, Analysis};
 use super::diagnostic::Diagnostic;
-use super::document::{is_placeholder, placeholder_cib};
+use super::document::placeholder_cib;
 use super::found::Found;
 use super::pass_options::PassOptions;
+use super::project::cibs;
 use super::read_errors::{foreign_document, map_to_original, syntax_finding};
 use super::related::RelatedFiles;
 use super::selector::is_own_id;
 use super::survey::CibInfo;
-use super::{Config, Diagnostics, Linter, threads};
+use super::{Diagnostics, Linter, threads};
 use crate::report::not_checked::{Cause, unjudged};
 use crate::report::suggestion::Document;
 
-/// The span of a root tag that is neither `cib` nor a part of a CIB.
-struct UnknownRoot(Span);
-
 impl Linter {
-    /// Returns the findings for a source and its related files. All other results go to `info`.
-    pub(super) fn lint_source(
+    /// Reads the CIB among some sources, with the others as its related files. `None` unless there is exactly one.
+    pub(crate) fn analyse(&self, sources: &[SourceFile]) -> Option<AnalysedFile> {
+        match Vec::from_iter(cibs(sources))[..] {
+            [cib] => Some(self.analyse_file(cib, sources)),
+            _ => None,
+        }
+    }
+
+    /// Reads a CIB that is about to be linted.
+    pub(crate) fn analyse_file(&self, cib: &SourceFile, sources: &[SourceFile]) -> AnalysedFile {
+        // Nearly every configuration has findings, so compute the secrets and the line index in the background.
+        let prepare_findings = || {
+            Secrets::of([cib]).is_empty();
+            cib.position(0);
+        };
+        let analyse = || AnalysedFile::new(cib, sources, &self.config);
+        threads::with_background(self.threads(cib), analyse, prepare_findings)
+    }
+
+    /// Returns the findings for a CIB and its related files. All other results go to `info`.
+    pub(super) fn lint_file(
         &self,
-        source: &SourceFile,
+        file: &AnalysedFile,
+        options: PassOptions,
+        info: &mut CibInfo,
+    ) -> Found {
+        if let Some(translation) = file.translation() {
+            return self.lint_translated(file, translation, options, info).into();
+        }
+        let Some(analysis) = file.analysis(self) else {
+            let recovery = file.recovery.clone().unwrap_or_default();
+            return self.lint_malformed(file, &recovery, None, options, info).into();
+        };
+
+        let parsed = analysis.cluster.parsed();
+        if parsed.root == Root::Unknown {
+            // Another element may still wrap a CIB.
+            let recovery = XmlRecovery::of(&file.source);
+            return self
+                .lint_malformed(file, &recovery, Some(parsed.root_tag), options, info)
+                .into();
+        }
+        self.lint_cib(analysis, options, info, &|_| true)
+    }
+
+    /// Lints related files without a CIB. An empty one stands in.
+    pub(super) fn lint_without_cib(
+        &self,
         related: &RelatedFiles<'_>,
         mut options: PassOptions,
         info: &mut CibInfo,
     ) -> Found {
-        // An empty CIB stands in if the user names only related files, such as `corosync.conf`.
-        if is_placeholder(source) {
-            options.document = Document::Placeholder;
-        } else if let Some(translation) = related.translate(source, &self.config) {
-            return self
-                .lint_translated(source, &translation, related, options, info)
-                .into();
-        }
-
-        let threads = self.threads(source);
-        let xml = match read_xml(source, threads) {
-            Ok(xml) => xml,
-            Err(recovery) => {
-                return self
-                    .lint_malformed(source, &recovery, None, related, options, info)
-                    .into();
-            }
+        options.document = Document::Placeholder;
+        let placeholder = placeholder_cib();
+        let Ok(parsed) = parse(&placeholder) else {
+            return Found::default();
         };
-
-        match self.lint_well_formed(&xml, related, threads, options, info) {
-            Ok(findings) => findings,
-            // Another element may still wrap a CIB.
-            Err(UnknownRoot(tag)) => {
-                let recovery = XmlRecovery::of(source);
-                self.lint_malformed(source, &recovery, Some(tag), related, options, info)
-                    .into()
-            }
-        }
-    }
-
-    fn lint_well_formed(
-        &self,
-        xml: &WellFormed<'_>,
-        related: &RelatedFiles<'_>,
-        threads: usize,
-        options: PassOptions,
-        info: &mut CibInfo,
-    ) -> Result<Found, UnknownRoot> {
-        // Schema validation needs only the text, and only the rules need its result, so it can run in parallel with
-        // parsing.
-        let Config {
-            schema, pacemaker, ..
-        } = self.config;
-        let validation = OnceLock::new();
-        let validate =
-            || validation.get_or_init(|| ValidationReport::of(xml.clone(), schema, pacemaker));
-        if threads == 1 {
-            // Validate first, so that the model can reuse the memory that validation frees.
-            validate();
-        }
-
-        let parse_and_lint = || {
-            let parsed = xml.clone().parse();
-            if parsed.root == Root::Unknown {
-                return Err(UnknownRoot(parsed.root_tag));
-            }
-            Ok(self.lint_cib(&parsed, validate, related, options, info, &|_| true))
-        };
-        threads::with_background(threads, parse_and_lint, || {
-            validate();
+        self.with_analysis(&parsed, related, |analysis| {
+            self.lint_cib(analysis, options, info, &|_| true)
         })
     }
 
     /// Reports the syntax errors of malformed XML, and lints the configuration that could be recovered.
     fn lint_malformed(
         &self,
-        source: &SourceFile,
+        file: &AnalysedFile,
         recovery: &XmlRecovery,
         root_tag: Option<Span>,
-        related: &RelatedFiles<'_>,
         mut options: PassOptions,
         info: &mut CibInfo,
     ) -> Diagnostics {
+        let (source, related) = (&file.source, file.related());
         // The file may be no CIB at all, such as the output of `crm_mon`.
         if let Some(finding) = foreign_document(source, root_tag, recovery) {
             info.add_unread(Cause::Input, finding.primary.span, &finding.message);
@@ -138,8 +124,8 @@ impl Linter {
 
         options.document = Document::Recovered;
         findings.extend(match recovery.rest().and_then(|rest| parse(rest).ok()) {
-            Some(parsed) => self.lint_derived(&parsed, related, options, info, |span| {
-                Some(recovery.original(span))
+            Some(parsed) => self.with_analysis(&parsed, related, |recovered| {
+                self.lint_derived(recovered, options, info, |span| Some(recovery.original(span)))
             }),
             None => self.lint_related_files(related),
         });
@@ -149,15 +135,13 @@ impl Linter {
     /// Lints a CIB that was derived from another text, and maps the spans of the findings back to that text.
     pub(super) fn lint_derived(
         &self,
-        parsed: &Parsed<'_>,
-        related: &RelatedFiles<'_>,
+        derived: Analysis<'_>,
         options: PassOptions,
         info: &mut CibInfo,
         original_span: impl Fn(Span) -> Option<Span>,
     ) -> Diagnostics {
-        let validation = self.config.validate(parsed);
         let is_written = |span| original_span(span).is_some();
-        let found = self.lint_cib(parsed, || &validation, related, options, info, &is_written);
+        let found = self.lint_cib(derived, options, info, &is_written);
 
         let mut findings = Vec::new();
         for found in found.into_iter() {
@@ -178,21 +162,11 @@ impl Linter {
             return Vec::new();
         }
 
-        let found = self.lint_source(
-            &placeholder_cib(),
+        let found = self.lint_without_cib(
             related,
             PassOptions::ONLY_FINDINGS,
             &mut CibInfo::default(),
         );
         found.into_iter().collect()
     }
-}
-
-fn read_xml(source: &SourceFile, threads: usize) -> Result<WellFormed<'_>, XmlRecovery> {
-    // Nearly every configuration has findings, so compute the secrets and the line index in the background.
-    let prepare_findings = || {
-        Secrets::of([source]).is_empty();
-        source.position(0);
-    };
-    threads::with_background(threads, || WellFormed::read(source), prepare_findings)
 }

@@ -10,9 +10,9 @@ use cib_rules::{Category, Rule, Severity};
 use foldhash::{HashMap, HashSet};
 
 use super::Diagnostics;
+use super::analysis::{Analysis, AnalysisCache};
 use super::causes::link_causes;
 use super::diagnostic::Diagnostic;
-use super::trial::Original;
 use crate::report::ids::FindingId;
 use crate::report::period::Period;
 
@@ -26,7 +26,7 @@ const MAX_VARIANTS: usize = 16;
 /// Identifies a finding in all periods.
 type Key = (&'static str, String, Span);
 
-impl Original<'_, '_> {
+impl Analysis<'_> {
     /// Adds the findings of later periods to `found`, which has those of each enabled rule. Returns the reason if some
     /// periods were left out.
     pub(super) fn add_periods(
@@ -136,10 +136,8 @@ impl Original<'_, '_> {
             .cluster(self.cluster.parsed(), &self.related.companions)
             .at(time)
             .with_hosts(&self.related.hosts);
-        let then = Original {
-            cluster: &cluster,
-            ..self
-        };
+        let cache = AnalysisCache::default();
+        let then = self.of_cluster(&cluster, &cache);
 
         let mut core_rules = config.rules.clone();
         core_rules.retain(|rule| {

@@ -8,23 +8,19 @@ mod previewer;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use cib_model::diff::{Diff, DiffOptions};
 use cib_model::input::FileKind;
-use cib_model::internal::FailoverCheck;
 use cib_model::secrets::Secrets;
-use cib_model::{Cluster, Parsed, SourceFile};
+use cib_model::SourceFile;
 use cib_rules::finding::Finding;
 use cib_rules::{Category, Safety};
 use foldhash::{HashMap, HashSet};
 use previewer::Previewer;
 
-use super::document::with_document;
+use super::analysis::AnalysedFile;
 use super::project::cibs;
-use super::related::RelatedFiles;
 use super::review::Review;
 use super::{Diagnostics, Linter};
 use crate::report::ReportedFinding;
-use crate::report::effect::Effect;
 use crate::report::ids::{ClusterId, FindingId};
 use crate::report::suggestion::{Document, Proposal, Suggestion};
 
@@ -121,11 +117,13 @@ impl Review {
 
 impl Linter {
     /// Previews the open findings that were found in `sources`, whose files start at this index of the review.
+    /// `analysed` is their CIB, if an earlier step has kept it.
     pub(crate) fn previews(
         &self,
         review: &Review,
         first_file: usize,
         sources: &[SourceFile],
+        analysed: Option<&AnalysedFile>,
     ) -> HashMap<FindingId, Preview> {
         let mut previews = HashMap::default();
         if self.previews == Previews::None {
@@ -150,8 +148,6 @@ impl Linter {
             return previews;
         }
 
-        let related = RelatedFiles::read(sources);
-        let none = RelatedFiles::default();
         let secrets = Secrets::of(sources);
         let has_several_cibs = cibs(sources).nth(1).is_some();
 
@@ -159,8 +155,9 @@ impl Linter {
             let cluster = review.cluster(cluster);
             let source = &sources[cluster.main_file - first_file];
             let is_alone = has_several_cibs && FileKind::is_read_as_cib(source);
-            let related = if is_alone { &none } else { &related };
-            for (id, mut preview) in self.preview_cluster(source, related, &open, cluster.work) {
+            let related = if is_alone { &[] } else { sources };
+            let file = analysed.cloned().unwrap_or_else(|| AnalysedFile::new(source, related, &self.config));
+            for (id, mut preview) in self.preview_cluster(&file, &open, cluster.work) {
                 preview.suggestion = preview
                     .suggestion
                     .map(|suggestion| suggestion.redacted(&secrets));
@@ -186,8 +183,7 @@ impl Linter {
     /// Previews the proposals of one cluster, whose earlier trials have done this `work`.
     fn preview_cluster(
         &self,
-        source: &SourceFile,
-        related: &RelatedFiles<'_>,
+        file: &AnalysedFile,
         open: &[&ReportedFinding],
         mut work: usize,
     ) -> Vec<(FindingId, Preview)> {
@@ -199,53 +195,20 @@ impl Linter {
         proposals.sort_by_cached_key(|(finding, Proposal { document, turn, .. })| {
             (*document, turn.0, Reverse(finding.severity), turn.1)
         });
-        let translation = related.translate(source, &self.config);
 
         let mut previews = Vec::new();
         for own in proposals.chunk_by(|one, other| one.1.document == other.1.document) {
-            let preview_all = |parsed: &Parsed<'_>, related: &RelatedFiles<'_>, language| {
-                let cluster = self
-                    .config
-                    .cluster(parsed, &related.companions)
-                    .with_hosts(&related.hosts);
+            self.with_document(own[0].1.document, file, |original, language| {
                 let language = self.config.commands.unwrap_or(language);
-
-                let budget = self.budget(&cluster, work);
-                let mut previewer = Previewer::new(self, &cluster, related, own, language, budget);
+                let budget = self.budget(original.cluster, work);
+                let mut previewer = Previewer::new(original, own, language, budget);
                 for (finding, proposal) in own {
                     let preview = previewer.suggest(finding, proposal);
                     work += preview.work;
                     previews.push((finding.id, preview));
                 }
-            };
-            with_document(
-                own[0].1.document,
-                source,
-                translation.as_ref(),
-                related,
-                preview_all,
-            );
+            });
         }
         previews
-    }
-
-    /// Returns the effect of replacing one configuration with another. `None` if one is not complete.
-    pub(crate) fn effect_of(&self, old: &Cluster<'_>, new: &Cluster<'_>) -> Option<Effect> {
-        self.effect_with(FailoverCheck::Constraints, old, new)
-    }
-
-    fn effect_with(
-        &self,
-        failovers: FailoverCheck,
-        old: &Cluster<'_>,
-        new: &Cluster<'_>,
-    ) -> Option<Effect> {
-        let mut options = DiffOptions::default();
-        (options.pacemaker, options.now) = (self.config.pacemaker, self.config.now);
-        options.agents.clone_from(&self.config.agents);
-        failovers.limit(&mut options);
-        options.use_files_of(old, old);
-        let diff = Diff::new(old.parsed(), new.parsed(), &options).ok()?;
-        Some(Effect::of(&diff, [old, new]))
     }
 }

@@ -10,6 +10,7 @@ use cib_model::internal::{
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, SourceFile, Span, parse};
 
+use super::analysis::{AnalysedFile, AnalysisCache};
 use super::related::RelatedFiles;
 use super::review::plays::locate_in_parts;
 use super::{Config, whole};
@@ -35,6 +36,10 @@ pub struct Project<'p> {
     pub source: &'p SourceFile,
     /// The translation of `source`, unless it is XML.
     pub translation: Option<&'p Translation>,
+    pub(crate) cache: &'p AnalysisCache,
+    /// What the lint reads from the same files, unless it reads them differently. It has its own translation of a text, and
+    /// skips nothing around XML.
+    pub(crate) analysed: Option<&'p AnalysedFile>,
 }
 
 /// Leaves out the configuration, which can contain passwords.
@@ -140,6 +145,8 @@ pub(crate) struct Loader<'l> {
     config: &'l Config,
     /// Files of another version, whose secrets are hidden too.
     pub(crate) others: &'l [SourceFile],
+    /// The XML file among the sources, if an earlier step has read it with the same files and settings.
+    pub(crate) analysed: Option<&'l AnalysedFile>,
     /// Whether a line that cannot be read is an error.
     is_strict: bool,
 }
@@ -150,6 +157,7 @@ impl<'l> Loader<'l> {
             sources,
             config,
             others: &[],
+            analysed: None,
             is_strict: true,
         }
     }
@@ -164,23 +172,29 @@ impl<'l> Loader<'l> {
             sources, config, ..
         } = *self;
         let source = self.single_cib()?;
-        let related = RelatedFiles::read(sources);
-        let versions = [source].into_iter().chain(self.others);
-        let translation = translate(source, &related.context(versions, config));
-        let translation = translation.as_ref();
-        let parsed = translation.map_or_else(|| parse(source), Translation::parse);
-        let trimmed = if parsed.is_err() {
-            without_surrounding_text(source)
-        } else {
-            None
+        let mut file = self.analysed.cloned().unwrap_or_else(|| {
+            AnalysedFile::with_translator(source, sources, config, |related| {
+                let versions = [source].into_iter().chain(self.others);
+                translate(source, &related.context(versions, config))
+            })
+        });
+        let mut is_trimmed = false;
+        if file.cib().is_none()
+            && let Some(trimmed) = without_surrounding_text(source)
+        {
+            file = AnalysedFile::with_translator(&trimmed, sources, config, |_| None);
+            is_trimmed = true;
+        }
+        let translation = file.translation();
+        let Some(cib) = file.cib() else {
+            let xml = translation.map_or(&file.source, Translation::source);
+            let error = parse(xml).err();
+            return Err(error.map_or(LoadError::NoCib, |it| self.malformed(source, it.span, &it.message)));
         };
-        let parsed = trimmed.as_ref().map_or(parsed, parse);
-        let parsed = parsed.map_err(|it| self.malformed(source, it.span, &it.message))?;
-        let completed = translation.and_then(|it| related.with_generated(it));
+        let cluster = cib.cluster();
         let RelatedFiles {
             companions, hosts, ..
-        } = completed.as_ref().unwrap_or(&related);
-        let cluster = config.cluster(&parsed, companions).with_hosts(hosts);
+        } = file.related();
 
         let secrets = self.secrets();
         let errors = translation
@@ -202,13 +216,13 @@ impl<'l> Loader<'l> {
             unread.push(entry);
         }
         unread.extend(syntax::host_entries(sources, hosts, &secrets));
-        unread.extend(unjudged::filtered(source.name(), &cluster));
-        if trimmed.is_some() {
+        unread.extend(unjudged::filtered(source.name(), cluster));
+        if is_trimmed {
             let message = format!("skipped the text around the XML in {}", source.name());
             unread.push(NotChecked::new(Cause::Skipped, source.name(), message));
         }
         Ok(read(&Project {
-            cluster: &cluster,
+            cluster,
             companions,
             hosts,
             secrets,
@@ -216,6 +230,8 @@ impl<'l> Loader<'l> {
             unread,
             source,
             translation,
+            cache: &cib.cache,
+            analysed: (translation.is_none() && !is_trimmed).then_some(&file),
         }))
     }
 

@@ -4,7 +4,7 @@ use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::internal::{
     CrmContext, GeneratedFiles, ToolReleases, corosync_nodes, generated_files, translate_in_context,
 };
-use cib_model::{SourceFile, Span};
+use cib_model::{Cluster, Parsed, SourceFile, Span};
 use cib_rules::Label;
 use cib_rules::finding::Finding;
 use foldhash::HashMap;
@@ -27,6 +27,12 @@ impl<'c> RelatedFiles<'c> {
             hosts: HostFiles::read(sources),
             sources,
         }
+    }
+
+    /// Interprets a CIB that has these files.
+    pub(super) fn cluster<'p>(&self, parsed: &'p Parsed<'p>, config: &Config) -> Cluster<'p> {
+        let cluster = config.cluster(parsed, &self.companions);
+        cluster.with_hosts(&self.hosts)
     }
 
     /// Translates the CIB, unless it is XML.

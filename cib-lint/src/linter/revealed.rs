@@ -10,10 +10,10 @@ use cib_rules::finding::Finding;
 use cib_rules::internal::{FencingEffect, traits};
 
 use super::Diagnostics;
+use super::analysis::{Analysis, disjoint};
 use super::diagnostic::Diagnostic;
-use super::trial::{Original, disjoint};
 
-impl Original<'_, '_> {
+impl Analysis<'_> {
     /// Corrects the broken devices in a copy, and adds what the rules that need working devices find there. `found` has the
     /// findings of each enabled rule, and `ignored` those of the other core rules.
     pub(super) fn reveal(self, found: &mut [Diagnostics], ignored: &[Diagnostic]) {
@@ -37,7 +37,7 @@ impl Original<'_, '_> {
         }
 
         let edits = disjoint(&edits);
-        let revealed = self.try_edits(&edits, |trial| Some(trial.findings(&rules)));
+        let revealed = self.try_edits(&edits, |trial| Some(trial.copy.findings(&rules)));
         let mut revealed = revealed.unwrap_or_default();
         for new in &mut revealed {
             mention_disabled_device(self.cluster, &mut new.finding);

@@ -5,13 +5,11 @@ use cib_model::input::{Companions, HostFiles};
 use cib_model::resolved::Model;
 use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
-use cib_model::{Cluster, Parsed, Span};
-use cib_rules::internal::{
-    Classification, Skip, classify, ids, lower_if_filtered, lower_in_guide, may_concern_core_check,
-    traits,
-};
-use cib_rules::{Category, Context, Rule, Severity, reading};
+use cib_model::{Cluster, Span};
+use cib_rules::internal::{Classification, Skip, ids, may_concern_core_check, traits};
+use cib_rules::{Context, Rule, Severity, reading};
 
+use super::analysis::{Analysis, AnalysisCache, RuleResult};
 use super::causes::link_causes;
 use super::core_checks::NodeSummary;
 use super::diagnostic::{Diagnostic, add_owners, add_values};
@@ -22,7 +20,6 @@ use super::preview::{Previews, add_disturbance, add_proposals};
 use super::read_errors::malformed_libvirt_xml_finding;
 use super::related::RelatedFiles;
 use super::survey::CibInfo;
-use super::trial::Original;
 use super::{Config, Diagnostics, Linter, checks, core_checks, threads};
 use crate::report::not_checked::unjudged;
 use crate::report::state::State;
@@ -33,36 +30,37 @@ type Skips = Vec<(&'static Rule, Skip)>;
 impl Linter {
     /// Lints a parsed CIB with its related files: runs the rules, links the causes, judges the nodes, and completes the helps.
     ///
-    /// `validate` waits for the schema validation, which may run on another thread. `is_written` tells whether the user's
-    /// text has a span of the CIB: crm text, for example, only implies the ids of operations.
-    pub(super) fn lint_cib<'j>(
+    /// `is_written` tells whether the user's text has a span of the CIB: crm text, for example, only implies the ids of
+    /// operations.
+    pub(super) fn lint_cib(
         &self,
-        parsed: &Parsed<'_>,
-        validate: impl FnOnce() -> &'j ValidationReport<'j>,
-        related: &RelatedFiles<'_>,
+        original: Analysis<'_>,
         options: PassOptions,
         info: &mut CibInfo,
         is_written: &dyn Fn(Span) -> bool,
     ) -> Found {
-        // Interpret the CIB as Pacemaker does.
+        let Analysis {
+            cluster,
+            related,
+            cache,
+            ..
+        } = original;
+        let parsed = cluster.parsed();
         let file = parsed.source.name();
-        let cluster = self
-            .config
-            .cluster(parsed, &related.companions)
-            .with_hosts(&related.hosts);
-        info.inspect(file, &cluster, &related.companions, self);
+        info.inspect(file, cluster, &related.companions, self);
         if options.answers_core_checks {
-            info.areas = core_checks::areas(&cluster, &related.companions, self);
+            info.areas = core_checks::areas(cluster, &related.companions, self);
         }
 
         // Run the selected rules.
+        let validation = self.config.validate(cluster, cache);
         let context =
             self.config
-                .context(&cluster, validate(), &related.companions, &related.hosts);
-        let (mut by_rule, mut skips) = self.run_selected_rules(&context, options);
+                .context(cluster, &validation, &related.companions, &related.hosts);
+        let (mut by_rule, mut skips) = self.run_selected_rules(&context, cache, options);
         info.add_skips(file, &skips);
         self.config
-            .excuse_shipped_agents(&cluster, &mut by_rule, info);
+            .excuse_shipped_agents(cluster, &mut by_rule, info);
 
         // The verdicts need the core rules even if the user ignores them. So does a rule that assumes working devices.
         let rules = &self.config.rules;
@@ -70,19 +68,14 @@ impl Linter {
         if options.answers_core_checks
             || rules.iter().any(|rule| traits(rule).needs_working_devices)
         {
-            ignored = self.run_ignored_core_rules(context.fork(), &mut skips, info);
+            ignored = self.run_ignored_core_rules(context.fork(), cache, &mut skips, info);
         }
 
-        // Correct the mistakes in a copy of this original, to see which findings they cause, and which they hide.
-        let original = Original {
-            linter: self,
-            cluster: &cluster,
-            related,
-        };
+        // Correct the mistakes in a copy, to see which findings they cause, and which they hide.
         let rule_work = context.simulated_work();
         // The other half is left for trying the suggestions.
-        let mut budget = self.budget(&cluster, rule_work).half();
-        if options.links_causes && self.needs_causes(&cluster, &by_rule) {
+        let mut budget = self.budget(cluster, rule_work).half();
+        if options.links_causes && self.needs_causes(cluster, &by_rule) {
             link_causes(original, &mut by_rule, &mut budget);
         }
         original.reveal(&mut by_rule, &ignored);
@@ -98,7 +91,7 @@ impl Linter {
         };
         if options.answers_core_checks {
             found.ignored = ignored;
-            self.judge_nodes(&cluster, related, &mut found, &skips, info);
+            self.judge_nodes(cluster, related, &mut found, &skips, info);
         }
         self.complete_helps(original, options, &mut found);
         self.hide_unselected(&mut found);
@@ -106,7 +99,7 @@ impl Linter {
         found.other = self.malformed_related_files(related);
         found
             .other
-            .extend(self.run_own_checks(rules, &cluster, related, is_written, info));
+            .extend(self.run_own_checks(rules, cluster, related, is_written, info));
 
         if !self.is_brief {
             add_values(parsed, found.iter_mut());
@@ -114,13 +107,13 @@ impl Linter {
 
         // An allow for a resource also accepts the findings about its operations.
         if !self.config.allows.is_empty() {
-            add_owners(&cluster, found.iter_mut());
+            add_owners(cluster, found.iter_mut());
         }
         found
     }
 
     /// Adds the first step and the known effect to each help, and keeps the suggested changes for the previews.
-    fn complete_helps(&self, original: Original<'_, '_>, options: PassOptions, found: &mut Found) {
+    fn complete_helps(&self, original: Analysis<'_>, options: PassOptions, found: &mut Found) {
         put_fencing_first(original, found);
         // A preview may replace the known effect, so its advice must not have that yet.
         if self.previews != Previews::None && !options.omits_commands {
@@ -134,6 +127,7 @@ impl Linter {
     fn run_selected_rules(
         &self,
         context: &Context<'_>,
+        cache: &AnalysisCache,
         options: PassOptions,
     ) -> (Vec<Diagnostics>, Skips) {
         // In crm and pcs text, the related locations decide whether a conflict is real.
@@ -145,10 +139,12 @@ impl Linter {
         let results = threads::map(threads, &self.config.rules, || {
             let mut context = context.fork();
             move |rule| {
-                let (mut findings, skips) = run(rule, &mut context);
-                if !needs_details {
-                    drop_details(&mut findings);
+                if needs_details {
+                    return diagnostics(rule, cache.result(rule, &mut context));
                 }
+                // The cache would keep the details.
+                let (mut findings, skips) = diagnostics(rule, RuleResult::new(rule, &mut context));
+                drop_details(&mut findings);
                 (findings, skips)
             }
         });
@@ -205,11 +201,12 @@ impl Linter {
     fn run_ignored_core_rules(
         &self,
         context: Context<'_>,
+        cache: &AnalysisCache,
         skips: &mut Skips,
         info: &mut CibInfo,
     ) -> Diagnostics {
         let is_wanted = |rule: &Rule| !self.is_enabled(rule.id) && may_concern_core_check(rule);
-        let (mut found, own_skips) = self.config.run_for_verdicts(is_wanted, context, info);
+        let (mut found, own_skips) = self.config.run_for_verdicts(is_wanted, context, cache, info);
         skips.extend(own_skips);
         found.retain(|found| found.core.classification != Classification::NOT_CORE);
         for found in &mut found {
@@ -255,25 +252,6 @@ impl Linter {
         findings
     }
 
-    /// Runs some rules and own checks for a trial, without causes and previews.
-    pub(super) fn rerun(
-        &self,
-        cluster: &Cluster<'_>,
-        related: &RelatedFiles<'_>,
-        rules: &[&'static Rule],
-    ) -> Diagnostics {
-        let validation = self.config.validate(cluster.parsed());
-        let mut context =
-            self.config
-                .context(cluster, &validation, &related.companions, &related.hosts);
-        let mut found =
-            self.run_own_checks(rules, cluster, related, &|_| true, &mut CibInfo::default());
-        for rule in rules {
-            found.extend(run(rule, &mut context).0);
-        }
-        found
-    }
-
     /// Returns whether the causes are worth their trials. A brief report of a large file needs them only to raise a severity.
     fn needs_causes(&self, cluster: &Cluster<'_>, found: &[Diagnostics]) -> bool {
         let has = |severity| {
@@ -290,10 +268,37 @@ impl Linter {
     }
 }
 
+impl Analysis<'_> {
+    /// Returns the findings of some rules and own checks, without causes and previews.
+    pub(crate) fn findings(self, rules: &[&'static Rule]) -> Diagnostics {
+        let Self {
+            linter,
+            cluster,
+            related,
+            cache,
+        } = self;
+        let config = &linter.config;
+        let validation = config.validate(cluster, cache);
+        let mut context = config.context(cluster, &validation, &related.companions, &related.hosts);
+        let mut found =
+            linter.run_own_checks(rules, cluster, related, &|_| true, &mut CibInfo::default());
+        for rule in rules {
+            found.extend(diagnostics(rule, cache.result(rule, &mut context)).0);
+        }
+        found
+    }
+}
+
 impl Config {
     /// Validates a CIB against the configured schema and release.
-    pub(super) fn validate<'c>(&self, parsed: &'c Parsed<'c>) -> ValidationReport<'c> {
-        ValidationReport::new(parsed, self.schema, self.pacemaker)
+    pub(super) fn validate<'c>(
+        &self,
+        cluster: &'c Cluster<'c>,
+        cache: &AnalysisCache,
+    ) -> ValidationReport<'c> {
+        cache
+            .validation
+            .validate(cluster.parsed(), self.schema, self.pacemaker)
     }
 
     /// Returns the input of the rules for a cluster. The lint, its trials and the other reports all use this.
@@ -321,12 +326,13 @@ impl Config {
         &self,
         is_wanted: impl Fn(&Rule) -> bool,
         mut context: Context<'_>,
+        cache: &AnalysisCache,
         info: &mut CibInfo,
     ) -> (Diagnostics, Skips) {
-        context.is_for_verdicts = true;
         let (mut found, mut skips) = (Vec::new(), Vec::new());
         for rule in cib_rules::ALL.iter().filter(|rule| is_wanted(rule)) {
-            let (own, own_skips) = run(rule, &mut context);
+            context.is_for_verdicts = traits(rule).is_shorter_for_verdicts;
+            let (own, own_skips) = diagnostics(rule, cache.result(rule, &mut context));
             found.extend(own);
             skips.extend(own_skips);
         }
@@ -335,21 +341,15 @@ impl Config {
     }
 }
 
-/// Runs one rule. Returns its findings, and the reasons why it gave up.
-fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostics, Skips) {
-    (rule.check)(context);
+/// Gives each finding of a rule a new id, and adds the rule to the reasons why it gave up.
+fn diagnostics(rule: &'static Rule, result: RuleResult) -> (Diagnostics, Skips) {
     let mut found = Vec::new();
-    for mut finding in context.take_findings() {
-        if rule.category == Category::State {
-            finding = lower_in_guide(finding, rule, context.cluster.parsed());
-        }
-        finding = lower_if_filtered(finding, rule, context.cluster);
-
+    for (finding, classification) in result.findings {
         let mut diagnostic = Diagnostic::new(rule, finding);
-        diagnostic.core.classification = classify(context, rule, &diagnostic.finding);
+        diagnostic.core.classification = classification;
         found.push(diagnostic);
     }
-    let skips = context.take_skips().into_iter().map(|skip| (rule, skip));
+    let skips = result.skips.into_iter().map(|skip| (rule, skip));
     (found, skips.collect())
 }
 

@@ -8,6 +8,7 @@ use cib_rules::{Severity, reading};
 use foldhash::HashSet;
 
 use super::alternatives::{equates_descriptions, is_between_branches};
+use super::analysis::AnalysedFile;
 use super::continuation::restore_backslashes;
 use super::diagnostic::Diagnostic;
 use super::pass_options::PassOptions;
@@ -23,15 +24,15 @@ impl Linter {
     /// Returns the findings about the text itself, followed by those about the configuration that it describes.
     pub(super) fn lint_translated(
         &self,
-        source: &SourceFile,
+        file: &AnalysedFile,
         translation: &Translation,
-        related: &RelatedFiles<'_>,
         options: PassOptions,
         info: &mut CibInfo,
     ) -> Diagnostics {
-        let parsed = translation.parse();
-        let unread_cause = match &parsed {
-            Ok(parsed) if parsed.is_script => Cause::Command,
+        let source = &file.source;
+        let analysis = file.analysis(self);
+        let unread_cause = match analysis {
+            Some(analysis) if analysis.cluster.parsed().is_script => Cause::Command,
             _ => Cause::Syntax,
         };
         info.language = Some(translation.language());
@@ -40,24 +41,21 @@ impl Linter {
         info.add_syntax_errors(Cause::Partial, altering_damage(translation));
 
         let mut findings = self.syntax_findings(translation);
-        let Ok(parsed) = parsed else {
+        let Some(analysis) = analysis else {
             info.add_unread(
                 Cause::Syntax,
                 Span::new(0, 0),
                 "the text cannot be converted to a CIB",
             );
-            findings.extend(self.lint_related_files(related));
+            findings.extend(self.lint_related_files(file.given_files()));
             return findings;
         };
 
-        findings.extend(self.check_commands(source, translation, &parsed, info));
+        let (parsed, related) = (analysis.cluster.parsed(), analysis.related);
+        findings.extend(self.check_commands(source, translation, parsed, info));
         for finding in translation.role().into_iter().flat_map(role::ignored_keys) {
             self.push_if_enabled(&mut findings, reading::ROLE_VARIABLE_IGNORED, finding);
         }
-
-        // `pcs cluster setup` implies a `corosync.conf`.
-        let with_generated = related.with_generated(translation);
-        let related = with_generated.as_ref().unwrap_or(related);
 
         // The next run of Ansible would undo the change of a command.
         let is_ansible = translation.role().is_some() || Play::of_ansible(source).is_some();
@@ -68,7 +66,7 @@ impl Linter {
             ..options
         };
 
-        let mut of_rules = self.lint_derived(&parsed, related, options, info, |span| {
+        let mut of_rules = self.lint_derived(analysis, options, info, |span| {
             translation.original(span)
         });
         if let Some(core) = &mut info.core
@@ -145,10 +143,12 @@ impl Linter {
         };
 
         options.links_causes = false;
-        let remaining: HashSet<_> = self
-            .lint_derived(&parsed, related, options, &mut CibInfo::default(), |span| {
+        let remaining = self.with_analysis(&parsed, related, |analysis| {
+            self.lint_derived(analysis, options, &mut CibInfo::default(), |span| {
                 translation.original(span)
             })
+        });
+        let remaining: HashSet<_> = remaining
             .iter()
             .map(|found| finding_key(found, &restored))
             .collect();

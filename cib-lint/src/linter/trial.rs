@@ -3,76 +3,24 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use cib_model::Cluster;
 use cib_model::cluster::NoQuorumPolicy;
-use cib_model::input::{Companions, Translation};
-use cib_model::internal::{StableSort as _, has_maintenance, with_files_of, without_maintenance};
-use cib_model::text::{Edit, apply_edits, quote_value};
-use cib_model::{Cluster, SourceFile};
+use cib_model::diff::Diff;
+use cib_model::internal::{FailoverCheck, StableSort as _, has_maintenance};
+use cib_model::text::{Edit, quote_value};
 use cib_rules::internal::ids;
 use cib_rules::{Area, Category, Rule, Severity};
 
+use super::Diagnostics;
+use super::analysis::{AnalysedCib, Analysis, AnalysisCache, after_maintenance};
 use super::diagnostic::Diagnostic;
-use super::document::with_document;
-use super::related::RelatedFiles;
-use super::{Config, Diagnostics, Linter};
 use crate::report::effect::Effect;
-use crate::report::suggestion::Document;
 
-/// Calls `judge` with an edited copy of a cluster. Returns `None` if that is not well-formed.
-pub(crate) fn with_edits<T>(
-    cluster: &Cluster<'_>,
-    config: &Config,
-    edits: &[Edit],
-    judge: impl FnOnce(&Cluster<'_>) -> Option<T>,
-) -> Option<T> {
-    let edits = disjoint(edits);
-    let parsed = cluster.parsed();
-    let source = parsed
-        .source
-        .with_text(apply_edits(parsed.source.text(), &edits));
-    let copy = parsed.parse_copy(&source).ok()?;
-    judge(&with_files_of(
-        config.cluster(&copy, &Companions::default()),
-        cluster,
-    ))
-}
-
-/// Calls `judge` with copies of an old and a new cluster, in which all maintenance has ended.
-pub(crate) fn after_maintenance<T>(
-    clusters: [&Cluster<'_>; 2],
-    config: &Config,
-    judge: impl FnOnce([&Cluster<'_>; 2]) -> T,
-) -> T {
-    let copies = clusters.map(|cluster| without_maintenance(cluster.parsed()));
-    let [old, new] = [0, 1].map(|side| {
-        with_files_of(
-            config.cluster(&copies[side], &Companions::default()),
-            clusters[side],
-        )
-    });
-    judge([&old, &new])
-}
-
-/// Sorts edits, and drops each one that overlaps the one before: it can lie inside an element that another one removes.
-pub(super) fn disjoint(edits: &[Edit]) -> Vec<Edit> {
-    let mut edits = edits.to_vec();
-    edits.stable_sort_by_key(|edit| edit.span);
-    edits.dedup_by(|next, last| next.span.start() < last.span.end());
-    edits
-}
-
-/// A cluster as it is, with all that its findings depend on.
+/// A cluster, and an edited copy of it.
 #[derive(Clone, Copy)]
-pub(crate) struct Original<'o, 'c> {
-    pub(crate) linter: &'o Linter,
-    pub(crate) cluster: &'o Cluster<'c>,
-    pub(super) related: &'o RelatedFiles<'o>,
-}
-
-/// An edited copy of a cluster.
-pub(crate) struct Trial<'t, 'c, 'e> {
-    original: Original<'t, 'c>,
-    pub(crate) copy: &'t Cluster<'e>,
+pub(crate) struct Trial<'t> {
+    original: Analysis<'t>,
+    pub(crate) copy: Analysis<'t>,
 }
 
 /// The reason why edits must be neither suggested nor applied.
@@ -86,82 +34,43 @@ pub(crate) enum Objection {
     Findings(&'static str),
 }
 
-impl Linter {
-    /// Calls `read` with the cluster of well-formed XML, or of crm or pcs text with its translation.
-    pub(crate) fn with_original<T>(
-        &self,
-        source: &SourceFile,
-        related: &[SourceFile],
-        read: impl FnOnce(Original<'_, '_>, Option<&Translation>) -> Option<T>,
-    ) -> Option<T> {
-        let related = RelatedFiles::read(related);
-        let translation = related.translate(source, &self.config);
-        let document = match translation {
-            Some(_) => Document::Translated,
-            None => Document::Xml,
-        };
-
-        with_document(
-            document,
-            source,
-            translation.as_ref(),
-            &related,
-            |parsed, related, _| {
-                let cluster = self
-                    .config
-                    .cluster(parsed, &related.companions)
-                    .with_hosts(&related.hosts);
-                let original = Original {
-                    linter: self,
-                    cluster: &cluster,
-                    related,
-                };
-                read(original, translation.as_ref())
-            },
-        )?
-    }
-}
-
-impl<'o, 'c> Original<'o, 'c> {
-    /// Returns the trial of a copy that several rounds of edits have made.
-    pub(crate) fn compared_with<'t, 'e>(self, copy: &'t Cluster<'e>) -> Trial<'t, 'c, 'e>
-    where
-        'o: 't,
-    {
+impl<'a> Analysis<'a> {
+    pub(crate) fn trial(self, copy: &'a AnalysedCib) -> Trial<'a> {
         Trial {
             original: self,
-            copy,
+            copy: self.of_copy(copy),
         }
     }
 
     /// Calls `judge` with an edited copy. Returns `None` if that is not well-formed.
-    pub(crate) fn try_edits<T>(
+    pub(super) fn try_edits<T>(
         self,
         edits: &[Edit],
-        judge: impl FnOnce(&Trial<'_, '_, '_>) -> Option<T>,
+        judge: impl FnOnce(&Trial<'_>) -> Option<T>,
     ) -> Option<T> {
-        with_edits(self.cluster, &self.linter.config, edits, |copy| {
-            judge(&self.compared_with(copy))
-        })
-    }
-
-    pub(crate) fn findings(self, rules: &[&'static Rule]) -> Diagnostics {
-        self.linter.rerun(self.cluster, self.related, rules)
+        judge(&self.trial(&self.edited(edits)?))
     }
 }
 
-impl Trial<'_, '_, '_> {
-    pub(crate) fn findings(&self, rules: &[&'static Rule]) -> Diagnostics {
-        self.original
-            .linter
-            .rerun(self.copy, self.original.related, rules)
+impl<'t> Trial<'t> {
+    /// Returns the original and the copy.
+    pub(crate) fn clusters(&self) -> [&'t Cluster<'t>; 2] {
+        [self.original.cluster, self.copy.cluster]
+    }
+
+    /// Compares the copy with the original. `None` if the configuration is not complete.
+    pub(crate) fn compare(&self, failovers: FailoverCheck) -> Option<Diff> {
+        let config = &self.original.linter.config;
+        let mut options = config.diff_options();
+        failovers.limit(&mut options);
+        options.use_files_of(self.original.cluster, self.original.cluster);
+        Diff::of_clusters(self.clusters(), None, &options).ok()
     }
 
     /// Returns what the running cluster does. `None` if the configuration is not complete.
     pub(crate) fn effect(&self) -> Option<Effect> {
-        self.original
-            .linter
-            .effect_of(self.original.cluster, self.copy)
+        let diff = self.compare(FailoverCheck::Constraints)?;
+        Some(Effect::of(&diff, self.clusters()))
     }
 
     /// Returns the harm of edits with this [`effect`](Self::effect), which correct a finding of this severity.
@@ -190,13 +99,13 @@ impl Trial<'_, '_, '_> {
             .copied()
             .filter(|rule| rule.category == Category::State && rule.area != Area::Status)
             .collect();
-        let after = self.findings(&rules).len();
+        let after = self.copy.findings(&rules).len();
         after > 0 && after > self.original.findings(&rules).len()
     }
 
     /// Returns a finding that breaks the fencing of the copy, if the edits rely on that fencing.
     fn broken_fencing(&self) -> Option<Diagnostic> {
-        let (old, new) = (self.original.cluster, self.copy);
+        let [old, new] = self.clusters();
         // A device could then switch off the wrong machine.
         let enables_fencing =
             old.fencing_enabled() == Some(false) && new.fencing_enabled() != Some(false);
@@ -206,7 +115,7 @@ impl Trial<'_, '_, '_> {
             return None;
         }
 
-        self.findings(cib_rules::ALL).into_iter().find(|found| {
+        self.copy.findings(cib_rules::ALL).into_iter().find(|found| {
             let is_disabled = found.rule.id == ids::FENCING_DISABLED;
             found.core.breaks_fencing(found.rule) || (starts_ignoring && is_disabled)
         })
@@ -217,24 +126,22 @@ impl Trial<'_, '_, '_> {
         &self,
         counts: impl Fn(&Diagnostic) -> bool,
     ) -> Option<Diagnostic> {
-        let clusters = [self.original.cluster, self.copy];
-        let compare = |clusters: [&Cluster<'_>; 2]| self.compare_findings(clusters, &counts);
-        let found = compare(clusters);
+        let found = self.compare_findings(&counts);
         // Many rules skip what Pacemaker does not manage.
-        if found.is_none() && has_maintenance(self.copy) {
-            return after_maintenance(clusters, &self.original.linter.config, compare);
+        if found.is_some() || !has_maintenance(self.copy.cluster) {
+            return found;
         }
-        found
+        after_maintenance(self.clusters(), &self.original.linter.config, |[old, new]| {
+            let caches: [AnalysisCache; 2] = Default::default();
+            let managed = Trial {
+                original: self.original.of_cluster(old, &caches[0]),
+                copy: self.copy.of_cluster(new, &caches[1]),
+            };
+            managed.compare_findings(&counts)
+        })
     }
 
-    fn compare_findings(
-        &self,
-        [old, new]: [&Cluster<'_>; 2],
-        counts: impl Fn(&Diagnostic) -> bool,
-    ) -> Option<Diagnostic> {
-        let Original {
-            linter, related, ..
-        } = self.original;
+    fn compare_findings(&self, counts: impl Fn(&Diagnostic) -> bool) -> Option<Diagnostic> {
         let group_by_rule = |findings: Diagnostics| {
             let mut by_rule = BTreeMap::<_, Diagnostics>::new();
             for found in findings.into_iter().filter(&counts) {
@@ -243,16 +150,16 @@ impl Trial<'_, '_, '_> {
             by_rule
         };
         // A disabled rule reports harm just as well.
-        let mut rules = [cib_rules::ALL, &linter.config.rules].concat();
+        let mut rules = [cib_rules::ALL, &self.original.linter.config.rules].concat();
         rules.stable_sort_by_key(|rule| rule.id);
         rules.dedup_by_key(|rule| rule.id);
-        let after = group_by_rule(linter.rerun(new, related, &rules));
+        let after = group_by_rule(self.copy.findings(&rules));
         if after.is_empty() {
             return None;
         }
 
         rules.retain(|rule| after.contains_key(rule.id));
-        let before = group_by_rule(linter.rerun(old, related, &rules));
+        let before = group_by_rule(self.original.findings(&rules));
         for (id, findings) in after {
             let earlier = before.get(id).map_or(&[][..], Vec::as_slice);
             if findings.len() > earlier.len() {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use cib_model::Cluster;
 use cib_model::change::Impact;
-use cib_model::diff::{ActionKind, Diff, Effects, Harm, Outage, PropertyKind};
+use cib_model::diff::{ActionKind, Change, Diff, Effects, Harm, Outage, PropertyKind};
 use cib_model::internal::{Phase, lost_failover, predictions};
 use cib_model::secrets::Secrets;
 use cib_model::text::{prose_list, quote_value, truncated_list};
@@ -119,11 +119,7 @@ impl Effect {
             ));
         }
         effect.summary = join(&clauses);
-        effect.is_limited_to_operations = diff
-            .changes
-            .iter()
-            .flat_map(|change| &change.properties)
-            .all(|changed| changed.property == PropertyKind::Operation);
+        effect.is_limited_to_operations = are_limited_to_operations(&diff.changes);
         effect
     }
 
@@ -248,6 +244,12 @@ impl Effect {
         }
         self
     }
+}
+
+/// Returns whether only operations differ.
+pub(crate) fn are_limited_to_operations(changes: &[Change]) -> bool {
+    let mut properties = changes.iter().flat_map(|change| &change.properties);
+    properties.all(|changed| changed.property == PropertyKind::Operation)
 }
 
 fn unintended_outage(outages: &[Outage]) -> Option<String> {

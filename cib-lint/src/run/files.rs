@@ -96,6 +96,10 @@ impl<'r> RunFiles<'r> {
         self.scopes[self.list[file].scope].linter
     }
 
+    pub(super) fn has_several_jobs(&self) -> bool {
+        self.jobs.len() > 1
+    }
+
     pub(super) fn jobs(&self) -> Vec<PlacedJob<'r>> {
         let mut jobs = Vec::new();
         let mut first_file = 0;
@@ -116,7 +120,7 @@ impl<'r> RunFiles<'r> {
         files
             .filter(|file| file.cluster == Some(cluster))
             .filter_map(|file| file.linted)
-            .map(|source| source.with_text(source.text()))
+            .cloned()
             .collect()
     }
 

@@ -10,7 +10,7 @@ use super::diagnosis::Diagnosis;
 use super::forecast::Forecast;
 use super::snapshot::Snapshot;
 use crate::linter::Config;
-use crate::linter::trial::with_edits;
+use crate::linter::analysis::AnalysedCib;
 
 /// Describes the actions that the edits add to the forecast. `root` is the problem that they are meant to solve.
 ///
@@ -22,9 +22,8 @@ pub(super) fn simulate(
     edits: &[Edit],
     root: &Diagnosis<'_>,
 ) -> Option<String> {
-    with_edits(snapshot.cluster, config, edits, |cluster| {
-        describe(snapshot, before, cluster, root)
-    })
+    let copy = AnalysedCib::edited(snapshot.cluster, config, edits)?;
+    describe(snapshot, before, copy.cluster(), root)
 }
 
 fn describe(

@@ -11,7 +11,7 @@ use crate::facts::Platform;
 use crate::input::Companions;
 
 /// The facts from outside the CIB, which an edited copy of the CIB must keep.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct NodeFiles {
     /// Whether a node's SBD settings give Pacemaker no watchdog timeout.
     pub(super) lacks_sbd_timeout: bool,

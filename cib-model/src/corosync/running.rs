@@ -14,7 +14,7 @@
 use crate::text::{SourceFile, Span};
 
 /// The quorum settings that a running corosync has loaded, and its present members.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RunningVotes {
     /// The highest expected votes of any member, from which the quorum follows.
     pub expected_votes: u64,
@@ -28,7 +28,7 @@ pub struct RunningVotes {
 }
 
 /// A node that is online.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RunningMember {
     /// The name of the node, or its address.
     pub name: String,

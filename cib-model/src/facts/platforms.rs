@@ -4,7 +4,7 @@ use super::{FORMER_AGENTS, PLATFORM_DETAILS, PLATFORMS, SUCCESSORS_SINCE};
 use crate::value::Version;
 
 /// A major release of a Linux distribution.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Platform {
     /// The identifier on the command line, such as `sles-16`.
     pub name: &'static str,

@@ -207,6 +207,8 @@ impl SourceFile {
         }
 
         let encoding = Encoding::of(&bytes);
+        // Whether a text is well-formed also depends on its encoding.
+        source.free_xml_tree();
         source.encoding = Some(encoding);
         source.compression = compression;
         source.is_lossy = encoding.encode(source.text()) != bytes;

@@ -124,7 +124,7 @@ impl Translation {
                 None => assembly::translate(source, tasks),
             });
         }
-        if source.is_translated.get() == Some(&false) {
+        if source.is_translated().get() == Some(&false) {
             return None;
         }
         if ansible::is_role_file(source) {
@@ -200,7 +200,7 @@ impl Translation {
 
     /// Returns whether a text is in crm or pcs syntax, and so can be translated.
     pub fn reads(source: &SourceFile) -> bool {
-        *source.is_translated.get_or_init(|| {
+        *source.is_translated().get_or_init(|| {
             Play::of_ansible(source).is_some()
                 || ansible::is_role_file(source)
                 || pcs::is_json(source.content())
@@ -287,7 +287,13 @@ impl Translation {
     ///
     /// Returns an [`XmlError`] if the generated XML is not well-formed, which would be a bug.
     pub fn parse(&self) -> Result<Parsed<'_>, XmlError> {
-        let mut parsed = parse(&self.source)?;
+        self.parse_xml(&self.source)
+    }
+
+    /// Like [`parse`](Self::parse), for a clone of [`source`](Self::source) that can outlive the translation.
+    #[doc(hidden)]
+    pub fn parse_xml<'x>(&self, xml: &'x SourceFile) -> Result<Parsed<'x>, XmlError> {
+        let mut parsed = parse(xml)?;
         parsed.gaps.clone_from(&self.gaps);
         parsed.is_script = self.has_commands;
         parsed.implied_release = self.implied_release;

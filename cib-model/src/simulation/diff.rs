@@ -2,8 +2,7 @@
 //!
 //! | module | step |
 //! |---|---|
-//! | `objects` | reduces a configuration to objects with effective values, so that its form does not matter |
-//! | `changes`, `shared` | compare the objects, and detect renames; show an inherited value once |
+//! | `changes`, `shared` | compare the objects with their effective values, so that the form does not matter, and detect renames; show an inherited value once |
 //! | `sites` | describes the place that a finding points at, independent of the form |
 //! | `state`, `checksum` | separate what agents write; sum up the rest |
 //! | `sections`, `retired` | give the new configuration the old state, without the nodes that leave |
@@ -45,7 +44,6 @@ pub(crate) mod manual_stops;
 mod new_nodes;
 pub(crate) mod new_status;
 pub(crate) mod normal_operation;
-pub(crate) mod objects;
 mod outages;
 pub(crate) mod phases;
 pub(crate) mod preconditions;
@@ -68,7 +66,6 @@ pub(crate) use causes::{is_in_digest, is_placement_setting};
 pub use changes::{Change, ChangeKind, PropertyChange};
 pub use checksum::checksum;
 pub use effects::{Action, Effects, NotPredicted, Unfencing};
-pub use objects::{ObjectKind, PropertyKind};
 pub use outages::Outage;
 pub use resilience::{EventChange, Harm, Scenario};
 pub use script::apply_script;
@@ -81,6 +78,8 @@ use crate::cib::gap::assumption;
 use crate::cluster::Cluster;
 use crate::cluster::changed::changed_cluster;
 use crate::cluster::node_files::NodeFiles;
+use crate::cluster::objects::Object;
+pub use crate::cluster::objects::{ObjectKind, PropertyKind};
 use crate::facts::Agent;
 use crate::input::Translation;
 use crate::readers::Operation;
@@ -174,17 +173,16 @@ pub fn changes_between(old: &Cluster<'_>, new: &Cluster<'_>) -> Vec<Change> {
 
 /// Finds the objects that differ, and marks those that are only state.
 fn compare_objects(
-    old: &Cluster<'_>,
-    new: &Parsed<'_>,
+    [old, new]: [&Cluster<'_>; 2],
+    objects: [&[Object]; 2],
     options: &DiffOptions,
 ) -> Result<changes::Comparison, Fragment> {
-    let new_cluster = changed_cluster(old, new, &options.agents);
-    let mut comparison = changes::compare(old, &new_cluster);
+    let mut comparison = changes::compare_objects([old, new], objects);
     // A script changes state on purpose.
-    if !new.is_script {
+    if !new.parsed().is_script {
         comparison.changes = StateFilter::new(old, &options.ignored).separate(comparison.changes);
     }
-    sections::check(old, &new_cluster, &comparison.changes)?;
+    sections::check(old, new, &comparison.changes)?;
     Ok(comparison)
 }
 
@@ -214,11 +212,49 @@ impl Diff {
         script: Option<&Translation>,
         options: &DiffOptions,
     ) -> Result<Self, Fragment> {
-        let old_cluster = options.old_cluster(old);
-        let comparison = compare_objects(&old_cluster, new, options)?;
+        let old = options.old_cluster(old);
+        let new = changed_cluster(&old, new, &options.agents);
+        let comparison = compare_objects([&old, &new], [old.objects(), new.objects()], options)?;
+        Ok(Self::predict(&old, new.parsed(), comparison, script, options))
+    }
+
+    /// Like [`with_steps`](Self::with_steps), but reuses what earlier comparisons have computed for these clusters.
+    ///
+    /// # Errors
+    ///
+    /// [`Fragment`] if one of the configurations is incomplete.
+    #[doc(hidden)]
+    pub fn of_clusters(
+        clusters: [&Cluster<'_>; 2],
+        script: Option<&Translation>,
+        options: &DiffOptions,
+    ) -> Result<Self, Fragment> {
+        // The options decide the release of both, and the files of their nodes.
+        let old = options.old_cluster(clusters[0].parsed());
+        let new = changed_cluster(&old, clusters[1].parsed(), &options.agents);
+        let objects = [(clusters[0], &old), (clusters[1], &new)].map(|(given, own)| {
+            if given.version == own.version {
+                given.objects()
+            } else {
+                own.objects()
+            }
+        });
+        let comparison = compare_objects([&old, &new], objects, options)?;
+        Ok(Self::predict(&old, new.parsed(), comparison, script, options))
+    }
+
+    /// Adds the consequences to the differences between two configurations.
+    fn predict(
+        old_cluster: &Cluster<'_>,
+        new: &Parsed<'_>,
+        comparison: changes::Comparison,
+        script: Option<&Translation>,
+        options: &DiffOptions,
+    ) -> Self {
+        let old = old_cluster.parsed();
         let mut diff = Self {
             changes: comparison.changes,
-            effects: Ok(Effects::none(&old_cluster)),
+            effects: Ok(Effects::none(old_cluster)),
             events: Vec::new(),
             traps: Vec::new(),
             later: Vec::new(),
@@ -232,19 +268,19 @@ impl Diff {
             .filter_map(|it| it.operation.as_ref())
             .collect();
         let has_status = !old_cluster.node_statuses().is_empty();
-        diff.add_assumptions(&old_cluster, new, &operations);
+        diff.add_assumptions(old_cluster, new, &operations);
         let has_attributes = steps.last().is_some_and(|it| it.has_attributes);
         let is_stepwise =
             steps.len() > 1 || !operations.is_empty() || (has_attributes && has_status);
         if diff.changes.is_empty() && !comparison.is_reordered && !is_stepwise {
-            return Ok(diff);
+            return diff;
         }
 
         let mut applied = sections::apply(old, new);
-        retired::remove_nodes(&mut applied, &old_cluster, new, options);
-        let mut applied = changed_cluster(&old_cluster, &applied, &options.agents);
+        retired::remove_nodes(&mut applied, old_cluster, new, options);
+        let mut applied = changed_cluster(old_cluster, &applied, &options.agents);
         applied.set_node_files(&options.node_files[1]);
-        let at_once = Reconfiguration::start(&old_cluster, options.now)
+        let at_once = Reconfiguration::start(old_cluster, options.now)
             .and_then(|mut it| it.apply(&applied, None).map(|()| it));
         // The order of resources breaks ties in the scheduler. It is worth showing only if it might move something.
         if comparison.is_reordered && at_once.as_ref().is_ok_and(Reconfiguration::has_moves) {
@@ -252,18 +288,18 @@ impl Diff {
             diff.changes.insert(end, Change::resource_order());
         }
         let result = at_once.map_err(NotPredicted::from).map(|plan| {
-            let effects = Effects::new(&plan, [&old_cluster, &applied], &diff.changes);
+            let effects = Effects::new(&plan, [old_cluster, &applied], &diff.changes);
             (plan, effects)
         });
         let (end, played) = match is_stepwise
-            .then(|| script::simulate(&old_cluster, steps, &diff.changes, options))
+            .then(|| script::simulate(old_cluster, steps, &diff.changes, options))
         {
             Some(Ok((end, effects))) => (end, Some(Ok(effects))),
             Some(Err(reason)) => (Checkpoint::default(), Some(Err(reason))),
             None => Default::default(),
         };
         let parsed = script::parse_steps(old, steps, end.needed());
-        let clusters = script::interpret(&parsed, &old_cluster, options);
+        let clusters = script::interpret(&parsed, old_cluster, options);
         let result = if let Some(played) = played {
             let needs_steps = operations
                 .iter()
@@ -274,7 +310,7 @@ impl Diff {
                 .filter(|_| !needs_steps);
             played.and_then(|effects| {
                 Ok((
-                    Reconfiguration::start(&old_cluster, options.now)?.resume(&end, &clusters)?,
+                    Reconfiguration::start(old_cluster, options.now)?.resume(&end, &clusters)?,
                     script::simplest(effects, at_once),
                 ))
             })
@@ -288,13 +324,13 @@ impl Diff {
                         outages::find(&judgements, &applied, &diff.changes, &effects.stopped);
                     effects.unmanaged = unmanaged::find(&judgements, &diff.changes);
                 }
-                if options.needs_failures([&old_cluster, &applied], &diff.changes) {
+                if options.needs_failures([old_cluster, &applied], &diff.changes) {
                     let relations = operations
                         .is_empty()
-                        .then(|| Relations::new([&old_cluster, &applied], &diff.changes));
+                        .then(|| Relations::new([old_cluster, &applied], &diff.changes));
                     let failures = new_nodes::compare_failures(
                         &reconfiguration,
-                        [&old_cluster, &applied],
+                        [old_cluster, &applied],
                         &diff.changes,
                         relations.as_ref(),
                         options,
@@ -307,15 +343,15 @@ impl Diff {
             Err(reason) => diff.effects = Err(reason),
         }
         diff.traps = traps::find(
-            &old_cluster,
+            old_cluster,
             &applied,
             &diff.changes,
             diff.effects.as_ref().ok(),
         );
         if !options.skips_failures && !diff.changes.is_empty() {
-            diff.add_later_phases([&old_cluster, &applied], steps, options);
+            diff.add_later_phases([old_cluster, &applied], steps, options);
         }
-        Ok(diff)
+        diff
     }
 
     fn add_assumptions(

@@ -171,7 +171,7 @@ impl Planner<'_> {
         let old_tree = Tree::of(old).ok_or_else(|| incomplete(old.source))?;
         let (goal_tree, mut notes) = self.goal(&old_tree, new)?;
         let goal = goal_tree.to_source(old);
-        let wanted = goal.with_text(goal.text());
+        let wanted = goal.clone();
         let before = old_tree.to_source(old);
         let wanted = read(&wanted)?.0;
         let before = read(&before)?.0;
@@ -217,7 +217,7 @@ impl Planner<'_> {
             let commands = self.commands(tool, &mut result, &goal)?;
             steps.push(Step {
                 commands,
-                result: result.with_text(result.text()),
+                result: result.clone(),
                 stopped,
             });
         }

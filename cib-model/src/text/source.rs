@@ -4,17 +4,19 @@ use std::any::Any;
 use std::fmt::{self, Debug};
 use std::ops::Range;
 use std::panic::RefUnwindSafe;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use crate::text::compression::Compression;
 use crate::text::encoding::Encoding;
 use crate::text::span::Span;
 
 /// The text of an input file, with the name that is shown in findings.
+///
+/// A clone shares the text and what has been computed from it, such as its XML tree.
 #[derive(Clone)]
 pub struct SourceFile {
     name: String,
-    text: String,
+    shared: Arc<Shared>,
     /// `None` if the text was not decoded from a file of its own.
     pub(crate) encoding: Option<Encoding>,
     pub(crate) compression: Option<Compression>,
@@ -24,25 +26,30 @@ pub struct SourceFile {
     pub(crate) is_lossy: bool,
     /// The major, minor and patch number of the program that reads the file.
     reader_release: Option<[u16; 3]>,
-    index: OnceLock<LineIndex>,
-    /// The ranges that must not be shown, computed on first use.
-    hidden: OnceLock<HiddenRanges>,
-    /// Whether the text has crm or pcs syntax. Finding that out means reading all of it.
-    #[cfg_attr(
-        not(feature = "readers"),
-        expect(dead_code, reason = "only that feature reads it")
-    )]
-    pub(crate) is_translated: OnceLock<bool>,
     /// Set if the text is joined from several files.
     pub(crate) play: Option<Arc<dyn JoinedFiles>>,
 }
+
+/// A text, and the results that depend on no other file and no setting. Each is computed on first use.
+#[derive(Default)]
+struct Shared {
+    text: String,
+    index: OnceLock<LineIndex>,
+    hidden: OnceLock<HiddenRanges>,
+    #[cfg(feature = "readers")]
+    is_translated: OnceLock<bool>,
+    xml_tree: Mutex<Option<XmlTree>>,
+}
+
+/// Stands for the tree of `xml`, which is a higher layer.
+pub(crate) type XmlTree = Arc<dyn Any + Send + Sync>;
 
 /// Leaves out the text, which can contain passwords.
 impl Debug for SourceFile {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("SourceFile")
             .field("name", &self.name)
-            .field("bytes", &self.text.len())
+            .field("bytes", &self.text().len())
             .finish_non_exhaustive()
     }
 }
@@ -94,15 +101,15 @@ impl SourceFile {
     pub fn new(name: impl Into<String>, text: impl Into<String>) -> Self {
         Self {
             name: name.into(),
-            text: text.into(),
+            shared: Arc::new(Shared {
+                text: text.into(),
+                ..Shared::default()
+            }),
             encoding: None,
             compression: None,
             has_invalid_bytes: false,
             is_lossy: false,
             reader_release: None,
-            index: OnceLock::new(),
-            hidden: OnceLock::new(),
-            is_translated: OnceLock::new(),
             play: None,
         }
     }
@@ -118,7 +125,7 @@ impl SourceFile {
             is_lossy: self.is_lossy,
             reader_release: self.reader_release,
             // The spans of a play are valid only for its own text.
-            play: self.play.clone().filter(|_| text == self.text),
+            play: self.play.clone().filter(|_| text == self.text()),
             ..Self::new(self.name(), text)
         }
     }
@@ -129,8 +136,9 @@ impl SourceFile {
     }
 
     /// Returns the whole text, including any byte order mark.
+    #[inline]
     pub fn text(&self) -> &str {
-        &self.text
+        &self.shared.text
     }
 
     /// Returns the encoding of the original file, if the text was decoded from one.
@@ -155,17 +163,35 @@ impl SourceFile {
 
     /// Returns the text without a byte order mark and leading whitespace.
     pub fn content(&self) -> &str {
-        content(&self.text)
+        content(self.text())
     }
 
     /// Returns the byte ranges that must not be shown. They are computed with `find` on first use, and cached.
     pub(crate) fn hidden_or_init(&self, find: impl FnOnce(&Self) -> HiddenRanges) -> &HiddenRanges {
-        self.hidden.get_or_init(|| find(self))
+        self.shared.hidden.get_or_init(|| find(self))
+    }
+
+    /// Returns the cache for whether the text has crm or pcs syntax. Finding that out means reading all of it.
+    #[cfg(feature = "readers")]
+    pub(crate) fn is_translated(&self) -> &OnceLock<bool> {
+        &self.shared.is_translated
+    }
+
+    /// Returns the cache for the XML tree.
+    pub(crate) fn xml_tree(&self) -> MutexGuard<'_, Option<XmlTree>> {
+        let tree = self.shared.xml_tree.lock();
+        tree.unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Frees the XML tree that parsing has cached, which is about as large as the text. Call this if you keep many files
+    /// that you will not parse again.
+    pub fn free_xml_tree(&self) {
+        *self.xml_tree() = None;
     }
 
     /// Returns the text at `span`, or an empty string if the span is out of bounds.
     pub fn slice(&self, span: Span) -> &str {
-        self.text.get(span.range()).unwrap_or_default()
+        self.text().get(span.range()).unwrap_or_default()
     }
 
     /// Returns the line and column of a byte offset. An offset past the end is clamped to the end.
@@ -173,7 +199,7 @@ impl SourceFile {
         let offset = self.floor_to_character(offset as usize);
         let line = self.line_index_at(offset);
         let start = self.line_start(line);
-        let mark = if start == 0 && self.text.starts_with('\u{feff}') {
+        let mark = if start == 0 && self.text().starts_with('\u{feff}') {
             usize::from(offset > 0)
         } else {
             0
@@ -206,7 +232,7 @@ impl SourceFile {
         let offset = self.floor_to_character(offset as usize);
         let number = self.line_index_at(offset);
         let start = self.line_start(number);
-        let line = self.text.get(start..self.line_start(number + 1));
+        let line = self.text().get(start..self.line_start(number + 1));
         let line = line.unwrap_or_default();
         let line = line.strip_suffix('\n').unwrap_or(line);
         let line = line.strip_suffix('\r').unwrap_or(line);
@@ -214,8 +240,8 @@ impl SourceFile {
     }
 
     fn floor_to_character(&self, offset: usize) -> usize {
-        let mut offset = offset.min(self.text.len());
-        while !self.text.is_char_boundary(offset) {
+        let mut offset = offset.min(self.text().len());
+        while !self.text().is_char_boundary(offset) {
             offset -= 1;
         }
         offset
@@ -231,7 +257,7 @@ impl SourceFile {
     fn line_start(&self, line: usize) -> usize {
         self.line_starts()
             .get(line)
-            .map_or(self.text.len(), |&start| start as usize)
+            .map_or(self.text().len(), |&start| start as usize)
     }
 
     fn line_starts(&self) -> &[u32] {
@@ -245,7 +271,7 @@ impl SourceFile {
             return 0;
         };
         let rest = self
-            .text
+            .text()
             .as_bytes()
             .get(block * BLOCK_SIZE..offset)
             .unwrap_or_default();
@@ -253,8 +279,8 @@ impl SourceFile {
     }
 
     fn index(&self) -> &LineIndex {
-        self.index.get_or_init(|| {
-            let bytes = self.text.as_bytes();
+        self.shared.index.get_or_init(|| {
+            let bytes = self.text().as_bytes();
             let ends = memchr::memchr_iter(b'\n', bytes);
             let starts = ends.map(|at| saturate(at + 1));
             let mut continuations = Vec::new();
@@ -334,6 +360,6 @@ mod tests {
     fn does_not_scan_for_secrets_unless_needed() {
         let log = SourceFile::new("t", "Jun 01 10:12:13 a pacemakerd: <abort>\n");
         assert!(crate::xml::XmlRecovery::of(&log).rest().is_none());
-        assert!(log.hidden.get().is_none(), "a log may be large");
+        assert!(log.shared.hidden.get().is_none(), "a log may be large");
     }
 }

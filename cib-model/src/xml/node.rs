@@ -46,21 +46,21 @@ impl<'a> Document<'a> {
         Node {
             document: self,
             at,
-            tag: &self.text[self.entries[at].tag_span().range()],
+            tag: &self.text[self.tree.entries[at].tag_span().range()],
         }
     }
 
     /// Returns the unescaped text or attribute value at `span`.
     fn value(&self, span: Span) -> Cow<'a, str> {
-        match self.values.get(&span.start()) {
-            Some(value) => value.clone(),
+        match self.tree.values.get(&span.start()) {
+            Some(value) => Cow::Owned(value.clone()),
             None => Cow::Borrowed(&self.text[span.range()]),
         }
     }
 
     /// Returns the index of the first entry after the entry `at` and its descendants.
     fn subtree_end(&self, at: usize) -> usize {
-        at + 1 + self.entries[at].descendants as usize
+        at + 1 + self.tree.entries[at].descendants as usize
     }
 }
 
@@ -77,7 +77,7 @@ impl Entry {
 
 impl<'d, 'a> Node<'d, 'a> {
     fn entry(self) -> &'d Entry {
-        &self.document.entries[self.at]
+        &self.document.tree.entries[self.at]
     }
 
     /// Returns the element name as written, including any namespace prefix.
@@ -105,7 +105,7 @@ impl<'d, 'a> Node<'d, 'a> {
         let is_sibling = |it: &Entry| it.is_element() && it.depth == self.entry().depth;
         let mut at = document.subtree_end(self.at);
         let mut count = 0;
-        while document.entries.get(at).is_some_and(is_sibling) {
+        while document.tree.entries.get(at).is_some_and(is_sibling) {
             count += usize::from(tags.contains(&document.node(at).tag));
             at = document.subtree_end(at);
         }
@@ -124,7 +124,7 @@ impl<'d, 'a> Node<'d, 'a> {
     pub(crate) fn attributes(self) -> impl Iterator<Item = RawAttr<'a>> + use<'d, 'a> {
         let document = self.document;
         let own = &self.entry().attributes;
-        let own = &document.attributes[own.start as usize..own.end as usize];
+        let own = &document.tree.attributes[own.start as usize..own.end as usize];
         own.iter().map(|&(name_span, value_span)| RawAttr {
             name: &document.text[name_span.range()],
             value: document.value(value_span),
@@ -140,7 +140,7 @@ impl<'d, 'a> Node<'d, 'a> {
 
     /// Returns the element's namespace URI. Elements of a valid CIB have none.
     pub(crate) fn namespace(self) -> Option<&'d str> {
-        let uri = self.document.namespaces.get(&self.span().start())?;
+        let uri = self.document.tree.namespaces.get(&self.span().start())?;
         Some(uri)
     }
 
@@ -150,7 +150,7 @@ impl<'d, 'a> Node<'d, 'a> {
         std::iter::from_fn(move || {
             let at = rest.next()?;
             rest.start = document.subtree_end(at);
-            Some(match &document.entries[at] {
+            Some(match &document.tree.entries[at] {
                 entry if entry.is_element() => Content::Element(document.node(at)),
                 text => Content::Text(document.value(text.span), text.span),
             })
@@ -170,14 +170,14 @@ impl<'d, 'a> Node<'d, 'a> {
         let document = self.document;
         let depth = self.entry().depth;
         let all = self.at..document.subtree_end(self.at);
-        let elements = all.filter(|at| document.entries[*at].is_element());
-        elements.map(move |at| (document.entries[at].depth - depth, document.node(at)))
+        let elements = all.filter(|at| document.tree.entries[*at].is_element());
+        elements.map(move |at| (document.tree.entries[at].depth - depth, document.node(at)))
     }
 
     /// Iterates over the text nodes of this element and its descendants.
     pub(crate) fn texts(self) -> impl Iterator<Item = Cow<'a, str>> + use<'d, 'a> {
         let document = self.document;
-        let entries = &document.entries[self.at..document.subtree_end(self.at)];
+        let entries = &document.tree.entries[self.at..document.subtree_end(self.at)];
         let texts = entries.iter().filter(|entry| !entry.is_element());
         texts.map(move |text| document.value(text.span))
     }

@@ -3,7 +3,6 @@
 //! roxmltree's tree is five times as large as the text. These lists are about as large as the text, and the typed model
 //! reuses the memory that is freed when roxmltree's tree is dropped.
 
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
@@ -16,12 +15,18 @@ use crate::text::{SourceFile, Span};
 pub(crate) struct Document<'a> {
     pub(super) source: &'a SourceFile,
     pub(super) text: &'a str,
+    pub(super) tree: Arc<Tree>,
+}
+
+/// The structure of a document. It borrows nothing, so that its source file can keep it.
+#[derive(Debug, Default)]
+pub(super) struct Tree {
     /// All elements and text nodes in document order. The first is the root element.
     pub(super) entries: Vec<Entry>,
     /// The name span and value span of each attribute.
     pub(super) attributes: Vec<(Span, Span)>,
     /// The unescaped content of text nodes and of attribute values with escapes, keyed by start offset.
-    pub(super) values: BTreeMap<u32, Cow<'a, str>>,
+    pub(super) values: BTreeMap<u32, String>,
     /// The namespace URIs of elements, keyed by the element's start offset.
     pub(super) namespaces: BTreeMap<u32, Arc<str>>,
 }
@@ -40,21 +45,15 @@ pub(super) struct Entry {
     pub(super) index: u32,
 }
 
-impl<'a> Document<'a> {
+impl Tree {
     /// Converts roxmltree's tree. Iterative, so that deep nesting cannot overflow the stack.
-    pub(super) fn new(source: &'a SourceFile, parsed: &roxmltree::Document<'a>) -> Self {
-        let mut document = Self {
-            source,
-            text: source.text(),
-            entries: Vec::new(),
-            attributes: Vec::new(),
-            values: BTreeMap::new(),
-            namespaces: BTreeMap::new(),
-        };
-        let bytes = document.text.as_bytes();
+    pub(super) fn new(parsed: &roxmltree::Document<'_>) -> Self {
+        let mut tree = Self::default();
+        let text = parsed.input_text();
+        let bytes = text.as_bytes();
         let count = |byte| memchr::memchr_iter(byte, bytes).count();
-        document.entries.reserve_exact(count(b'<'));
-        document.attributes.reserve_exact(count(b'='));
+        tree.entries.reserve_exact(count(b'<'));
+        tree.attributes.reserve_exact(count(b'='));
         // Share each namespace URI: one long URI may apply to every element.
         let mut uris: BTreeMap<*const u8, Arc<str>> = BTreeMap::new();
 
@@ -68,18 +67,18 @@ impl<'a> Document<'a> {
                     // `xmlns=""` means no namespace.
                     if let Some(uri) = node.tag_name().namespace().filter(|it| !it.is_empty()) {
                         let uri = uris.entry(uri.as_ptr()).or_insert_with(|| uri.into());
-                        document
+                        tree
                             .namespaces
                             .insert(to_u32(node.range().start), Arc::clone(uri));
                     }
-                    let at = document.entries.len();
-                    document.add_element(node, to_u32(open.len()), index);
+                    let at = tree.entries.len();
+                    tree.add_element(text, node, to_u32(open.len()), index);
                     open.push((node, at));
                     (next, index) = (node.first_child(), 0);
                 }
                 Some(node) => {
                     if node.is_text() {
-                        document.add_text(node);
+                        tree.add_text(text, node);
                     } else {
                         index += 1;
                     }
@@ -87,29 +86,29 @@ impl<'a> Document<'a> {
                 }
                 None => {
                     let Some((node, at)) = open.pop() else {
-                        return document;
+                        return tree;
                     };
-                    document.entries[at].descendants = to_u32(document.entries.len() - at - 1);
-                    (next, index) = (node.next_sibling(), document.entries[at].index + 1);
+                    tree.entries[at].descendants = to_u32(tree.entries.len() - at - 1);
+                    (next, index) = (node.next_sibling(), tree.entries[at].index + 1);
                 }
             }
         }
     }
 
-    fn add_element(&mut self, node: roxmltree::Node<'_, 'a>, depth: u32, index: u32) {
+    fn add_element(&mut self, text: &str, node: roxmltree::Node<'_, '_>, depth: u32, index: u32) {
         let first = to_u32(self.attributes.len());
         for attribute in node.attributes() {
             let name = Span::from_range(&attribute.range_qname());
-            let value = Span::from_range(&value_range(self.text, &attribute));
-            if let unescaped @ Cow::Owned(_) = storage_to_cow(attribute.value_storage()) {
-                self.values.insert(value.start(), unescaped);
+            let value = Span::from_range(&value_range(text, &attribute));
+            if let roxmltree::StringStorage::Owned(unescaped) = attribute.value_storage() {
+                self.values.insert(value.start(), unescaped.to_string());
             }
             self.attributes.push((name, value));
         }
 
         // A prefixed name is longer than its local part, so scan on to its end.
         let local = node.tag_name().name().len();
-        let rest = self.text.bytes().skip(node.range().start + 1 + local);
+        let rest = text.bytes().skip(node.range().start + 1 + local);
         let more = rest.take_while(|byte| !is_blank(*byte) && !matches!(byte, b'/' | b'>'));
         self.entries.push(Entry {
             span: Span::from_range(&node.range()),
@@ -121,17 +120,14 @@ impl<'a> Document<'a> {
         });
     }
 
-    fn add_text(&mut self, node: roxmltree::Node<'_, 'a>) {
-        let words = node.text_storage();
-        let Some(words) = words.filter(|it| !it.as_str().bytes().all(is_blank)) else {
+    fn add_text(&mut self, text: &str, node: roxmltree::Node<'_, '_>) {
+        let words = node.text().unwrap_or_default();
+        if words.bytes().all(is_blank) {
             return;
-        };
+        }
 
-        let trimmed = match storage_to_cow(words) {
-            Cow::Borrowed(words) => Cow::Borrowed(words.trim_matches(XML_WHITESPACE)),
-            Cow::Owned(words) => Cow::Owned(words.trim_matches(XML_WHITESPACE).to_owned()),
-        };
-        let span = Span::from_range(&trim_range(self.text, node.range()));
+        let trimmed = words.trim_matches(XML_WHITESPACE).to_owned();
+        let span = Span::from_range(&trim_range(text, node.range()));
         self.values.insert(span.start(), trimmed);
         self.entries.push(Entry {
             span,
@@ -154,13 +150,6 @@ fn trim_range(text: &str, range: Range<usize>) -> Range<usize> {
     let words = text.get(range.clone()).unwrap_or_default();
     let start = range.start + words.len() - words.trim_start_matches(XML_WHITESPACE).len();
     start..start + words.trim_matches(XML_WHITESPACE).len()
-}
-
-fn storage_to_cow<'a>(text: &roxmltree::StringStorage<'a>) -> Cow<'a, str> {
-    match text {
-        roxmltree::StringStorage::Borrowed(text) => Cow::Borrowed(text),
-        roxmltree::StringStorage::Owned(text) => Cow::Owned(text.as_ref().to_owned()),
-    }
 }
 
 /// Returns the range of an attribute's value, without its quotes.

@@ -2,7 +2,6 @@
 
 mod manual;
 
-use cib_model::Cluster;
 use cib_model::change::{Change, Commands};
 use cib_model::internal::Budget;
 use cib_model::text::{Edit, Language};
@@ -10,9 +9,8 @@ use cib_rules::{Safety, Severity};
 use foldhash::{HashMap, HashSet};
 
 use super::{Preview, with_disturbance};
-use crate::linter::Linter;
-use crate::linter::related::RelatedFiles;
-use crate::linter::trial::{Original, Trial};
+use crate::linter::analysis::Analysis;
+use crate::linter::trial::Trial;
 use crate::report::ReportedFinding;
 use crate::report::effect::Effect;
 use crate::report::ids::FindingId;
@@ -22,32 +20,26 @@ const INCOMPLETE: &str = "the configuration is not complete";
 const OVER_BUDGET: &str = "the report has reached its limit of simulations";
 
 /// Previews the suggestions for one document.
-pub(super) struct Previewer<'p, 'c> {
-    linter: &'p Linter,
-    cluster: &'p Cluster<'c>,
-    related: &'p RelatedFiles<'p>,
+pub(super) struct Previewer<'p> {
+    original: Analysis<'p>,
     proposals: &'p [(&'p ReportedFinding, &'p Proposal)],
-    commands: Commands<'p, 'c>,
+    commands: Commands<'p, 'p>,
     budget: Budget,
     /// For each rule whose manual changes were tried together: the findings that need no trial of their own.
     harmless: HashMap<&'static str, HashSet<FindingId>>,
 }
 
-impl<'p, 'c> Previewer<'p, 'c> {
+impl<'p> Previewer<'p> {
     pub(super) fn new(
-        linter: &'p Linter,
-        cluster: &'p Cluster<'c>,
-        related: &'p RelatedFiles<'p>,
+        original: Analysis<'p>,
         proposals: &'p [(&'p ReportedFinding, &'p Proposal)],
         language: Language,
         budget: Budget,
     ) -> Self {
         Self {
-            linter,
-            cluster,
-            related,
+            original,
             proposals,
-            commands: Commands::new(cluster, language),
+            commands: Commands::new(original.cluster, language),
             budget,
             harmless: HashMap::default(),
         }
@@ -117,7 +109,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
         let is_operation = |it| matches!(it, &Change::Monitor { .. } | &Change::Operation { .. });
         let only_operations = edits.is_none() && changes.iter().all(is_operation);
         // Most suggestions only add or adjust operations. Without recorded failures, that acts on no service.
-        if only_operations && implied.summary.is_none() && self.cluster.node_statuses().is_empty() {
+        if only_operations && implied.summary.is_none() && self.original.cluster.node_statuses().is_empty() {
             return implied.because("only operations change");
         }
         if !self.budget.pay_trials(1) {
@@ -129,7 +121,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
             return effect;
         }
 
-        let judge = |trial: &Trial<'_, '_, '_>| {
+        let judge = |trial: &Trial<'_>| {
             let effect = trial.effect();
             let Some(harm) = severity.and_then(|own| trial.harm(effect.as_ref(), own)) else {
                 return effect;
@@ -138,16 +130,11 @@ impl<'p, 'c> Previewer<'p, 'c> {
             effect.withhold(&harm.to_string());
             Some(effect)
         };
-        let original = Original {
-            linter: self.linter,
-            cluster: self.cluster,
-            related: self.related,
-        };
         let edits = edits
             .map(<[_]>::to_vec)
             .or_else(|| self.commands.edits_for(changes));
         edits
-            .and_then(|edits| original.try_edits(&edits, judge))
+            .and_then(|edits| self.original.try_edits(&edits, judge))
             .unwrap_or_else(|| self.implied(changes).because(INCOMPLETE))
     }
 

@@ -12,14 +12,14 @@ use crate::xml::{Document, Node};
 pub const BY_HAND: &str = "a human";
 
 /// The attempts of a cluster to fence its nodes.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct FencingHistory {
     /// The newest attempt comes first.
     attempts: Vec<FencingAttempt>,
 }
 
 /// An attempt to fence or unfence a node.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct FencingAttempt {
     /// Whether the attempt is still in progress.

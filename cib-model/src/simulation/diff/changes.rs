@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::objects::{self, Detail, Object, ObjectKind, PropertyKind, Renames, Value};
+use crate::cluster::objects::{self, Detail, Object, ObjectKind, PropertyKind, Renames, Value};
 use super::sections::is_text;
 use super::shared;
 use super::unprinted::Unprinted;
@@ -114,27 +114,11 @@ pub(crate) struct Comparison {
 }
 
 pub(crate) fn compare(old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
-    let all = [old, new].map(|cluster| objects::collect(cluster, &Renames::default()));
-    compare_objects([old, new], [&all[0], &all[1]])
+    compare_objects([old, new], [old.objects(), new.objects()])
 }
 
-/// Compares each configuration of a series with the one before, and collects its objects only once.
-#[derive(Default)]
-pub(crate) struct Series {
-    latest: Option<Vec<Object>>,
-}
-
-impl Series {
-    /// `old` must be the `new` of the call before.
-    pub(crate) fn compare(&mut self, old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
-        let collect = |cluster: &Cluster<'_>| objects::collect(cluster, &Renames::default());
-        let old_objects = self.latest.take().unwrap_or_else(|| collect(old));
-        let new_objects = self.latest.insert(collect(new));
-        compare_objects([old, new], [&old_objects, new_objects])
-    }
-}
-
-fn compare_objects([old, new]: [&Cluster<'_>; 2], all: [&[Object]; 2]) -> Comparison {
+/// Like [`compare`], with objects that may come from another interpretation of the same documents.
+pub(super) fn compare_objects([old, new]: [&Cluster<'_>; 2], all: [&[Object]; 2]) -> Comparison {
     let is_compared = comparable(old, new);
     let [mut old_objects, new_objects] = all.map(|objects| {
         let compared = objects.iter().filter(|it| is_compared(it));

@@ -2,7 +2,6 @@
 
 use md5::{Digest as _, Md5};
 
-use super::objects::{self, Renames};
 use super::state::StateFilter;
 use super::{ObjectKind, PropertyKind};
 use crate::cib::Parsed;
@@ -22,7 +21,7 @@ pub fn checksum(parsed: &Parsed<'_>, ignored: &[String]) -> String {
     let mut settings = vec![VERSION.to_owned()];
     let mut secrets = Vec::new();
     let mut is_masked = false;
-    for object in objects::collect(&cluster, &Renames::default()) {
+    for object in cluster.objects() {
         let kind = object.kind;
         let id = &object.id;
         for ((property, name), value) in &object.properties {

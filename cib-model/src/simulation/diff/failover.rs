@@ -1,7 +1,9 @@
 //! Checks only whether a change costs a service its failover, which is much faster than comparing all failures.
 
+use std::borrow::Cow;
+
 use super::causes::relations::Relations;
-use super::{Change, DiffOptions, EventChange, Harm, Scenario};
+use super::{Change, Diff, DiffOptions, EventChange, Harm, Scenario};
 use crate::cluster::Cluster;
 
 /// The changes for which the failures of nodes are simulated, if they can affect a service.
@@ -19,6 +21,15 @@ impl FailoverCheck {
     /// Limits a comparison to this check. The caller must compare the fencing itself.
     pub fn limit(self, options: &mut DiffOptions) {
         options.only_failover = Some(self);
+    }
+
+    /// Returns what a comparison with a wider check would be with this one.
+    pub fn narrow<'d, 'c>(self, diff: &'d Diff, clusters: [&'c Cluster<'c>; 2]) -> Cow<'d, Diff> {
+        let mut diff = Cow::Borrowed(diff);
+        if !self.is_needed(clusters, &diff.changes) {
+            diff.to_mut().remove_failures();
+        }
+        diff
     }
 
     /// Returns whether the changes concern a service, or a fence device that a group or constraint connects to one.

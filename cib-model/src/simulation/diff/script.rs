@@ -174,7 +174,6 @@ pub(super) fn simulate(
 
     let mut all = Effects::none(old);
     let mut tracker = OutageTracker::default();
-    let mut series = changes::Series::default();
     let end = replay(
         old,
         steps,
@@ -193,7 +192,7 @@ pub(super) fn simulate(
                 let outages = outages::find(&judgements, cluster, total, &all.stopped);
                 tracker.update(step.span, cluster, outages);
             }
-            let own = series.compare(previous, cluster).changes;
+            let own = changes::compare(previous, cluster).changes;
             let effects = Effects::new(reconfiguration, [previous, cluster], &own);
             let earlier = all.actions.len();
             all.actions

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::ObjectKind;
-use super::objects::values::{current_name, normalize, normalize_score, operation_key};
+use crate::cluster::objects::values::{current_name, normalize, normalize_score, operation_key};
 use crate::cib::Parsed;
 use crate::facts::synonyms::parameter_synonyms;
 use crate::secrets::masked_text;

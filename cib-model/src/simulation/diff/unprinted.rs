@@ -1,7 +1,7 @@
 //! Finds the values of a configuration that pcs does not print, so that its output does not differ in them.
 
-use super::objects::values::ALTERNATIVE_SEPARATOR;
-use super::objects::{Object, PropertyKind, Value};
+use crate::cluster::objects::values::ALTERNATIVE_SEPARATOR;
+use crate::cluster::objects::{Object, PropertyKind, Value};
 use crate::cib::AttributeSet;
 use crate::cib::gap::{Gap, is_pcs_output};
 use crate::cluster::{Cluster, ClusterResource};

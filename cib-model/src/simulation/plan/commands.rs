@@ -30,7 +30,7 @@ impl Planner<'_> {
         let mut all = Vec::new();
         let mut phases = PHASES.into_iter();
         loop {
-            let base = current.with_text(current.text());
+            let base = current.clone();
             let (parsed, tree) = read(&base)?;
             let comparison = compare(&self.cluster(&parsed), &goal);
             let changes = comparison.changes;

@@ -2,7 +2,7 @@
 
 use super::tree::Tree;
 use super::values::{copy_descriptions, copy_operations, copy_value, set_value};
-use crate::simulation::diff::objects::Detail;
+use crate::cluster::objects::Detail;
 use crate::simulation::diff::{Change, ChangeKind, ObjectKind, PropertyChange, PropertyKind};
 use crate::text::hash::HashMap;
 use crate::value::placeholder::{NOT_SHOWN, is_masked};

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::script::Step;
 use super::{PlanError, Planner, read};
 use crate::cluster::node_files::with_files_of;
-use crate::simulation::diff::changes::Series;
+use crate::simulation::diff::changes::compare;
 use crate::simulation::diff::{Effects, checksum, sections};
 use crate::simulation::drill::InstanceRole;
 use crate::simulation::drill::reconfigure::Reconfiguration;
@@ -38,7 +38,6 @@ impl Planner<'_> {
             .collect();
 
         let mut simulation = Reconfiguration::start(self.old, self.options.diff.now);
-        let mut series = Series::default();
 
         let mut previous = self.old;
         let mut announced = BTreeSet::new();
@@ -48,7 +47,7 @@ impl Planner<'_> {
                 simulation.and_then(|mut state| state.apply(cluster, None).map(|()| state));
             actions.push(match &simulation {
                 Ok(state) => {
-                    let changes = series.compare(previous, cluster).changes;
+                    let changes = compare(previous, cluster).changes;
                     let effects = Effects::new(state, [previous, cluster], &changes);
                     announced.extend(effects.actions.iter().map(|it| it.resource.clone()));
                     describe(Ok(&effects))

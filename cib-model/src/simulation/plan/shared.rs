@@ -4,7 +4,7 @@
 use super::merge::Source;
 use super::tree::Tree;
 use super::values::set_value;
-use crate::simulation::diff::objects::values::current_name;
+use crate::cluster::objects::values::current_name;
 use crate::simulation::diff::{Change, ChangeKind};
 use crate::text::hash::{HashMap, HashSet};
 use crate::text::quote_value;

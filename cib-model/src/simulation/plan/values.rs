@@ -2,7 +2,7 @@
 
 use super::tree::Tree;
 use crate::cluster::BOOTSTRAP_OPTIONS;
-use crate::simulation::diff::objects::values::{current_name, operation_key};
+use crate::cluster::objects::values::{current_name, operation_key};
 use crate::value::{Duration, Scalar as _};
 
 fn is_pair(pair: &Tree, name: &str) -> bool {

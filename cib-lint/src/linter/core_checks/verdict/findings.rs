@@ -14,6 +14,7 @@ use super::NodeVerdict;
 use super::judge::Judge;
 use super::scopes::Scope;
 use crate::linter::Config;
+use crate::linter::analysis::AnalysisCache;
 use crate::linter::core_checks::with_findings::impact_on;
 use crate::linter::diagnostic::Diagnostic;
 use crate::linter::project::Project;
@@ -40,11 +41,12 @@ pub(crate) struct FencingFindings {
 
 impl FencingFindings {
     pub(crate) fn of_project(project: &Project<'_>) -> Self {
-        Self::new(
+        Self::with_cache(
             project.cluster,
             project.companions,
             project.hosts,
             project.config,
+            project.cache,
         )
     }
 
@@ -54,12 +56,27 @@ impl FencingFindings {
         hosts: &'c HostFiles<'c>,
         config: &'c Config,
     ) -> Self {
-        let validation = config.validate(cluster.parsed());
+        Self::with_cache(cluster, companions, hosts, config, &AnalysisCache::default())
+    }
+
+    /// Like [`new`](Self::new), with the results of the rules that have already run on this cluster.
+    pub(crate) fn with_cache<'c>(
+        cluster: &'c Cluster<'c>,
+        companions: &'c Companions<'c>,
+        hosts: &'c HostFiles<'c>,
+        config: &'c Config,
+        cache: &AnalysisCache,
+    ) -> Self {
+        let validation = config.validate(cluster, cache);
         let mut context = config.context(cluster, &validation, companions, hosts);
-        // These reports describe the cluster as it is.
-        context.upgrade = None;
+        // These reports describe the cluster as it is, so they share no results with the check of an upgrade.
+        let own_cache = AnalysisCache::default();
+        let cache = match context.upgrade.take() {
+            Some(_) => &own_cache,
+            None => cache,
+        };
         let is_wanted = |rule: &Rule| finds_weak_points(rule) || traits(rule).core_check.is_some();
-        let (mut found, _) = config.run_for_verdicts(is_wanted, context, &mut CibInfo::default());
+        let (mut found, _) = config.run_for_verdicts(is_wanted, context, cache, &mut CibInfo::default());
         found.retain(|found| found.severity() != Severity::Info);
 
         // A finding about the votes can quote `corosync.conf`.

@@ -6,7 +6,6 @@ use cib_rules::{Safety, Severity};
 use foldhash::HashSet;
 
 use super::{OVER_BUDGET, Previewer};
-use crate::linter::trial::with_edits;
 use crate::report::ReportedFinding;
 use crate::report::effect::Effect;
 use crate::report::ids::FindingId;
@@ -15,7 +14,7 @@ use crate::report::suggestion::Proposal;
 /// From this number on, the manual changes of one rule are first tried together.
 const MIN_BATCH: usize = 5;
 
-impl Previewer<'_, '_> {
+impl Previewer<'_> {
     /// Returns the services that a proposal without a command would stop. Beyond the budget, returns what it could do.
     pub(super) fn outage(
         &mut self,
@@ -38,9 +37,9 @@ impl Previewer<'_, '_> {
     /// Returns the effect of changes, without what they do to later failures. `None` if it cannot be simulated.
     fn simulate_stops(&self, changes: &[Change]) -> Option<Effect> {
         let edits = self.commands.edits_for(changes)?;
-        let effect = with_edits(self.cluster, &self.linter.config, &edits, |copy| {
-            self.linter
-                .effect_with(FailoverCheck::Never, self.cluster, copy)
+        let effect = self.original.try_edits(&edits, |trial| {
+            let diff = trial.compare(FailoverCheck::Never)?;
+            Some(Effect::of(&diff, trial.clusters()))
         });
         effect.filter(Effect::is_simulated)
     }
@@ -62,7 +61,7 @@ impl Previewer<'_, '_> {
             Some(_) => return None,
         };
         // Without a status, no node is waiting to be fenced, so a new device only lets resources start.
-        let only_starts = self.cluster.node_statuses().is_empty()
+        let only_starts = self.original.cluster.node_statuses().is_empty()
             && matches!(changes[..], [Change::FenceDevice { .. }]);
         (!only_starts && self.implied(&changes).summary.is_some()).then_some(changes)
     }
@@ -71,7 +70,7 @@ impl Previewer<'_, '_> {
     fn harmless_in_batches(&mut self, rule: &'static str) -> &HashSet<FindingId> {
         if !self.harmless.contains_key(rule) {
             let mut harmless = HashSet::default();
-            if !self.linter.config.drill {
+            if !self.original.linter.config.drill {
                 for batch in self.batches(rule) {
                     harmless.extend(self.bisect(&batch));
                 }

@@ -68,7 +68,7 @@ impl Baseline {
         };
 
         let all = [cib].into_iter().chain(related);
-        let sources: Vec<_> = all.map(|file| file.with_text(file.text())).collect();
+        let sources: Vec<_> = all.cloned().collect();
         let mut review = linter.lint_with_verdicts(&sources);
         // The findings in the related files still decide the core checks.
         for mut file in review.report.files.split_off(1) {

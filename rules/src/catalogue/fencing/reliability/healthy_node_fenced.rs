@@ -71,6 +71,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits {
     other_severities: &[Severity::Info],
+    is_shorter_for_verdicts: true,
     has_fix: true,
     ..Traits::NOT_CORE
 };

@@ -8,7 +8,7 @@ use crate::secrets::has_secret;
 use crate::value::{Boolean, Duration, Role, Scalar as _, Score, Timeout};
 
 /// Separates the values that several sets give to one name: `eth0 if #uname eq a, else eth1`.
-pub(in crate::simulation::diff) const ALTERNATIVE_SEPARATOR: &str = ", else ";
+pub(crate) const ALTERNATIVE_SEPARATOR: &str = ", else ";
 
 impl<'c> Builder<'_, 'c> {
     pub(super) fn add_sets(

@@ -10,9 +10,9 @@ pub(crate) mod values;
 
 use std::collections::BTreeMap;
 
+use super::{BOOTSTRAP_OPTIONS, Cluster};
 use crate::cib::gap::{hides_capacities, hides_node_attributes};
 use crate::cib::{Attr, AttributeSet, FencingLevel};
-use crate::cluster::{BOOTSTRAP_OPTIONS, Cluster};
 use crate::text::Span;
 use crate::text::hash::HashMap;
 use crate::value::placeholder::HIDDEN;
@@ -80,7 +80,7 @@ impl ObjectKind {
         }
     }
 
-    pub(super) fn is_options(self) -> bool {
+    pub(crate) fn is_options(self) -> bool {
         matches!(
             self,
             Self::Options | Self::ResourceDefaults | Self::OperationDefaults
@@ -132,36 +132,36 @@ pub(crate) enum Detail {
 
 #[derive(Debug, Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent")]
-pub(super) struct Value {
-    pub(super) text: String,
-    pub(super) span: Span,
-    pub(super) is_secret: bool,
+pub(crate) struct Value {
+    pub(crate) text: String,
+    pub(crate) span: Span,
+    pub(crate) is_secret: bool,
     /// Whether the input has `******` or the like in place of the value.
-    pub(super) is_masked: bool,
+    pub(crate) is_masked: bool,
     /// Whether the value means the same as none.
-    pub(super) is_default: bool,
+    pub(crate) is_default: bool,
     /// Set if the value is one of the [`details`], which pcs may not print.
-    pub(super) detail: Option<Detail>,
+    pub(crate) detail: Option<Detail>,
     /// Whether the value depends on a rule.
-    pub(super) is_conditional: bool,
+    pub(crate) is_conditional: bool,
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct Object {
-    pub(super) kind: ObjectKind,
-    pub(super) id: String,
-    pub(super) span: Span,
+pub(crate) struct Object {
+    pub(crate) kind: ObjectKind,
+    pub(crate) id: String,
+    pub(crate) span: Span,
     /// A one-line description, such as `vip never runs on pg1`.
-    pub(super) summary: String,
+    pub(crate) summary: String,
     /// The resources, tags and templates that it names.
-    pub(super) references: Vec<String>,
-    pub(super) properties: BTreeMap<(PropertyKind, String), Value>,
+    pub(crate) references: Vec<String>,
+    pub(crate) properties: BTreeMap<(PropertyKind, String), Value>,
     /// The kinds of properties that the input may omit.
-    pub(super) omitted: Vec<PropertyKind>,
+    pub(crate) omitted: Vec<PropertyKind>,
     /// Whether a primitive refers to the operations of another.
-    pub(super) borrows_operations: bool,
+    pub(crate) borrows_operations: bool,
     /// The meta-attributes for which a parent or the resource defaults override Pacemaker's default.
-    pub(super) inherited: Vec<&'static str>,
+    pub(crate) inherited: Vec<&'static str>,
 }
 
 impl Object {
@@ -205,7 +205,7 @@ impl Object {
 }
 
 /// The new id of each renamed resource, by its old id.
-pub(super) type Renames = HashMap<String, String>;
+pub(crate) type Renames = HashMap<String, String>;
 
 /// Builds the objects of one configuration.
 struct Builder<'v, 'c> {
@@ -214,8 +214,16 @@ struct Builder<'v, 'c> {
     objects: Vec<Object>,
 }
 
+impl Cluster<'_> {
+    /// Returns the objects of the configuration. They depend only on its document and its release.
+    pub(crate) fn objects(&self) -> &[Object] {
+        self.objects
+            .get_or_init(|| collect(self, &Renames::default()))
+    }
+}
+
 /// Returns the objects of a configuration. References to renamed resources get the new id.
-pub(super) fn collect(cluster: &Cluster<'_>, renames: &Renames) -> Vec<Object> {
+pub(crate) fn collect(cluster: &Cluster<'_>, renames: &Renames) -> Vec<Object> {
     let mut builder = Builder {
         cluster,
         renames,
