@@ -10,7 +10,7 @@
 //! | `script` | does that for each step of a script |
 //! | `outages`, `interruptions`, `unmanaged` | find the services that no longer work afterwards or between two steps, or are no longer managed |
 //! | `manual_stops` | finds the commands of a script that stop a managed resource without the cluster |
-//! | `resilience`, `recovery` | find the failures that have another outcome after the change |
+//! | `reach`, `resilience`, `recovery` | select the failures to simulate, and find those that have another outcome after the change |
 //! | `new_nodes` | lets the nodes that a change adds join before these failures |
 //! | `normal_operation`, `phases` | repeat the comparison with the maintenance ended, and with all nodes back |
 //! | `traps` | finds changes that do more than they seem to |
@@ -47,6 +47,7 @@ pub(crate) mod normal_operation;
 mod outages;
 pub(crate) mod phases;
 pub(crate) mod preconditions;
+mod reach;
 mod recovery;
 pub(crate) mod resilience;
 mod retired;

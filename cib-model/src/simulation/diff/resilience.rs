@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::causes::relations::Relations;
+use super::reach::Reach;
 use super::{Change, ChangeKind, DiffOptions, NotPredicted, recovery};
 use crate::cluster::Cluster;
 use crate::simulation::drill::reconfigure::Reconfiguration;
@@ -157,33 +158,34 @@ pub(super) fn compare<'v>(
     };
     let expected = Expected::new(old, &before, &after);
 
-    // The failure of a resource can end differently only if the resource has moved, or is connected to a change.
     let [was, is] = [&before, &after].map(|side| side.locations(&side.drill.initial_placement()));
     let moved = was
         .keys()
         .chain(is.keys())
         .filter(|id| was.get(*id) != is.get(*id));
-    let relations = relations.filter(|_| !reconfiguration.couples_resources());
-    let reach = relations.and_then(|it| it.reach(changes, moved.copied()));
+    let reach = Reach::new(reconfiguration, relations, changes, moved.copied());
 
+    let old_events = before.events();
     let mut new_events = after.events();
-    let is_reached = |id: &str| reach.as_ref().is_none_or(|reach| reach.contains(id));
     let [changes_threshold, changes_timeout] = ["migration-threshold", "failure-timeout"]
         .map(|name| changes.iter().any(|change| change.touches(&[name])));
     let hosts = comparable_hosts(old, after.drill);
-    new_events.retain(|scenario, _| match scenario {
+    let is_reached = |id: &str, scenario: &Scenario, event: &Event<'v>| {
+        reach.contains(id, old_events.get(scenario).unwrap_or(event), event)
+    };
+    new_events.retain(|scenario, event| match scenario {
         Scenario::NodeFails(_) => true,
         _ if options.only_failover.is_some() => false,
-        Scenario::ResourceFails { resource, .. } => is_reached(resource),
+        Scenario::ResourceFails { resource, .. } => is_reached(resource, scenario, event),
         // Otherwise these two differ only where the plain failure does.
-        Scenario::ResourceKeepsFailing(id) => changes_threshold && is_reached(id),
-        Scenario::StartFailsOnce(id) => changes_timeout && is_reached(id),
+        Scenario::ResourceKeepsFailing(id) => changes_threshold && is_reached(id, scenario, event),
+        Scenario::StartFailsOnce(id) => changes_timeout && is_reached(id, scenario, event),
         Scenario::HypervisorFails(host) => hosts.contains(&host.as_str()),
         Scenario::NodeReturns(_) | Scenario::ColdStart | Scenario::StopFails(_) => true,
     });
 
     let mut pairs = Vec::new();
-    for (scenario, old_event) in before.events() {
+    for (scenario, old_event) in old_events {
         if let Some(new_event) = new_events.remove(&scenario) {
             let events =
                 recovery::for_each_monitor([before.drill, after.drill], [old_event, new_event]);

@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 
 use super::definitions::{Definitions, Difference};
 use super::index::{NodeId, UnitId};
-use super::model::{Clock, Model, ModelNode};
+use super::model::{Clock, Model};
 use super::outcome::NotKnown;
 use super::plan::FencingReason;
 use super::state::{ClusterState, Condition, FencingCause, history};
@@ -23,7 +23,7 @@ use super::simulator::Drill;
 use crate::cluster::{Cluster, NoQuorumPolicy, OnFail, UncleanReason};
 use crate::readers::{Cleanup, Operation};
 use crate::text::hash::HashMap;
-use crate::value::{Boolean, DateTime, Scalar as _};
+use crate::value::{Boolean, DateTime, Scalar as _, Score};
 
 /// A running cluster whose configuration is replaced, once or several times.
 pub(crate) struct Reconfiguration<'v, 'c> {
@@ -68,7 +68,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             .of(id));
         }
 
-        let recorded = history::from_status(model, old)?;
+        let recorded = before.recorded_state(model)?;
         let due_fencing: Vec<_> = recorded
             .iter()
             .flat_map(|it| it.to_fence.keys())
@@ -338,16 +338,36 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             .any(|it| state.running[*it].is_some())
     }
 
-    /// Returns whether resources can affect each other without a constraint between them.
+    /// Returns whether resources can affect each other without a constraint between them, apart from the
+    /// [`node_providers`](Self::node_providers).
     pub(crate) fn couples_resources(&self) -> bool {
         let models = [&self.before, self.latest()].map(|it| it.model.as_ref());
         models.into_iter().flatten().any(|model| {
             let has_setters =
                 !model.dynamic_locations.is_empty() || !model.dynamic_promotions.is_empty();
-            let is_special =
-                |node: &ModelNode<'_>| node.connection.is_some() || !node.capacity.is_empty();
-            has_setters || !model.health.is_empty() || model.nodes.iter().any(is_special)
+            let has_capacities = model.nodes.iter().any(|node| !node.capacity.is_empty());
+            // Without stickiness, any failure can move a connection or a guest, by changing the load of the nodes.
+            let has_loose_provider = model.nodes.iter().any(|node| node.connection.is_some())
+                && model
+                    .units
+                    .iter()
+                    .any(|unit| unit.stickiness <= Score::ZERO);
+            has_setters || has_capacities || has_loose_provider || !model.health.is_empty()
         })
+    }
+
+    /// Returns the connections and containers of the remote and guest nodes. They affect whatever may run on these.
+    pub(crate) fn node_providers(&self) -> Vec<&'v str> {
+        let mut ids = Vec::new();
+        for drill in [&self.before, self.latest()] {
+            let Ok(model) = &drill.model else { continue };
+            let units = model
+                .nodes
+                .iter()
+                .flat_map(|node| [node.connection, node.container]);
+            ids.extend(units.flatten().map(|unit| model.units[unit].id));
+        }
+        ids
     }
 
     /// Returns whether the scheduler moves a resource to another node.

@@ -29,6 +29,7 @@ use crate::value::DateTime;
 pub struct Drill<'v, 'c> {
     pub(in crate::simulation) cluster: &'v Cluster<'c>,
     pub(super) model: Result<Model<'v>, NotKnown<'v>>,
+    recorded_state: OnceLock<Result<Option<ClusterState>, NotKnown<'v>>>,
     pub(super) initial_state: OnceLock<Result<ClusterState, NotKnown<'v>>>,
     pub(super) agent_scores_cache: AgentScoresCache,
     runs: AtomicUsize,
@@ -65,6 +66,7 @@ impl<'v, 'c> Drill<'v, 'c> {
                 model.as_ref().map_or(0, |it| it.nodes.len()),
             ),
             model,
+            recorded_state: OnceLock::new(),
             initial_state: OnceLock::new(),
             runs: AtomicUsize::new(0),
             assignment_cache: OnceLock::new(),
@@ -78,10 +80,24 @@ impl<'v, 'c> Drill<'v, 'c> {
         self.initial_state.get_or_init(|| {
             let model = self.model.as_ref().map_err(Clone::clone)?;
             history::check_no_node_joins(self.cluster)?;
-            let state = history::from_status(model, self.cluster)?;
-            let state = state.unwrap_or_else(|| ClusterState::cold_start(model));
-            Ok(self.settle(model, &state)?.state)
+            Ok(self.settle(model, &self.present_state(model)?)?.state)
         })
+    }
+
+    /// Returns the cached result of [`history::from_status`].
+    pub(super) fn recorded_state(
+        &self,
+        model: &Model<'v>,
+    ) -> Result<Option<&ClusterState>, NotKnown<'v>> {
+        let read = || history::from_status(model, self.cluster);
+        let recorded = self.recorded_state.get_or_init(read);
+        recorded.as_ref().map(Option::as_ref).map_err(Clone::clone)
+    }
+
+    /// Returns the recorded state, or else that of a cold start.
+    pub(super) fn present_state(&self, model: &Model<'v>) -> Result<ClusterState, NotKnown<'v>> {
+        let recorded = self.recorded_state(model)?;
+        Ok(recorded.map_or_else(|| ClusterState::cold_start(model), Clone::clone))
     }
 
     pub(super) fn assignment_cache(&self, model: &Model<'v>) -> &AssignmentCache {

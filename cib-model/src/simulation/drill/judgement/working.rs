@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Judgement, Shortfall, highest_role};
 use crate::simulation::drill::index::UnitId;
 use crate::simulation::drill::outcome::InstanceRole;
-use crate::simulation::drill::state::{ClusterState, Condition, history};
+use crate::simulation::drill::state::{ClusterState, Condition};
 
 impl Judgement<'_, '_, '_> {
     /// Returns the services that work once the cluster has settled.
@@ -18,7 +18,7 @@ impl Judgement<'_, '_, '_> {
     /// has the nodes on which it then has its highest role.
     pub(crate) fn lasting_services(&self) -> BTreeMap<String, Vec<String>> {
         let mut lasting = BTreeMap::new();
-        let Ok(Some(recorded)) = history::from_status(self.model, self.drill.cluster) else {
+        let Ok(Some(recorded)) = self.drill.recorded_state(self.model) else {
             return lasting;
         };
         // A frozen cluster leaves a service running that it stops as soon as it may act.

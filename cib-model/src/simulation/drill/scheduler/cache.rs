@@ -1,7 +1,8 @@
 //! Reuses the assignments of resources that an event does not touch.
 //!
 //! Resources that no colocation links affect each other only through the number of resources on each node, which breaks
-//! ties. So a set of linked resources that had no such tie gets the same nodes whenever its own inputs are the same.
+//! ties. So a set of linked resources that had no such tie gets the same nodes whenever its own inputs are the same. The
+//! remote nodes that are connected are such an input, once all connections are assigned.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -25,8 +26,8 @@ pub(in crate::simulation::drill) struct AssignmentCache {
     /// The component of each unit. `None` for a lone primitive, which is quicker to assign than to look up.
     component_of: PerUnit<Option<usize>>,
     components: Vec<Component>,
-    /// Whether the model is split into components at all.
-    is_used: bool,
+    /// Whether the model is split into components that affect each other through nothing else, not even a remote node.
+    is_separated: bool,
 }
 
 #[derive(Debug)]
@@ -54,7 +55,8 @@ struct Input {
     bans: [Vec<(UnitId, NodeId)>; 3],
     behavior: Behavior,
     force_stickiness: bool,
-    nodes: Arc<[NodeState]>,
+    /// The state of each node, and whether it can run resources.
+    nodes: Arc<[(NodeState, bool)]>,
     /// The state of the units, and then of the setters.
     running: Vec<Option<Running>>,
     promotion: Vec<((UnitId, NodeId), Score)>,
@@ -72,27 +74,26 @@ enum Progress {
     /// A cached result, and the number of its turns that were applied.
     Replaying(Arc<CachedResult>, usize),
     Recording(CachedResult),
-    /// The number of resources on the nodes decided a tie.
+    /// The number of resources on the nodes decided a tie, or the component has a connection.
     Uncacheable,
 }
 
 impl AssignmentCache {
-    /// Creates an empty cache. It stays unused if anything else can link resources, such as capacities or remote nodes.
+    /// Creates an empty cache. It stays unused if anything else can link resources, such as capacities or bundles.
     pub(in crate::simulation::drill) fn new(model: &Model<'_>) -> Self {
         let mut cache = Self {
             component_of: model.units.with_each(None),
             components: Vec::new(),
-            is_used: false,
+            is_separated: false,
         };
         let is_separable = model.strategy == PlacementStrategy::Default
             && model.bundles.is_empty()
-            && model.dynamic_promotions.is_empty()
-            && model.nodes.iter().all(|it| it.connection.is_none());
+            && model.dynamic_promotions.is_empty();
         if !is_separable || model.units.len() > MAX_UNITS {
             return cache;
         }
 
-        cache.is_used = true;
+        cache.is_separated = model.nodes.iter().all(|it| it.connection.is_none());
         for &top in &model.top {
             let mut units = Vec::new();
             let mut pending = vec![top];
@@ -117,7 +118,7 @@ impl AssignmentCache {
 
     /// Returns whether it is certain that no promotion score takes part in the assignment of a unit.
     pub(in crate::simulation::drill) fn ignores_promotion_scores(&self, unit: UnitId) -> bool {
-        self.is_used
+        self.is_separated
             && self.component_of[unit].is_none_or(|it| self.components[it].promotable.is_empty())
     }
 }
@@ -169,12 +170,21 @@ impl Scheduler<'_, '_> {
     /// Assigns the top-level resources in the given order. Those that come from the cache keep their initial scores, so a
     /// traced run does not use it.
     pub(super) fn assign_in_order(&mut self, cache: &AssignmentCache, order: &[UnitId]) {
-        let is_usable = !self.is_traced() && self.state.strays.is_empty();
+        let is_usable =
+            !self.is_traced() && self.state.strays.is_empty() && self.has_assigned_connections();
         let components = cache.components.iter().filter(|_| is_usable);
-        let nodes = Arc::from(&*self.state.nodes);
+        let nodes = self.state.nodes.indexed();
+        let nodes = nodes.map(|(at, state)| (*state, self.is_up(at))).collect();
 
         let mut progress: Vec<_> = components
-            .map(|it| it.look_up(self.input_of(it, &nodes)))
+            .map(|component| {
+                // A connection and its primaries are assigned before all other resources.
+                let is_begun = |unit: &UnitId| self.assign_state[*unit] != AssignState::Unassigned;
+                if component.units.iter().any(is_begun) {
+                    return Progress::Uncacheable;
+                }
+                component.look_up(self.input_of(component, &nodes))
+            })
             .collect();
         for &unit in order {
             let Some(progress) = cache.component_of[unit].and_then(|it| progress.get_mut(it))
@@ -207,7 +217,7 @@ impl Scheduler<'_, '_> {
         }
     }
 
-    fn input_of(&self, component: &Component, nodes: &Arc<[NodeState]>) -> Input {
+    fn input_of(&self, component: &Component, nodes: &Arc<[(NodeState, bool)]>) -> Input {
         let state = self.state;
         let units = component.units.iter().chain(&component.setters);
         let promotion = component

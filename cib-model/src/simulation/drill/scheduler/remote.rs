@@ -4,6 +4,15 @@ use super::{AssignState, Scheduler};
 use crate::simulation::drill::index::UnitId;
 
 impl Scheduler<'_, '_> {
+    /// Returns whether it is decided which remote and guest nodes can run resources.
+    pub(super) fn has_assigned_connections(&self) -> bool {
+        let mut connections = self.model.nodes.iter().filter_map(|node| node.connection);
+        connections.all(|connection| {
+            let container = self.model.units[connection].container;
+            self.is_assigned(connection) && container.is_none_or(|it| self.is_assigned(it))
+        })
+    }
+
     /// Returns whether the node of a connection can run resources. Until the connection is assigned, its current state
     /// decides.
     pub(super) fn is_connected(&self, connection: UnitId) -> bool {

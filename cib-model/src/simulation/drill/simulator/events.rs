@@ -129,6 +129,19 @@ impl<'v> Drill<'v, '_> {
         Some(Reaction::new(self.cluster, event, unit, running.role))
     }
 
+    /// Returns whether the failure of a resource may take its node out of service, or restart its container.
+    pub(crate) fn may_affect_node(&self, event: &Event<'v>) -> bool {
+        let (Ok(model), Some((unit, _)), Some(Ok(reaction))) = (
+            &self.model,
+            self.failing_instance(event),
+            self.reaction(event),
+        ) else {
+            return true;
+        };
+        model.units[unit].container.is_some()
+            || matches!(reaction.recovery, Recovery::Standby | Recovery::Fence)
+    }
+
     /// Applies an event, and runs transitions until the cluster settles.
     pub(in crate::simulation::drill) fn settled_after(
         &self,
@@ -157,8 +170,7 @@ impl<'v> Drill<'v, '_> {
     ) -> Result<ClusterState, NotKnown<'v>> {
         let mut state = match event {
             Event::Start => ClusterState::cold_start(model),
-            Event::Now => history::from_status(model, self.cluster)?
-                .unwrap_or_else(|| ClusterState::cold_start(model)),
+            Event::Now => self.present_state(model)?,
             _ => self.initial_state().clone()?,
         };
         if let Some(agent_scores) = assumptions.agent_scores {
